@@ -1,8 +1,11 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { preview } from 'vite';
+import sirv from 'sirv';
 import type { TestProject } from 'vitest/node';
 
 declare module 'vitest' {
@@ -35,22 +38,24 @@ function build(outDir: string): void {
 }
 
 /** Builds the page once for all journeys and serves it on a free port. */
-export default async function setup(project: TestProject): Promise<() => Promise<void>> {
+export default async function setup(project: TestProject): Promise<() => void> {
   const outDir = mkdtempSync(join(tmpdir(), 'lockstep-page-'));
   build(outDir);
-  const server = await preview({
-    root: ROOT,
-    base: SUB_PATH,
-    logLevel: 'warn',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: 0, open: false },
+  // Looked up anew each time: a journey may lay more files there.
+  const files = sirv(outDir, { dev: true, etag: true });
+  const server = createServer((request, response) => {
+    // Chromium asks for it by itself, on a page that names no icon.
+    if (request.url === '/favicon.ico') return void response.writeHead(204).end();
+    if (!request.url?.startsWith(SUB_PATH)) return void response.writeHead(404).end();
+    request.url = request.url.slice(SUB_PATH.length - 1);
+    files(request, response);
   });
-  const address = server.httpServer.address();
-  if (address === null || typeof address === 'string') throw new Error('The preview server has no port.');
-  project.provide('pageUrl', `http://127.0.0.1:${address.port}${SUB_PATH}`);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  project.provide('pageUrl', `http://127.0.0.1:${(server.address() as AddressInfo).port}${SUB_PATH}`);
   project.provide('pageFolder', outDir);
-  return async () => {
-    await server.close();
+  return () => {
+    server.closeAllConnections();
+    server.close();
     rmSync(outDir, { recursive: true, force: true });
   };
 }

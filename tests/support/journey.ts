@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type axe from 'axe-core';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright';
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright';
 import { test as base, expect, inject } from 'vitest';
 import { findBrowser } from '../../scripts/browser.mjs';
 
@@ -23,11 +23,20 @@ const TIMES_SLOWER = Number(process.env.SLOWER ?? 1);
  */
 export type Open = (fragment?: string, options?: BrowserContextOptions) => Promise<Visit>;
 
-async function visit(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<Visit> {
+/** Somebody's device, on which nothing is kept yet. `serviceWorkers` as for `Open`. */
+export async function newDevice(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
   const { serviceWorkers = 'block' } = options;
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options, serviceWorkers });
   // What is waited for comes some time: a slow machine is no failure.
   context.setDefaultTimeout(120_000);
+  // Nothing is fetched ahead where the connection asks to save: that would take longer than many a journey.
+  if (serviceWorkers === 'block')
+    await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+  return context;
+}
+
+async function visit(browser: Browser, fragment: string, options: BrowserContextOptions): Promise<Visit> {
+  const context = await newDevice(browser, options);
   const page = await context.newPage();
   if (TIMES_SLOWER > 1) {
     const session = await context.newCDPSession(page);
@@ -53,9 +62,6 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
       report(`${event.effectiveDirective} ${event.blockedURI} ${event.sample}`),
     );
   });
-  // Nothing is fetched ahead where the connection asks to save: that would take longer than many a journey.
-  if (serviceWorkers === 'block')
-    await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
   await page.goto(inject('pageUrl') + fragment);
   return { page, faults };
 }
@@ -66,7 +72,7 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
  */
 export const test = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
-  .extend('browser', { scope: 'file' }, async ({}, { onCleanup }): Promise<Browser> => {
+  .extend('browser', { scope: 'worker' }, async ({}, { onCleanup }): Promise<Browser> => {
     const browser = await chromium.launch({ ...findBrowser(), timeout: 120_000 });
     onCleanup(() => browser.close());
     return browser;

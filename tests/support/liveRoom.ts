@@ -1,10 +1,9 @@
 import type { Server } from 'node:http';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright';
-import { test as base, expect, inject } from 'vitest';
-import { findBrowser } from '../../scripts/browser.mjs';
+import type { BrowserContextOptions, Page } from 'playwright';
+import { expect, inject } from 'vitest';
 import { notesKeyOf } from '../../src/cli/live/guards.ts';
 import type { LiveOptions } from '../../src/cli/live/server.ts';
-import { LAPTOP, PHONE } from './journey.ts';
+import { LAPTOP, newDevice, PHONE, test } from './journey.ts';
 import { kill, SECRET, startLive } from './liveServer.ts';
 
 /** A live workshop on the built page: a wall and phones, each in a browser of its own. */
@@ -32,13 +31,7 @@ export async function expectSameRun(wall: Page, phones: readonly Page[]): Promis
   for (const phone of phones) await expect.poll(() => runOn(phone)).toBe(run);
 }
 
-export const liveTest = base
-  // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
-  .extend('browser', { scope: 'file' }, async ({}, { onCleanup }): Promise<Browser> => {
-    const browser = await chromium.launch({ ...findBrowser(), timeout: 120_000 });
-    onCleanup(() => browser.close());
-    return browser;
-  })
+export const liveTest = test
   /** What is special about the server. */
   .extend('served', (): Partial<LiveOptions> => ({}))
   .extend('room', async ({ browser, served }, { onCleanup }): Promise<LiveRoom> => {
@@ -49,11 +42,10 @@ export const liveTest = base
     onCleanup(async () => {
       await Promise.all(pages.map((one) => one.context().close()));
       if (server) await kill(server);
-      expect(faults).toEqual([]);
+      expect(faults, faults.join('\n')).toEqual([]);
     });
     const open = async (address: string, how: BrowserContextOptions = PHONE) => {
-      const context = await browser.newContext(how);
-      context.setDefaultTimeout(120_000);
+      const context = await newDevice(browser, how);
       const opened = await context.newPage();
       pages.push(opened);
       opened.on('pageerror', (error) => faults.push(error.stack ?? error.message));

@@ -24,7 +24,7 @@ test('a lesson in the site’s own folder has a short address, and comes anew ea
   const asked = openNamed('invoice', Response.json(LESSON));
   await screen.findByRole('heading', { name: LESSON.title });
   expect(String(asked.mock.calls[0]![0])).toMatch(/\/lessons\/invoice\.json$/);
-  expect(readLessons().map(({ key }) => key)).toEqual(['link-site-invoice']);
+  await expect.poll(() => readLessons().map(({ key }) => key)).toEqual(['link-site-invoice']);
 });
 
 test.each([

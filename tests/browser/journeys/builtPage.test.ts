@@ -69,3 +69,11 @@ test('a part that could not be fetched comes when one retries', async ({ open })
   ).toBe(true);
   faults.length = 0;
 });
+
+test('the browser of these journeys has all switched off that Playwright switches off', async ({ browser }) => {
+  const session = await browser.newBrowserCDPSession();
+  const { commandLine } = await session.send('SystemInfo.getInfo');
+  const lists = [...commandLine.matchAll(/--disable-features=(\S+)/g)].map(([, list]) => list!.split(','));
+  expect(lists.length).toBeGreaterThan(1);
+  expect(lists.at(-1)).toEqual(expect.arrayContaining(lists[0]!));
+});

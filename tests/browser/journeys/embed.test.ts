@@ -2,7 +2,15 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { BrowserContext, FrameLocator, Page } from 'playwright';
 import { inject } from 'vitest';
-import { accessibilityFaults, button, expect, test as journey, microsOf, ready } from '../../support/journey.ts';
+import {
+  accessibilityFaults,
+  button,
+  expect,
+  test as journey,
+  microsOf,
+  newDevice,
+  ready,
+} from '../../support/journey.ts';
 
 /** What a reader fetches who only scrolls by. */
 const MOST_FILES = 16;
@@ -25,8 +33,7 @@ const test = journey
     return blog;
   })
   .extend('context', async ({ browser }, { onCleanup }): Promise<BrowserContext> => {
-    const context = await browser.newContext({ viewport: { width: 1000, height: 700 } });
-    context.setDefaultTimeout(120_000);
+    const context = await newDevice(browser, { viewport: { width: 1000, height: 700 }, serviceWorkers: 'allow' });
     onCleanup(() => context.close());
     return context;
   });

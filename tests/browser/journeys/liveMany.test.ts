@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
 import { button, expect, LAPTOP, playable } from '../../support/journey.ts';
-import { expectSameRun, liveTest as test } from '../../support/liveRoom.ts';
+import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
 
 const HOST = 'http://workshop.example/';
-test.override('served', { secret: undefined, addresses: [HOST], site: HOST });
+const test = liveTest.extend('served', { secret: undefined, addresses: [HOST], site: HOST });
 
 test('each trainer on a host for many has phones of their own, also after its server was started anew', async ({
   room,

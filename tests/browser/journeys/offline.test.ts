@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import { button, expect, test as journey, LAPTOP, ready } from '../../support/journey.ts';
+import { button, expect, test as journey, LAPTOP, newDevice, ready } from '../../support/journey.ts';
 
 const TYPES: { readonly [extension: string]: string } = {
   '.css': 'text/css',
@@ -49,8 +49,7 @@ const test = journey
     return host;
   })
   .extend('page', async ({ browser }, { onCleanup }): Promise<Page> => {
-    const context = await browser.newContext(LAPTOP);
-    context.setDefaultTimeout(120_000);
+    const context = await newDevice(browser, { ...LAPTOP, serviceWorkers: 'allow' });
     onCleanup(() => context.close());
     return context.newPage();
   });

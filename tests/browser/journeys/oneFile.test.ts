@@ -6,7 +6,16 @@ import type { BrowserContext, Page } from 'playwright';
 import { inject } from 'vitest';
 import { ONE_FILE, oneFile, withOneFile } from '../../../scripts/oneFile.ts';
 import { worldIndex } from '../../../src/worlds/worldIndex.ts';
-import { button, expect, test as journey, LAPTOP, microsOf, playable, ready } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  test as journey,
+  LAPTOP,
+  microsOf,
+  newDevice,
+  playable,
+  ready,
+} from '../../support/journey.ts';
 
 const SITE = 'https://example.org/lockstep/';
 
@@ -23,8 +32,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
   const file = join(folder, ONE_FILE);
   const html = oneFile(inject('pageFolder'), SITE);
 
-  const site = await browser.newContext({ ...LAPTOP, serviceWorkers: 'block' });
-  site.setDefaultTimeout(120_000);
+  const site = await newDevice(browser, LAPTOP);
   const page = await site.newPage();
   const index = readFileSync(join(inject('pageFolder'), 'index.html'), 'utf8');
   await page.route(inject('pageUrl'), (route) =>
@@ -39,8 +47,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
   await (await download).saveAs(file);
   await site.close();
 
-  const context = await browser.newContext(LAPTOP);
-  context.setDefaultTimeout(120_000);
+  const context = await newDevice(browser, { ...LAPTOP, serviceWorkers: 'allow' });
   const faults: string[] = [];
   const address = pathToFileURL(file).href;
   context.on('request', (request) => {

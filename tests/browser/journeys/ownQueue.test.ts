@@ -62,5 +62,5 @@ test('whoever brings a log after a bad night asks at once what would have saved 
   await page.getByRole('button', { name: 'What would have saved them?' }).click();
   await page.getByText('32 of 40 done · 8 lost').waitFor();
   await page.getByRole('heading', { name: 'What would have saved it?' }).waitFor();
-  await page.getByRole('button', { name: /^Maximum attempts/ }).waitFor();
+  await button(page, 'Maximum attempts').waitFor();
 });

@@ -63,6 +63,7 @@ for (const [device, theme, options, least, discPx] of [
       expect(kill.y + kill.height).toBeLessThanOrEqual(height);
       expect(await excessWidth(page)).toBeLessThanOrEqual(0);
       expect(await accessibilityFaults(page), scenario).toEqual([]);
+      await page.close();
     }
   });
 }
@@ -114,6 +115,7 @@ for (const [device, viewport] of [
         await page.keyboard.press('Escape');
         await menu.waitFor({ state: 'detached' });
       }
+      await page.close();
     }
   });
 
@@ -147,6 +149,7 @@ test('what answers, appears or grows moves the stage by no pixel; a drawer narro
     const beside = (await stageOf(page).boundingBox())!;
     expect(beside.height).toBe(first!.height);
     expect(first!.width - beside.width).toBe(options === PHONE ? 0 : (await drawer.boundingBox())!.width);
+    await page.close();
   }
 });
 
@@ -168,6 +171,7 @@ test('an answer about the whole run leaves more than half of the stage in view, 
     const { y } = (await last.boundingBox())!;
     expect(y).toBeGreaterThan(seen.y);
     expect(y).toBeLessThan(seen.y + seen.height);
+    await page.close();
   }
 });
 

@@ -4,7 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inject } from 'vitest';
-import { button, expect, LAPTOP, playable, ready, test as visit } from '../../support/journey.ts';
+import { button, expect, LAPTOP, newDevice, playable, ready, test as visit } from '../../support/journey.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const SAMPLES = join(ROOT, 'tests/cases/own');
@@ -23,8 +23,7 @@ const test = visit.extend('watch', async ({ browser }, { onCleanup }) => {
     said += text;
   });
   await expect.poll(() => said).toContain('http://');
-  const context = await browser.newContext(LAPTOP);
-  context.setDefaultTimeout(120_000);
+  const context = await newDevice(browser, LAPTOP);
   const page = await context.newPage();
   onCleanup(async () => {
     await context.close();

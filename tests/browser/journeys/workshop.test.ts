@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
-import { arrived, button, expect } from '../../support/journey.ts';
+import { arrived, button, expect, LAPTOP, PHONE } from '../../support/journey.ts';
 import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.ts';
 
 const ANSWER = 'In a table, and nobody would notice.';
@@ -16,10 +16,12 @@ async function nextUntil(notes: Page, heading: RegExp): Promise<void> {
 }
 
 test('a trainer leads Workshop 1 from the first card to the last, with six phones', async ({ room }) => {
-  const wall = await room.openWall();
+  // The wall and the busiest phone fetch all parts ahead meanwhile, as they do in a room.
+  const wall = await room.openWall({ ...LAPTOP, serviceWorkers: 'allow' });
   const notes = await room.openNotes();
-  const phones = await Promise.all(Array.from({ length: 6 }, () => room.openPhone()));
-  const [first, second] = phones as [Page, Page];
+  const first = await room.openPhone({ ...PHONE, serviceWorkers: 'allow' });
+  const phones = [first, ...(await Promise.all(Array.from({ length: 5 }, () => room.openPhone())))];
+  const second = phones[1]!;
   await wall.getByRole('dialog').getByText('6 here').waitFor();
   await wall.keyboard.press('Escape');
   await notes.getByRole('button', { name: /^1\. / }).click();

@@ -2,7 +2,7 @@ import type { Mark } from './picture.ts';
 
 /** New marks in which each one that looks as before is the same object as before: it is not drawn again. */
 export function keepMarks(before: readonly Mark[] | undefined, after: readonly Mark[]): readonly Mark[] {
-  if (before === undefined) return after;
+  if (before === undefined || before === after) return after;
   const olds = new Map(before.map((mark, i) => [mark.key ?? i, mark]));
   const kept = after.map((mark, i) => keepMark(olds.get(mark.key ?? i), mark));
   return kept.length === before.length && kept.every((mark, i) => mark === before[i]) ? before : kept;

@@ -30,6 +30,9 @@ export const LEAST_PX = { x: 14, y: 12 } as const;
 
 export const CARD = { width: 50, height: 34 } as const;
 
+/** More cards than that are not remembered. */
+const KNOWN_MOST = 500;
+
 export const r = (value: number): number => Math.round(value * 10) / 10;
 export const inkOf = (tone: Tone): string => (tone === 'soft' ? 'var(--ink-soft)' : `var(--state-${tone}-text)`);
 export const softOfHue = (hue: number): string => onBoth('0.92 0.05', '0.33 0.06', hue);
@@ -49,6 +52,8 @@ export class Pen {
     readonly followedJob?: number,
     /** Jobs are coloured cards, not photos. */
     readonly isPlain = false,
+    /** What was drawn in cards before, with the same unit and least size: a card that only moves is not drawn again. */
+    private readonly known = new Map<string, readonly Mark[]>(),
   ) {}
 
   get marks(): readonly Mark[] {
@@ -100,13 +105,22 @@ export class Pen {
 
   /** What is drawn in `draw` is one, and moves and turns as one. `name`: who it is; the second of a name has another key. */
   group(name: string, attributes: Style, draw: () => void): void {
+    this.#groupOf(name, attributes, this.#drawnBy(draw));
+  }
+
+  #drawnBy(draw: () => void): readonly Mark[] {
     const outside = this.#marks;
-    let key = name;
-    while (outside.some((mark) => mark.key === key)) key += ' again';
     this.#marks = [];
     draw();
-    outside.push({ tag: 'g', key, attributes, marks: this.#marks });
+    const marks = this.#marks;
     this.#marks = outside;
+    return marks;
+  }
+
+  #groupOf(name: string, attributes: Style, marks: readonly Mark[]): void {
+    let key = name;
+    while (this.#marks.some((mark) => mark.key === key)) key += ' again';
+    this.#marks.push({ tag: 'g', key, attributes, marks });
   }
 
   /** An edge that fills or runs down with time, from the middle of its top, with the clock. */
@@ -129,6 +143,24 @@ export class Pen {
   card(job: JobLooks, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
     const u = this.unit * scale;
     const box = around({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * u, CARD.height * u);
+    this.cardPlaces.push({ jobId: job.id, box: around(at, box.width, box.height) });
+    if (job.hidden !== undefined) {
+      const edge = around(at, box.width + 3 * this.unit, box.height + 3 * this.unit);
+      this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
+    }
+    const { id, isPoison, isForNobody, deliveries, width } = job;
+    const looks = `${id} ${isPoison} ${isForNobody} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
+    let marks = this.known.get(looks);
+    if (marks === undefined) {
+      if (this.known.size >= KNOWN_MOST) this.known.clear();
+      marks = this.#drawnBy(() => this.#face(job, box, u, isGhost));
+      this.known.set(looks, marks);
+    }
+    this.#groupOf(`job ${id}`, { className: 'card', transform: `translate(${r(at.x)} ${r(at.y)})` }, marks);
+  }
+
+  /** What is seen of a card, about the origin. */
+  #face(job: JobLooks, box: Box, u: number, isGhost: boolean): void {
     const hue = hueOfItem(job.id);
     const edge = job.isPoison
       ? 'var(--state-failed)'
@@ -141,27 +173,20 @@ export class Pen {
       strokeWidth: r((job.isPoison ? 2.5 : 1.5) * this.unit),
       ...(isGhost && { strokeDasharray: '4 3' }),
     };
-    this.cardPlaces.push({ jobId: job.id, box: around(at, box.width, box.height) });
-    if (job.hidden !== undefined) {
-      const edge = around(at, box.width + 3 * this.unit, box.height + 3 * this.unit);
-      this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
+    if (job.id === this.followedJob) {
+      const halo = { fill: 'none', stroke: 'var(--accent)', strokeWidth: r(3 * this.unit) };
+      this.box(around({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
     }
-    this.group(`job ${job.id}`, { className: 'card', transform: `translate(${r(at.x)} ${r(at.y)})` }, () => {
-      if (job.id === this.followedJob) {
-        const halo = { fill: 'none', stroke: 'var(--accent)', strokeWidth: r(3 * this.unit) };
-        this.box(around({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
-      }
-      const isTwice = (job.deliveries ?? 1) > 1;
-      if (isGhost || job.isForNobody) {
-        if (isTwice) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
-        this.box(box, style, 5);
-        this.words({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });
-      } else {
-        if (isTwice) print(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
-        print(job, { x: 0, y: 0 }, this, { unit: u, edge: style, number: {} });
-      }
-      if (job.isPoison) this.cross({ x: box.x + box.width - u, y: box.y + u }, 5, true);
-    });
+    const isTwice = (job.deliveries ?? 1) > 1;
+    if (isGhost || job.isForNobody) {
+      if (isTwice) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
+      this.box(box, style, 5);
+      this.words({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });
+    } else {
+      if (isTwice) print(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
+      print(job, { x: 0, y: 0 }, this, { unit: u, edge: style, number: {} });
+    }
+    if (job.isPoison) this.cross({ x: box.x + box.width - u, y: box.y + u }, 5, true);
   }
 
   /** A cross for what failed; on a dot where it stands on something. */

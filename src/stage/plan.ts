@@ -1,8 +1,8 @@
-import type { Address } from '../kernel/types.ts';
+import type { Address, InFlight } from '../kernel/types.ts';
 import { flowsApart, type Island, islandsIn, parted, withShores } from './islands.ts';
 import type { Box, Point, Size } from './parts/box.ts';
 import { LEAST_PX } from './pen.ts';
-import type { Furniture, Mark, Room } from './picture.ts';
+import type { Furniture, Mark, Room, Traveller } from './picture.ts';
 import { placeRing } from './ring.ts';
 import type { Band, FigureSize, Group, Place, Span } from './stageWorld.ts';
 import type { Way } from './ways.ts';
@@ -28,9 +28,12 @@ export type Plan = {
   readonly links: Links;
   /** What was drawn last, so that what did not change is not drawn anew. Nobody's answer depends on it. */
   readonly memo: {
-    readonly drawn: Map<string, { readonly looks: string; readonly drawn: Furniture }>;
+    readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: Furniture }>;
     readonly ways: Map<string, Way | undefined>;
     readonly points: Map<string, readonly Point[]>;
+    readonly travellers: WeakMap<InFlight, Traveller>;
+    /** What is drawn in a card, by all that it depends on. */
+    readonly cards: Map<string, readonly Mark[]>;
     ground?: { readonly looks: string; readonly marks: readonly Mark[] };
   };
 };
@@ -95,7 +98,7 @@ export function plan(
     isCrowded,
     links,
     places: new Map(places.map((place) => [place.address, place])),
-    memo: { drawn: new Map(), ways: new Map(), points: new Map() },
+    memo: { drawn: new Map(), ways: new Map(), points: new Map(), travellers: new WeakMap(), cards: new Map() },
   };
 }
 

@@ -2,6 +2,7 @@ import type { Address, Micros, TraceEntry, WorldView } from '../kernel/types.ts'
 import { groundOf } from './ground.ts';
 import { sidesOf } from './islands.ts';
 import { keepMarks } from './keepMarks.ts';
+import { looksAlike } from './parts/looksAlike.ts';
 import { LEAST_PX, Pen } from './pen.ts';
 import type { Furniture, Picture, PictureNode, Room, Traveller } from './picture.ts';
 import { axisOf, fitsIn, type Plan, plan } from './plan.ts';
@@ -80,7 +81,7 @@ export function pictureOf(
   const moment = { view, fold: options.fold, isCompared: options.isCompared };
   const followedJob = options.selection?.kind === 'item' ? options.selection.id : undefined;
   const isPlain = world.hasPlainJobs?.(view) ?? false;
-  const penOf = () => new Pen(made.unit, made.leastPx, followedJob, isPlain);
+  const penOf = () => new Pen(made.unit, made.leastPx, followedJob, isPlain, made.memo.cards);
   const furniture: Furniture[] = [];
   const nodes: PictureNode[] = [];
   for (const { group, places } of made.groups) {
@@ -146,13 +147,12 @@ function drawn<More extends Pick<Furniture, 'box' | 'isRecord'>>(
   draw: (pen: Pen) => void,
   more: More,
 ): Furniture & More {
-  const text = JSON.stringify(looks);
   const known = memo.drawn.get(key);
-  if (known?.looks === text) return known.drawn as Furniture & More;
+  if (known !== undefined && looksAlike(known.looks, looks)) return known.drawn as Furniture & More;
   const pen = penOf();
   draw(pen);
   const marks = keepMarks(known?.drawn.marks, pen.marks);
   const made = { ...more, key, marks, gauges: pen.gauges, cards: pen.cardPlaces };
-  memo.drawn.set(key, { looks: text, drawn: made });
+  memo.drawn.set(key, { looks, drawn: made });
   return made;
 }

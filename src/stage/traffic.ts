@@ -1,5 +1,6 @@
 import type { Address, InFlight, Message, Micros, TraceEntry, WorldView } from '../kernel/types.ts';
 import { around, type Box, centreOf, contains, distance, overlap, type Point } from './parts/box.ts';
+import { looksAlike } from './parts/looksAlike.ts';
 import { CARD } from './pen.ts';
 import type { Face, Flow, Furniture, Traveller } from './picture.ts';
 import type { Plan } from './plan.ts';
@@ -38,12 +39,20 @@ export function traffic(
   const counts = new Map<string, { readonly way: Way; count: number; latencyMicros: number }>();
   for (const flight of view.inFlight()) {
     const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
-    const way = wayBetween(plan, from, to);
-    const face = way && world.faceOf(message, from, view);
-    if (way === undefined || face === undefined) continue;
+    const face = world.faceOf(message, from, view);
+    if (face === undefined) continue;
     const opacity = opacityOf(flight, face.isCourtesy === true, speed);
+    // One that looks as before is the same object as before: nobody is told of it again.
+    const known = plan.memo.travellers.get(flight);
+    const isSelected = isAbout(followedJob, face, message);
+    if (known?.opacity === opacity && known.isSelected === isSelected && looksAlike(known.face, face)) {
+      travellers.push(known);
+      continue;
+    }
+    const way = wayBetween(plan, from, to);
+    if (way === undefined) continue;
     if (opacity > 0) {
-      travellers.push({
+      const traveller: Traveller = {
         ...lookOf(plan, way, `${from}>${to}`, face, message, followedJob),
         key: `m${id}.${copy}`,
         kind: 'message',
@@ -52,7 +61,9 @@ export function traffic(
         endMicros: dueMicros,
         goneMicros: Number.MAX_SAFE_INTEGER,
         opacity,
-      });
+      };
+      plan.memo.travellers.set(flight, traveller);
+      travellers.push(traveller);
     } else if (face.isCourtesy !== true) {
       const key = `${from}>${to}`;
       const flow = counts.get(key) ?? { way, count: 0, latencyMicros: 0 };
@@ -66,13 +77,16 @@ export function traffic(
     const at = way.lengthPx > RATE_WIDTH * plan.unit ? { at: { x, y: y - 10 * plan.unit } } : undefined;
     return { key, d: way.d, count, latencyMicros: latencyMicros / count, ...at };
   });
-  return { travellers: travellers.toSorted((a, b) => rankOf(a) - rankOf(b)), flows };
+  return { travellers: [...travellers.filter(isCourtesy), ...travellers.filter((one) => !isCourtesy(one))], flows };
 }
 
 /** So long a way has room for its rate, in units. */
 const RATE_WIDTH = 130;
 
-const rankOf = ({ face }: Traveller): number => (face.isCourtesy ? 0 : 1);
+const isCourtesy = ({ face }: Traveller): boolean => face.isCourtesy === true;
+
+const isAbout = (job: number | undefined, face: Face, message: Message): boolean =>
+  job !== undefined && job === (face.job?.id ?? message.itemId ?? message.jobId);
 
 /** How strongly a message is drawn: 0 where it is too fast to follow, so that it becomes flow. Courtesies fade before. */
 function opacityOf({ held, dueMicros, sentMicros }: InFlight, isCourtesy: boolean, speed: number | undefined): number {
@@ -91,12 +105,11 @@ function lookOf(
   message: Message,
   followedJob: number | undefined,
 ): Pick<Traveller, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
-  const about = face.job?.id ?? message.itemId ?? message.jobId;
   return {
     face,
     points: pointsOf(plan, way, key, face),
     asidePx: face.form === 'card' ? 0 : ASIDE * plan.unit,
-    isSelected: followedJob !== undefined && about === followedJob,
+    isSelected: isAbout(followedJob, face, message),
     ...(face.job && { jobId: face.job.id }),
   };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Session } from '../playback/session.ts';
+import { afterPaint } from '../ui/afterPaint.ts';
 import { arrival, useHelpSection } from '../ui/index.ts';
-import { afterPaint } from './afterPaint.ts';
 import type { RoomActions } from './keyboard.ts';
 import { readStored, store } from './storage.ts';
 

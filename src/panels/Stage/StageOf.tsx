@@ -1,4 +1,5 @@
 import { type ComponentType, useId, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import type { Size } from '../../stage/parts/box.ts';
 import type { Room } from '../../stage/picture.ts';
 import type { StageWorld } from '../../stage/stage.ts';
 import { cx, lazyPart, VisuallyHidden } from '../../ui/index.ts';
@@ -9,9 +10,9 @@ import { Marks } from './Marks.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './Stage.module.css';
 import type { StageMenuProps } from './StageMenu.tsx';
-import { createShow, isCrowd, type Show } from './show.ts';
+import { createShow, type Show } from './show.ts';
 import { Table } from './Table.tsx';
-import { LIVELY_SPEED_MOST, useCanvas } from './useCanvas.ts';
+import { useCanvas } from './useCanvas.ts';
 import { usePressing } from './usePressing.ts';
 import { useRoom } from './useRoom.ts';
 import { useWalking } from './useWalking.ts';
@@ -61,7 +62,6 @@ function Drawing({
   useLayoutEffect(() => onShow?.(show), [onShow, show]);
   const { size, unit, ground, furniture, nodes } = useSyncExternalStore(show.subscribe, show.elements);
   const isPlaying = useSession((state) => state.playing);
-  const isLively = useSession((state) => state.playing && state.speed <= LIVELY_SPEED_MOST);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
   const apart = useCutPreview();
   const pointed = usePointing();
@@ -89,14 +89,16 @@ function Drawing({
     <>
       <svg className={cx(styles.ground, isLit && styles.dim)} viewBox={viewBox} aria-hidden="true" focusable="false">
         <Marks marks={ground} />
-        {furniture.map((one) => (
-          <Marks key={one.key} marks={one.marks} />
-        ))}
+        <g className={styles.inside}>
+          {furniture.map((one) => (
+            <Marks key={one.key} marks={one.marks} />
+          ))}
+        </g>
       </svg>
       {/* biome-ignore lint/a11y/useSemanticElements: a picture is no fieldset */}
       <svg
         ref={svg}
-        className={cx(styles.nodes, isLively && !isCrowd(nodes) && styles.lively, isLit && styles.lit)}
+        className={cx(styles.nodes, isLit && styles.lit)}
         viewBox={viewBox}
         role="group"
         aria-label="The stage. Choose a node to see what you can do to it"
@@ -117,7 +119,12 @@ function Drawing({
           />
         ))}
       </svg>
-      <div ref={canvas} className={cx(styles.canvas, isLit && styles.dim)} style={size} aria-hidden="true" />
+      <div
+        ref={canvas}
+        className={cx(styles.canvas, isLit && styles.dim)}
+        style={onWholePixels(size)}
+        aria-hidden="true"
+      />
       <span ref={probe} className={styles.probe} aria-hidden="true" />
       <Table nodes={nodes} isPlaying={isPlaying} />
       {asked && (
@@ -132,3 +139,9 @@ function Drawing({
     </>
   );
 }
+
+/** A canvas that is stretched by a part of a pixel would blur its words. */
+const onWholePixels = ({ width, height }: Size): Size => ({
+  width: Math.round(width * devicePixelRatio) / devicePixelRatio,
+  height: Math.round(height * devicePixelRatio) / devicePixelRatio,
+});

@@ -7,7 +7,7 @@ const drawnIn = new WeakMap<Element, readonly Drawn[]>();
 
 /**
  * Makes the children of an element look like these marks. A mark that is the same object as before is not looked at, and
- * one that has only moved keeps its element, so that it glides. Hundreds change in a second: as components they would cost
+ * one that has only moved keeps its element. While somebody scrubs, hundreds change in a second: as components they would cost
  * more than all else.
  */
 export function drawMarks(parent: SVGElement, marks: readonly Mark[]): void {

@@ -1,17 +1,20 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Point, Size } from '../../stage/parts/box.ts';
-import type { Flow, Gauge, Traveller } from '../../stage/picture.ts';
+import type { Flow, Gauge, Mark, Traveller } from '../../stage/picture.ts';
 import { standOn } from '../../stage/ways.ts';
 import { formatNumber } from '../../words/format.ts';
+import { type Change, changed } from './changes.ts';
 import { createFlows, type ShownFlow } from './flows.ts';
 import { shareOf } from './gauge.ts';
+import { createGlides, type Motion } from './glides.ts';
+import { createLayer } from './layer.ts';
 import { type Stand, standOf } from './motion.ts';
 import type { Resolve } from './paint.ts';
 import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
 
 /*
- * All that moves between two events: rings, messages, flows. It is drawn anew each frame, beside the page's own thread where the
- * browser can do that. So it knows neither the run nor the page's style: what a colour of the page is, is told.
+ * All that moves: rings, messages and flows, and while the run plays the figures, too. It is drawn each frame, beside the page's own
+ * thread where the browser can do that. So it knows neither the run nor the page's style: what a colour of the page is, is told.
  */
 
 /** Someone on the way, with the number of its look and of its way. */
@@ -24,9 +27,6 @@ export type Moving = Pick<
   /** The colour of what it leaves behind; absent where it leaves nothing. */
   readonly tail?: string | undefined;
 };
-
-/** What stood somewhere, and fades there. */
-export type Fading = Point & { readonly look: Id };
 
 /** What stays the same until the next event. */
 export type Scene = {
@@ -49,6 +49,12 @@ export type Now = {
   readonly areMoving: boolean;
 };
 
+/** A scene as it is told: what the scene before had, too, goes by its place there. */
+export type ToldScene = Omit<Scene, 'moving' | 'rings'> & {
+  readonly moving: readonly (Moving | number)[];
+  readonly rings: readonly (Gauge | number)[];
+};
+
 export type ToDrawing =
   /** What a colour or a font of the page's style is at present. */
   | { readonly is: 'style'; readonly css: string; readonly value: string }
@@ -57,10 +63,33 @@ export type ToDrawing =
   | { readonly is: 'newFonts' }
   /** These looks are needed no longer. */
   | { readonly is: 'forgotten'; readonly ids: readonly Id[] }
-  | { readonly is: 'scene'; readonly scene: Scene; readonly fading: readonly Fading[] }
+  | { readonly is: 'scene'; readonly scene: ToldScene }
+  /** The figures from now on, told from those before. Another `turn` begins with none. */
+  | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
+  /** The page shows them again. */
+  | { readonly is: 'noFigures' }
   | { readonly is: 'frame'; readonly now: Now }
   /** Another run: nothing of what was drawn is there any more. */
   | { readonly is: 'cleared' };
+
+export type FromDrawing =
+  /** It has the fonts, so it can paint figures. */
+  | { readonly is: 'ready' }
+  /** The figures of this turn are on the canvas. */
+  | { readonly is: 'painted'; readonly turn: number };
+
+type DrawingOptions = {
+  /** The wall time in milliseconds, by which things glide and flow. */
+  readonly clock?: () => number;
+  readonly say?: (message: FromDrawing) => void;
+};
+
+type Figures = {
+  readonly turn: number;
+  readonly glides: ReturnType<typeof createGlides>;
+  groups: readonly Mark[];
+  isSaid: boolean;
+};
 
 type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
@@ -69,12 +98,10 @@ const RATES_MOST = 10;
 /** So much of its way is seen behind what was lost, as a share: more would run through words. */
 const LOST_TAIL = 0.15;
 const TAIL_STEPS = 12;
-const FADING_MS = 160;
 
-/** `clock`: the wall time in milliseconds, by which things fade and flow. */
 export function createDrawing(
   canvas: HTMLCanvasElement | OffscreenCanvas,
-  clock = () => performance.now(),
+  { clock = () => performance.now(), say = () => {} }: DrawingOptions = {},
 ): (message: ToDrawing) => void {
   const pen = canvas.getContext('2d') as Pen | null;
   if (pen === null) return () => {};
@@ -83,7 +110,8 @@ export function createDrawing(
   const stamps = createStamps(resolve);
   const ways = new Map<Id, readonly Point[]>();
   const flows = createFlows();
-  const fading = new Set<Fading & { readonly sinceMs: number }>();
+  const layer = createLayer(resolve);
+  let figures: Figures | undefined;
   let outlines = new Map<string, Path2D>();
   let scene: Scene | undefined;
   let last: Now | undefined;
@@ -92,29 +120,24 @@ export function createDrawing(
     const [wide, high] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
     if (canvas.width !== wide || canvas.height !== high) [canvas.width, canvas.height] = [wide, high];
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-    pen.clearRect(0, 0, size.width, size.height);
+    pen.clearRect(0, 0, wide / ratio, high / ratio);
+    if (figures !== undefined) drawFigures(pen, figures, ratio);
     // While it stands still, each message can be followed.
     if (!now.isMoving) flows.clear();
     const passing = flows.look(rest.flows, clock());
     for (const flow of passing) drawFlow(pen, flow, passing.length <= RATES_MOST, rest.unit, resolve);
-    drawFading(pen);
-    // Who goes to a new place is drawn by the browser; what belongs to them waits until everybody has arrived.
-    if (now.areMoving) return;
+    // What belongs to those who go to a new place waits until everybody has arrived.
+    if (now.areMoving || figures?.glides.areMoving(clock())) return;
     for (const ring of rings) drawRing(pen, ring, outlines.get(ring.d)!, now, resolve);
     for (const one of moving) drawMoving(pen, one, now, { ratio, unit: rest.unit });
     pen.globalAlpha = 1;
   }
 
-  function drawFading(pen: Pen): void {
-    const nowMs = clock();
-    for (const one of fading) {
-      const stamp = stamps.get(one.look);
-      const left = 1 - (nowMs - one.sinceMs) / FADING_MS;
-      pen.globalAlpha = Math.max(0, left);
-      if (left > 0 && stamp !== undefined) setDown(pen, stamp, one);
-      else fading.delete(one);
-    }
-    pen.globalAlpha = 1;
+  function drawFigures(pen: Pen, own: Figures, ratio: number): void {
+    const { width, height } = canvas;
+    pen.drawImage(layer.with(own.glides.at(clock()), { width, height }, ratio), 0, 0, width / ratio, height / ratio);
+    if (!own.isSaid) say({ is: 'painted', turn: own.turn });
+    own.isSaid = true;
   }
 
   function drawMoving(pen: Pen, one: Moving, now: Now, { ratio, unit }: Pick<Scene, 'ratio' | 'unit'>): void {
@@ -143,22 +166,35 @@ export function createDrawing(
         return;
       case 'newFonts':
         stamps.redraw();
+        layer.forget();
+        say({ is: 'ready' });
         if (scene !== undefined && last !== undefined) draw(pen, scene, last);
         return;
       case 'scene': {
         const olds = outlines;
-        scene = message.scene;
+        const { moving, rings } = message.scene;
+        scene = { ...message.scene, moving: whole(scene?.moving, moving), rings: whole(scene?.rings, rings) };
         outlines = new Map(scene.rings.map(({ d }) => [d, olds.get(d) ?? new Path2D(d)]));
-        for (const one of message.fading) fading.add({ ...one, sinceMs: clock() });
         return;
       }
+      case 'figures':
+        if (figures?.turn !== message.turn) {
+          figures = { turn: message.turn, glides: createGlides(), groups: [], isSaid: false };
+          layer.forget();
+        }
+        figures.groups = changed(figures.groups, message.changes);
+        figures.glides.set(figures.groups, message.motion, clock());
+        return;
+      case 'noFigures':
+        figures = undefined;
+        return;
       case 'frame':
         last = message.now;
         if (scene !== undefined) draw(pen, scene, last);
         return;
       case 'cleared':
         scene = undefined;
-        fading.clear();
+        figures = undefined;
         flows.clear();
         pen.setTransform(1, 0, 0, 1, 0, 0);
         pen.clearRect(0, 0, canvas.width, canvas.height);
@@ -166,6 +202,9 @@ export function createDrawing(
     }
   };
 }
+
+const whole = <One extends object>(before: readonly One[] | undefined, told: readonly (One | number)[]): One[] =>
+  told.map((one) => (typeof one === 'number' ? before![one]! : one));
 
 /** On whole pixels of the screen where their ratio is given. */
 function setDown(pen: Pen, { image, sidePx }: Stamp, { x, y }: Point, ratio?: number): void {

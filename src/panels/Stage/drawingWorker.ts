@@ -4,23 +4,37 @@ import { createDrawing, type ToDrawing } from './drawing.ts';
 
 /* Draws the stage's canvas beside the page's own thread. The first message is the canvas. */
 
-let hear: ((message: ToDrawing) => void) | undefined;
+let hear = (_: ToDrawing) => {};
+let frame: ToDrawing | undefined;
+
+/** Where frames come faster than they are drawn, only the last one is. */
+function hearSoon(message: ToDrawing): void {
+  if (message.is !== 'frame') return hear(message);
+  if (frame === undefined)
+    setTimeout(() => {
+      const last = frame!;
+      frame = undefined;
+      hear(last);
+    });
+  frame = message;
+}
+
+/** A worker has none of the page's fonts. Digits are equally wide, as on the page. Without them the page keeps its figures. */
+async function loadFonts(): Promise<void> {
+  const { fonts } = self as unknown as { readonly fonts: FontFaceSet };
+  const all = [
+    new FontFace('Inter Variable', `url(${wordsFont})`, { weight: '100 900', featureSettings: '"tnum"' }),
+    new FontFace('JetBrains Mono Variable', `url(${numbersFont})`, { weight: '100 800' }),
+  ];
+  for (const font of all) fonts.add(font);
+  await Promise.all(all.map((font) => font.load()));
+}
 
 self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly ToDrawing[]>) => {
-  if (data instanceof OffscreenCanvas) hear = createDrawing(data);
-  else for (const message of data) hear?.(message);
-});
-
-// A worker has none of the page's fonts.
-const { fonts } = self as unknown as { readonly fonts: FontFaceSet };
-for (const [name, file, weight] of [
-  ['Inter Variable', wordsFont, '100 900'],
-  ['JetBrains Mono Variable', numbersFont, '100 800'],
-] as const) {
-  const font = new FontFace(name, `url(${file})`, { weight });
-  fonts.add(font);
-  font.load().then(
-    () => hear?.({ is: 'newFonts' }),
+  if (!(data instanceof OffscreenCanvas)) return data.forEach(hearSoon);
+  hear = createDrawing(data, { say: (message) => self.postMessage(message) });
+  loadFonts().then(
+    () => hear({ is: 'newFonts' }),
     () => {},
   );
-}
+});

@@ -1,3 +1,4 @@
+import { stepsOf } from '../../stage/parts/transform.ts';
 import type { Mark } from '../../stage/picture.ts';
 
 /** What a colour or a font of the page's style is at present, as a canvas understands it. */
@@ -39,6 +40,8 @@ function colour(context: Brush, attributes: Mark['attributes'], resolve: Resolve
   context.lineWidth = Number(attributes.strokeWidth ?? 1);
   context.lineCap = (attributes.strokeLinecap ?? 'butt') as CanvasLineCap;
   context.lineJoin = (attributes.strokeLinejoin ?? 'miter') as CanvasLineJoin;
+  // As in SVG; a canvas would allow 10.
+  context.miterLimit = 4;
   if (strokeDasharray !== undefined) context.setLineDash(String(strokeDasharray).split(/[ ,]+/).map(Number));
   context.stroke(path);
 }
@@ -69,10 +72,9 @@ function box(x: number, y: number, width: number, height: number, radius: number
   return path;
 }
 
-/** `translate`, `rotate` in degrees and `scale`, as an attribute of SVG writes them. */
 function transform(context: Brush, text: string): void {
-  for (const [, name, inside] of text.matchAll(/(\w+)\(([^)]*)\)/g)) {
-    const [a = 0, b] = inside!.split(/[ ,]+/).map(Number);
+  for (const { name, numbers } of stepsOf(text)) {
+    const [a = 0, b] = numbers;
     if (name === 'translate') context.translate(a, b ?? 0);
     else if (name === 'rotate') context.rotate((a * Math.PI) / 180);
     else if (name === 'scale') context.scale(a, b ?? a);

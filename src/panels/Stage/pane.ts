@@ -32,7 +32,7 @@ export function createPane(
   const room = { width: size.width, height: size.height - top };
   const show = createShow(session, stage, { size: room, unit: 1, insets: { top: EDGE_PX, bottom: 0 } });
   const moving = document.createElement('canvas');
-  const pen = createCanvas({ tell: createDrawing(moving, clock), end() {} }, resolve, () => ratio);
+  const pen = createCanvas({ tell: createDrawing(moving, { clock }) }, resolve, () => ratio);
   let adopted: unknown;
 
   function drawHead(brush: CanvasRenderingContext2D): void {
@@ -57,7 +57,7 @@ export function createPane(
       const { viewMicros, playing, meant } = session.getState();
       show.renew();
       const picture = show.picture();
-      if (picture !== adopted) pen.adopt(picture, false);
+      if (picture !== adopted) pen.adopt(picture);
       adopted = picture;
       pen.draw({ viewMicros, inSteps: false, isMoving: playing, areMoving: false });
       if (label !== undefined) drawHead(brush);

@@ -3,17 +3,15 @@ import { recentDropsOf } from '../../playback/folds.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Box, Size } from '../../stage/parts/box.ts';
-import type { Furniture, Picture, Room } from '../../stage/picture.ts';
+import type { Furniture, Picture, PictureNode, Room } from '../../stage/picture.ts';
 import { quietPlace } from '../../stage/quietPlace.ts';
 import { type Plan, pictureOf, planKey, planStage, type StageOptions, type StageWorld } from '../../stage/stage.ts';
 
 /** What React draws of a picture: only events change it, and never all of it. */
 export type Elements = Pick<Picture, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
 
-/** More nodes than that are a crowd: single cards no longer glide, and elements are drawn less often. */
-const CROWD = 24;
-export const isCrowd = (nodes: readonly unknown[]): boolean => nodes.length > CROWD;
-const BEAT_MS = 100;
+/** While the canvas has the figures, what is said of the nodes is renewed this often: nobody listens faster. */
+const SAID_EVERY_MS = 1_000;
 /** From the edge of the stage to what floats on it, in units. */
 const FLOAT_MARGIN = 8;
 
@@ -30,6 +28,9 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
   let seen: Seen | undefined;
   let picture: Picture;
   let elements: Elements;
+  /** From which picture they were taken, and when. */
+  let taken: { readonly picture: Picture; readonly atMs: number; readonly isWhole: boolean } | undefined;
+  let isPainted = () => false;
 
   function draw(state: Seen): Picture {
     const { frame, selection, playing, speed } = state;
@@ -53,15 +54,30 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
 
   /** Makes a new picture if anything happened. */
   function renew(): void {
+    takePicture();
+    takeElements();
+  }
+
+  function takePicture(): void {
     const { frame, selection, playing, speed, scenario } = session.getState();
     const state: Seen = { frame, selection, playing, speed, scenario };
     // Of another world this stage knows nobody; it is about to be taken away.
     if (seen !== undefined && (isSame(seen, state) || scenario.world !== world.id)) return;
     seen = state;
     picture = draw(state);
+  }
+
+  /** While the canvas has the figures, their elements stay as they are: only what can be pressed and heard follows the run. */
+  function takeElements(): void {
+    const isWhole = taken === undefined || !isPainted();
+    if (taken?.picture === picture && (taken.isWhole || !isWhole)) return;
     const { size, unit, ground } = picture;
-    const furniture = kept(elements?.furniture, picture.furniture);
-    const nodes = kept(elements?.nodes, picture.nodes);
+    const atMs = performance.now();
+    const isEarly = !isWhole && atMs - taken!.atMs < SAID_EVERY_MS;
+    if (isEarly && ground === elements.ground && standAlike(elements.nodes, picture.nodes)) return;
+    taken = { picture, atMs, isWhole };
+    const furniture = isWhole ? kept(elements?.furniture, picture.furniture) : elements.furniture;
+    const nodes = isWhole ? kept(elements?.nodes, picture.nodes) : said(elements.nodes, picture.nodes);
     const next = { size, unit, ground, furniture, nodes };
     if (elements === undefined || LISTS.some((list) => !isSameList(elements[list], next[list]))) elements = next;
   }
@@ -69,6 +85,10 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
 
   return {
     renew,
+    /** Says how to know whether the canvas has the figures. */
+    leaveFigures(when: () => boolean): void {
+      isPainted = when;
+    },
     /** Whether the run is one of this stage's world. */
     isHere: () => session.getState().scenario.world === world.id,
     picture: () => picture,
@@ -98,14 +118,10 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     elements: () => elements,
     subscribe(tell: () => void): () => void {
       let told = elements;
-      let toldMs = 0;
-      return session.subscribe(({ playing }) => {
+      return session.subscribe(() => {
         renew();
-        // The elements of a crowd are drawn on the panels' beat while it plays; the canvas follows each frame.
-        const isEarly = playing && isCrowd(elements.nodes) && performance.now() - toldMs < BEAT_MS;
-        if (elements === told || isEarly) return;
+        if (elements === told) return;
         told = elements;
-        toldMs = performance.now();
         tell();
       });
     },
@@ -120,6 +136,19 @@ function kept<One extends Furniture>(before: readonly One[] | undefined, after: 
     return old !== undefined && isDrawnAlike(old, one) ? old : one;
   });
 }
+
+/** The nodes as they are now, with the marks that they had. */
+function said(before: readonly PictureNode[], after: readonly PictureNode[]): readonly PictureNode[] {
+  const olds = new Map(before.map((one) => [one.key, one]));
+  return kept(
+    before,
+    after.map((one) => ({ ...one, marks: olds.get(one.key)?.marks ?? [] })),
+  );
+}
+
+/** Nobody has come, gone or moved, and nobody has another role. */
+const standAlike = (a: readonly PictureNode[], b: readonly PictureNode[]): boolean =>
+  a.length === b.length && a.every(({ box, role }, i) => box === b[i]!.box && role === b[i]!.role);
 
 const isDrawnAlike = (a: Furniture, b: Furniture): boolean =>
   a === b ||

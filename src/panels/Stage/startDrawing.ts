@@ -1,7 +1,9 @@
-import type { ToDrawing } from './drawing.ts';
+import type { FromDrawing, ToDrawing } from './drawing.ts';
 
 export type Drawing = {
   readonly tell: (message: ToDrawing) => void;
+  /** Whether it can paint figures. */
+  readonly isReady: () => boolean;
   readonly end: () => void;
 };
 
@@ -9,16 +11,23 @@ export type Drawing = {
  * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that.
  * `onAnew`: another one draws now, who knows nothing yet.
  */
-export function startDrawing(host: HTMLElement, onAnew: () => void): Drawing {
+export function startDrawing(host: HTMLElement, onAnew: () => void, onPainted: (turn: number) => void): Drawing {
   let canvas = document.createElement('canvas');
   host.append(canvas);
   let isOver = false;
   let hear: ((messages: readonly ToDrawing[]) => void) | undefined;
   let stop = () => {};
+  let isReady = false;
+  const say = (message: FromDrawing) => {
+    if (message.is === 'ready') isReady = true;
+    else onPainted(message.turn);
+  };
   const drawHere = async () => {
     const { createDrawing } = await import('./drawing.ts');
     if (isOver) return;
-    const draw = createDrawing(canvas);
+    const draw = createDrawing(canvas, { say });
+    // Here it has those of the page.
+    draw({ is: 'newFonts' });
     hear = (messages) => messages.forEach(draw);
     onAnew();
   };
@@ -29,8 +38,10 @@ export function startDrawing(host: HTMLElement, onAnew: () => void): Drawing {
     worker.postMessage(far, [far]);
     hear = (messages) => worker.postMessage(messages);
     stop = () => worker.terminate();
+    worker.addEventListener('message', ({ data }) => say(data));
     worker.addEventListener('error', () => {
       stop();
+      isReady = false;
       hear = undefined;
       const other = document.createElement('canvas');
       canvas.replaceWith(other);
@@ -47,6 +58,7 @@ export function startDrawing(host: HTMLElement, onAnew: () => void): Drawing {
       hear?.(waiting);
       waiting = [];
     },
+    isReady: () => isReady,
     end() {
       isOver = true;
       stop();

@@ -59,7 +59,7 @@ export function torn(job: JobLooks, { x, y }: Point, pen: Pen): void {
   const back = TEAR.toReversed()
     .map(([tx, ty]) => `L${r((tx + GAP) * u)} ${r(ty * u)}`)
     .join('');
-  pen.group(`job ${job.id}`, { className: 'card', transform: `translate(${r(x)} ${r(y)}) rotate(${lean})` }, () => {
+  pen.group(`job ${job.id}`, { className: 'torn', transform: `translate(${r(x)} ${r(y)}) rotate(${lean})` }, () => {
     print({ id: job.id }, { x: 0, y: 0 }, pen, { unit: u, edge: style, number: { tone: 'failed' } });
     pen.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: r(u) });
     const line = { fill: 'none', ...style, strokeWidth: r(1.3 * u) };

@@ -45,6 +45,7 @@ import {
   type ImageWorker,
   type WorkTracker,
 } from './protocol/index.ts';
+import type { QueueMessage } from './protocol/queueMessage.ts';
 
 /** Whether the jobs are those of a real queue. */
 const isOfRecord = (view: WorldView): boolean =>
@@ -233,9 +234,13 @@ function laterIn(view: WorldView): NonNullable<LaneLooks['later']> {
     }),
   );
   const coming = new Set(view.inFlight().map(({ message }) => message.messageId));
-  return [...queue.messages.values()]
-    .filter(({ state, messageId }) => state === 'delayed' || (state === 'inFlight' && !held.has(messageId)))
-    .filter(({ messageId }) => !coming.has(messageId))
+  const later: QueueMessage[] = [];
+  queue.messages.forEach((message) => {
+    const { state, messageId } = message;
+    const isLater = state === 'delayed' || (state === 'inFlight' && !held.has(messageId));
+    if (isLater && !coming.has(messageId)) later.push(message);
+  });
+  return later
     .toSorted((a, b) => a.visibleMicros - b.visibleMicros)
     .slice(0, SHOWN_MOST)
     .map(({ item, receiveCount, hiddenMicros, visibleMicros }) => ({
@@ -249,7 +254,8 @@ const hasTray = ({ parameters }: WorldView): boolean =>
   (parameters.poisonItems as readonly number[]).length > 0 ||
   (parameters.retryStrategy !== 'none' && parameters.maxReceiveCount !== 0);
 
-function queueLooks(view: WorldView): LaneLooks {
+/** The jobs that wait in the queue, the next one first. */
+function lineIn(view: WorldView): Pick<LaneLooks, 'jobs' | 'count'> {
   const queue = dataOf<BrokerDisk>(view, BROKER);
   const jobs: JobLooks[] = [];
   for (const id of queue?.line ?? []) {
@@ -257,13 +263,16 @@ function queueLooks(view: WorldView): LaneLooks {
     const message = queue!.messages.get(id);
     if (message !== undefined) jobs.push(jobOf(message.item, message.receiveCount + 1));
   }
+  return { jobs, count: queue?.line.size ?? 0 };
+}
+
+function queueLooks(view: WorldView): LaneLooks {
   const { status, state } = view.process(BROKER)!;
   const isFull = status === 'up' && state.endsWith('full');
   const body = status === 'up' ? (isFull ? 'full' : undefined) : status;
   return {
     title: body === undefined ? 'queue' : `queue: ${body}`,
-    jobs,
-    count: queue?.line.size ?? 0,
+    ...lineIn(view),
     emptyWords: 'empty',
     isDead: status === 'crashed',
     later: laterIn(view),
@@ -275,10 +284,20 @@ const lettersIn = (view: WorldView): JobLooks[] =>
     jobOf(item),
   );
 
-const resultsIn = (view: WorldView): JobLooks[] =>
-  [...(dataOf<ResultStoreData>(view, RESULT_STORE)?.ledger.values() ?? [])]
-    .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
-    .toSorted((a, b) => a.id - b.id);
+/** By the ledger, which changes far less often than the picture. */
+const results = new WeakMap<ResultStoreData['ledger'], readonly JobLooks[]>();
+
+function resultsIn(view: WorldView): readonly JobLooks[] {
+  const { ledger } = dataOf<ResultStoreData>(view, RESULT_STORE) ?? {};
+  if (ledger === undefined) return [];
+  const jobs =
+    results.get(ledger) ??
+    [...ledger.values()]
+      .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
+      .toSorted((a, b) => a.id - b.id);
+  results.set(ledger, jobs);
+  return jobs;
+}
 
 /** What a worker does, in one short word. */
 const WORDS: { readonly [state: string]: string } = {
@@ -363,7 +382,7 @@ function saidOf(process: ProcessView, view: WorldView): Said {
   });
   switch (process.kind) {
     case 'broker': {
-      const { jobs, count } = queueLooks(view);
+      const { jobs, count } = lineIn(view);
       const { delayed = 0, inFlight = 0 } = dataOf<BrokerDisk>(view, BROKER) ?? {};
       const ids = jobs.map(({ id }) => id);
       return say(`${count} waiting, ${inFlight} in flight, ${delayed} delayed`, ids, count);

@@ -127,11 +127,94 @@ function quietSession(): { readonly session: Session; readonly frameMs: number }
   return { session, frameMs: gapMicros / 1_000 / session.getState().speed / 32 };
 }
 
+const isPainted = () => host.querySelector('[data-painted]') !== null;
+
+/** Lets frames pass, in which the run hardly moves, until the canvas has the figures. */
+async function untilPainted(session: Session): Promise<void> {
+  await expect
+    .poll(() => {
+      session.getState().advance(0.001 / session.getState().speed);
+      return isPainted();
+    })
+    .toBe(true);
+}
+
+async function pixelsOf(png: string): Promise<ImageData> {
+  const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (letter) => letter.charCodeAt(0))]));
+  const pen = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+  pen.drawImage(image, 0, 0);
+  return pen.getImageData(0, 0, image.width, image.height);
+}
+
+/** How many pixels of two pictures differ by more than a soft edge does, or a letter that stands a part of a pixel aside. */
+async function differing(one: string, other: string): Promise<number> {
+  const [a, b] = [await pixelsOf(one), await pixelsOf(other)];
+  const near = [-1, 0, 1].flatMap((down) => [-1, 0, 1].map((right) => 4 * (down * a.width + right)));
+  const isIn = ({ data }: ImageData, at: number, green: number) =>
+    near.some((by) => Math.abs(data[at + by]! - green) <= 96);
+  let count = 0;
+  for (let at = 1; at < a.data.length; at += 4)
+    if (a.data[at] !== b.data[at] && !(isIn(b, at, a.data[at]!) && isIn(a, at, b.data[at]!))) count++;
+  return count;
+}
+
+test.for([
+  ['naive', 9_000, workQueueStage],
+  ['kill-the-leader', 900, replicatedQueueStage],
+] as const)(
+  '%s looks the same when the canvas takes over its figures, and when it gives them back',
+  async ([preset, opensAtMs, world]) => {
+    const session = sessionOf(preset, { script: [], stops: [], opensAtMs });
+    // At this speed every message is seen, as it is while the run stands.
+    session.getState().setSpeed(0.001);
+    await show(session, world);
+    session.getState().play();
+    await untilPainted(session);
+    session.getState().pause();
+    expect(isPainted()).toBe(false);
+    const hidden = document.createElement('style');
+    hidden.textContent = 'svg { visibility: hidden }';
+    /** What the canvas alone draws is far less than the whole picture. */
+    const hasFigures = async () => {
+      const whole = await drawnNow();
+      host.append(hidden);
+      const alone = await drawnNow();
+      hidden.remove();
+      return (await differing(whole, alone)) < 1_000;
+    };
+    await expect.poll(hasFigures).toBe(false);
+    const standing = await drawnNow();
+    session.getState().play();
+    await untilPainted(session);
+    expect(await hasFigures()).toBe(true);
+    expect(await differing(standing, await drawnNow())).toBeLessThan(40);
+  },
+);
+
+test('while the canvas has the figures, their elements rest, names follow the run, and a pause shows what is so', async () => {
+  const session = sessionOf('naive', { script: [], stops: [] });
+  await show(session, workQueueStage);
+  session.getState().play();
+  await untilPainted(session);
+  const figures = () => [...host.querySelectorAll('[data-address] [aria-hidden]')].map((one) => one.innerHTML).join();
+  const before = figures();
+  session.getState().perform({ do: 'crash', target: 'worker-2' });
+  await expect
+    .poll(() => {
+      session.getState().advance(1);
+      return page.getByRole('button', { name: /^Worker 2, crashed/ }).query();
+    })
+    .not.toBeNull();
+  expect(figures()).toBe(before);
+  session.getState().pause();
+  await expect.element(page.getByText('crashed', { exact: true }).first()).toBeVisible();
+  expect(figures()).toContain('>crashed<');
+});
+
 test('between two events nothing in the elements of the stage changes, while the canvas is drawn', async () => {
   const { session, frameMs } = quietSession();
   await show(session, replicatedQueueStage);
-  // The worker gives it its size when it first draws.
-  await expect.poll(() => host.querySelector('canvas')!.width).toBeGreaterThan(1_000);
+  await untilPainted(session);
   const changes: MutationRecord[] = [];
   const observer = new MutationObserver((records) => changes.push(...records));
   observer.observe(host, { subtree: true, childList: true, attributes: true, characterData: true });

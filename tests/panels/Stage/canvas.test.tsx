@@ -1,8 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { createCanvas } from '../../../src/panels/Stage/canvas.ts';
-import type { ToDrawing } from '../../../src/panels/Stage/drawing.ts';
+import { changed } from '../../../src/panels/Stage/changes.ts';
+import type { Moving, ToDrawing } from '../../../src/panels/Stage/drawing.ts';
 import { createShow } from '../../../src/panels/Stage/show.ts';
 import { startDrawing } from '../../../src/panels/Stage/startDrawing.ts';
+import type { Gauge, Mark } from '../../../src/stage/picture.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
 import { sessionOf } from '../withSession.tsx';
 
@@ -19,13 +21,14 @@ function listening() {
   const session = sessionOf('naive');
   const show = createShow(session, stage, ROOM);
   let told: ToDrawing[] = [];
-  const canvas = createCanvas({ tell: (message) => told.push(message), end() {} }, (css) => `resolved ${css}`);
+  const canvas = createCanvas({ tell: (message) => told.push(message) }, (css) => `resolved ${css}`);
   return {
     canvas,
+    show,
     at(ms: number) {
       session.getState().seek(ms * 1_000);
       show.renew();
-      canvas.adopt(show.picture(), true);
+      canvas.adopt(show.picture());
     },
     take<Kind extends ToDrawing['is']>(is: Kind) {
       const those = told.filter((message): message is Extract<ToDrawing, { is: Kind }> => message.is === is);
@@ -36,8 +39,11 @@ function listening() {
 }
 
 it('tells looks, ways and colours once, and before the scene that needs them', () => {
-  const { at, take, canvas } = listening();
+  const { at, take, canvas, show } = listening();
   const [looks, ways, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
+  let moving: readonly Moving[] = [];
+  let rings: readonly Gauge[] = [];
+  let toldAgain = 0;
   for (let ms = 0; ms < 10_000; ms += 50) {
     at(ms);
     for (const { id } of take('look')) expect(looks.has(id) || !looks.add(id)).toBe(false);
@@ -47,12 +53,19 @@ it('tells looks, ways and colours once, and before the scene that needs them', (
       expect(value).toBe(`resolved ${css}`);
       styles.add(css);
     }
-    const [{ scene, fading }] = take('scene') as [Extract<ToDrawing, { is: 'scene' }>];
-    for (const one of [...scene.moving, ...fading]) expect(looks).toContain(one.look);
-    for (const { way } of scene.moving) expect(ways).toContain(way);
-    for (const { colour } of scene.rings) expect(styles).toContain(colour);
+    const [{ scene }] = take('scene') as [Extract<ToDrawing, { is: 'scene' }>];
+    toldAgain += scene.moving.filter((one) => typeof one === 'number').length;
+    moving = scene.moving.map((one) => (typeof one === 'number' ? moving[one]! : one));
+    rings = scene.rings.map((one) => (typeof one === 'number' ? rings[one]! : one));
+    const { travellers, nodes } = show.picture();
+    expect(moving.map(({ endMicros }) => endMicros)).toEqual(travellers.map(({ endMicros }) => endMicros));
+    expect(rings).toEqual(nodes.flatMap(({ gauges }) => gauges));
+    for (const { look } of moving) expect(looks).toContain(look);
+    for (const { way } of moving) expect(ways).toContain(way);
+    for (const { colour } of rings) expect(styles).toContain(colour);
   }
   expect(looks.size).toBeGreaterThan(10);
+  expect(toldAgain).toBeGreaterThan(10);
   canvas.drawAnew();
   expect(
     take('forgotten')
@@ -60,6 +73,26 @@ it('tells looks, ways and colours once, and before the scene that needs them', (
       .sort(),
   ).toEqual([...looks].sort());
   expect(take('style').length).toBeGreaterThan(5);
+});
+
+it('tells of figures only what has changed, and nothing while none has', () => {
+  const { at, take, canvas, show } = listening();
+  let groups: readonly Mark[] = [];
+  let [toldLength, wholeLength] = [0, 0];
+  for (let ms = 0; ms < 10_000; ms += 50) {
+    at(ms);
+    canvas.paintFigures('all');
+    for (const { changes } of take('figures')) {
+      groups = changed(groups, structuredClone(changes));
+      toldLength += JSON.stringify(changes).length;
+      wholeLength += JSON.stringify(groups).length;
+    }
+    const { furniture, nodes } = show.picture();
+    expect(groups.map(({ marks }) => marks)).toEqual([...furniture, ...nodes].map(({ marks }) => marks));
+    canvas.paintFigures('all');
+    expect(take('figures')).toEqual([]);
+  }
+  expect(toldLength).toBeLessThan(wholeLength / 4);
 });
 
 it('draws here where the worker cannot start, and tells everything anew', async () => {
@@ -84,7 +117,7 @@ it('draws here where the worker cannot start, and tells everything anew', async 
   const getContext = vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
   const host = document.createElement('div');
   const onAnew = vi.fn();
-  const drawing = startDrawing(host, onAnew);
+  const drawing = startDrawing(host, onAnew, () => {});
   const first = host.firstElementChild;
   const cleared = { is: 'forgotten', ids: [1] } as const;
   drawing.tell(cleared);

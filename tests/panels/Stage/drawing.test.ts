@@ -77,7 +77,7 @@ function drawing() {
     hear,
     show(scene: Partial<Scene>, now: Partial<Now> = {}) {
       drawn = [];
-      hear({ is: 'scene', scene: { ...SCENE, ...scene }, fading: [] });
+      hear({ is: 'scene', scene: { ...SCENE, ...scene } });
       hear({ is: 'frame', now: { ...NOW, ...now } });
       return drawn;
     },
@@ -106,17 +106,13 @@ it('fills a ring with time, in the colour that was told', () => {
   expect(show({ rings: [{ ...ring, shows: 'left' }], moving: [CARD] }, { areMoving: true })).toEqual([]);
 });
 
-it('lets a card fade where it stood, and then forgets it', () => {
-  const { hear } = drawing();
-  hear({ is: 'scene', scene: SCENE, fading: [{ look: 1, x: 30, y: 30 }] });
-  const later = (ms: number) => {
-    drawn = [];
-    vi.advanceTimersByTime(ms);
-    hear({ is: 'frame', now: NOW });
-    return drawn;
-  };
-  expect(later(80)).toEqual(['image 20 20 at 0.5']);
-  expect(later(80)).toEqual([]);
+it('takes over from the scene before what is told by its place there', () => {
+  const { hear, show } = drawing();
+  show({ moving: [CARD, { ...CARD, endMicros: 2_000 }] });
+  drawn = [];
+  hear({ is: 'scene', scene: { ...SCENE, moving: [1] } });
+  hear({ is: 'frame', now: NOW });
+  expect(drawn).toEqual(['image 15 40']);
 });
 
 it('draws a look anew for other fonts, and another run on an empty stage', () => {

@@ -28,6 +28,7 @@ export { Popover, PopoverButton, type PopoverProps } from './Popover.tsx';
 export {
   fetchParts,
   goToNewVersion,
+  holdParts,
   type PartsProgress,
   partsStore,
   registerPart,

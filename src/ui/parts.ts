@@ -22,8 +22,8 @@ export type PartsProgress = {
 };
 
 const parts: Part[] = [];
-/** How many are on their way because somebody needs them. */
-let neededNow = 0;
+/** How many reasons there are to fetch nothing ahead just now. */
+let holds = 0;
 const whenNobodyWaits: (() => void)[] = [];
 const listeners = new Set<() => void>();
 let isReplaced = false;
@@ -42,6 +42,14 @@ function tell() {
   for (const listener of listeners) listener();
 }
 
+/** Nothing is fetched ahead until what this returns is called: somebody waits for a part, or watches a run that would stutter. */
+export function holdParts(): () => void {
+  holds++;
+  return () => {
+    if (--holds === 0) for (const goOn of whenNobodyWaits.splice(0)) goOn();
+  };
+}
+
 /**
  * Makes a loader known, and returns one that retries for real (`importAgain`). Names are unique; a second one replaces the first.
  * `keep` gets what came, whoever fetched it.
@@ -50,11 +58,11 @@ export function registerPart<T>(name: string, load: () => Promise<T>, keep?: (lo
   const retrying = importAgain(load);
   const part: Part = { name, state: 'waiting', load: loadAndTell };
   const loadNow = async (): Promise<T> => {
-    neededNow++;
+    const release = holdParts();
     try {
       return await loadAndTell();
     } finally {
-      if (--neededNow === 0) for (const goOn of whenNobodyWaits.splice(0)) goOn();
+      release();
     }
   };
   const at = parts.findIndex((other) => other.name === name);
@@ -79,12 +87,12 @@ export function registerPart<T>(name: string, load: () => Promise<T>, keep?: (lo
 }
 
 /**
- * Fetches every part that is not here yet, one after the other, with those that register meanwhile, and never while somebody
- * waits for one. Never throws.
+ * Fetches every part that is not here yet, one after the other, with those that register meanwhile, and never while they are
+ * held. Never throws.
  */
 export async function fetchParts(): Promise<PartsProgress> {
   for (;;) {
-    while (neededNow > 0) await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
+    while (holds > 0) await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
     const next = parts.find((part) => part.state === 'waiting');
     if (!next || isReplaced) return progress;
     // It has told of its failure itself.

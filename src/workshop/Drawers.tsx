@@ -4,6 +4,7 @@ import type { Opened } from '../panels/openDrawer.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { useSession } from '../panels/useSession.ts';
 import { CheckIcon, cx, isFreeEscape, isTyping } from '../ui/index.ts';
+import { useAfterPaint } from '../ui/useAfterPaint.ts';
 import styles from './Drawers.module.css';
 import { BookIcon, ChartIcon, ListIcon, SlidersIcon, StackIcon } from './drawerIcons.tsx';
 
@@ -37,9 +38,6 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   const isByKey = useRef(false);
   // Where one was reading: on a phone the lesson goes away for each run that it opens.
   const places = useRef(new Map<DrawerId, number>());
-  useLayoutEffect(() => {
-    if (drawer.current && current) drawer.current.scrollTop = places.current.get(current.id) ?? 0;
-  }, [current?.id]);
   // Opened by a key, it is where the keys go on; Esc closes it and goes back to the rail.
   useEffect(() => {
     if (isByKey.current) drawer.current?.focus({ preventScroll: true });
@@ -112,11 +110,26 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             onOpen(undefined);
           }}
         >
-          {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
+          <Contents drawer={drawer} scrollTop={places.current.get(current.id) ?? 0}>
+            {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
+          </Contents>
         </aside>
       )}
     </div>
   );
+}
+
+/** The drawer opens at once. What is in it comes with the next picture, at the place where one was reading. */
+function Contents(props: {
+  readonly drawer: RefObject<HTMLElement | null>;
+  readonly scrollTop: number;
+  readonly children: ReactNode;
+}) {
+  const isHere = useAfterPaint();
+  useLayoutEffect(() => {
+    if (isHere && props.scrollTop > 0) props.drawer.current!.scrollTop = props.scrollTop;
+  }, [isHere]);
+  return isHere && props.children;
 }
 
 /** The panel that was asked for stands first: those that are still loading can't push it away. */

@@ -187,6 +187,7 @@ export function createDrawing(
         return;
       case 'noFigures':
         figures = undefined;
+        if (scene !== undefined && last !== undefined) draw(pen, scene, last);
         return;
       case 'frame':
         last = message.now;

@@ -31,6 +31,7 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
   /** From which picture they were taken, and when. */
   let taken: { readonly picture: Picture; readonly atMs: number; readonly isWhole: boolean } | undefined;
   let isPainted = () => false;
+  const listeners = new Set<() => void>();
 
   function draw(state: Seen): Picture {
     const { frame, selection, playing, speed } = state;
@@ -79,7 +80,9 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     const furniture = isWhole ? kept(elements?.furniture, picture.furniture) : elements.furniture;
     const nodes = isWhole ? kept(elements?.nodes, picture.nodes) : said(elements.nodes, picture.nodes);
     const next = { size, unit, ground, furniture, nodes };
-    if (elements === undefined || LISTS.some((list) => !isSameList(elements[list], next[list]))) elements = next;
+    if (elements !== undefined && LISTS.every((list) => isSameList(elements[list], next[list]))) return;
+    elements = next;
+    for (const tell of listeners) tell();
   }
   renew();
 
@@ -117,13 +120,12 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     read: ({ message }: InFlight) => world.read?.(message) ?? inWords(message.kind),
     elements: () => elements,
     subscribe(tell: () => void): () => void {
-      let told = elements;
-      return session.subscribe(() => {
-        renew();
-        if (elements === told) return;
-        told = elements;
-        tell();
-      });
+      listeners.add(tell);
+      const stop = session.subscribe(renew);
+      return () => {
+        listeners.delete(tell);
+        stop();
+      };
     },
   };
 }

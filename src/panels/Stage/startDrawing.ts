@@ -54,7 +54,7 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onPainted: (
   return {
     tell(message) {
       waiting.push(message);
-      if (message.is !== 'frame' && message.is !== 'cleared') return;
+      if (message.is !== 'frame' && message.is !== 'cleared' && message.is !== 'noFigures') return;
       hear?.(waiting);
       waiting = [];
     },

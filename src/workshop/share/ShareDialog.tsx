@@ -16,6 +16,7 @@ import {
   Switch,
   Trouble,
 } from '../../ui/index.ts';
+import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { formatCounted } from '../../words/format.ts';
 import { linkOf } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
@@ -64,6 +65,8 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
   );
   const [hasCode, setHasCode] = useState(start === 'qr');
   const [said, say] = useState('');
+  // The link comes first.
+  const isWhole = useAfterPaint();
   const field = useRef<HTMLInputElement>(null);
 
   const { link, page } = useMemo(() => {
@@ -146,7 +149,8 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
             </p>
           )}
         </section>
-        {!hasCode && (
+        {!hasCode && !isWhole && <div className={styles.coming} />}
+        {!hasCode && isWhole && (
           <>
             <Ways seen={seen} address={address} />
             <SaveForOffline link={link} />

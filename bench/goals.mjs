@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { EMPTY_PAGE, servePage, workOfFrames, workUntilStage } from './pages.mjs';
+import { EMPTY_PAGE, framesOf, p95, servePage, workUntilStage } from './pages.mjs';
 import { median, ROOT, startSide, withCommit } from './sides.mjs';
 
 const RELEASED = '9f863e8';
@@ -106,12 +106,12 @@ export async function benchGoals() {
       const { words, link, ...aim } = UNTIL_STAGE;
       const until = (/** @type {string} */ url) => () => workUntilStage(browser, url + link);
       line(words, ...(await inTurns(TURNS, until(oldPage.url), until(newPage.url))), aim);
-      const least = await workOfFrames(browser, EMPTY_PAGE);
+      const least = p95((await framesOf(browser, EMPTY_PAGE)).work);
       console.log(
         `\nwork of a frame, processor 4 × slower, p95: ms (an empty page that writes a number: ${least.toFixed(1)})`,
       );
       for (const { words, link, goal } of FRAMES) {
-        const frames = (/** @type {string} */ url) => () => workOfFrames(browser, url + link);
+        const frames = (/** @type {string} */ url) => async () => p95((await framesOf(browser, url + link)).work);
         line(`  ${words}`, ...(await inTurns(PAGE_TURNS, frames(oldPage.url), frames(newPage.url))), { goal });
       }
     } finally {

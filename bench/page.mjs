@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { eventsOf, SLOWDOWN, servePage, workByFrame } from './pages.mjs';
+import { eventsOf, FRAME_CATEGORIES, SLOWDOWN, servePage, workByFrame } from './pages.mjs';
 import { ROOT } from './sides.mjs';
 
 const WATCHED_MS = 6_000;
@@ -166,7 +166,7 @@ async function benchMessages(browser, url, words) {
   await page.locator('[data-address]').first().waitFor();
   await page.getByText('Going to').waitFor({ state: 'detached', timeout: 600_000 });
   await page.waitForLoadState('networkidle');
-  await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
+  await browser.startTracing(page, { categories: FRAME_CATEGORIES });
   await page.getByText('Messages', { exact: true }).click();
   const messages = page.getByRole('region', { name: 'Who said what to whom, and when?' });
   await messages.press('0');

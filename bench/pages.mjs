@@ -35,6 +35,8 @@ export async function servePage(root, outDir) {
   return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
 }
 
+export const FRAME_CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline'];
+
 /** Tasks of the renderer's main thread that a frame is made of. */
 const FRAME_WORK = new Set([
   'FireAnimationFrame',
@@ -47,10 +49,10 @@ const FRAME_WORK = new Set([
 ]);
 
 /**
- * @typedef {{ name: string, ph: string, ts: number, dur: number, tdur?: number, pid: number, tid: number }} Traced
+ * @typedef {{ name: string, ph: string, ts: number, dur: number, tdur?: number, pid: number, tid: number, args?: { data?: { type?: string } } }} Traced
  * @param {Traced} event
  */
-const processorMs = ({ dur, tdur = dur }) => tdur / 1_000;
+export const processorMs = ({ dur, tdur = dur }) => tdur / 1_000;
 
 /**
  * Work in milliseconds for each frame: what the main thread did from one animation frame to the next.
@@ -75,13 +77,18 @@ export function workByFrame(events) {
 /** @param {Buffer} trace @returns {Traced[]} */
 export const eventsOf = (trace) => JSON.parse(trace.toString()).traceEvents;
 
+/** @param {readonly number[]} numbers */
+export const p95 = (numbers) =>
+  numbers.toSorted((a, b) => a - b)[Math.floor(0.95 * (numbers.length - 1))] ?? Number.NaN;
+
 /**
- * The work of a frame while a scenario plays on a slow processor, in milliseconds: the 95th percentile.
+ * The work of each frame while a scenario plays on a slow processor, in milliseconds, and how many frames there are in a second of playing.
  * @param {import('playwright').Browser} browser
  * @param {string} url
+ * @param {import('playwright').BrowserContextOptions} device
  */
-export async function workOfFrames(browser, url) {
-  const page = await browser.newPage({ viewport: SIZE });
+export async function framesOf(browser, url, device = { viewport: SIZE }) {
+  const page = await browser.newPage(device);
   await page.goto(url);
   if (url !== EMPTY_PAGE) {
     await page.locator('[data-address]').first().waitFor();
@@ -93,11 +100,14 @@ export async function workOfFrames(browser, url) {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
   await page.waitForTimeout(500);
-  await browser.startTracing(page, { categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'] });
+  await browser.startTracing(page, { categories: FRAME_CATEGORIES });
   await page.waitForTimeout(WATCHED_MS);
-  const work = workByFrame(eventsOf(await browser.stopTracing())).sort((a, b) => a - b);
+  const events = eventsOf(await browser.stopTracing());
   await page.close();
-  return work[Math.floor(0.95 * (work.length - 1))] ?? Number.NaN;
+  // A run may stop by itself before the time is over.
+  const starts = events.filter(({ name }) => name === 'FireAnimationFrame').map(({ ts }) => ts);
+  const seconds = (Math.max(...starts) - Math.min(...starts)) / 1_000_000;
+  return { work: workByFrame(events), perSecond: (starts.length - 1) / seconds };
 }
 
 const STANDS = 'the stage stands';

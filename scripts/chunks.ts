@@ -32,6 +32,7 @@ const NEEDED = {
     'workshop/votes/Votes.tsx',
     'workshop/write/Signed.tsx',
     'workshop/write/AddRemark.tsx',
+    'panels/Stage/Moving.tsx',
     'panels/Transport/Bands.tsx',
     'panels/Transport/Marks.tsx',
     'scenarios/linkPacking.ts',

@@ -23,7 +23,7 @@ function toKernelEntry({ atMs, ...command }: Scenario['script'][number]): Script
 
 /** Whether two scenarios are the same data. */
 export function isSameScenario(a: Scenario, b: Scenario): boolean {
-  return sortedJson(a as unknown as Json) === sortedJson(b as unknown as Json);
+  return a === b || sortedJson(a as unknown as Json) === sortedJson(b as unknown as Json);
 }
 
 /** What names the preset and the run's seed stands outside the difference: the link writes it as `s` and `r`. */

@@ -3,13 +3,14 @@ import type { Box, Point, Size } from './parts/box.ts';
 
 /*
  * What the stage shows of a world at one instant, as data: no DOM, no process, no world. Marks change only where an event
- * changed something, and become elements. Gauges and travellers move between events, and are drawn on a canvas.
+ * changed something; they are elements while the run stands, and are painted while it plays. Gauges and travellers move between events,
+ * and are always drawn on a canvas.
  */
 
 /** A mark as SVG names it, with attributes as React names them. Colours are CSS values, tokens among them. */
 export type Mark = {
   readonly tag: 'path' | 'rect' | 'circle' | 'text' | 'g';
-  /** Who it is, among the marks beside it: "job 7". What has a key enters in place, and glides when its `transform` changes. */
+  /** Who it is, among the marks beside it: "job 7". A card or a crown with the same key glides when its `transform` changes. */
   readonly key?: string;
   readonly attributes: { readonly [name: string]: string | number };
   readonly text?: string;

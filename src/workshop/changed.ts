@@ -17,7 +17,8 @@ export function isChangedRun(opened: Scenario, scenario: Scenario): boolean {
 
 /** Whether `scenario` is another run than `known`, beyond the actions that `known` offers. */
 export function isChanged(known: Scenario, scenario: Scenario): boolean {
-  if (beginningOf(known) !== beginningOf(scenario)) return true;
+  if (known.seed !== scenario.seed || known.rule?.name !== scenario.rule?.name) return true;
+  if (BEGINNING.some((part) => textOf(known[part]) !== textOf(scenario[part]))) return true;
   const added = without(scenario.script, known.script);
   if (added === undefined) return true;
   const actions = added.map(({ atMs: _, ...action }) => action);
@@ -26,8 +27,17 @@ export function isChanged(known: Scenario, scenario: Scenario): boolean {
 
 const jsonOf = (value: object): string => sortedJson(value as Json);
 
-const beginningOf = ({ seed, parameters, start = null, compare, rule }: Scenario) =>
-  jsonOf({ seed, parameters, start, compare, rule: rule?.name });
+const BEGINNING = ['parameters', 'start', 'compare'] as const;
+
+/** Each action makes a new scenario of the same parts, and several on the page ask about it. */
+const texts = new WeakMap<object, string>();
+
+function textOf(part: unknown): string {
+  if (typeof part !== 'object' || part === null) return JSON.stringify(part ?? null);
+  const text = texts.get(part) ?? jsonOf(part);
+  texts.set(part, text);
+  return text;
+}
 
 /** The list with each of `taken` taken out once; undefined where one of them is not there. */
 function without<T extends object>(list: readonly T[], taken: readonly object[]): readonly T[] | undefined {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { importAgain } from '../../src/ui/importAgain.ts';
 import { Button, Dialog, Lamp, lazyPart, Panel, Segmented, Select, Switch } from '../../src/ui/index.ts';
-import { fetchParts, partsStore, registerPart, retryFailedParts } from '../../src/ui/parts.ts';
+import { fetchParts, holdParts, partsStore, registerPart, retryFailedParts } from '../../src/ui/parts.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -174,6 +174,19 @@ describe('a part that loads on its own', () => {
     );
     expect(screen.getByText('Ready')).toBeVisible();
     expect(screen.getByText('Loading the slow part …')).toBeVisible();
+  });
+
+  it('is not fetched ahead while parts are held, but at once when somebody needs it', async () => {
+    const load = vi.fn(async () => 'later');
+    const release = holdParts();
+    registerPart('held', load);
+    const fetched = fetchParts();
+    expect(await registerPart('needed', async () => 'now')()).toBe('now');
+    await new Promise((resolve) => setTimeout(resolve));
+    expect(load).not.toHaveBeenCalled();
+    release();
+    await fetched;
+    expect(load).toHaveBeenCalledOnce();
   });
 
   it('is fetched ahead with all others, one at a time, and a failure holds up none of them', async () => {

@@ -1,18 +1,18 @@
 import { type ComponentType, useId, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
-import type { Size } from '../../stage/parts/box.ts';
 import type { Room } from '../../stage/picture.ts';
 import type { StageWorld } from '../../stage/stage.ts';
 import { cx, lazyPart, VisuallyHidden } from '../../ui/index.ts';
+import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreview.ts';
 import { usePointing } from '../pointing.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { Marks } from './Marks.tsx';
+import type { MovingProps } from './Moving.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './Stage.module.css';
 import type { StageMenuProps } from './StageMenu.tsx';
 import { createShow, type Show } from './show.ts';
 import { Table } from './Table.tsx';
-import { useCanvas } from './useCanvas.ts';
 import { usePressing } from './usePressing.ts';
 import { useRoom } from './useRoom.ts';
 import { useWalking } from './useWalking.ts';
@@ -28,6 +28,9 @@ const NO_INSETS: Room['insets'] = { top: 0, bottom: 0 };
 
 /** What can be done is fetched when somebody asks. */
 const StageMenu = lazyPart<StageMenuProps>('the menus of the stage', () => import('./StageMenu.tsx'), { silent: true });
+
+/** The first picture comes before it. */
+const Moving = lazyPart<MovingProps>('what moves on the stage', () => import('./Moving.tsx'), { silent: true });
 
 /** The stage of a world, from its description. */
 export function stageOf(world: StageWorld): ComponentType<StageProps> {
@@ -69,20 +72,9 @@ function Drawing({
   const meant = pointed ?? stoppedFor;
   const isLit = pointed === undefined && meant.length > 0;
   const svg = useRef<SVGSVGElement>(null);
-  const canvas = useRef<HTMLDivElement>(null);
-  const probe = useRef<HTMLElement>(null);
-  const move = useCanvas(session, show, canvas, probe);
+  const isPainted = useAfterPaint();
   const { asked, ask, askNode, close, handlers } = usePressing(session, show, svg);
   const { stop, setStop, onKey } = useWalking(show, svg, askNode);
-
-  // Within one run, those who stand elsewhere now go there. A stage of another size is another picture.
-  const last = useRef({ nodes, size, opened: session.getState().opened });
-  useLayoutEffect(() => {
-    const before = last.current;
-    last.current = { nodes, size, opened: session.getState().opened };
-    const isSamePlace = before.size.width === size.width && before.size.height === size.height;
-    if (isSamePlace && before.opened === last.current.opened) move(svg.current!, before.nodes, nodes);
-  }, [nodes]);
 
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
@@ -119,13 +111,7 @@ function Drawing({
           />
         ))}
       </svg>
-      <div
-        ref={canvas}
-        className={cx(styles.canvas, isLit && styles.dim)}
-        style={onWholePixels(size)}
-        aria-hidden="true"
-      />
-      <span ref={probe} className={styles.probe} aria-hidden="true" />
+      {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={isLit} />}
       <Table nodes={nodes} isPlaying={isPlaying} />
       {asked && (
         <StageMenu
@@ -139,9 +125,3 @@ function Drawing({
     </>
   );
 }
-
-/** A canvas that is stretched by a part of a pixel would blur its words. */
-const onWholePixels = ({ width, height }: Size): Size => ({
-  width: Math.round(width * devicePixelRatio) / devicePixelRatio,
-  height: Math.round(height * devicePixelRatio) / devicePixelRatio,
-});

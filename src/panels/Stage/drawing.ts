@@ -66,7 +66,7 @@ export type ToDrawing =
   | { readonly is: 'scene'; readonly scene: ToldScene }
   /** The figures from now on, told from those before. Another `turn` begins with none. */
   | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
-  /** The page shows them again. */
+  /** From now on the elements have them. */
   | { readonly is: 'noFigures' }
   | { readonly is: 'frame'; readonly now: Now }
   /** Another run: nothing of what was drawn is there any more. */

@@ -119,7 +119,7 @@ test('“Open” leads to the whole page, at this moment and with all that was d
   const frame = page.frameLocator('iframe');
   await playable(frame);
   await frame.getByRole('button', { name: /^Kill the leader/ }).click();
-  await frame.getByText('was leader').waitFor();
+  await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
   const shown = Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());
   const [whole] = await Promise.all([context.waitForEvent('page'), frame.getByRole('link', { name: 'Open' }).click()]);

@@ -26,8 +26,8 @@ test('the log of a real queue plays as it was, and its names stay on this page',
   await card.getByText('8 jobs never got done.').waitFor();
   await card.getByText('Can you trust it?').waitFor();
   await card.getByRole('button', { name: 'Play what happened' }).click();
-  await page.getByText('new jobs', { exact: true }).waitFor();
   await button(page, 'Pause').click();
+  await page.getByText('new jobs', { exact: true }).waitFor();
 
   // A change in the middle is kept as a draft; the address follows it.
   await page.getByRole('button', { name: '+ Worker' }).click();

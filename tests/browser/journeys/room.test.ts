@@ -8,6 +8,7 @@ import {
   excessWidth,
   expect,
   LAPTOP,
+  microsOf,
   node,
   PHONE,
   PHONE_ON_ITS_SIDE,
@@ -207,4 +208,22 @@ test('full screen leaves the stage, its actions and the timeline', async ({ open
   expect(await button(page, 'Play').isVisible()).toBe(true);
   await page.keyboard.press('KeyF');
   await page.getByRole('heading', { level: 1 }).waitFor();
+});
+
+test('nothing is fetched ahead while a run plays, and all the rest when it stands', async ({ open }) => {
+  const { page } = await open('#/play?s=naive&until=400000', { ...LAPTOP, serviceWorkers: 'allow' });
+  const isHere = (part: string) =>
+    page.evaluate((name) => performance.getEntriesByType('resource').some((one) => one.name.includes(name)), part);
+  // One part is slow, so that fetching is not over before Play is pressed.
+  let bring = () => {};
+  const isBrought = new Promise<void>((resolve) => (bring = resolve));
+  await page.route('**/assets/CloudPage-*.js', (route) => isBrought.then(() => route.continue()));
+  await ready(page);
+  await button(page, 'Play').click();
+  await button(page, 'Pause').waitFor();
+  bring();
+  await expect.poll(() => microsOf(page)).toBeGreaterThan(3_000_000);
+  expect(await isHere('/ReadingPage-')).toBe(false);
+  await button(page, 'Pause').click();
+  await expect.poll(() => isHere('/ReadingPage-')).toBe(true);
 });

@@ -171,7 +171,7 @@ test.for([
     session.getState().play();
     await untilPainted(session);
     session.getState().pause();
-    expect(isPainted()).toBe(false);
+    await expect.poll(isPainted).toBe(false);
     const hidden = document.createElement('style');
     hidden.textContent = 'svg { visibility: hidden }';
     /** What the canvas alone draws is far less than the whole picture. */
@@ -207,8 +207,8 @@ test('while the canvas has the figures, their elements rest, names follow the ru
     .not.toBeNull();
   expect(figures()).toBe(before);
   session.getState().pause();
-  await expect.element(page.getByText('crashed', { exact: true }).first()).toBeVisible();
-  expect(figures()).toContain('>crashed<');
+  await expect.poll(isPainted).toBe(false);
+  await expect.poll(figures).toContain('>crashed<');
 });
 
 test('between two events nothing in the elements of the stage changes, while the canvas is drawn', async () => {

@@ -1,13 +1,14 @@
-import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { Session } from '../../playback/session.ts';
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { Size } from '../../stage/parts/box.ts';
 import type { Picture, PictureNode } from '../../stage/picture.ts';
-import { afterPaint } from '../../ui/afterPaint.ts';
-import { useMediaQuery } from '../../ui/index.ts';
+import { cx, useMediaQuery } from '../../ui/index.ts';
 import { useAsked } from '../asked.ts';
+import { useTheSession } from '../useSession.ts';
 import { createCanvas } from './canvas.ts';
 import { createHandOver } from './handOver.ts';
 import { type Moves, moveNodes } from './moves.ts';
 import { createResolve, onNewLook } from './resolve.ts';
+import styles from './Stage.module.css';
 import type { Show } from './show.ts';
 import { type Drawing, startDrawing } from './startDrawing.ts';
 
@@ -26,26 +27,73 @@ type Hand = {
   readonly onPainted: (turn: number) => void;
 };
 
-/**
- * Draws what moves, outside React's render: whenever time passed, and while somebody goes to a new place. While the run plays, the
- * canvas has the figures, too. What it returns lets the elements of nodes go to new places.
- */
-export function useCanvas(
-  session: Session,
-  show: Show,
-  host: RefObject<HTMLElement | null>,
-  probe: RefObject<HTMLElement | null>,
-): Move {
+export type MovingProps = {
+  readonly show: Show;
+  /** The elements of the nodes, and the nodes as they show them. */
+  readonly svg: RefObject<SVGSVGElement | null>;
+  readonly nodes: readonly PictureNode[];
+  readonly size: Size;
+  /** It steps back behind those whom a sentence is about. */
+  readonly isDim: boolean;
+};
+
+/** All that moves on the stage. While the run plays, its canvas has the figures, too. */
+export default function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
+  const session = useTheSession();
+  const host = useRef<HTMLDivElement>(null);
+  const probe = useRef<HTMLElement>(null);
+  const move = useCanvas(show, host, probe);
+
+  // Within one run, those who stand elsewhere now go there. A stage of another size is another picture.
+  const last = useRef({ nodes, size, opened: session.getState().opened });
+  useLayoutEffect(() => {
+    const before = last.current;
+    last.current = { nodes, size, opened: session.getState().opened };
+    const isSamePlace = before.size.width === size.width && before.size.height === size.height;
+    if (isSamePlace && before.opened === last.current.opened) move(svg.current!, before.nodes, nodes);
+  }, [nodes]);
+
+  return (
+    <>
+      <div
+        ref={host}
+        className={cx(styles.canvas, isDim && styles.dim)}
+        style={onWholePixels(size)}
+        aria-hidden="true"
+      />
+      <span ref={probe} className={styles.probe} aria-hidden="true" />
+    </>
+  );
+}
+
+/** A canvas that is stretched by a part of a pixel would blur its words. */
+const onWholePixels = ({ width, height }: Size): Size => ({
+  width: Math.round(width * devicePixelRatio) / devicePixelRatio,
+  height: Math.round(height * devicePixelRatio) / devicePixelRatio,
+});
+
+/** Draws outside React's render: whenever time passed, and while somebody goes to a new place. */
+function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefObject<HTMLElement | null>): Move {
+  const session = useTheSession();
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const hand = useRef<Hand>(undefined);
   const asked = useAsked();
   const isHere = asked?.about.kind === 'entry' && asked.side === session.getState().side;
   const askedId = isHere ? asked.about.id : undefined;
   const lit = useRef(askedId);
-  const drawing = useDrawing(host, hand);
+
+  const started = useRef<Drawing>(undefined);
+  useLayoutEffect(() => {
+    started.current = startDrawing(
+      host.current!,
+      () => hand.current?.drawAnew(),
+      (turn) => hand.current?.onPainted(turn),
+    );
+    return started.current.end;
+  }, [host]);
 
   useLayoutEffect(() => {
-    if (drawing === undefined) return;
+    const drawing = started.current!;
     const { resolve, forget } = createResolve(probe.current!);
     const pen = createCanvas(drawing, resolve);
     let adopted: Picture | undefined;
@@ -132,7 +180,7 @@ export function useCanvas(
       if (frame !== undefined) cancelAnimationFrame(frame);
       figures.takeBack();
     };
-  }, [session, show, drawing, host, probe, isStill]);
+  }, [session, show, host, probe, isStill]);
 
   useLayoutEffect(() => {
     if (lit.current === askedId) return;
@@ -141,25 +189,4 @@ export function useCanvas(
   }, [askedId]);
 
   return (svg, before, after) => hand.current?.move(svg, before, after);
-}
-
-/** Who draws on the canvas. The first picture comes before it. */
-function useDrawing(host: RefObject<HTMLElement | null>, hand: RefObject<Hand | undefined>): Drawing | undefined {
-  const [drawing, setDrawing] = useState<Drawing>();
-  useLayoutEffect(() => {
-    let started: Drawing | undefined;
-    const stop = afterPaint(() => {
-      started = startDrawing(
-        host.current!,
-        () => hand.current?.drawAnew(),
-        (turn) => hand.current?.onPainted(turn),
-      );
-      setDrawing(started);
-    });
-    return () => {
-      stop();
-      started?.end();
-    };
-  }, [host, hand]);
-  return drawing;
 }

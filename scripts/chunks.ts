@@ -130,7 +130,8 @@ export function chunkOf(id: string): string | undefined {
   if (/^(react|react-dom|scheduler|@fontsource.*)$|vite\/preload-helper/.test(file)) return 'page';
   const users = worlds.flatMap(({ world, files }) => (files.has(file) ? [world] : []));
   if (page.has(file) || (front.has(file) && (room.has(file) || users.length > 0))) return 'page';
-  if (room.has(file)) return 'room';
+  // What comes soon must not bring a world along.
+  if (room.has(file) || (soon.has(file) && users.length > 0)) return 'room';
   if (users.length === 1) return users[0];
   if (users.length > 1) return users.includes(WITHOUT_JOBS) ? 'room' : 'jobs';
   if (compare.has(file)) return 'compare';

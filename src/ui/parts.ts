@@ -116,10 +116,12 @@ export function tellKept(is: boolean | undefined): void {
   tell();
 }
 
-/** Lets those that failed be fetched again. */
-export function retryFailedParts(): Promise<PartsProgress> {
-  for (const part of parts) if (part.state === 'failed') part.state = 'waiting';
+/** Lets those that failed be fetched again, at once: somebody may have asked for it. */
+export async function retryFailedParts(): Promise<PartsProgress> {
+  const failed = parts.filter(({ state }) => state === 'failed');
+  for (const part of failed) part.state = 'waiting';
   tell();
+  for (const part of failed) if (!isReplaced) await part.load().catch(() => {});
   return fetchParts();
 }
 

@@ -38,6 +38,10 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   const isByKey = useRef(false);
   // Where one was reading: on a phone the lesson goes away for each run that it opens.
   const places = useRef(new Map<DrawerId, number>());
+  const scrollBack = () => {
+    if (drawer.current && current) drawer.current.scrollTop = places.current.get(current.id) ?? 0;
+  };
+  useLayoutEffect(scrollBack, [current?.id]);
   // Opened by a key, it is where the keys go on; Esc closes it and goes back to the rail.
   useEffect(() => {
     if (isByKey.current) drawer.current?.focus({ preventScroll: true });
@@ -110,7 +114,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             onOpen(undefined);
           }}
         >
-          <Contents drawer={drawer} scrollTop={places.current.get(current.id) ?? 0}>
+          <Contents isAtOnce={!isPhone && current.id === 'lesson'} onHere={scrollBack}>
             {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
           </Contents>
         </aside>
@@ -119,17 +123,22 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   );
 }
 
-/** The drawer opens at once. What is in it comes with the next picture, at the place where one was reading. */
-function Contents(props: {
-  readonly drawer: RefObject<HTMLElement | null>;
-  readonly scrollTop: number;
+/** The drawer opens at once. What is in it comes with the next picture. */
+function Contents({
+  isAtOnce,
+  onHere,
+  children,
+}: {
+  /** Beside the stage, what is in a lesson decides how wide its drawer is. */
+  readonly isAtOnce: boolean;
+  readonly onHere: () => void;
   readonly children: ReactNode;
 }) {
-  const isHere = useAfterPaint();
+  const isHere = useAfterPaint() || isAtOnce;
   useLayoutEffect(() => {
-    if (isHere && props.scrollTop > 0) props.drawer.current!.scrollTop = props.scrollTop;
+    if (isHere) onHere();
   }, [isHere]);
-  return isHere && props.children;
+  return isHere && children;
 }
 
 /** The panel that was asked for stands first: those that are still loading can't push it away. */

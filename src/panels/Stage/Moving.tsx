@@ -5,6 +5,7 @@ import { cx, useMediaQuery } from '../../ui/index.ts';
 import { useAsked } from '../asked.ts';
 import { useTheSession } from '../useSession.ts';
 import { createCanvas } from './canvas.ts';
+import type { FromDrawing } from './drawing.ts';
 import { createHandOver } from './handOver.ts';
 import { type Moves, moveNodes } from './moves.ts';
 import { createResolve, onNewLook } from './resolve.ts';
@@ -24,7 +25,7 @@ type Hand = {
   readonly draw: () => void;
   /** With nothing known of how things look. */
   readonly drawAnew: () => void;
-  readonly onPainted: (turn: number) => void;
+  readonly onSaid: (message: FromDrawing) => void;
 };
 
 export type MovingProps = {
@@ -33,7 +34,7 @@ export type MovingProps = {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly nodes: readonly PictureNode[];
   readonly size: Size;
-  /** It steps back behind those whom a sentence is about. */
+  /** A sentence is about some nodes, and all else is dimmed. */
   readonly isDim: boolean;
 };
 
@@ -87,7 +88,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     started.current = startDrawing(
       host.current!,
       () => hand.current?.drawAnew(),
-      (turn) => hand.current?.onPainted(turn),
+      (message) => hand.current?.onSaid(message),
     );
     return started.current.end;
   }, [host]);
@@ -115,7 +116,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
       if (now !== opened) {
         opened = now;
         adopted = undefined;
-        figures.takeBack();
+        figures.abandon();
         pen.clear();
       }
       // The stage of another world is on its way.
@@ -152,7 +153,11 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     hand.current = {
       draw,
       drawAnew,
-      onPainted: figures.onPainted,
+      onSaid(message) {
+        if (message.is === 'painted') figures.onPainted(message.turn);
+        // A drawing that has just become ready has no figures either.
+        else figures.onCleared();
+      },
       move(svg, before, after) {
         const next = isStill || figures.isOnCanvas() ? undefined : moveNodes(svg, before, after);
         if (next === undefined) return;
@@ -178,7 +183,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     return () => {
       for (const stop of stops) stop();
       if (frame !== undefined) cancelAnimationFrame(frame);
-      figures.takeBack();
+      figures.abandon();
     };
   }, [session, show, host, probe, isStill]);
 

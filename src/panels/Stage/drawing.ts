@@ -76,7 +76,9 @@ export type FromDrawing =
   /** It has the fonts, so it can paint figures. */
   | { readonly is: 'ready' }
   /** The figures of this turn are on the canvas. */
-  | { readonly is: 'painted'; readonly turn: number };
+  | { readonly is: 'painted'; readonly turn: number }
+  /** The figures are off the canvas. */
+  | { readonly is: 'dropped' };
 
 type DrawingOptions = {
   /** The wall time in milliseconds, by which things glide and flow. */
@@ -188,6 +190,7 @@ export function createDrawing(
       case 'noFigures':
         figures = undefined;
         if (scene !== undefined && last !== undefined) draw(pen, scene, last);
+        say({ is: 'dropped' });
         return;
       case 'frame':
         last = message.now;

@@ -44,7 +44,12 @@ export function createHandOver({ stage, renewElements, clearCanvas }: Sides) {
   }
 
   return {
-    takeBack,
+    /** For another run, or a stage of another size. What the canvas still shows is hidden until it has been cleared. */
+    abandon(): void {
+      if (holder === 'elements') return;
+      stage.toggleAttribute('data-outdated', true);
+      takeBack();
+    },
     isOnCanvas: () => holder === 'canvas',
     /** Says whether the canvas shall have them. */
     want(isWanted: boolean): void {
@@ -58,6 +63,9 @@ export function createHandOver({ stage, renewElements, clearCanvas }: Sides) {
           showElements('both');
           wait(takeBack);
         });
+    },
+    onCleared(): void {
+      stage.toggleAttribute('data-outdated', false);
     },
     /** The canvas was told the figures in this turn. */
     told(next: number): void {

@@ -62,13 +62,14 @@ function write(
 
 function circle(x: number, y: number, radius: number): Path2D {
   const path = new Path2D();
-  path.arc(x, y, radius, 0, 2 * Math.PI);
+  if (radius > 0) path.arc(x, y, radius, 0, 2 * Math.PI);
   return path;
 }
 
 function box(x: number, y: number, width: number, height: number, radius: number): Path2D {
   const path = new Path2D();
-  path.roundRect(x, y, width, height, Math.min(radius, width / 2, height / 2));
+  // SVG leaves such a box out; a canvas would throw.
+  if (width > 0 && height > 0) path.roundRect(x, y, width, height, Math.min(radius, width / 2, height / 2));
   return path;
 }
 

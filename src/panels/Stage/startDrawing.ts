@@ -11,7 +11,7 @@ export type Drawing = {
  * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that.
  * `onAnew`: another one draws now, who knows nothing yet.
  */
-export function startDrawing(host: HTMLElement, onAnew: () => void, onPainted: (turn: number) => void): Drawing {
+export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (message: FromDrawing) => void): Drawing {
   let canvas = document.createElement('canvas');
   host.append(canvas);
   let isOver = false;
@@ -20,7 +20,7 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onPainted: (
   let isReady = false;
   const say = (message: FromDrawing) => {
     if (message.is === 'ready') isReady = true;
-    else onPainted(message.turn);
+    onSaid(message);
   };
   const drawHere = async () => {
     const { createDrawing } = await import('./drawing.ts');

@@ -73,6 +73,11 @@ it('tells looks, ways and colours once, and before the scene that needs them', (
       .sort(),
   ).toEqual([...looks].sort());
   expect(take('style').length).toBeGreaterThan(5);
+  // It may be another one who draws now.
+  const toldWays = take('way').map(({ id }) => id);
+  const needed = take('scene')[0]!.scene.moving.map((one) => (one as Moving).way);
+  expect(needed.length).toBeGreaterThan(0);
+  expect(toldWays).toEqual(expect.arrayContaining(needed));
 });
 
 it('tells of figures only what has changed, and nothing while none has', () => {

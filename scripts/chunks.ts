@@ -130,7 +130,7 @@ export function chunkOf(id: string): string | undefined {
   if (/^(react|react-dom|scheduler|@fontsource.*)$|vite\/preload-helper/.test(file)) return 'page';
   const users = worlds.flatMap(({ world, files }) => (files.has(file) ? [world] : []));
   if (page.has(file) || (front.has(file) && (room.has(file) || users.length > 0))) return 'page';
-  // What comes soon must not bring a world along.
+  // Otherwise every link would also fetch the world that shares this file.
   if (room.has(file) || (soon.has(file) && users.length > 0)) return 'room';
   if (users.length === 1) return users[0];
   if (users.length > 1) return users.includes(WITHOUT_JOBS) ? 'room' : 'jobs';

@@ -29,7 +29,7 @@ const jsonOf = (value: object): string => sortedJson(value as Json);
 
 const BEGINNING = ['parameters', 'start', 'compare'] as const;
 
-/** Each action makes a new scenario of the same parts, and several on the page ask about it. */
+/** Each action makes a new scenario with the same parts, so each part is turned into text only once. */
 const texts = new WeakMap<object, string>();
 
 function textOf(part: unknown): string {

@@ -29,7 +29,7 @@ const NO_INSETS: Room['insets'] = { top: 0, bottom: 0 };
 /** What can be done is fetched when somebody asks. */
 const StageMenu = lazyPart<StageMenuProps>('the menus of the stage', () => import('./StageMenu.tsx'), { silent: true });
 
-/** The first picture comes before it. */
+/** It loads after the first picture, which needs no canvas. */
 const Moving = lazyPart<MovingProps>('what moves on the stage', () => import('./Moving.tsx'), { silent: true });
 
 /** The stage of a world, from its description. */

@@ -64,7 +64,7 @@ export type ToDrawing =
   /** These looks are needed no longer. */
   | { readonly is: 'forgotten'; readonly ids: readonly Id[] }
   | { readonly is: 'scene'; readonly scene: ToldScene }
-  /** The figures from now on, told from those before. Another `turn` begins with none. */
+  /** How the figures have changed. With a new `turn`, the drawing starts without any figures. */
   | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
   /** From now on the elements have them. */
   | { readonly is: 'noFigures' }

@@ -7,7 +7,7 @@ import { createDrawing, type ToDrawing } from './drawing.ts';
 let hear = (_: ToDrawing) => {};
 let frame: ToDrawing | undefined;
 
-/** Where frames come faster than they are drawn, only the last one is. */
+/** If frames come faster than the worker can draw them, it draws only the last one. */
 function hearSoon(message: ToDrawing): void {
   if (message.is !== 'frame') return hear(message);
   if (frame === undefined)
@@ -19,7 +19,7 @@ function hearSoon(message: ToDrawing): void {
   frame = message;
 }
 
-/** A worker has none of the page's fonts. Digits are equally wide, as on the page. Without them the page keeps its figures. */
+/** A worker has none of the page's fonts. Until it has loaded them, the elements show the figures. `tnum` makes digits equally wide. */
 async function loadFonts(): Promise<void> {
   const { fonts } = self as unknown as { readonly fonts: FontFaceSet };
   const all = [

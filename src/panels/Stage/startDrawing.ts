@@ -26,7 +26,7 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
     const { createDrawing } = await import('./drawing.ts');
     if (isOver) return;
     const draw = createDrawing(canvas, { say });
-    // Here it has those of the page.
+    // In this thread, the page's fonts are there already.
     draw({ is: 'newFonts' });
     hear = (messages) => messages.forEach(draw);
     onAnew();

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright';
+import { inject } from 'vitest';
 import { type Box, overlap } from '../../../src/stage/parts/box.ts';
 import {
   accessibilityFaults,
@@ -211,13 +212,15 @@ test('full screen leaves the stage, its actions and the timeline', async ({ open
 });
 
 test('nothing is fetched ahead while a run plays, and all the rest when it stands', async ({ open }) => {
-  const { page } = await open('#/play?s=naive&until=400000', { ...LAPTOP, serviceWorkers: 'allow' });
+  const { page } = await open('favicon.svg', { ...LAPTOP, serviceWorkers: 'allow' });
   const isHere = (part: string) =>
     page.evaluate((name) => performance.getEntriesByType('resource').some((one) => one.name.includes(name)), part);
   // One part is slow, so that fetching is not over before Play is pressed.
   let bring = () => {};
   const isBrought = new Promise<void>((resolve) => (bring = resolve));
   await page.route('**/assets/CloudPage-*.js', (route) => isBrought.then(() => route.continue()));
+  // Only now: on a slow machine the page might ask for that part before the route is there.
+  await page.goto(`${inject('pageUrl')}#/play?s=naive&until=400000`);
   await ready(page);
   await button(page, 'Play').click();
   await button(page, 'Pause').waitFor();

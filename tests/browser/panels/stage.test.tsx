@@ -1,3 +1,4 @@
+import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
@@ -34,12 +35,16 @@ afterEach(() => {
 
 async function show(session: Session, world: StageWorld): Promise<void> {
   const Stage = stageOf(world);
-  root.render(
-    <SessionContext value={session}>
-      <Stage />
-    </SessionContext>,
+  // At once, so that nothing of a stage before it is taken for this one.
+  flushSync(() =>
+    root.render(
+      <SessionContext value={session}>
+        <Stage />
+      </SessionContext>,
+    ),
   );
-  await expect.poll(() => host.querySelector('[data-address]')).not.toBeNull();
+  // The canvas comes last, with all that moves: what a test does before that happens without any motion.
+  await expect.poll(() => host.querySelector('canvas')).not.toBeNull();
 }
 
 const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
@@ -259,7 +264,7 @@ test('the sides of a partition move apart, and stand in their new places then', 
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
   await show(session, replicatedQueueStage);
   const nodes = () => [...host.querySelectorAll('[data-address]')];
-  // Whoever looks for running ones may come too late.
+  // On a slow machine, the animations may be over before the test looks.
   const animate = vi.spyOn(Element.prototype, 'animate');
   session.getState().perform({ do: 'partition', sides: [['server-1', 'server-2'], ['rest']] });
   await expect.poll(() => nodes().filter((node) => animate.mock.contexts.includes(node)).length).toBeGreaterThan(1);

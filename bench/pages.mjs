@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { preview } from 'vite';
+import { openTab, sleep } from './tab.mjs';
 
 export const SLOWDOWN = 4;
 const WATCHED_MS = 6_000;
@@ -85,25 +86,23 @@ export const p95 = (numbers) =>
  * The work of each frame while a scenario plays on a slow processor, in milliseconds, and how many frames there are in a second of playing.
  * @param {import('playwright').Browser} browser
  * @param {string} url
- * @param {import('playwright').BrowserContextOptions} device
+ * @param {import('./tab.mjs').Device} device
  */
-export async function framesOf(browser, url, device = { viewport: SIZE }) {
-  const page = await browser.newPage(device);
-  await page.goto(url);
+export async function framesOf(browser, url, device = SIZE) {
+  const tab = await openTab(browser, device);
+  await tab.go(url);
   if (url !== EMPTY_PAGE) {
-    await page.locator('[data-address]').first().waitFor();
-    // Parts of the page that load when nothing else is to be done are no work of a frame.
-    await page.waitForLoadState('networkidle');
-    await page.waitForTimeout(1_500);
-    await page.keyboard.press('Space');
+    await tab.until(() => document.querySelector('[data-address]') !== null);
+    // What loads right after the first picture is no work of a frame.
+    await sleep(2_000);
+    await tab.press('Space');
   }
-  const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-  await page.waitForTimeout(500);
-  await browser.startTracing(page, { categories: FRAME_CATEGORIES });
-  await page.waitForTimeout(WATCHED_MS);
+  await tab.slowDown(SLOWDOWN);
+  await sleep(500);
+  await browser.startTracing(undefined, { categories: FRAME_CATEGORIES });
+  await sleep(WATCHED_MS);
   const events = eventsOf(await browser.stopTracing());
-  await page.close();
+  await tab.close();
   // A run may stop by itself before the time is over.
   const starts = events.filter(({ name }) => name === 'FireAnimationFrame').map(({ ts }) => ts);
   const seconds = (Math.max(...starts) - Math.min(...starts)) / 1_000_000;
@@ -112,12 +111,12 @@ export async function framesOf(browser, url, device = { viewport: SIZE }) {
 
 const STANDS = 'the stage stands';
 
-/** In the page: marks the moment at which the first picture of the stage has been drawn. */
+/** In the page: marks the task that draws the first picture of the stage. */
 function markStage() {
   const watch = new MutationObserver(() => {
     if (document.querySelector('[data-address]') === null) return;
     watch.disconnect();
-    requestAnimationFrame(() => setTimeout(() => performance.mark('the stage stands')));
+    requestAnimationFrame(() => performance.mark('the stage stands'));
   });
   watch.observe(document, { subtree: true, childList: true });
 }
@@ -128,15 +127,14 @@ function markStage() {
  * @param {string} url
  */
 export async function workUntilStage(browser, url) {
-  const context = await browser.newContext({ viewport: SIZE, serviceWorkers: 'block' });
-  const page = await context.newPage();
-  await page.addInitScript(markStage);
-  await browser.startTracing(page, { categories: ['toplevel', 'blink.user_timing'] });
-  await page.goto(url, { waitUntil: 'commit' });
-  // Whoever asks the page meanwhile would take of its time.
-  await new Promise((resolve) => setTimeout(resolve, 2_000));
+  const tab = await openTab(browser, SIZE);
+  await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${markStage})()` });
+  await browser.startTracing(undefined, { categories: ['toplevel', 'blink.user_timing'] });
+  await tab.go(url);
+  // Asking the page meanwhile would take of its time.
+  await sleep(2_000);
   const events = eventsOf(await browser.stopTracing());
-  await context.close();
+  await tab.close();
   const mark = events.find(({ name }) => name === STANDS);
   if (mark === undefined) throw new Error(`After two seconds no stage stands at ${url}`);
   return events

@@ -6,29 +6,36 @@ import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
 import { EMPTY_PAGE, eventsOf, FRAME_CATEGORIES, framesOf, p95, processorMs, SLOWDOWN, servePage } from './pages.mjs';
 import { median, ROOT } from './sides.mjs';
+import { openTab, sleep } from './tab.mjs';
 
-const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const PHONE = { width: 390, height: 664, isPhone: true };
 const TURNS = 5;
 
 /** The goal for a press was set on a machine on which the empty page needs so long for a frame. */
 const GOAL = { pressMs: 100, emptyPageMs: 4.4 };
 
-/** @typedef {import('playwright').Page} Page */
-
-/** @type {(name: RegExp) => (page: Page) => import('playwright').Locator} */
-const button = (name) => (page) => page.getByRole('button', { name }).first();
-
 /** One after the other, each for the first time on its page. What opened is closed by Esc. */
 const PRESSES = [
-  { words: 'a bet', find: (/** @type {Page} */ page) => page.locator('[data-answers] button').first() },
-  { words: 'Kill', find: button(/^Kill/) },
-  { words: 'Pause', find: button(/^Pause/) },
-  { words: 'Play', find: button(/^Play/) },
-  { words: 'a node', find: (/** @type {Page} */ page) => page.locator('[data-address]').nth(2), opens: true },
-  { words: 'Share', find: button(/^Share/), opens: true },
-  { words: 'More', find: button(/^More/) },
-  { words: 'Story', find: button(/^Story/) },
+  { words: 'a bet', selector: '[data-answers] button' },
+  { words: 'Kill', name: 'Kill' },
+  { words: 'Pause', name: 'Pause' },
+  { words: 'Play', name: 'Play' },
+  { words: 'a node', selector: '[data-address]:nth-child(3)', opens: true },
+  { words: 'Share', name: 'Share', opens: true },
+  { words: 'More', name: 'More' },
+  { words: 'Story', name: 'Story' },
 ];
+
+/**
+ * In the page: the middle of the first such element that can be seen.
+ * @param {{ selector?: string, name?: string }} press
+ */
+function middleOf({ selector = 'button', name = '' }) {
+  const box = [...document.querySelectorAll(selector)]
+    .find((one) => one.checkVisibility() && (one.ariaLabel ?? one.textContent).startsWith(name))
+    ?.getBoundingClientRect();
+  return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
 
 /**
  * What the page's thread does from the moment at which the finger leaves the glass until the next picture, in milliseconds.
@@ -36,25 +43,23 @@ const PRESSES = [
  * @param {string} url
  */
 async function workOfPresses(browser, url) {
-  const page = await browser.newPage(PHONE);
-  await page.goto(url);
+  const tab = await openTab(browser, PHONE);
+  await tab.go(url);
   // By then all parts are here.
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  const session = await page.context().newCDPSession(page);
+  await tab.until(() => navigator.serviceWorker.controller !== null);
   const work = [];
-  for (const { words, find, opens } of PRESSES) {
-    const box = await find(page).boundingBox();
-    if (box === null) throw new Error(`${words} can't be pressed at ${url}`);
-    await session.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-    await browser.startTracing(page, { categories: FRAME_CATEGORIES });
-    await page.waitForTimeout(200);
-    await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
-    await page.waitForTimeout(800);
+  for (const press of PRESSES) {
+    const point = await tab.until(middleOf, press);
+    await tab.slowDown(SLOWDOWN);
+    await browser.startTracing(undefined, { categories: FRAME_CATEGORIES });
+    await sleep(200);
+    await tab.tap(point);
+    await sleep(800);
     work.push(untilAnswered(eventsOf(await browser.stopTracing())));
-    await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-    if (opens) await page.keyboard.press('Escape');
+    await tab.slowDown(1);
+    if (press.opens) await tab.press('Escape');
   }
-  await page.close();
+  await tab.close();
   return work;
 }
 

@@ -1,8 +1,30 @@
 import type { Address } from './types.ts';
 
+/** In a list that is longer than this, looking up an address is faster than searching for it. */
+const SEARCHED_MOST = 12;
+
+/** Each version of a map has the list of the one before, as long as no address comes or goes. */
+const placesIn = new WeakMap<readonly Address[], ReadonlyMap<Address, number>>();
+
+/** Where the last address was found. Those who ask for all of them mostly do so in their order. */
+let lastPlace = 0;
+
+function placeOf(address: Address, addresses: readonly Address[]): number {
+  if (addresses.length <= SEARCHED_MOST) return addresses.indexOf(address);
+  if (lastPlace + 1 < addresses.length && addresses[lastPlace + 1] === address) return ++lastPlace;
+  let places = placesIn.get(addresses);
+  if (places === undefined) {
+    places = new Map(addresses.map((one, place) => [one, place]));
+    placesIn.set(addresses, places);
+  }
+  const place = places.get(address) ?? -1;
+  if (place >= 0) lastPlace = place;
+  return place;
+}
+
 /**
- * An immutable map for a few addresses, in the order in which they were added. Searching and copying two short lists is
- * several times as fast as hashing a text or copying a `Map`; for more than some twenty keys take `persistentMap.ts`.
+ * An immutable map for addresses, in the order in which they were added. Copying a list is several times as fast as
+ * copying a `Map`. Where keys come and go all the time, or there are thousands, take `persistentMap.ts`.
  */
 export class SmallMap<T> {
   constructor(
@@ -11,17 +33,17 @@ export class SmallMap<T> {
   ) {}
 
   get(address: Address): T | undefined {
-    const place = this.addresses.indexOf(address);
+    const place = placeOf(address, this.addresses);
     return place < 0 ? undefined : this.values[place];
   }
 
   has(address: Address): boolean {
-    return this.addresses.includes(address);
+    return placeOf(address, this.addresses) >= 0;
   }
 
   set(address: Address, value: T): SmallMap<T> {
     const values = this.values.slice();
-    const place = this.addresses.indexOf(address);
+    const place = placeOf(address, this.addresses);
     if (place >= 0) {
       values[place] = value;
       return new SmallMap(this.addresses, values);
@@ -31,13 +53,18 @@ export class SmallMap<T> {
   }
 
   delete(address: Address): SmallMap<T> {
-    const place = this.addresses.indexOf(address);
+    const place = placeOf(address, this.addresses);
     if (place < 0) return this;
     return new SmallMap(this.addresses.toSpliced(place, 1), this.values.toSpliced(place, 1));
   }
 
   map(change: (value: T) => T): SmallMap<T> {
     return new SmallMap(this.addresses, this.values.map(change));
+  }
+
+  /** Whether any value passes the test. */
+  some(test: (value: T) => boolean): boolean {
+    return this.values.some(test);
   }
 
   *[Symbol.iterator](): Generator<readonly [Address, T]> {

@@ -33,28 +33,27 @@ export function checkParameter(
   value: unknown,
   what = `parameter ${description.name}`,
 ): Checked<Json> {
-  const expected = expectationOf(description);
-  const refused = refuse(description.name, `${what} is ${show(value)}: expected ${expected}`);
+  const sentence = (name: string, given: unknown) =>
+    `${name} is ${show(given)}: expected ${expectationOf(description)}`;
+  const refused = (hint = '') => refuse(description.name, sentence(what, value) + hint);
   switch (description.kind) {
     case 'number':
-      if (!isNumberWithin(value, description.min, description.max)) return refused;
-      if (isWhole(description) && !Number.isInteger(value)) return refused;
-      if (value > 0 && value < (LEAST[description.unit] ?? 0)) return refused;
+      if (!isNumberWithin(value, description.min, description.max)) return refused();
+      if (isWhole(description) && !Number.isInteger(value)) return refused();
+      if (value > 0 && value < (LEAST[description.unit] ?? 0)) return refused();
       return accept(value === 0 ? 0 : value);
     case 'boolean':
-      return typeof value === 'boolean' ? accept(value) : refused;
+      return typeof value === 'boolean' ? accept(value) : refused();
     case 'choice': {
       const values = description.choices.map((choice) => choice.value);
       if (typeof value === 'string' && values.includes(value)) return accept(value);
-      const guess = didYouMean(value, values);
-      return refuse(description.name, refused.problem.sentence + guess);
+      return refused(didYouMean(value, values));
     }
     case 'numbers': {
-      if (!Array.isArray(value) || value.length > description.most) return refused;
+      if (!Array.isArray(value) || value.length > description.most) return refused();
       for (const [index, item] of value.entries()) {
-        if (!isNumberWithin(item, description.min, description.max)) {
-          return refuse(description.name, `${what}, number ${index + 1}, is ${show(item)}: expected ${expected}`);
-        }
+        if (!isNumberWithin(item, description.min, description.max))
+          return refuse(description.name, sentence(`${what}, number ${index + 1},`, item));
       }
       return accept(value as readonly number[]);
     }

@@ -43,7 +43,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const isAtThumb = useIsPhone() && sides === undefined;
-  const { place, giveBackFocus } = useFloating(list, anchor, isAtThumb ? 'at the thumb' : (sides ?? BESIDE), onClose);
+  const giveBackFocus = useFloating(list, anchor, isAtThumb ? 'at the thumb' : (sides ?? BESIDE), onClose);
   const typed = useRef({ text: '', at: 0 });
 
   const rows = () => [...(list.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? [])];
@@ -52,17 +52,10 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
     all[(index + all.length) % all.length]?.focus();
   };
 
-  const placed = place !== undefined;
-  // Once, as soon as it stands in its place.
   useEffect(() => {
-    if (placed)
-      focusAt(
-        Math.max(
-          0,
-          rows().findIndex((row) => row.getAttribute('aria-checked') === 'true'),
-        ),
-      );
-  }, [placed]);
+    const checked = rows().findIndex((row) => row.getAttribute('aria-checked') === 'true');
+    focusAt(Math.max(0, checked));
+  }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const all = rows();
@@ -97,7 +90,6 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
       popover={topLayer}
       role="menu"
       aria-label={label}
-      style={place ? { left: place.left, top: place.top, maxHeight: place.maxHeight } : { visibility: 'hidden' }}
       onKeyDown={onKeyDown}
       onContextMenu={(event) => event.preventDefault()}
     >

@@ -17,21 +17,10 @@ const UNDER: readonly Side[] = ['below', 'above', 'right', 'left'];
 /** A small panel beside what it is about. It takes the focus, closes on Esc and outside press, and gives the focus back. */
 export function Popover({ label, anchor, sides = UNDER, onClose, children }: PopoverProps) {
   const panel = useRef<HTMLDivElement>(null);
-  const { place } = useFloating(panel, anchor, sides, onClose);
-  const placed = place !== undefined;
-  useEffect(() => {
-    if (placed) panel.current?.focus();
-  }, [placed]);
+  useFloating(panel, anchor, sides, onClose);
+  useEffect(() => panel.current?.focus(), []);
   return (
-    <div
-      ref={panel}
-      className={styles.popover}
-      popover={topLayer}
-      role="dialog"
-      aria-label={label}
-      tabIndex={-1}
-      style={place ? { left: place.left, top: place.top, maxHeight: place.maxHeight } : { visibility: 'hidden' }}
-    >
+    <div ref={panel} className={styles.popover} popover={topLayer} role="dialog" aria-label={label} tabIndex={-1}>
       {children}
     </div>
   );

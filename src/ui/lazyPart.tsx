@@ -52,8 +52,7 @@ export function partFrom<Props extends object>(
     }, [module]);
     if (failure !== undefined) throw failure.error;
     if (module !== undefined) return <module.default {...props} />;
-    if (silent) return null;
-    return <p role="status" style={{ padding: 'var(--space-5)', color: 'var(--ink-soft)' }}>{`Loading ${name} …`}</p>;
+    return silent ? null : <Loading name={name} />;
   }
 
   return function Part(props: Props) {
@@ -68,6 +67,20 @@ export function partFrom<Props extends object>(
       </Boundary>
     );
   };
+}
+
+/** Until the page is so old, a line about loading would only flicker, and delay what is on its way. */
+const QUIET_MS = 500;
+
+function Loading({ name }: { readonly name: string }) {
+  const [isSaid, setSaid] = useState(() => performance.now() >= QUIET_MS);
+  useEffect(() => {
+    if (isSaid) return;
+    const timer = setTimeout(() => setSaid(true), QUIET_MS - performance.now());
+    return () => clearTimeout(timer);
+  }, [isSaid]);
+  if (!isSaid) return null;
+  return <p role="status" style={{ padding: 'var(--space-5)', color: 'var(--ink-soft)' }}>{`Loading ${name} …`}</p>;
 }
 
 /** How long a part that only decorates waits for its next try. */

@@ -1,5 +1,5 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { type Placement, placeAtThumb, placeBeside, type Rect, type Side } from './placement.ts';
+import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { placeAtThumb, placeBeside, type Rect, type Side } from './placement.ts';
 
 /** What a floating thing is about: a rectangle in the window (or a point, with no size), or something that has one. */
 export type Anchor = Rect | Element;
@@ -19,15 +19,14 @@ export const topLayer =
 
 /**
  * Places a floating thing beside its anchor, closes it on Esc, outside press and a change of the window, and gives the focus back
- * to where it was.
+ * to where it was. What it returns gives the focus back, too.
  */
 export function useFloating(
   floating: RefObject<HTMLElement | null>,
   anchor: Anchor,
   order: readonly Side[] | 'at the thumb',
   onClose: () => void,
-): { readonly place: Placement | undefined; readonly giveBackFocus: () => void } {
-  const [place, setPlace] = useState<Placement>();
+): () => void {
   const opener = useRef<Element | null>(null);
   const close = useRef(onClose);
   close.current = onClose;
@@ -45,7 +44,10 @@ export function useFloating(
     const window_ = { width: document.documentElement.clientWidth, height: window.innerHeight };
     const size = { width: element.offsetWidth, height: element.offsetHeight };
     const about = rectOf(anchor);
-    setPlace(order === 'at the thumb' ? placeAtThumb(about, size, window_) : placeBeside(about, size, window_, order));
+    const { left, top, maxHeight } =
+      order === 'at the thumb' ? placeAtThumb(about, size, window_) : placeBeside(about, size, window_, order);
+    // Through React, all that is in it would be rendered a second time before anybody sees it.
+    Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
   }, []);
 
   useEffect(() => {
@@ -78,5 +80,5 @@ export function useFloating(
     };
   }, []);
 
-  return { place, giveBackFocus };
+  return giveBackFocus;
 }

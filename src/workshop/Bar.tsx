@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { memo, type ReactNode, useMemo, useState } from 'react';
 import { useSecondSide } from '../panels/useSecondSide.ts';
 import { useFrame, useSession, useTheSession } from '../panels/useSession.ts';
 import type { Scenario } from '../scenarios/types.ts';
@@ -30,7 +30,7 @@ export type BarProps = {
 };
 
 /** The one bar: the way to the rest of the site, the scenario, the one number in words, Share, full screen. It never wraps. */
-export function Bar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
+export const Bar = memo(function Bar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
   return (
     <header className={styles.bar}>
       {siteMenu}
@@ -58,7 +58,7 @@ export function Bar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: 
       </div>
     </header>
   );
-}
+});
 
 /** The one number; where each of two sides has its own, what both have in common. */
 function Headline({ isShort }: { readonly isShort: boolean }) {

@@ -102,12 +102,12 @@ export function usePreset(id: string): Scenario | undefined {
   return preset;
 }
 
-/** Begins to fetch what a link in the short form opens, while the room's own code is still on its way. */
-export function preloadWorld(fragment: string): void {
+/** Fetches what a link in the short form opens, while the room's own code is still on its way. Never fails: the room tries again. */
+export async function preloadWorld(fragment: string): Promise<void> {
   const preset = /[?&]s=([\w-]+)/.exec(fragment)?.[1];
   const world = worldOfPreset(preset);
   if (preset === undefined || world === undefined) return;
   const isChanged = /[?&](vs|until|set|do|d)=/.test(fragment);
   const coming = (isChanged ? undefined : aloneOf(preset)) ?? arrivals.get(world);
-  coming?.load().catch(() => {});
+  await coming?.load().catch(() => {});
 }

@@ -8,6 +8,7 @@ import { createCanvas } from './canvas.ts';
 import type { FromDrawing } from './drawing.ts';
 import { createHandOver } from './handOver.ts';
 import { type Moves, moveNodes } from './moves.ts';
+import { PULSE_MS, pulsesBetween } from './pulses.ts';
 import { createResolve, onNewLook } from './resolve.ts';
 import styles from './Stage.module.css';
 import type { Show } from './show.ts';
@@ -73,7 +74,7 @@ const onWholePixels = ({ width, height }: Size): Size => ({
   height: Math.round(height * devicePixelRatio) / devicePixelRatio,
 });
 
-/** Draws outside React's render: whenever time passed, and while somebody goes to a new place. */
+/** Draws outside React's render: whenever time passed, and while a node pulses or goes to a new place. */
 function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefObject<HTMLElement | null>): Move {
   const session = useTheSession();
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
@@ -101,6 +102,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     let painted: Picture | undefined;
     let { opened } = session.getState();
     let moves: Moves | undefined;
+    let pulsesEndMs: number | undefined;
     let frame: number | undefined;
     const figures = createHandOver({
       stage: host.current!.parentElement!,
@@ -124,7 +126,10 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
       figures.want(playing && drawing.isReady());
       show.renew();
       const picture = show.picture();
-      if (adopted !== picture) pen.adopt(picture);
+      if (adopted !== picture) {
+        pen.adopt(picture);
+        if (adopted !== undefined && !isStill) pulse(adopted, picture);
+      }
       adopted = picture;
       if (figures.isOnCanvas() && painted !== picture) {
         painted = picture;
@@ -133,22 +138,34 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
       }
       pen.ask(lit.current);
       if (moves?.isOver()) moves = undefined;
+      if (pulsesEndMs !== undefined && performance.now() >= pulsesEndMs) {
+        pulsesEndMs = undefined;
+        drawing.tell({ is: 'noPulses' });
+      }
       pen.draw({
         viewMicros,
         inSteps: isStill && playing,
         isMoving: playing,
         areMoving: moves !== undefined,
       });
+      // A run that plays brings its own frames.
+      if (moves !== undefined || (pulsesEndMs !== undefined && !playing)) frame ??= requestAnimationFrame(goOn);
+    };
+    const goOn = () => {
+      frame = undefined;
+      draw();
+    };
+    const pulse = (before: Picture, after: Picture) => {
+      const pulses = pulsesBetween(before.nodes, after.nodes);
+      if (pulses.length === 0) return;
+      pulsesEndMs = performance.now() + PULSE_MS;
+      drawing.tell({ is: 'pulses', pulses });
     };
     const drawAnew = () => {
       forget();
       pen.drawAnew();
       painted = undefined;
       draw();
-    };
-    const goOn = () => {
-      draw();
-      frame = moves && requestAnimationFrame(goOn);
     };
     hand.current = {
       draw,
@@ -162,7 +179,6 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
         const next = isStill || figures.isOnCanvas() ? undefined : moveNodes(svg, before, after);
         if (next === undefined) return;
         moves = next;
-        frame ??= requestAnimationFrame(goOn);
         draw();
       },
     };

@@ -1,4 +1,4 @@
-import { type ComponentType, useReducer } from 'react';
+import { type ComponentType, memo, useReducer } from 'react';
 import { type Arrival, arrival } from '../../ui/index.ts';
 import { stageLoaders } from '../../worlds/parts.ts';
 import { worldIndex } from '../../worlds/worldIndex.ts';
@@ -11,10 +11,10 @@ export const stages: { readonly [world: string]: Arrival<ComponentType<StageProp
 );
 
 /** *Who is doing what?* The system, large, each node a button with its menu. It fills its parent. */
-export function Stage(props: StageProps) {
+export const Stage = memo(function Stage(props: StageProps) {
   const [, lookAgain] = useReducer((count: number) => count + 1, 0);
   const stage = stages[useSession((state) => state.world.id)];
   if (stage === undefined) return null;
   const StageHere = stage.here();
   return StageHere === undefined ? <stage.Waiting onHere={lookAgain} /> : <StageHere {...props} />;
-}
+});

@@ -112,7 +112,7 @@ function Drawing({
         ))}
       </svg>
       {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={isLit} />}
-      <Table nodes={nodes} isPlaying={isPlaying} />
+      {isPainted && <Table nodes={nodes} isPlaying={isPlaying} />}
       {asked && (
         <StageMenu
           asked={asked}

@@ -1,4 +1,4 @@
-import { memo, useRef } from 'react';
+import { memo, useDeferredValue, useRef } from 'react';
 import type { PictureNode } from '../../stage/picture.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 
@@ -10,7 +10,8 @@ export function Table({ nodes, isPlaying }: { readonly nodes: readonly PictureNo
   const kept = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();
   if (!isPlaying || nowMs - kept.current.atMs > EVERY_MS) kept.current = { nodes, atMs: nowMs };
-  return <Written nodes={kept.current.nodes} />;
+  // A press that pauses the run is answered first.
+  return <Written nodes={useDeferredValue(kept.current.nodes)} />;
 }
 
 const Written = memo(function Written({ nodes }: { readonly nodes: readonly PictureNode[] }) {

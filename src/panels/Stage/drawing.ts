@@ -10,10 +10,11 @@ import { createGlides, type Motion } from './glides.ts';
 import { createLayer } from './layer.ts';
 import { type Stand, standOf } from './motion.ts';
 import type { Resolve } from './paint.ts';
+import { drawPulse, PULSE_MS, type Pulse } from './pulses.ts';
 import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
 
 /*
- * All that moves: rings, messages and flows, and while the run plays the figures, too. It is drawn each frame, beside the page's own
+ * All that moves: rings, pulses, messages and flows, and while the run plays the figures, too. It is drawn each frame, beside the page's own
  * thread where the browser can do that. So it knows neither the run nor the page's style: what a colour of the page is, is told.
  */
 
@@ -68,6 +69,10 @@ export type ToDrawing =
   | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
   /** From now on the elements have them. */
   | { readonly is: 'noFigures' }
+  /** These begin now. */
+  | { readonly is: 'pulses'; readonly pulses: readonly Pulse[] }
+  /** No more frames come for them. */
+  | { readonly is: 'noPulses' }
   | { readonly is: 'frame'; readonly now: Now }
   /** Another run: nothing of what was drawn is there any more. */
   | { readonly is: 'cleared' };
@@ -115,6 +120,7 @@ export function createDrawing(
   const layer = createLayer(resolve);
   let figures: Figures | undefined;
   let outlines = new Map<string, Path2D>();
+  let pulses: readonly (Pulse & { readonly startMs: number })[] = [];
   let scene: Scene | undefined;
   let last: Now | undefined;
 
@@ -130,6 +136,9 @@ export function createDrawing(
     for (const flow of passing) drawFlow(pen, flow, passing.length <= RATES_MOST, rest.unit, resolve);
     // What belongs to those who go to a new place waits until everybody has arrived.
     if (now.areMoving || figures?.glides.areMoving(clock())) return;
+    const nowMs = clock();
+    pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
+    for (const pulse of pulses) drawPulse(pen, pulse, nowMs - pulse.startMs, resolve);
     for (const ring of rings) drawRing(pen, ring, outlines.get(ring.d)!, now, resolve);
     for (const one of moving) drawMoving(pen, one, now, { ratio, unit: rest.unit });
     pen.globalAlpha = 1;
@@ -192,6 +201,12 @@ export function createDrawing(
         if (scene !== undefined && last !== undefined) draw(pen, scene, last);
         say({ is: 'dropped' });
         return;
+      case 'pulses':
+        pulses = [...pulses, ...message.pulses.map((pulse) => ({ ...pulse, startMs: clock() }))];
+        return;
+      case 'noPulses':
+        pulses = [];
+        return;
       case 'frame':
         last = message.now;
         if (scene !== undefined) draw(pen, scene, last);
@@ -199,6 +214,7 @@ export function createDrawing(
       case 'cleared':
         scene = undefined;
         figures = undefined;
+        pulses = [];
         flows.clear();
         pen.setTransform(1, 0, 0, 1, 0, 0);
         pen.clearRect(0, 0, canvas.width, canvas.height);

@@ -148,9 +148,9 @@ function said(before: readonly PictureNode[], after: readonly PictureNode[]): re
   );
 }
 
-/** Nobody has come, gone or moved, and nobody has another role. */
+/** Nobody has come, gone or moved. */
 const standAlike = (a: readonly PictureNode[], b: readonly PictureNode[]): boolean =>
-  a.length === b.length && a.every(({ box, role }, i) => box === b[i]!.box && role === b[i]!.role);
+  a.length === b.length && a.every(({ box }, i) => box === b[i]!.box);
 
 const isDrawnAlike = (a: Furniture, b: Furniture): boolean =>
   a === b ||

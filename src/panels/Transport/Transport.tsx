@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import {
   Button,
   cx,
@@ -27,7 +28,7 @@ const TimeMenu = lazyPart<{ readonly menu: Omit<MenuProps, 'items'> }>('the menu
 const KEEPS_UP = 0.85;
 
 /** Play, the timeline, time and speed: one row at the bottom of every room. */
-export function Transport() {
+export const Transport = memo(function Transport() {
   const session = useTheSession();
   return (
     <section className={styles.transport} aria-label="Transport">
@@ -52,7 +53,7 @@ export function Transport() {
       <TimeAndSpeed />
     </section>
   );
-}
+});
 
 function PlayButton() {
   const session = useTheSession();

@@ -1,4 +1,4 @@
-import { type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
+import { memo, type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { act, actionsOf, pressAction, startToAct } from '../../panels/actions.ts';
 import { cutPreview } from '../../panels/cutPreview.ts';
 import { AnswersContext } from '../../panels/opening.ts';
@@ -21,7 +21,10 @@ type Press = Extract<StageAction, { readonly kind: 'press' }>;
 type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly kind: Kind }>;
 
 /** What can be done to this run: buttons and small sliders, and the way back. On the stage, or at the thumb of a phone. */
-export function ActionRow({ isOnStage = false, show }: { readonly isOnStage?: boolean } & Pick<RuleNoteProps, 'show'>) {
+export const ActionRow = memo(function ActionRow({
+  isOnStage = false,
+  show,
+}: { readonly isOnStage?: boolean } & Pick<RuleNoteProps, 'show'>) {
   const session = useTheSession();
   const world = useSession((state) => state.world);
   const scenario = useSession((state) => state.opened);
@@ -35,7 +38,7 @@ export function ActionRow({ isOnStage = false, show }: { readonly isOnStage?: bo
   const mayAnswer = useContext(AnswersContext);
   // What others do is taken back on the wall.
   const isLed = useIsLed();
-  const mayUndo = !isLed && (!isOnCall(scenario) || mayAnswer());
+  const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isLed;
   const row = useRef<HTMLFieldSetElement>(null);
   const short = useShort(row, scenario);
   return (
@@ -66,7 +69,7 @@ export function ActionRow({ isOnStage = false, show }: { readonly isOnStage?: bo
       )}
     </fieldset>
   );
-}
+});
 
 const SmallSlider = lazyPart<SmallSliderProps>('the slider', () => import('./SmallSlider.tsx'), { silent: true });
 

@@ -34,7 +34,7 @@ export const stage: StageWorld = {
       {
         groups: [
           {
-            ...group(disc, servers, (address, { view }) => discLooks(view.process(address)!, view), 'ring'),
+            ...group(disc, servers, discLooks, 'ring'),
             ...(users.length > 1 && { guests: group(client, users, clientLooks) }),
           },
         ],
@@ -81,8 +81,9 @@ export const stage: StageWorld = {
 
   read: titleOfRaftMessage,
 
-  sideWords(members, { view }) {
-    const { voters } = configurationOf(view) ?? NEW_CLUSTER;
+  sideWords(members, moment) {
+    const { view } = moment;
+    const { voters } = configurationOf(moment);
     const all = voters.length === 0 ? serversOf(view) : voters;
     const here = all.filter((server) => members.includes(server));
     const up = here.filter((server) => view.process(server)?.status === 'up');
@@ -91,11 +92,11 @@ export const stage: StageWorld = {
     return sideInWords({ all: all.length, here: here.length, up: up.length, isAble }, 'member', 'decide');
   },
 
-  spoken(address, { view }) {
-    const process = view.process(address)!;
+  spoken(address, moment) {
+    const process = moment.view.process(address)!;
     if (process.kind !== 'server') return { name: nameOf(address), ...askedBy(process) };
     const term = diskOf(process).currentTerm;
-    const { says } = discLooks(process, view);
+    const says = wordsOf(process, moment);
     const { log } = diskOf(process);
     return {
       name: nameOf(address),
@@ -171,21 +172,26 @@ const newestReign = (view: WorldView): number =>
       .map((process) => diskOf(process).currentTerm),
   );
 
-/** The configuration, as the server in the highest term knows it. */
-function configurationOf(view: WorldView): Configuration | undefined {
-  const known = serversOf(view)
-    .map((address) => view.process(address)!)
+const NEW_CLUSTER: Configuration = { voters: [], learners: [], outgoing: undefined };
+const configurations = new WeakMap<StageMoment, Configuration>();
+
+/** The configuration, as the server in the highest term knows it. Each server of a picture asks for it. */
+function configurationOf(moment: StageMoment): Configuration {
+  const found = configurations.get(moment);
+  if (found !== undefined) return found;
+  const known = serversOf(moment.view)
+    .map((address) => moment.view.process(address)!)
     .filter(({ status, data }) => status !== 'crashed' && (data as Server | undefined)?.configuration.voters.length)
     .map(({ data }) => data as Server);
   const rank = ({ disk, leadership }: Server): number => disk.currentTerm + (leadership === undefined ? 0 : 0.5);
-  return known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration;
+  const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? NEW_CLUSTER;
+  configurations.set(moment, configuration);
+  return configuration;
 }
 
-const NEW_CLUSTER: Configuration = { voters: [], learners: [], outgoing: undefined };
-
 /** The place of a server in the cluster, if it is not simply a member. */
-function membershipOf(address: Address, view: WorldView): string | readonly string[] | undefined {
-  const { voters, learners, outgoing } = configurationOf(view) ?? NEW_CLUSTER;
+function membershipOf(address: Address, moment: StageMoment): string | readonly string[] | undefined {
+  const { voters, learners, outgoing } = configurationOf(moment);
   if (voters.length === 0) return undefined;
   if (learners.includes(address)) return 'catching up';
   const isIn = voters.includes(address);
@@ -204,7 +210,8 @@ function votesOf({ status, state, data }: ProcessView): DiscLooks['votes'] {
 const diskHangs = ({ status, data }: ProcessView): boolean =>
   status !== 'crashed' && (data as Server | undefined)?.heldWrites !== undefined;
 
-function wordsOf(process: ProcessView, view: WorldView): string | readonly string[] {
+function wordsOf(process: ProcessView, moment: StageMoment): string | readonly string[] {
+  const { view } = moment;
   const { status, state, data } = process;
   if (status === 'crashed') return state === 'leader' ? 'was leader' : 'crashed';
   if (status === 'paused') return 'paused';
@@ -216,7 +223,7 @@ function wordsOf(process: ProcessView, view: WorldView): string | readonly strin
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
   }
   if (state === 'preCandidate') return 'pre-vote';
-  const guest = membershipOf(process.address, view);
+  const guest = membershipOf(process.address, moment);
   if (guest !== undefined) return guest;
   const { leaderId } = (data as Server | undefined) ?? {};
   const leader = leaderId === undefined ? undefined : view.process(leaderId);
@@ -224,8 +231,10 @@ function wordsOf(process: ProcessView, view: WorldView): string | readonly strin
   return leader?.state === 'leader' && leader.status !== 'crashed' ? `follows ${shortOf(leader.address)}` : 'waits';
 }
 
-function discLooks(process: ProcessView, view: WorldView): DiscLooks {
-  const { address, status, state, timers } = process;
+function discLooks(address: Address, moment: StageMoment): DiscLooks {
+  const { view } = moment;
+  const process = view.process(address)!;
+  const { status, state, timers } = process;
   const term = diskOf(process).currentTerm;
   const isDead = status === 'crashed';
   const isLeader = !isDead && state === 'leader';
@@ -237,7 +246,7 @@ function discLooks(process: ProcessView, view: WorldView): DiscLooks {
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',
-    isGuest: membershipOf(address, view) !== undefined,
+    isGuest: membershipOf(address, moment) !== undefined,
     hue: isLeader ? hueOfTerm(term) : undefined,
     tone: isAsking || status === 'paused' ? 'suspect' : undefined,
     // All rings have the same scale, so the shortest arc is the timer that ends first.
@@ -247,7 +256,7 @@ function discLooks(process: ProcessView, view: WorldView): DiscLooks {
       tone: 'suspect',
     },
     votes: votesOf(process),
-    says: wordsOf(process, view),
+    says: wordsOf(process, moment),
     saysTone: isDead ? 'failed' : isAsking || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: `term ${term}`,
     numberHue: hueOfTerm(term),

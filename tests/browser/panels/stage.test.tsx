@@ -3,6 +3,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { askWhy, closeWhy } from '../../../src/panels/asked.ts';
+import type { ToDrawing } from '../../../src/panels/Stage/drawing.ts';
 import { stageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import { SessionContext } from '../../../src/panels/useSession.ts';
 import type { Session } from '../../../src/playback/session.ts';
@@ -271,6 +272,23 @@ test('the sides of a partition move apart, and stand in their new places then', 
   animate.mockRestore();
   await Promise.all(nodes().flatMap((node) => node.getAnimations().map(({ finished }) => finished)));
   expect(nodes().map((node) => getComputedStyle(node).transform)).toEqual(nodes().map(() => 'none'));
+});
+
+test('a leader that is killed while the run stands pulses once, and then nothing moves', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  await show(session, replicatedQueueStage);
+  const post = vi.spyOn(Worker.prototype, 'postMessage');
+  const told = () => post.mock.calls.flatMap(([messages]) => messages as ToDrawing[]);
+  session.getState().perform({ do: 'crash', target: 'leader' });
+  await expect.poll(() => told().map(({ is }) => is)).toContain('noPulses');
+  const kinds = told().map(({ is }) => is);
+  expect(told().flatMap((one) => (one.is === 'pulses' ? one.pulses : []))).toMatchObject([{ isCrash: true }]);
+  // The last frame takes away what is left of the pulse.
+  expect(kinds.slice(-2)).toEqual(['noPulses', 'frame']);
+  await frame();
+  await frame();
+  expect(told()).toHaveLength(kinds.length);
+  post.mockRestore();
 });
 
 test('after a press of the mouse, Space opens no menu again', async () => {

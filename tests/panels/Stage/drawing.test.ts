@@ -21,6 +21,7 @@ const pen = () => {
       return state.globalAlpha as number;
     },
     stroke: () => drawn.push(`stroke ${state.stroke} [${state.dash}]`),
+    roundRect: (...[x, y, width]: number[]) => drawn.push(`shape ${x} ${y} ${width} at ${state.globalAlpha}`),
     strokeText() {},
     fillText: (text: string) => drawn.push(`words ${text}`),
     drawImage: (_: unknown, x: number, y: number) =>
@@ -128,4 +129,23 @@ it('draws a look anew for other fonts, and another run on an empty stage', () =>
   expect(drawn).toEqual([]);
   hear({ is: 'forgotten', ids: [1] });
   expect(images.every(({ closed }) => closed)).toBe(true);
+});
+
+it('a pulse grows around its node and fades, and is gone after its time or when no more frames come', () => {
+  const { hear } = drawing();
+  const shapesAfter = (ms: number) => {
+    vi.advanceTimersByTime(ms);
+    drawn = [];
+    hear({ is: 'frame', now: NOW });
+    return drawn.filter((one) => one.startsWith('shape'));
+  };
+  const pulses = [{ body: { x: 30, y: 30, width: 40, height: 40 }, isRound: true, isCrash: false }];
+  hear({ is: 'scene', scene: SCENE });
+  hear({ is: 'pulses', pulses });
+  expect(shapesAfter(0)).toEqual(['shape 30 30 40 at 0.7']);
+  expect(shapesAfter(300)).toEqual(['shape 19.5 19.5 61 at 0.175']);
+  expect(shapesAfter(300)).toEqual([]);
+  hear({ is: 'pulses', pulses });
+  hear({ is: 'noPulses' });
+  expect(shapesAfter(0)).toEqual([]);
 });

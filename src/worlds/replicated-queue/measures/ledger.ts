@@ -218,7 +218,8 @@ function keepBooks(before: Books, entry: TraceEntry, view: WorldView): Books {
     default:
       books = count(books, entry);
   }
-  if (mayEndReign(entry) || kind === 'stateEntered') return withReign(books, reignOf(view), atMicros);
+  if (mayEndReign(entry, books.reign.leaders > 0) || kind === 'stateEntered')
+    return withReign(books, reignOf(view), atMicros);
   if (!LOG_KINDS.includes(kind)) return books;
   const { reign } = books;
   return withReign(books, { ...reign, logsDiffering: countDiffering(reign.leader, view) }, atMicros);

@@ -27,9 +27,12 @@ export const REIGN_KINDS = [
 
 const kinds = new Set(REIGN_KINDS);
 
-/** Whether an entry can do so. A server that refuses its vote has heard of the newer term all the same. */
-export const mayEndReign = ({ kind, data }: TraceEntry): boolean =>
-  kind === 'messageDelivered' ? (data.message as Message).kind === 'requestVote' : kinds.has(kind);
+/**
+ * Whether an entry can do so. A server that refuses its vote has heard of the newer term all the same; but where nobody leads,
+ * a request for a vote changes nothing, and a large cluster sends thousands.
+ */
+export const mayEndReign = ({ kind, data }: TraceEntry, hasLeader: boolean): boolean =>
+  kind === 'messageDelivered' ? hasLeader && (data.message as Message).kind === 'requestVote' : kinds.has(kind);
 
 /**
  * The current leader. A leader counts if it is up, and if a quorum of its configuration (including itself, if it has a vote)

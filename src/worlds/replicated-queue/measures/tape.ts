@@ -37,9 +37,9 @@ export const termTape: Measure<Tape> = {
 
 function step(before: Tape, entry: TraceEntry, view: WorldView): Tape {
   const tape = withMoment(before, entry);
-  if (!mayEndReign(entry)) return tape;
-  const { leader, term } = reignOf(view);
   const last = tape.spells.last;
+  if (!mayEndReign(entry, last?.leader !== undefined)) return tape;
+  const { leader, term } = reignOf(view);
   if (last !== undefined && last.leader === leader && last.term === term) return tape;
   const because = leader === undefined ? endOf(last?.leader, entry) : BEGINNINGS[entry.kind];
   const spell: Spell = { fromMicros: entry.atMicros, leader, term, because };

@@ -98,9 +98,11 @@ function holds(view: WorldView, server: Address, index: number, term: number): b
 
 /** All leaders of later terms must have what has just been committed (I7, the other way round). */
 function checkOtherLeaders(before: RaftHistory, look: Look): RaftHistory {
+  const { currentTerm } = look.server.disk;
+  if (!before.seen.some(({ ledTerm }) => ledTerm > currentTerm)) return before;
   let history = before;
   for (const [address, seen] of before.seen) {
-    if (seen.ledTerm <= look.server.disk.currentTerm || address === look.self) continue;
+    if (seen.ledTerm <= currentTerm || address === look.self) continue;
     if (look.view.process(address)?.status === 'crashed') continue;
     history = checkHasCommitted(history, look, seen.disk.log, seen.ledTerm, address);
   }

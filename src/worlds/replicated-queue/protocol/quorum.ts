@@ -29,6 +29,8 @@ export function tallyVotes(
 function tally(voters: readonly Address[], granted: readonly Address[], refused: readonly Address[]): VoteOutcome {
   if (voters.length === 0) return 'won';
   const needed = majorityOf(voters.length);
+  // Too few have answered to decide it either way.
+  if (granted.length < needed && voters.length - refused.length >= needed) return 'pending';
   let yes = 0;
   let no = 0;
   for (const voter of voters) {

@@ -48,13 +48,30 @@ export default function ShareDialog(props: ShareProps) {
   return packing.here() === undefined ? <packing.Waiting onHere={lookAgain} /> : <ShareSheet {...props} />;
 }
 
+/** The dialog opens at once. The link comes with the next picture, and all other ways with the one after it. */
 function ShareSheet({ session, start, onClose }: ShareProps) {
-  const id = useId();
   // It may play on behind the dialog, or be on its way to the moment that is meant.
   const [seen] = useState(() => {
     const state = session.getState();
     return { ...state, viewMicros: state.goingMicros ?? state.viewMicros };
   });
+  const [hasCode, setHasCode] = useState(start === 'qr');
+  const isOpen = useAfterPaint();
+  return (
+    <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
+      {isOpen ? <Shared {...{ session, seen, hasCode, setHasCode, onClose }} /> : <div className={styles.allComing} />}
+    </Dialog>
+  );
+}
+
+type SharedProps = Omit<ShareProps, 'start'> & {
+  readonly seen: WayProps['seen'];
+  readonly hasCode: boolean;
+  readonly setHasCode: (hasCode: boolean) => void;
+};
+
+function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
+  const id = useId();
   const { scenario, viewMicros, speed } = seen;
   // People who share a run in the middle mean the moment that they see. A round is watched from its beginning, and who has written a question
   // of their own wants others to bet first.
@@ -63,9 +80,7 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
       !isRound(scenario) &&
       !(scenario.question !== undefined && authorOf(scenario) !== undefined && isShown(scenario, seen)),
   );
-  const [hasCode, setHasCode] = useState(start === 'qr');
   const [said, say] = useState('');
-  // The link comes first.
   const isWhole = useAfterPaint();
   const field = useRef<HTMLInputElement>(null);
 
@@ -74,12 +89,7 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
     const link = linkOf(scenario, shared);
     return { link, page: link && scenarioPage(scenario, link, shared) };
   }, [scenario, viewMicros, withMoment]);
-  if (link === undefined)
-    return (
-      <Dialog title="Share" onClose={onClose}>
-        <Trouble title="There is no link to this run." />
-      </Dialog>
-    );
+  if (link === undefined) return <Trouble title="There is no link to this run." />;
   // Who scans a code sees no preview, and is there sooner without the page that has one.
   const direct = addressForNow(link);
   const address = page ?? addressToKeep(link);
@@ -102,74 +112,72 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
   };
 
   return (
-    <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
-      <div className={hasCode ? styles.large : styles.parts}>
-        {hasCode && <Code address={direct} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
-        <section className={styles.part}>
-          <label className={styles.label} htmlFor={id}>
-            {whatItReplays(seen)}
-          </label>
-          <div className={styles.row}>
-            <input
-              id={id}
-              ref={field}
-              className={styles.link}
-              readOnly
-              value={address}
-              onFocus={(event) => event.currentTarget.select()}
-            />
-            <Button kind="primary" icon={<LinkIcon />} onClick={copy}>
-              Copy link
+    <div className={hasCode ? styles.large : styles.parts}>
+      {hasCode && <Code address={direct} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
+      <section className={styles.part}>
+        <label className={styles.label} htmlFor={id}>
+          {whatItReplays(seen)}
+        </label>
+        <div className={styles.row}>
+          <input
+            id={id}
+            ref={field}
+            className={styles.link}
+            readOnly
+            value={address}
+            onFocus={(event) => event.currentTarget.select()}
+          />
+          <Button kind="primary" icon={<LinkIcon />} onClick={copy}>
+            Copy link
+          </Button>
+          <Button icon={<QrIcon />} pressed={hasCode} onClick={() => setHasCode(!hasCode)}>
+            QR code
+          </Button>
+          {typeof navigator.share === 'function' && (
+            <Button
+              icon={<ShareIcon />}
+              onClick={() => navigator.share({ title: scenario.title, url: address }).catch(() => {})}
+            >
+              Send …
             </Button>
-            <Button icon={<QrIcon />} pressed={hasCode} onClick={() => setHasCode(!hasCode)}>
-              QR code
-            </Button>
-            {typeof navigator.share === 'function' && (
-              <Button
-                icon={<ShareIcon />}
-                onClick={() => navigator.share({ title: scenario.title, url: address }).catch(() => {})}
-              >
-                Send …
-              </Button>
-            )}
-          </div>
-          <div className={styles.more}>
-            <Switch
-              label={`This moment: ${clockWords(viewMicros, speed)}`}
-              checked={withMoment}
-              onChange={setWithMoment}
-            />
-            {(hasCode || kind === 'long' || kind === 'file') && <Meter kind={kind} characters={address.length} />}
-            <StatusLine>{said}</StatusLine>
-          </div>
-          <StaleRemarks session={session} onGo={onClose} />
-          {isPassing() && (
-            <p className={styles.about}>
-              The link works only while the laptop that serves this page is on. To keep the run, download the file.
-            </p>
           )}
-        </section>
-        {!hasCode && !isWhole && <div className={styles.coming} />}
-        {!hasCode && isWhole && (
-          <>
-            <Ways seen={seen} address={address} />
-            <SaveForOffline link={link} />
-            <div className={styles.files}>
-              <OpenFile
-                unharmed="The run that you have open has not changed."
-                onOpened={onClose}
-                beside={
-                  <Button icon={<DownloadIcon />} onClick={download}>
-                    Download scenario (.json)
-                  </Button>
-                }
-              />
-            </div>
-            <Kept title={scenario.title} link={link} onOpen={onClose} />
-          </>
+        </div>
+        <div className={styles.more}>
+          <Switch
+            label={`This moment: ${clockWords(viewMicros, speed)}`}
+            checked={withMoment}
+            onChange={setWithMoment}
+          />
+          {(hasCode || kind === 'long' || kind === 'file') && <Meter kind={kind} characters={address.length} />}
+          <StatusLine>{said}</StatusLine>
+        </div>
+        <StaleRemarks session={session} onGo={onClose} />
+        {isPassing() && (
+          <p className={styles.about}>
+            The link works only while the laptop that serves this page is on. To keep the run, download the file.
+          </p>
         )}
-      </div>
-    </Dialog>
+      </section>
+      {!hasCode && !isWhole && <div className={styles.coming} />}
+      {!hasCode && isWhole && (
+        <>
+          <Ways seen={seen} address={address} />
+          <SaveForOffline link={link} />
+          <div className={styles.files}>
+            <OpenFile
+              unharmed="The run that you have open has not changed."
+              onOpened={onClose}
+              beside={
+                <Button icon={<DownloadIcon />} onClick={download}>
+                  Download scenario (.json)
+                </Button>
+              }
+            />
+          </div>
+          <Kept title={scenario.title} link={link} onOpen={onClose} />
+        </>
+      )}
+    </div>
   );
 }
 

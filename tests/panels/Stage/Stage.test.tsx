@@ -38,9 +38,9 @@ describe('the stage, once it was measured', () => {
 
   it.each(['naive', 'kill-the-leader', 'paused-zombie-fenced'])(
     'has a button for everybody, and says the same in a table: %s',
-    (preset) => {
+    async (preset) => {
       show(sessionOf(preset));
-      const table = screen.getByRole('table', { name: 'Who is doing what' });
+      const table = await screen.findByRole('table', { name: 'Who is doing what' });
       const buttons = screen.getAllByRole('button');
       expect(buttons.length).toBeGreaterThan(4);
       for (const button of buttons) {
@@ -52,9 +52,9 @@ describe('the stage, once it was measured', () => {
   );
 
   // Its canvas hears of it before React takes the stage away.
-  it('stands still when the session goes to another world', () => {
+  it('stands still when the session goes to another world', async () => {
     const session = show(sessionOf('one-slow-worker'));
-    const before = screen.getByRole('table').textContent;
+    const before = (await screen.findByRole('table')).textContent;
     act(() => session.getState().open(preset('naive')));
     expect(screen.getByRole('table')).toHaveTextContent(before!);
   });

@@ -37,7 +37,8 @@ export function useFloating(
 
   // The anchor is taken once, when it opens.
   useLayoutEffect(() => {
-    opener.current = document.activeElement;
+    // In development React runs this twice, the second time with the focus inside.
+    opener.current ??= document.activeElement;
     const element = floating.current;
     if (!element) return;
     if (topLayer) element.showPopover();

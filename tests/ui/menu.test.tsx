@@ -13,7 +13,8 @@ function items(onSelect = vi.fn()) {
 
 describe('Menu', () => {
   it('opens on its first item, moves by arrows and letters, and gives the focus back on Esc', async () => {
-    render(<MenuButton label="Worker 2" items={items()} />);
+    // As in development, where each effect runs twice.
+    render(<MenuButton label="Worker 2" items={items()} />, { reactStrictMode: true });
     const button = screen.getByRole('button', { name: 'Worker 2' });
     await userEvent.click(button);
     expect(screen.getByRole('menu', { name: 'Worker 2' })).toBeVisible();

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { cutPreview } from '../../src/panels/cutPreview.ts';
 import { performTransport } from '../../src/panels/transportKeys.ts';
+import { allowCode } from '../../src/workshop/allowedCode.ts';
 import { ActionRow } from '../../src/workshop/onStage/ActionRow.tsx';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
@@ -23,6 +24,17 @@ describe('an action on the stage', () => {
     await userEvent.click(button(/^Kill the leader/));
     expect(session.getState().scenario.script.at(-1)).toMatchObject({ do: 'crash', target: 'leader' });
     expect(session.getState().playing).toBe(true);
+  });
+
+  it('comes to a run with somebody else’s rule as soon as that rule may run', () => {
+    const code = 'export const afterFailure = () => giveUp(); // of somebody else';
+    const session = sessionOf('naive');
+    const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
+    session.setState({ opened, scenario: opened });
+    renderIn(session, <ActionRow isOnStage />);
+    expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
+    act(() => allowCode(code));
+    expect(button(/^Kill/)).toBeVisible();
   });
 
   it('goes on with a run that had ended', async () => {

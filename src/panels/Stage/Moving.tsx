@@ -199,6 +199,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     return () => {
       for (const stop of stops) stop();
       if (frame !== undefined) cancelAnimationFrame(frame);
+      drawing.tell({ is: 'noPulses' });
       figures.abandon();
     };
   }, [session, show, host, probe, isStill]);

@@ -29,7 +29,9 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
   let picture: Picture;
   let elements: Elements;
   /** From which picture they were taken, and when. */
-  let taken: { readonly picture: Picture; readonly atMs: number; readonly isWhole: boolean } | undefined;
+  let taken:
+    | (Pick<Seen, 'scenario'> & { readonly picture: Picture; readonly atMs: number; readonly isWhole: boolean })
+    | undefined;
   let isPainted = () => false;
   const listeners = new Set<() => void>();
 
@@ -74,9 +76,11 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     if (taken?.picture === picture && (taken.isWhole || !isWhole)) return;
     const { size, unit, ground } = picture;
     const atMs = performance.now();
-    const isEarly = !isWhole && atMs - taken!.atMs < SAID_EVERY_MS;
+    // What somebody did is said at once.
+    const { scenario } = seen!;
+    const isEarly = !isWhole && scenario === taken!.scenario && atMs - taken!.atMs < SAID_EVERY_MS;
     if (isEarly && ground === elements.ground && standAlike(elements.nodes, picture.nodes)) return;
-    taken = { picture, atMs, isWhole };
+    taken = { scenario, picture, atMs, isWhole };
     const furniture = isWhole ? kept(elements?.furniture, picture.furniture) : elements.furniture;
     const nodes = isWhole ? kept(elements?.nodes, picture.nodes) : said(elements.nodes, picture.nodes);
     const next = { size, unit, ground, furniture, nodes };

@@ -8,7 +8,7 @@ import { isOnCall } from '../../scenarios/onCall.ts';
 import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
 import { Button, cx, IconButton, lazyPart, Slider, type SliderProps } from '../../ui/index.ts';
-import { isAllowed } from '../allowedCode.ts';
+import { useIsAllowed } from '../allowedCode.ts';
 import { useIsLed } from '../gathered.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
@@ -33,14 +33,19 @@ export const ActionRow = memo(function ActionRow({
   const isRecorded = scenario.rule !== undefined;
   // Nobody knows what a rule would decide in another run, unless its code may run.
   const code = useSession(({ scenario }) => scenario.code);
-  const actions = isRecorded && !isAllowed(code) ? [] : actionsOf(world, scenario);
+  const isAllowed = useIsAllowed(code);
+  const actions = isRecorded && !isAllowed ? [] : actionsOf(world, scenario);
+  // Some buttons say something else later on.
+  const labels = useSession(({ frame }) =>
+    actions.map((one) => one.kind === 'press' && one.labelNow?.(frame.view)).join(),
+  );
   // Whoever is on call has no way back, until it is over.
   const mayAnswer = useContext(AnswersContext);
   // What others do is taken back on the wall.
   const isLed = useIsLed();
   const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isLed;
   const row = useRef<HTMLFieldSetElement>(null);
-  const short = useShort(row, scenario);
+  const short = useShort(row, scenario, labels);
   return (
     <fieldset ref={row} aria-label="What you can do" className={cx(styles.row, !isOnStage && styles.atThumb)}>
       {actions.map((action) => (
@@ -77,7 +82,7 @@ const SmallSlider = lazyPart<SmallSliderProps>('the slider', () => import('./Sma
 type Short = 'none' | 'others' | 'all';
 
 /** As many labels are short as it takes for the row to stand on one line, in this window and with the letters that are here. */
-function useShort(row: RefObject<HTMLElement | null>, scenario: Scenario): Short {
+function useShort(row: RefObject<HTMLElement | null>, scenario: Scenario, labels: string): Short {
   const [look, lookAgain] = useReducer((count: number) => count + 1, 0);
   const [fitted, setFitted] = useState<{ readonly scenario: Scenario; readonly look: number; readonly short: Short }>();
   const short = fitted?.scenario === scenario && fitted.look === look ? fitted.short : 'none';
@@ -85,7 +90,7 @@ function useShort(row: RefObject<HTMLElement | null>, scenario: Scenario): Short
     const { scrollWidth, clientWidth } = row.current!;
     if (scrollWidth > clientWidth && short !== 'all')
       setFitted({ scenario, look, short: short === 'none' ? 'others' : 'all' });
-  }, [row, scenario, look, short]);
+  }, [row, scenario, look, short, labels]);
   useEffect(() => {
     const { fonts } = document;
     window.addEventListener('resize', lookAgain);

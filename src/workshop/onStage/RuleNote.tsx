@@ -1,9 +1,9 @@
-import { useEffect, useReducer } from 'react';
+import { useEffect } from 'react';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { Button, PopoverButton } from '../../ui/index.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
-import { allowCode, isAllowed } from '../allowedCode.ts';
+import { allowCode, useIsAllowed } from '../allowedCode.ts';
 import { decideAnew, recordAnew } from '../lesson/build/ownRule.ts';
 import { takeOver } from '../lesson/build/written.ts';
 import { Votes } from '../votes/Votes.tsx';
@@ -30,15 +30,14 @@ function CodeNote({ code }: { readonly code: string | undefined }) {
   const session = useTheSession();
   const name = useSession(({ scenario }) => scenario.rule?.name);
   const exercise = exercises.find(({ rule }) => rule === name);
-  const [, lookAgain] = useReducer((count: number) => count + 1, 0);
+  const isAllowed = useIsAllowed(code);
   useEffect(() => decideAnew(session), [session]);
-  if (isAllowed(code)) return null;
+  if (isAllowed) return null;
   if (code === undefined || exercise === undefined)
     return <p className={styles.note}>This run was recorded with a rule of its own.</p>;
   const run = () => {
     allowCode(code);
     recordAnew(session, code, session.getState().playing);
-    lookAgain();
   };
   return (
     <PopoverButton label="The rule of this run" title="The rule of this run">

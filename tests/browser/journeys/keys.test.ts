@@ -22,9 +22,9 @@ for (const [device, options] of [
     await page.keyboard.press('Enter');
     await hasFocus(page, 'Pause');
     await page.keyboard.press('KeyK');
-    await node(page, 'server-1', DOWN).waitFor();
     await page.keyboard.press('Space');
     await hasFocus(page, 'Play');
+    await node(page, 'server-1', DOWN).waitFor();
     const before = await microsOf(page);
     await page.keyboard.press('Shift+ArrowLeft');
     expect(await microsOf(page)).toBeLessThan(before);

@@ -15,6 +15,7 @@ import {
   PHONE_ON_ITS_SIDE,
   PROJECTOR,
   ready,
+  scrubTo,
   stageOf,
   test,
 } from '../../support/journey.ts';
@@ -120,6 +121,15 @@ for (const [device, viewport] of [
       await page.close();
     }
   });
+
+test('on a phone the actions stay in the window when one of them says something else', async ({ open }) => {
+  const { page } = await open('#/play?s=retry-at-once', PHONE);
+  await ready(page);
+  await scrubTo(page, 6_000);
+  await action(page, 'Photo store back').waitFor();
+  const row = page.getByRole('group', { name: 'What you can do', exact: true });
+  await expect.poll(() => row.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
 
 test('what answers, appears or grows moves the stage by no pixel; a drawer narrows it, and a sheet not even that', async ({
   open,

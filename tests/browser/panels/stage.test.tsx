@@ -205,12 +205,13 @@ test('while the canvas has the figures, their elements rest, names follow the ru
   const figures = () => [...host.querySelectorAll('[data-address] [aria-hidden]')].map((one) => one.innerHTML).join();
   const before = figures();
   session.getState().perform({ do: 'crash', target: 'worker-2' });
-  await expect
-    .poll(() => {
-      session.getState().advance(1);
-      return page.getByRole('button', { name: /^Worker 2, crashed/ }).query();
-    })
-    .not.toBeNull();
+  // No further frame is needed for what somebody did.
+  await expect.poll(() => page.getByRole('button', { name: /^Worker 2, crashed/ }).query()).not.toBeNull();
+  const namesAfterFrame = () => {
+    session.getState().advance(50);
+    return [...host.querySelectorAll('[data-address] > text')].map((one) => one.textContent).join();
+  };
+  await expect.poll(namesAfterFrame).not.toBe(namesAfterFrame());
   expect(figures()).toBe(before);
   session.getState().pause();
   await expect.poll(isPainted).toBe(false);

@@ -123,10 +123,12 @@ for (const [device, viewport] of [
   });
 
 test('on a phone the actions stay in the window when one of them says something else', async ({ open }) => {
-  const { page } = await open('#/play?s=retry-at-once', PHONE);
+  const { page } = await open('#/play?s=retry-at-once&t=6000', PHONE);
   await ready(page);
-  await scrubTo(page, 6_000);
   await action(page, 'Photo store back').waitFor();
+  await page.evaluate(() => document.fonts.ready.then(() => {}));
+  await scrubTo(page, 1_000);
+  await action(page, 'Photo store down').waitFor();
   const row = page.getByRole('group', { name: 'What you can do', exact: true });
   await expect.poll(() => row.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });

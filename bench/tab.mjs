@@ -15,7 +15,7 @@ export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
  */
 export async function openTab(browser, { width, height, isPhone = false }) {
   const session = await browser.newBrowserCDPSession();
-  // Playwright leaves the tabs of a context alone that it did not make.
+  // Playwright only attaches to tabs in contexts that it made itself.
   const { browserContextId } = await session.send('Target.createBrowserContext');
   const { targetId } = await session.send('Target.createTarget', { url: 'about:blank', browserContextId });
   const { sessionId } = await session.send('Target.attachToTarget', { targetId, flatten: false });

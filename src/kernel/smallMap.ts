@@ -3,10 +3,10 @@ import type { Address } from './types.ts';
 /** In a list that is longer than this, looking up an address is faster than searching for it. */
 const SEARCHED_MOST = 12;
 
-/** Each version of a map has the list of the one before, as long as no address comes or goes. */
+/** Versions of a map share their list of addresses until one is added or removed. */
 const placesIn = new WeakMap<readonly Address[], ReadonlyMap<Address, number>>();
 
-/** Where the last address was found. Those who ask for all of them mostly do so in their order. */
+/** Where the last address was found. Callers that ask for all addresses usually ask in order. */
 let lastPlace = 0;
 
 function placeOf(address: Address, addresses: readonly Address[]): number {

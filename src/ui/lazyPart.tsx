@@ -69,7 +69,7 @@ export function partFrom<Props extends object>(
   };
 }
 
-/** Until the page is so old, a line about loading would only flicker, and delay what is on its way. */
+/** Right after the page opens, a line about loading would only flicker, and delay the stage. */
 const QUIET_MS = 500;
 
 function Loading({ name }: { readonly name: string }) {

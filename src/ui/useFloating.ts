@@ -47,7 +47,7 @@ export function useFloating(
     const about = rectOf(anchor);
     const { left, top, maxHeight } =
       order === 'at the thumb' ? placeAtThumb(about, size, window_) : placeBeside(about, size, window_, order);
-    // Through React, all that is in it would be rendered a second time before anybody sees it.
+    // Set directly: with state, React would render the contents twice before they appear.
     Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
   }, []);
 

@@ -69,9 +69,9 @@ export type ToDrawing =
   | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
   /** From now on the elements have them. */
   | { readonly is: 'noFigures' }
-  /** These begin now. */
+  /** These pulses begin now. */
   | { readonly is: 'pulses'; readonly pulses: readonly Pulse[] }
-  /** No more frames come for them. */
+  /** Ends all pulses, because no more frames will come for them. */
   | { readonly is: 'noPulses' }
   | { readonly is: 'frame'; readonly now: Now }
   /** Another run: nothing of what was drawn is there any more. */

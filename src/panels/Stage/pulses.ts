@@ -4,7 +4,7 @@ import type { PictureNode } from '../../stage/picture.ts';
 import type { Resolve } from './paint.ts';
 
 export const PULSE_MS = 600;
-/** By so many pixels a pulse grows wider than its node. */
+/** How much wider than its node a pulse grows. */
 const GROWTH_PX = 28;
 const CORNER_PX = 12;
 

@@ -76,7 +76,7 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     if (taken?.picture === picture && (taken.isWhole || !isWhole)) return;
     const { size, unit, ground } = picture;
     const atMs = performance.now();
-    // What somebody did is said at once.
+    // After an action, the names follow at once.
     const { scenario } = seen!;
     const isEarly = !isWhole && scenario === taken!.scenario && atMs - taken!.atMs < SAID_EVERY_MS;
     if (isEarly && ground === elements.ground && standAlike(elements.nodes, picture.nodes)) return;

@@ -35,7 +35,7 @@ export const ActionRow = memo(function ActionRow({
   const code = useSession(({ scenario }) => scenario.code);
   const isAllowed = useIsAllowed(code);
   const actions = isRecorded && !isAllowed ? [] : actionsOf(world, scenario);
-  // Some buttons say something else later on.
+  // Some labels change during a run, and the row must fit again then.
   const labels = useSession(({ frame }) =>
     actions.map((one) => one.kind === 'press' && one.labelNow?.(frame.view)).join(),
   );

@@ -34,7 +34,7 @@ const OFF_FOR_SPEED = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRender
  * Keeps Chromium from talking to anyone but the page under test.
  * As root its sandbox cannot start, so it is switched off there and only there.
  */
-export const BROWSER_ARGS = [
+const BROWSER_ARGS = [
   ...(AS_ROOT ? ['--no-sandbox'] : []),
   '--disable-gpu',
   '--disable-background-networking',
@@ -45,11 +45,27 @@ export const BROWSER_ARGS = [
   `--disable-features=${[...OFF_FOR_PLAYWRIGHT, ...OFF_FOR_SPEED]}`,
 ];
 
+/**
+ * Tests open hundreds of pages, and each lives for seconds: fewer processes start sooner, and V8 optimises only what is very hot.
+ * The bench does without these, because nobody's browser has them.
+ */
+const FOR_SHORT_VISITS = [
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
+  '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000',
+];
+
+/** Chromium without its windows and menus, which Debian packs on its own. It would round the widths of letters to pixels. */
+const SHELL = { name: 'chromium-headless-shell', args: ['--font-render-hinting=none'] };
+
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome', 'microsoft-edge'];
+
+/** @param {string} name */
+const onPath = (name) =>
+  (process.env.PATH ?? '').split(delimiter).flatMap((folder) => (folder ? [join(folder, name)] : []));
 
 /** @returns {string[]} where the platform's browsers usually are, best first */
 function usualPlaces() {
-  const onPath = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
   if (process.platform === 'win32') {
     const roots = [process.env.PROGRAMFILES, process.env['PROGRAMFILES(X86)'], process.env.LOCALAPPDATA];
     const programs = [
@@ -61,14 +77,14 @@ function usualPlaces() {
   }
   const applications = ['Chromium', 'Google Chrome', 'Microsoft Edge'];
   const inMac = applications.map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
-  return [...NAMES.flatMap((name) => onPath.map((folder) => join(folder, name))), ...inMac, '/snap/bin/chromium'];
+  return [...NAMES.flatMap(onPath), ...inMac, '/snap/bin/chromium'];
 }
 
 /**
  * The path of a Chromium that is already here: `CHROMIUM_PATH`, Playwright's own, or the system's.
  * @returns {string | undefined}
  */
-export function locateBrowser() {
+function locateBrowser() {
   const named = process.env.CHROMIUM_PATH;
   if (named) {
     if (!existsSync(named)) throw new Error(`CHROMIUM_PATH names ${named}, and there is no such file.`);
@@ -85,7 +101,8 @@ function run(command, ...args) {
 function install() {
   if (AS_ROOT && existsSync('/etc/debian_version')) {
     console.log('No Chromium found. Installing it with apt-get.');
-    return run('apt-get', 'update', '-q') && run('apt-get', 'install', '-y', '-q', 'chromium');
+    const get = (/** @type {string[]} */ ...names) => run('apt-get', 'install', '-y', '-q', ...names);
+    return run('apt-get', 'update', '-q') && (get('chromium', SHELL.name) || get('chromium'));
   }
   console.log('No Chromium found. Installing it with Playwright.');
   return run('npx', 'playwright', 'install', 'chromium');
@@ -105,4 +122,13 @@ export function findBrowser() {
     );
   }
   return { executablePath, args: BROWSER_ARGS };
+}
+
+/**
+ * How the tests start the Chromium that is here. `findBrowser` sees to it that there is one.
+ * @returns {{ executablePath: string | undefined, args: string[] }}
+ */
+export function testBrowser() {
+  const shell = process.env.CHROMIUM_PATH ? undefined : onPath(SHELL.name).find(existsSync);
+  return { executablePath: shell ?? locateBrowser(), args: [...BROWSER_ARGS, ...FOR_SHORT_VISITS, ...SHELL.args] };
 }

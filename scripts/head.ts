@@ -1,13 +1,11 @@
 import { createHash } from 'node:crypto';
-import { fileURLToPath } from 'node:url';
-import { type HtmlTagDescriptor, type Plugin, type Rolldown, runnerImport } from 'vite';
+import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite';
 import type { IndexedWorld } from '../src/worlds/worldIndex.prepared.ts';
+import { preparedSources } from './prepared.ts';
 
 /*
  * What the build puts first into the head of the page: what it may do, and a few lines that begin to fetch what the address names.
  */
-
-const INDEX = fileURLToPath(new URL('../src/worlds/worldIndex.prepared.ts', import.meta.url));
 
 /**
  * All that the built page may do. There is no way out: nothing is loaded from, or sent to, another origin.
@@ -57,8 +55,7 @@ export function head(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle = {} }) {
-        type Index = { readonly worldIndex: readonly IndexedWorld[] };
-        const { module } = await runnerImport<Index>(INDEX);
+        const { worldIndex } = await preparedSources();
         const chunkOf = (name: string): Rolldown.OutputChunk => {
           const chunk = Object.values(bundle).find((one) => one.type === 'chunk' && one.name === name);
           if (chunk?.type !== 'chunk') throw new Error(`The page has no file ${name}.`);
@@ -72,7 +69,7 @@ export function head(): Plugin {
         };
         const font = Object.keys(bundle).find((file) => /\/inter-latin-wght-normal-.*woff2$/.test(file));
         if (font === undefined) throw new Error('The page has no letters.');
-        const script = fetchesAtOnce(module.worldIndex, filesOf);
+        const script = fetchesAtOnce(worldIndex, filesOf);
         const charset = '<meta charset="utf-8" />';
         const tags: HtmlTagDescriptor[] = [
           {

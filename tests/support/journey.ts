@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type axe from 'axe-core';
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright';
 import { test as base, expect, inject } from 'vitest';
-import { findBrowser } from '../../scripts/browser.mjs';
+import { testBrowser } from '../../scripts/browser.mjs';
 
 export { expect } from 'vitest';
 
@@ -73,7 +73,7 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
 export const test = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
   .extend('browser', { scope: 'worker' }, async ({}, { onCleanup }): Promise<Browser> => {
-    const browser = await chromium.launch({ ...findBrowser(), timeout: 120_000 });
+    const browser = await chromium.launch({ ...testBrowser(), timeout: 120_000 });
     onCleanup(() => browser.close());
     return browser;
   })

@@ -1,0 +1,50 @@
+import { relative, resolve } from 'node:path';
+import { normalizePath, type Plugin, runnerImport } from 'vite';
+
+type Sources = typeof import('./preparedSources.ts');
+
+let running: Promise<Sources> | undefined;
+
+/** What the build needs of the sources. They run once for all who ask: most of them lean on every world. */
+export function preparedSources(): Promise<Sources> {
+  running ??= runnerImport<Sources>(resolve(import.meta.dirname, 'preparedSources.ts')).then(({ module }) => module);
+  return running;
+}
+
+/** Runs each `*.prepared.ts` in the build: the page gets what it exports as plain data, without all that it leans on. */
+export function prepared(): Plugin {
+  return {
+    name: 'lockstep:prepared',
+    apply: 'build',
+    enforce: 'pre',
+    // With `--watch`, the sources may have changed since the last build.
+    buildStart() {
+      running = undefined;
+    },
+    load: {
+      filter: { id: /\.prepared\.ts$/ },
+      async handler(id) {
+        const { modules } = await preparedSources();
+        return Object.entries(modules[normalizePath(relative(import.meta.dirname, id))]!)
+          .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
+          .join('\n');
+      },
+    },
+  };
+}
+
+/** Writes each library scenario into a file of its own: a link needs one of them (`workshop/loadScenario.ts`). */
+export function scenarioFiles(): Plugin {
+  return {
+    name: 'lockstep:scenario-files',
+    apply: 'build',
+    async generateBundle() {
+      for (const scenario of (await preparedSources()).library)
+        this.emitFile({
+          type: 'asset',
+          fileName: `scenarios/${scenario.preset}.json`,
+          source: JSON.stringify(scenario),
+        });
+    },
+  };
+}

@@ -69,7 +69,8 @@ function looks(): number {
   return times.sort((a, b) => a - b)[Math.floor(0.95 * LOOKS)]!;
 }
 
-const SEEDS = 60;
+/** Five turns make a thousand. */
+const SEEDS = 200;
 
 /** Runs of `kill-the-leader` over 30 s, all promises watched: milliseconds for each. */
 function seeds(): number {
@@ -125,6 +126,7 @@ export type FigureName = keyof typeof figures;
 
 process.on('message', (name: FigureName) => {
   history = name === 'looks' ? history : undefined;
-  globalThis.gc?.();
+  // A sweep goes on from seed to seed. After a full collection between two runs, V8 would compile much of it anew.
+  if (name !== 'seeds') globalThis.gc?.();
   process.send!(figures[name]());
 });

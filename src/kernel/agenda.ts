@@ -9,9 +9,12 @@ export type Scheduled = { readonly at: Micros; readonly seq: number };
  */
 export class Agenda<T extends Scheduled> {
   private heap: T[];
+  /** The moment of each entry: entries have many shapes, and reading them is slower than reading a list of numbers. */
+  private ats: number[];
 
   constructor(heap: readonly T[] = []) {
     this.heap = heap.slice();
+    this.ats = heap.map(({ at }) => at);
   }
 
   get size(): number {
@@ -23,51 +26,54 @@ export class Agenda<T extends Scheduled> {
   }
 
   add(entry: T): void {
-    const heap = this.heap;
+    const { heap, ats } = this;
+    const { at } = entry;
     let hole = heap.length;
-    heap.push(entry);
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      const above = heap[parent]!;
-      if (!isBefore(entry, above)) break;
-      heap[hole] = above;
+      const above = ats[parent]!;
+      if (above < at || (above === at && heap[parent]!.seq < entry.seq)) break;
+      heap[hole] = heap[parent]!;
+      ats[hole] = above;
       hole = parent;
     }
     heap[hole] = entry;
+    ats[hole] = at;
   }
 
   pop(): T | undefined {
-    const heap = this.heap;
+    const { heap, ats } = this;
     const first = heap[0];
     const last = heap.pop();
-    if (first === undefined || last === undefined || heap.length === 0) return first;
+    const at = ats.pop()!;
+    const size = heap.length;
+    if (last === undefined || size === 0) return first;
     let hole = 0;
-    for (;;) {
-      let child = 2 * hole + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++;
-      const below = heap[child]!;
-      if (!isBefore(below, last)) break;
-      heap[hole] = below;
+    for (let child = 1; child < size; child = 2 * hole + 1) {
+      if (child + 1 < size) {
+        const left = ats[child]!;
+        const right = ats[child + 1]!;
+        if (right < left || (right === left && heap[child + 1]!.seq < heap[child]!.seq)) child++;
+      }
+      const below = ats[child]!;
+      if (at < below || (at === below && last.seq < heap[child]!.seq)) break;
+      heap[hole] = heap[child]!;
+      ats[hole] = below;
       hole = child;
     }
     heap[hole] = last;
+    ats[hole] = at;
     return first;
   }
 
   /** Keeps what passes; for clearing out the cancelled when they are many. */
   retain(isWanted: (entry: T) => boolean): void {
-    const kept = this.heap.filter(isWanted);
-    kept.sort((a, b) => (isBefore(a, b) ? -1 : 1));
-    this.heap = kept;
+    this.heap = this.heap.filter(isWanted).sort((a, b) => a.at - b.at || a.seq - b.seq);
+    this.ats = this.heap.map(({ at }) => at);
   }
 
   /** The entries in heap order. Snapshots store them. */
   copy(): readonly T[] {
     return this.heap.slice();
   }
-}
-
-function isBefore(a: Scheduled, b: Scheduled): boolean {
-  return a.at < b.at || (a.at === b.at && a.seq < b.seq);
 }

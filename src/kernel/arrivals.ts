@@ -19,8 +19,7 @@ export function arrive(run: Run, flightSeq: number, flight: InFlight): void {
   if (body.status === 'crashed') return lose(run, flightSeq, 'recipientDown', flight.id);
   if (body.status === 'up') return deliver(run, body, flightSeq, flight);
   const held: InFlight = { ...flight, held: true };
-  run.flights.set(flightSeq, held);
-  run.flightList = undefined;
+  run.flights.replace(flightSeq, held);
   body.mailbox.push({ what: 'message', flightSeq, flight: held });
 }
 

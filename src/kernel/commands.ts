@@ -74,7 +74,7 @@ function resolve(run: Run, target: string): Address | undefined {
 }
 
 function commandDraw(run: Run): number {
-  return run.nextDraw(`command:${run.nowMicros}`);
+  return run.nextDraw(run.streams.named(`command:${run.nowMicros}`));
 }
 
 function nobody(target: string): string {

@@ -6,7 +6,7 @@ import type { Effect, Micros } from './types.ts';
 /** Writes to the disk. Answers whether that takes time; if not, the data is safe already. */
 export function write(run: Run, body: Body, { disk, then }: Effect & { kind: 'persist' }, causeId: number): boolean {
   const { address, slowFactor } = body;
-  const draw = () => run.nextDraw(`disk:${address}`);
+  const draw = () => run.nextDraw(run.streams.named(`disk:${address}`));
   const takes = Math.round(run.world.diskSyncMicros(address, run.parameters, draw) * slowFactor);
   if (takes === 0 && body.syncs.length === 0) {
     body.disk = disk;

@@ -38,6 +38,11 @@ export function drawsOf(distribution: Distribution): 0 | 1 | 2 {
   }
 }
 
+/** What `sample` makes of one draw in [0, 1). */
+export function sampleUniform({ minMicros, maxMicros }: Distribution & { kind: 'uniform' }, u: number): Micros {
+  return toMicros(minMicros + (maxMicros - minMicros) * u);
+}
+
 /**
  * A duration in whole microseconds, 0 or more.
  * @param u gives the next draw in [0, 1); it is called exactly `drawsOf(distribution)` times
@@ -47,7 +52,7 @@ export function sample(distribution: Distribution, u: () => number): Micros {
     case 'constant':
       return toMicros(distribution.micros);
     case 'uniform':
-      return toMicros(distribution.minMicros + (distribution.maxMicros - distribution.minMicros) * u());
+      return sampleUniform(distribution, u());
     case 'exponential':
       return toMicros(-distribution.meanMicros * log(1 - u()));
     case 'normal':

@@ -1,4 +1,4 @@
-import type { Timer } from './body.ts';
+import type { Body, Timer } from './body.ts';
 import { exhausted } from './invariant.ts';
 import type { Run } from './run.ts';
 import type { Address, InFlight, Micros } from './types.ts';
@@ -35,11 +35,11 @@ export function sweep(run: Run): void {
 function isWanted({ flights, bodies }: Run, due: Due): boolean {
   switch (due.what) {
     case 'delivery':
-      return flights.has(due.seq);
+      return flights.get(due.seq) !== undefined;
     case 'timer':
       return bodies.get(due.address)?.timers.get(due.name) === due;
     case 'sync':
-      return bodies.get(due.address)?.syncs.some((sync) => sync.seq === due.seq) ?? false;
+      return isWriting(bodies.get(due.address), due.seq);
     case 'resume':
       return bodies.get(due.address)?.resumeSeq === due.seq;
     case 'hasten':
@@ -48,3 +48,5 @@ function isWanted({ flights, bodies }: Run, due: Due): boolean {
       return exhausted(due);
   }
 }
+
+const isWriting = (body: Body | undefined, seq: number) => body?.syncs.some((sync) => sync.seq === seq) === true;

@@ -1,29 +1,34 @@
+import type { Body } from './body.ts';
 import { awaitedBy, calmDelay, decideFate } from './network.ts';
+import { hashSubject } from './random.ts';
 import type { Run } from './run.ts';
 import type { Address, AwaitedMessage, InFlight, Message, Micros } from './types.ts';
-import { streamOf } from './ways.ts';
 
 /** Sends a message: it is lost at once, or on its way, perhaps twice. */
-export function send(run: Run, from: Address, to: Address, message: Message, causeId: number): void {
+export function send(run: Run, sender: Body, to: Address, message: Message, causeId: number): void {
+  const from = sender.address;
   const id = run.emit('messageSent', from, causeId, { to, message });
   const { nowMicros, rules } = run;
-  const way = run.ways.between(from, to, run.parameters);
+  const way = run.ways.between(sender, to, run.parameters);
   const isCalm = rules.length === 0 && way.isCalm;
   if (isCalm && way.certainMicros !== undefined) {
     const dueMicros = nowMicros + way.certainMicros;
     launch(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
-  const stream = streamOf(way, message);
-  const counter = message.key === undefined && way.certainMicros === undefined ? run.count(stream.name) : 0;
+  const { kind, key } = message;
+  const stream = run.ways.streamOf(way, kind);
+  // A message with a key has a stream of its own below that of its kind.
+  const subject = key === undefined ? stream.hash : hashSubject(`${stream.name}:${key}`);
+  const counter = key === undefined && way.certainMicros === undefined ? stream.drawn++ : 0;
   if (isCalm) {
-    const dueMicros = nowMicros + calmDelay(way.conditions, run.seed, stream.hash, counter);
+    const dueMicros = nowMicros + calmDelay(way.conditions, run.seed, subject, counter);
     launch(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
   const awaited = applyAwaitedRule(run, from, to, message, id);
   if (awaited !== undefined && awaited.byMicros === undefined) return;
-  const fate = decideFate(run.rules, way.conditions, from, to, run.seed, stream.hash, counter);
+  const fate = decideFate(run.rules, way.conditions, from, to, run.seed, subject, counter);
   if ('dropped' in fate) {
     run.emit('messageDropped', to, id, { from, message, messageId: id, reason: fate.dropped, rule: fate.rule });
     return;
@@ -55,15 +60,13 @@ function applyAwaitedRule(
 
 function launch(run: Run, flight: InFlight): void {
   const seq = ++run.seq;
-  run.flights.set(seq, flight);
-  run.flightList = undefined;
+  run.flights.add(seq, flight);
   run.agenda.add({ at: flight.dueMicros, seq, what: 'delivery', flight });
 }
 
 /** It is no longer on its way. */
 export function land(run: Run, flightSeq: number): void {
-  run.flights.delete(flightSeq);
-  run.flightList = undefined;
+  run.flights.replace(flightSeq, undefined);
 }
 
 /** Loses a message that was on its way. */
@@ -76,8 +79,12 @@ export function lose(run: Run, flightSeq: number, reason: string, causeId: numbe
 }
 
 /** The copies of a message that have not arrived. */
-const copiesOf = (run: Run, messageId: number) =>
-  [...run.flights].filter(([, flight]) => flight.id === messageId && !flight.held);
+function copiesOf(run: Run, messageId: number): readonly (readonly [seq: number, InFlight])[] {
+  const { seqs, flights } = run.flights.copy();
+  return flights.flatMap((flight, place) =>
+    flight.id === messageId && !flight.held ? [[seqs[place]!, flight] as const] : [],
+  );
+}
 
 /** Loses a message that is on its way, all its copies. */
 export function dropMessage(run: Run, messageId: number, causeId: number): string | undefined {

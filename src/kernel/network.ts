@@ -1,7 +1,7 @@
-import { sample } from './distributions.ts';
+import { sample, sampleUniform } from './distributions.ts';
 import { exhausted } from './invariant.ts';
 import { drawOf, type SubjectHash } from './random.ts';
-import type { Address, AwaitedMessage, LinkConditions, Micros, Rule } from './types.ts';
+import type { Address, AwaitedMessage, Distribution, LinkConditions, Micros, Rule } from './types.ts';
 
 /** Room for the draws that one message may need, so that neighbouring counters never share one. */
 const DRAWS_PER_MESSAGE = 16;
@@ -66,7 +66,13 @@ export function awaitedBy(
 
 /** How long a message takes where no rule holds and nothing can be lost or doubled: the usual case, cheaply. */
 export function calmDelay({ latency }: LinkConditions, seed: number, subject: SubjectHash, counter: number): Micros {
-  let next = counter * DRAWS_PER_MESSAGE + 2;
+  const first = counter * DRAWS_PER_MESSAGE + 2;
+  if (latency.kind === 'uniform') return sampleUniform(latency, drawOf(seed, subject, first));
+  return sampleFrom(latency, seed, subject, first);
+}
+
+function sampleFrom(latency: Distribution, seed: number, subject: SubjectHash, first: number): Micros {
+  let next = first;
   return sample(latency, () => drawOf(seed, subject, next++));
 }
 

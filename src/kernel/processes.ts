@@ -1,11 +1,12 @@
 import { compareAddresses } from './addresses.ts';
 import { type Body, newBody } from './body.ts';
 import { write } from './disks.ts';
+import { envOf } from './environments.ts';
 import { exhausted } from './invariant.ts';
 import { lose, send } from './mail.ts';
 import type { Data, Run } from './run.ts';
 import { startTimer } from './timers.ts';
-import type { Address, Effect, Env, Fact, Json, ProcessEvent } from './types.ts';
+import type { Address, Effect, Fact, Json, ProcessEvent } from './types.ts';
 
 /** Gives an event to a process, and performs what it answers. */
 export function handle(
@@ -39,10 +40,6 @@ export function boot(run: Run, body: Body, entryKind: 'started' | 'restarted', c
   perform(run, body, outcome.effects, id);
 }
 
-function envOf(run: Run, body: Body): Env {
-  return run.environments.of(body.address, body.clock, run.nowMicros, run.parameters);
-}
-
 function noteState(run: Run, body: Body, causeId: number): void {
   const state = body.process.stateName(body.state);
   if (state === body.stateName) return;
@@ -57,7 +54,7 @@ function perform(run: Run, body: Body, effects: readonly Effect[], causeId: numb
   for (const effect of effects) {
     switch (effect.kind) {
       case 'send':
-        send(run, body.address, effect.to, effect.message, causeId);
+        send(run, body, effect.to, effect.message, causeId);
         break;
       case 'startTimer':
         startTimer(run, body, effect, causeId);

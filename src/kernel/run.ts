@@ -2,11 +2,12 @@ import { compareAddresses } from './addresses.ts';
 import { Agenda } from './agenda.ts';
 import { type Body, BodyView, copyBody } from './body.ts';
 import type { Due } from './due.ts';
-import { Environments } from './environments.ts';
+import { type FlightList, Flights } from './flights.ts';
 import { FoldRunner } from './fold.ts';
 import { type Digest, digestEntry, digestHex, startDigest } from './hash.ts';
 import { invariant } from './invariant.ts';
-import { drawOf, hashSubject } from './random.ts';
+import { draw, drawOf } from './random.ts';
+import { type Stream, type StreamCounts, Streams } from './streams.ts';
 import type {
   Address,
   Decider,
@@ -40,7 +41,7 @@ export type RunOptions = {
   readonly hash?: boolean;
 };
 
-/** A run at one instant: agenda, process data, disks, mailboxes, timers, rules, counters, running digest and folds. */
+/** A run at one instant: agenda, process data, disks, mailboxes, timers, rules, streams, running digest and folds. */
 export type RunSnapshot = {
   readonly nowMicros: Micros;
   readonly lastEventMicros: Micros;
@@ -50,9 +51,9 @@ export type RunSnapshot = {
   readonly parameters: Parameters;
   readonly bodies: readonly Body[];
   readonly agenda: readonly Due[];
-  readonly flights: ReadonlyMap<number, InFlight>;
+  readonly flights: FlightList;
   readonly rules: readonly Rule[];
-  readonly counters: ReadonlyMap<string, number>;
+  readonly streams: StreamCounts;
   readonly digest: Digest | undefined;
   readonly folds: readonly unknown[];
 };
@@ -61,7 +62,8 @@ export type RunSnapshot = {
 export class Run {
   readonly world: KernelWorld;
   readonly seed: number;
-  readonly environments: Environments;
+  readonly decider: Decider | undefined;
+  readonly streams = new Streams();
   readonly ways: Ways;
   readonly view: WorldView = new RunView(this);
   readonly folds: FoldRunner;
@@ -80,20 +82,16 @@ export class Run {
   bodies = new Map<Address, Body>();
   /** Who is there, in natural order. */
   addresses: readonly Address[] = [];
-  /** The messages on their way, by their places on the agenda. */
-  flights = new Map<number, InFlight>();
-  /** The same as a list, until one more starts or arrives. */
-  flightList: readonly InFlight[] | undefined;
+  flights = new Flights();
   views = new Map<Address, BodyView>();
-  private counters = new Map<string, number>();
   private digest: Digest | undefined;
 
   constructor({ world, parameters, seed, folds = [], decider, onEntry, hash }: RunOptions) {
     this.world = world;
     this.seed = seed;
     this.parameters = parameters;
-    this.environments = new Environments(seed, (stream, subject) => this.nextDraw(stream, subject), decider);
-    this.ways = new Ways(world);
+    this.decider = decider;
+    this.ways = new Ways(world, this.streams);
     this.folds = new FoldRunner(folds);
     this.onEntry = onEntry;
     this.digest = hash === true ? startDigest() : undefined;
@@ -122,16 +120,12 @@ export class Run {
     return digestHex(this.digest);
   }
 
-  /** The number of a stream's next draw. */
-  count(stream: string): number {
-    const counter = this.counters.get(stream) ?? 0;
-    this.counters.set(stream, counter + 1);
-    return counter;
+  nextDraw(stream: Stream): number {
+    return drawOf(this.seed, stream.hash, stream.drawn++);
   }
 
-  nextDraw(stream: string, hash = hashSubject(stream)): number {
-    return drawOf(this.seed, hash, this.count(stream));
-  }
+  /** The one draw of a subject, the same for all who ask. */
+  readonly fate = (subject: string): number => draw(this.seed, subject, 0);
 
   bodyAt(address: Address): Body {
     const body = this.bodies.get(address);
@@ -156,8 +150,8 @@ export class Run {
       ...{ nowMicros, lastEventMicros, eventCount, seq, lastId, parameters, rules, digest },
       bodies: [...this.bodies.values()].map(copyBody),
       agenda: this.agenda.copy(),
-      flights: new Map(this.flights),
-      counters: new Map(this.counters),
+      flights: this.flights.copy(),
+      streams: this.streams.copy(),
       folds: this.folds.copy(),
     };
   }
@@ -173,9 +167,8 @@ export class Run {
     this.digest = snapshot.digest;
     this.bodies = new Map(snapshot.bodies.map((body) => [body.address, copyBody(body)]));
     this.agenda = new Agenda(snapshot.agenda);
-    this.flights = new Map(snapshot.flights);
-    this.flightList = undefined;
-    this.counters = new Map(snapshot.counters);
+    this.flights = new Flights(snapshot.flights);
+    this.streams.restore(snapshot.streams);
     this.folds.restore(snapshot.folds);
     this.reorder();
   }
@@ -197,8 +190,7 @@ class RunView implements WorldView {
     return this.run.views.get(address);
   }
   inFlight(): readonly InFlight[] {
-    this.run.flightList ??= [...this.run.flights.values()];
-    return this.run.flightList;
+    return this.run.flights.all();
   }
   rules(): readonly Rule[] {
     return this.run.rules;

@@ -10,7 +10,12 @@ const placesIn = new WeakMap<readonly Address[], ReadonlyMap<Address, number>>()
 let lastPlace = 0;
 
 function placeOf(address: Address, addresses: readonly Address[]): number {
-  if (addresses.length <= SEARCHED_MOST) return addresses.indexOf(address);
+  if (addresses.length > SEARCHED_MOST) return placeAmongMany(address, addresses);
+  for (let place = 0; place < addresses.length; place++) if (addresses[place] === address) return place;
+  return -1;
+}
+
+function placeAmongMany(address: Address, addresses: readonly Address[]): number {
   if (lastPlace + 1 < addresses.length && addresses[lastPlace + 1] === address) return ++lastPlace;
   let places = placesIn.get(addresses);
   if (places === undefined) {

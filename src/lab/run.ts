@@ -75,14 +75,21 @@ export function runScenario(scenario: Scenario, world: World, options: RunOption
 
 /** What a run has come to, at the instant where the simulation stands. */
 export function resultOf(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
+  return { scenario, ...outcomeOf(simulation, world, options), final: { processes: processesOf(simulation) } };
+}
+
+/** The same without the processes' data. */
+export function outcomeOf(
+  simulation: Simulation,
+  world: World,
+  options: RunOptions,
+): Omit<RunResult, 'scenario' | 'final'> {
   return {
-    scenario,
     endedAtMs: msOfMicros(simulation.nowMicros),
     events: simulation.eventCount,
     hash: options.hash === true ? simulation.hash() : null,
     promises: promisesOf(simulation, world),
     measures: measuresOf(figuresOf(simulation, world)),
-    final: { processes: processesOf(simulation) },
   };
 }
 

@@ -1,9 +1,10 @@
+import { microsOfMs } from '../kernel/time.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import { checkScenario } from '../scenarios/schema.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
-import { type MeasureResults, type PromiseResult, runScenario } from './run.ts';
+import { type MeasureResults, outcomeOf, type PromiseResult, startRun } from './run.ts';
 
 /** Runs in one sweep. */
 const RUNS_MOST = 1_000_000;
@@ -85,6 +86,7 @@ function combine(vary: readonly Variation[]): readonly Parameters[] {
 /** Runs one job of a sweep. Pure. */
 export function runJob(scenario: Scenario, job: Job, world: World, hash: boolean): SweepLine {
   const varied = { ...scenario, seed: job.seed, parameters: { ...scenario.parameters, ...job.vary } };
-  const { endedAtMs, events, hash: digest, promises, measures } = runScenario(varied, world, { hash });
-  return { seed: job.seed, vary: job.vary, endedAtMs, events, hash: digest, promises, measures };
+  const simulation = startRun(varied, world, { hash });
+  simulation.runUntil(microsOfMs(varied.untilMs));
+  return { seed: job.seed, vary: job.vary, ...outcomeOf(simulation, world, { hash }) };
 }

@@ -52,8 +52,8 @@ export type RaftHistory = {
   readonly elected: PersistentMap<Term, Address>;
   /** By `<server>@<term>`: the candidate that it voted for, as it told others. */
   readonly votes: PersistentMap<string, Address>;
-  /** By `<index>@<term>`. */
-  readonly known: PersistentMap<string, Known>;
+  /** By index: one for each term that has had an entry there. */
+  readonly known: PersistentMap<LogIndex, readonly Known[]>;
   /** Terms that have had an entry in any log. */
   readonly termsInLogs: PersistentMap<Term, true>;
   /** The entry with index i is at i − 1. */

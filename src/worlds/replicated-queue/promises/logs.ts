@@ -1,5 +1,14 @@
 import { type Entry, entriesFrom, entryAt, type Log, termAt } from '../protocol/index.ts';
-import { type Acknowledged, breaks, committedAt, type Look, type RaftHistory, sentence, withField } from './history.ts';
+import {
+  type Acknowledged,
+  breaks,
+  committedAt,
+  type Known,
+  type Look,
+  type RaftHistory,
+  sentence,
+  withField,
+} from './history.ts';
 
 /** The first index at which two logs of one server differ. If they don't, the index after the end of the shorter one. */
 export function firstDifference(before: Log, after: Log): number {
@@ -60,15 +69,19 @@ function checkDeleted(before: RaftHistory, look: Look, old: Log, from: number): 
 /** Log Matching (Raft paper, §5.3): entries with the same index and term are the same, and so is everything before them. */
 function checkAdded(before: RaftHistory, look: Look, added: Entry, previousTerm: number): RaftHistory {
   const { self, server, entry } = look;
-  const key = `${added.index}@${added.term}`;
-  const known = before.known.get(key);
+  const atIndex = before.known.get(added.index) ?? [];
+  const known = ofTerm(atIndex, added.term);
   let history = before;
   if (previousTerm > added.term) {
     const because = `${sentence(self)} has entry ${added.index} of term ${added.term} after an entry of the newer term ${previousTerm}.`;
     history = breaks(history, 'termsInLogRise', entry, because);
   }
   if (known === undefined) {
-    history = withField(history, 'known', history.known.set(key, { entry: added, previousTerm }));
+    history = withField(
+      history,
+      'known',
+      history.known.set(added.index, atIndex.concat({ entry: added, previousTerm })),
+    );
     if (!history.termsInLogs.has(added.term)) {
       history = withField(history, 'termsInLogs', history.termsInLogs.set(added.term, true));
     }
@@ -86,6 +99,8 @@ function checkAdded(before: RaftHistory, look: Look, added: Entry, previousTerm:
   }
   return history;
 }
+
+const ofTerm = (known: readonly Known[], term: number) => known.find(({ entry }) => entry.term === term);
 
 /** Servers share entries by reference. Only entries that were read back from a disk have to be compared. */
 export function isSame(a: Entry, b: Entry): boolean {

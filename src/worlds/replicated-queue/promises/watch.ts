@@ -60,7 +60,18 @@ function look(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHist
   }
   const agreedIndex = agreedWith(last, disk.log);
   const comparedIndex = Math.min(last?.comparedIndex ?? 0, agreedIndex);
-  const looking: Look = { entry, view, self, server, before: seen, agreedIndex, comparedIndex };
+  return checkChanged(
+    history,
+    { entry, view, self, server, before: seen, agreedIndex, comparedIndex },
+    isBoot,
+    ledTerm,
+  );
+}
+
+function checkChanged(before: RaftHistory, looking: Look, isBoot: boolean, ledTerm: number): RaftHistory {
+  const { entry, self, server, before: seen, comparedIndex } = looking;
+  const { disk, commitIndex } = server;
+  let history = before;
   if (isBoot) history = checkBooted(history, looking);
   if (seen !== undefined && disk.currentTerm < seen.disk.currentTerm) {
     const because = `${sentence(self)} has gone back from term ${seen.disk.currentTerm} to term ${disk.currentTerm}.`;

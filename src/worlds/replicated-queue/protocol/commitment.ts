@@ -12,13 +12,16 @@ import type { LogIndex, Server } from './types.ts';
 /** The leader commits what it can, and answers the reads that waited for it. */
 export function advanceCommit(server: Server, env: Env, out: Out): Server {
   // There is nothing to commit. This is the usual case, because a leader gets an answer to every heartbeat.
-  if (server.commitIndex === server.disk.log.lastIndex) return answerReads(server, env, out);
+  const isAllCommitted = server.commitIndex === server.disk.log.lastIndex;
+  return answerReads(isAllCommitted ? server : commitWhatIsHeld(server, env, out), env, out);
+}
+
+function commitWhatIsHeld(server: Server, env: Env, out: Out): Server {
   const { durableIndex, progress } = server.leadership!;
   const heldUpTo = (voter: Address) => (voter === env.address ? durableIndex : (progress.get(voter)?.matchIndex ?? 0));
-  const index = ruledIndex(server, heldUpTo, env) ?? countedIndex(server, heldUpTo, env);
-  if (index <= server.commitIndex) return answerReads(server, env, out);
-  const committed = commitUpTo(server, index, env, out);
-  return answerReads(afterConfigurationCommitted(committed, env, out), env, out);
+  const index = (env.decider && ruledIndex(server, heldUpTo, env)) ?? countedIndex(server, heldUpTo, env);
+  if (index <= server.commitIndex) return server;
+  return afterConfigurationCommitted(commitUpTo(server, index, env, out), env, out);
 }
 
 type HeldUpTo = (voter: Address) => LogIndex;

@@ -18,6 +18,6 @@ export function freeDisk(server: Server, out: Out): Server {
   out.now.push({ kind: 'cancelTimer', name: 'disk' });
   if (server.heldWrites === undefined) return server;
   note(out, { kind: 'diskFreed' });
-  out.now.push(...server.heldWrites);
+  for (const write of server.heldWrites) out.now.push(write);
   return { ...server, heldWrites: undefined };
 }

@@ -140,6 +140,7 @@ export const receiveSnapshotReply: Step<MessageOf<'installSnapshotReply'>> = (be
 /** Everything that an answer can lead to: a commit, confirmed reads, a learner's next round, a transfer, the next entries. */
 function answered(before: Server, peer: Address, env: Env, out: Out): Server {
   const committed = advanceCommit(before, env, out);
-  const followed = followTransfer(followCatchUp(committed, peer, env, out), peer, out);
+  const hasLearners = committed.leadership!.catchUps.length > 0;
+  const followed = followTransfer(hasLearners ? followCatchUp(committed, peer, env, out) : committed, peer, out);
   return sendTo(followed, peer, false, env, out);
 }

@@ -161,9 +161,11 @@ export function acknowledged(
   if (isSending) return heard;
   heard.mode = 'replicating';
   heard.sending = undefined;
-  if (inFlight.length > 0 && inFlight[0]! <= match) heard.inFlight = inFlight.filter((last) => last > match);
+  if (inFlight.length > 0 && inFlight[0]! <= match) heard.inFlight = beyond(inFlight, match);
   return heard;
 }
+
+const beyond = (inFlight: readonly number[], match: number) => inFlight.filter((last) => last > match);
 
 /**
  * A follower has refused: `nextIndex` goes back to where the logs may agree (DISS 3.5). A late refusal changes nothing if

@@ -2,38 +2,39 @@ import type { Fresh } from '../../../kernel/fresh.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Address, Effect, Env, Fact, Message } from '../../../kernel/types.ts';
 import type { Handled } from '../../../machines/machineProcess.ts';
+import { Effects } from './effects.ts';
 import type { Draft, Leadership, RaftDisk, RaftMessage, Server } from './types.ts';
 
 /**
  * The effects of one event, while its steps collect them. Those in `durably` wait for the disk: votes, confirmations, and
  * everything else that would be false if the server crashed before it was written (DISS 3.8).
  */
-export type Out = { readonly now: Effect[]; readonly durably: Effect[] };
+export type Out = { readonly now: Effects; readonly durably: Effects };
 
 /** A pure step: a message and its sender change the state of a server. The effects are added to `out`. */
 export type Step<M> = (server: Server, message: M, env: Env, out: Out, from: Address) => Server;
 
 export function newOut(): Out {
-  return { now: [], durably: [] };
+  return { now: new Effects(), durably: new Effects() };
 }
 
 /** Finishes an event. If the disk has changed or is still writing, the effects in `durably` wait for it. */
 export function finish(before: Server, after: Server, env: Env, out: Out): Handled<Server> {
   const { now, durably } = isStuck(before, env) ? silenced(out) : out;
   const hasChanged = after.disk !== before.disk;
-  if (!hasChanged && (durably.length === 0 || after.writes.length === 0)) {
-    for (const effect of durably) now.push(effect);
-    return { next: after, effects: now };
+  if (!hasChanged && (durably.isEmpty || after.writes.length === 0)) {
+    now.pushAll(durably);
+    return { next: after, effects: now.list() };
   }
   const { log } = after.disk;
   const next: Draft = after;
   next.writes = [...after.writes, { lastIndex: log.lastIndex, lastTerm: log.lastTerm }];
   const isSafe = env.parameters.answersAfterSync === true;
-  const write: Effect = { kind: 'persist', disk: after.disk, then: isSafe ? durably : [] };
-  const said = isSafe ? now : [...now, ...durably];
-  if (after.heldWrites === undefined) return { next, effects: [...said, write] };
-  next.heldWrites = [...after.heldWrites, write];
-  return { next, effects: said };
+  const write: Effect = { kind: 'persist', disk: after.disk, then: isSafe ? durably.list() : [] };
+  if (!isSafe) now.pushAll(durably);
+  if (after.heldWrites === undefined) now.push(write);
+  else next.heldWrites = [...after.heldWrites, write];
+  return { next, effects: now.list() };
 }
 
 /** Whether the server waits for its disk before it says anything more, as etcd does. */
@@ -43,8 +44,10 @@ export function isStuck({ writes }: Server, { parameters }: Env): boolean {
 
 /** Every message waits for the disk. */
 function silenced({ now, durably }: Out): Out {
-  const isSent = ({ kind }: Effect) => kind === 'send';
-  return { now: now.filter((effect) => !isSent(effect)), durably: [...now.filter(isSent), ...durably] };
+  const out = newOut();
+  for (const effect of now.list()) (effect.kind === 'send' ? out.durably : out.now).push(effect);
+  out.durably.pushAll(durably);
+  return out;
 }
 
 export function send(to: Address, message: RaftMessage): Effect {

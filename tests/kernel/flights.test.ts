@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Flights } from '../../src/kernel/flights.ts';
+import type { InFlight } from '../../src/kernel/types.ts';
+
+const flightOf = (id: number, held = false) => ({ id, held }) as InFlight;
+
+const step = fc.record({
+  verb: fc.constantFrom('add', 'add', 'add', 'add', 'land', 'land', 'land', 'land', 'hold', 'look', 'copy'),
+  number: fc.nat(),
+});
+
+test('flights are what a map by their places would be, and a copy stays as it was', () => {
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 200, maxLength: 400 }), fc.boolean(), (steps, isWatched) => {
+      let flights = new Flights();
+      const model = new Map<number, InFlight>();
+      const copies: [unknown, unknown][] = [];
+      let last = 0;
+      for (const { verb, number } of steps) {
+        // Mostly one that is on its way; else one that has arrived, or a place that no message ever had.
+        const seq = [...model.keys()][number % (model.size + 1)] ?? number % (last + 2);
+        if (verb === 'add') {
+          last += 1 + (number % 3);
+          model.set(last, flightOf(last));
+          flights.add(last, flightOf(last));
+        } else if (verb === 'land') {
+          model.delete(seq);
+          flights.replace(seq, undefined);
+        } else if (verb === 'hold') {
+          if (model.has(seq)) model.set(seq, flightOf(seq, true));
+          flights.replace(seq, flightOf(seq, true));
+        } else if (isWatched && verb === 'look') expect(flights.all()).toEqual([...model.values()]);
+        else if (isWatched) {
+          const copy = flights.copy();
+          copies.push([copy, { seqs: [...model.keys()], flights: [...model.values()] }]);
+          if (number % 2 === 0) flights = new Flights(copy);
+        }
+        expect([flights.size, flights.get(seq)]).toEqual([model.size, model.get(seq)]);
+      }
+      expect(flights.all()).toEqual([...model.values()]);
+      for (const [copy, expected] of copies) expect(copy).toEqual(expected);
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});

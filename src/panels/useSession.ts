@@ -2,6 +2,7 @@ import { createContext, useCallback, useContext, useRef, useSyncExternalStore } 
 import { invariant } from '../kernel/invariant.ts';
 import type { Session } from '../playback/session.ts';
 import type { Frame, SessionActions, SessionState } from '../playback/types.ts';
+import { BEAT_MS, beatOf, isMoving } from './beat.ts';
 
 /** The session that the panels below it show. */
 export const SessionContext = createContext<Session | undefined>(undefined);
@@ -32,69 +33,10 @@ export function useSession<Part>(
   return useSyncExternalStore(beatOf(session), read);
 }
 
-/** While the run plays, values that only follow the time are redrawn at this interval, in milliseconds of wall time. */
-const BEAT_MS = 100;
-
-/**
- * A slow machine has longer beats, so that React takes at most this share of its time; the browser takes more than as
- * much again to lay out and paint.
- */
-const BEAT_SHARE = 1 / 24;
-const BEAT_LONGEST_MS = 400;
-
-/** What somebody did, or what ended: shown at once. All else follows the time. */
-const ACTIONS = [
-  ...(['world', 'opened', 'scenario', 'marks', 'untilMicros', 'playing', 'speed'] as const),
-  ...(['ghost', 'runA', 'selection', 'notice', 'edited'] as const),
-] as const satisfies readonly (keyof SessionState)[];
-
-/** Whether it follows the time: the run plays, or the view goes somewhere. */
-const isMoving = ({ playing, goingMicros }: SessionState): boolean => playing || goingMicros !== undefined;
-
-type Subscribe = (listener: () => void) => () => void;
-
-const beats = new WeakMap<Session, Subscribe>();
-
-/** Tells of a session's changes: of actions at once, of time that passes while playing ten times a second. */
-export function beatOf(session: Session): Subscribe {
-  const known = beats.get(session);
-  if (known !== undefined) return known;
-  const listeners = new Set<() => void>();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let stop: (() => void) | undefined;
-  let beatMs = BEAT_MS;
-  const tell = () => {
-    clearTimeout(timer);
-    timer = undefined;
-    for (const listener of listeners) listener();
-  };
-  const beat = () => {
-    const startMs = performance.now();
-    tell();
-    // React draws in a microtask that is waiting already; this one comes after it.
-    queueMicrotask(() => {
-      const tookMs = performance.now() - startMs;
-      beatMs = Math.min(BEAT_LONGEST_MS, Math.max(BEAT_MS, tookMs / BEAT_SHARE));
-    });
-  };
-  const subscribe: Subscribe = (listener) => {
-    listeners.add(listener);
-    stop ??= session.subscribe((state, before) => {
-      const isAction = !isMoving(state) || isMoving(state) !== isMoving(before);
-      if (isAction || ACTIONS.some((key) => state[key] !== before[key])) tell();
-      else timer ??= setTimeout(beat, beatMs);
-    });
-    return () => {
-      listeners.delete(listener);
-      if (listeners.size > 0) return;
-      clearTimeout(timer);
-      timer = undefined;
-      stop?.();
-      stop = undefined;
-    };
-  };
-  beats.set(session, subscribe);
-  return subscribe;
+/** Whether the run plays, without waiting for the stage: for the button that says so. */
+export function useIsPlaying(): boolean {
+  const session = useTheSession();
+  return useSyncExternalStore(session.subscribe, () => session.getState().playing);
 }
 
 /** Whether two lists or records hold the same things. */
@@ -104,8 +46,8 @@ export function isShallowSame<Value extends object>(a: Value, b: Value): boolean
 }
 
 /**
- * The present frame, renewed about once in `everyMs` of wall time, 100 or more, while playing and at once otherwise. Lists and
- * tables need no sixty pictures a second.
+ * The present frame, renewed about once in `everyMs` of wall time, 100 or more, while playing; at once after an action, and otherwise.
+ * Lists and tables need no sixty pictures a second.
  */
 export function useFrame(everyMs = 200): Frame {
   const session = useTheSession();
@@ -114,6 +56,7 @@ export function useFrame(everyMs = 200): Frame {
   const subscribe = useCallback(
     (tell: () => void) => {
       let renewedAtMs = Number.NEGATIVE_INFINITY;
+      let { scenario } = session.getState();
       let timer: ReturnType<typeof setTimeout> | undefined;
       const renew = () => {
         clearTimeout(timer);
@@ -121,6 +64,7 @@ export function useFrame(everyMs = 200): Frame {
         const { frame } = session.getState();
         if (frame === shown.current) return;
         shown.current = frame;
+        ({ scenario } = session.getState());
         renewedAtMs = performance.now();
         tell();
       };
@@ -129,7 +73,7 @@ export function useFrame(everyMs = 200): Frame {
         if (state.frame === shown.current) return;
         // All that is due at a beat is drawn with it; what is due between two beats waits for the next.
         const leftMs = renewedAtMs + everyMs - performance.now();
-        if (!isMoving(state) || leftMs < BEAT_MS / 2) renew();
+        if (!isMoving(state) || state.scenario !== scenario || leftMs < BEAT_MS / 2) renew();
         else timer ??= setTimeout(renew, leftMs + BEAT_MS);
       });
       renew();

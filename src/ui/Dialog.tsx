@@ -3,6 +3,7 @@ import { cx } from './cx.ts';
 import styles from './Dialog.module.css';
 import { IconButton } from './IconButton.tsx';
 import { CloseIcon } from './icons.tsx';
+import { topLayer } from './useFloating.ts';
 
 export type DialogProps = {
   readonly title: string;
@@ -11,14 +12,23 @@ export type DialogProps = {
   /** Buttons at the bottom. */
   readonly actions?: ReactNode;
   readonly size?: 'small' | 'normal' | 'wide' | 'full';
+  /** It is still empty, and only lies on the page. For a modal dialog the browser has to style all of the page anew. */
+  readonly isComing?: boolean;
 };
 
 /** The platform's modal dialog, open as long as it is mounted. Esc, the cross and a press beside it close it; the focus returns. */
-export function Dialog({ title, onClose, children, actions, size = 'normal' }: DialogProps) {
+export function Dialog({ title, onClose, children, actions, size = 'normal', isComing = false }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
   useLayoutEffect(() => {
     const element = dialog.current;
+    if (isComing && topLayer && element) {
+      element.popover = topLayer;
+      element.showPopover();
+      return () => {
+        element.popover = null;
+      };
+    }
     const opener = document.activeElement;
     if (element && !element.open) {
       if (typeof element.showModal === 'function') element.showModal();
@@ -29,7 +39,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
       else element?.removeAttribute('open');
       if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
     };
-  }, []);
+  }, [isComing]);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a press on the ground beside it; the key for it is Esc
     <dialog

@@ -54,7 +54,9 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
 
   useEffect(() => {
     const checked = rows().findIndex((row) => row.getAttribute('aria-checked') === 'true');
-    focusAt(Math.max(0, checked));
+    // The first row is in sight without asking the browser where it stands.
+    if (checked > 0) focusAt(checked);
+    else rows()[0]?.focus({ preventScroll: true });
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {

@@ -1,9 +1,13 @@
+/** Asked only until it is so: the question makes the browser lay out the page at once. */
+let hasLayout = false;
+
 /**
  * Calls back as soon as the browser has painted what stands there now; at once where nothing can be seen, so that there is
  * nothing to wait for. What it returns cancels that.
  */
 export function afterPaint(run: () => void): () => void {
-  if (document.hidden || document.body.clientHeight === 0) {
+  hasLayout ||= document.body.clientHeight > 0;
+  if (document.hidden || !hasLayout) {
     run();
     return () => {};
   }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import styles from './drawIcon.module.css';
 
 export type IconProps = {
   /** Edge length in em-like pixels; 18 unless told. Grows with the theme's type. */
@@ -7,19 +8,17 @@ export type IconProps = {
   readonly label?: string;
 };
 
+/** As in the style sheet. */
+const SIZE = 18;
+
 /** A line drawing on a field of 20 × 20 that takes the colour of the words beside it. */
 export function icon(drawing: ReactNode) {
-  return function Icon({ size = 18, label }: IconProps) {
+  return function Icon({ size = SIZE, label }: IconProps) {
     return (
       <svg
         viewBox="0 0 20 20"
-        style={{ width: `${size / 16}rem`, height: `${size / 16}rem` }}
-        fill="none"
-        stroke="currentColor"
-        strokeWidth="1.6"
-        strokeLinecap="round"
-        strokeLinejoin="round"
-        focusable="false"
+        className={styles.icon}
+        style={size === SIZE ? undefined : { width: `${size / 16}rem`, height: `${size / 16}rem` }}
         role={label ? 'img' : undefined}
         aria-label={label}
         aria-hidden={label ? undefined : true}

@@ -64,14 +64,19 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
         // The run came alone: what is promised and told in it follows.
         aria-busy={world.isPartial === true}
       >
-        {isPhone && !current && (
+        {isPhone && (
           <>
-            <div ref={onLine} className={styles.line} />
+            {!current && <div ref={onLine} className={styles.line} />}
             <button
               type="button"
+              // To take away what has the focus, the browser would first lay out the page.
+              hidden={current !== undefined}
               className={cx(styles.entry, styles.more, isBroken && styles.red)}
               aria-label={isBroken ? 'More: a promise is broken' : undefined}
-              onClick={() => onOpen({ drawer: isBroken ? 'promises' : 'lesson' })}
+              onClick={({ detail }) => {
+                isByKey.current = detail === 0;
+                onOpen({ drawer: isBroken ? 'promises' : 'lesson' });
+              }}
             >
               <ListIcon size={20} />
               More

@@ -64,7 +64,6 @@ function Drawing({
   const show = useMemo(() => createShow(session, world, room), [session, world, room]);
   useLayoutEffect(() => onShow?.(show), [onShow, show]);
   const { size, unit, ground, furniture, nodes } = useSyncExternalStore(show.subscribe, show.elements);
-  const isPlaying = useSession((state) => state.playing);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
   const apart = useCutPreview();
   const pointed = usePointing();
@@ -112,7 +111,7 @@ function Drawing({
         ))}
       </svg>
       {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={isLit} />}
-      {isPainted && <Table nodes={nodes} isPlaying={isPlaying} />}
+      {isPainted && <Table nodes={nodes} />}
       {asked && (
         <StageMenu
           asked={asked}

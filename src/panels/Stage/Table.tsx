@@ -1,12 +1,14 @@
 import { memo, useDeferredValue, useRef } from 'react';
 import type { PictureNode } from '../../stage/picture.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
+import { useSession } from '../useSession.ts';
 
 /** While playing, the table is written anew this often; nobody reads it faster, and browsers take long to lay out a large one. */
 const EVERY_MS = 2_000;
 
 /** The stage in words, for those who don't see it. */
-export function Table({ nodes, isPlaying }: { readonly nodes: readonly PictureNode[]; readonly isPlaying: boolean }) {
+export function Table({ nodes }: { readonly nodes: readonly PictureNode[] }) {
+  const isPlaying = useSession((state) => state.playing);
   const kept = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();
   if (!isPlaying || nowMs - kept.current.atMs > EVERY_MS) kept.current = { nodes, atMs: nowMs };

@@ -6,6 +6,7 @@ import { pointAt } from '../../stage/traffic.ts';
 import type { Rect } from '../../ui/index.ts';
 import { canTap, tap } from '../actions.ts';
 import { askWhy, isLost } from '../asked.ts';
+import { stageFirst } from '../beat.ts';
 import { pointing } from '../pointing.ts';
 import type { Show } from './show.ts';
 
@@ -38,7 +39,7 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
       const { playing, pause } = session.getState();
       if (playing) {
         goesOn.current = true;
-        pause();
+        stageFirst(pause);
       }
       setAsked(next);
     },

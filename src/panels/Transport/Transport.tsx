@@ -13,10 +13,11 @@ import {
   StepBackIcon,
   StepForwardIcon,
 } from '../../ui/index.ts';
+import { stageFirst } from '../beat.ts';
 import { clockWords } from '../clockWords.ts';
 import { playOrPause } from '../playing.ts';
 import { speedWords } from '../speeds.ts';
-import { useSession, useTheSession } from '../useSession.ts';
+import { useIsPlaying, useSession, useTheSession } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
 import styles from './Transport.module.css';
 
@@ -57,7 +58,7 @@ export const Transport = memo(function Transport() {
 
 function PlayButton() {
   const session = useTheSession();
-  const playing = useSession((state) => state.playing);
+  const playing = useIsPlaying();
   const atEnd = useSession((state) => state.viewMicros >= state.untilMicros);
   const label = playing ? 'Pause' : atEnd ? 'Play again' : 'Play';
   return (
@@ -68,7 +69,7 @@ function PlayButton() {
       data-next
       title={`${label} (Space)`}
       icon={playing ? <PauseIcon size={20} /> : atEnd ? <RestartIcon size={20} /> : <PlayIcon size={20} />}
-      onClick={() => playOrPause(session)}
+      onClick={() => stageFirst(() => playOrPause(session))}
     >
       {label}
     </Button>

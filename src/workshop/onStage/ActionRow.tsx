@@ -1,5 +1,6 @@
 import { memo, type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { act, actionsOf, pressAction, startToAct } from '../../panels/actions.ts';
+import { stageFirst } from '../../panels/beat.ts';
 import { cutPreview } from '../../panels/cutPreview.ts';
 import { AnswersContext } from '../../panels/opening.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
@@ -132,7 +133,7 @@ function PressAction({ action, isShort }: { readonly action: Press; readonly isS
         aria-label={isShort ? label : undefined}
         aria-keyshortcuts={action.key}
         aria-disabled={!isPossible}
-        onClick={() => pressAction(session, action)}
+        onClick={() => stageFirst(() => pressAction(session, action))}
       >
         {isShort ? (action.shortLabel ?? label) : label}
         {action.key !== undefined && (

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { askWhy } from '../../panels/asked.ts';
-import { beatOf, useSession, useTheSession } from '../../panels/useSession.ts';
+import { beatOf } from '../../panels/beat.ts';
+import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { PAUSED_WHILE_AWAY } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import { sideBySide } from '../../scenarios/beside.ts';

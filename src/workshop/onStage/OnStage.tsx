@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { memo, useEffect } from 'react';
 import { useAsked } from '../../panels/asked.ts';
 import { pointing, usePointing } from '../../panels/pointing.ts';
 import type { Show } from '../../panels/Stage/index.ts';
@@ -41,7 +41,16 @@ export type OnStageProps = {
  * What floats on the stage: what can be done, the question, and the caption. It fills its parent, lets presses through to the
  * picture where there is nothing of its own, and moves nothing. On a phone the actions stand at the thumb: an `ActionRow` of the room.
  */
-export function OnStage({ isPhone, link, hasPicture, show, line, isBuilding, isLater, onOpen }: OnStageProps) {
+export const OnStage = memo(function OnStage({
+  isPhone,
+  link,
+  hasPicture,
+  show,
+  line,
+  isBuilding,
+  isLater,
+  onOpen,
+}: OnStageProps) {
   const asked = useAsked();
   const mayAct = useMayAct();
   const isWriting = usePointing() !== undefined;
@@ -72,4 +81,4 @@ export function OnStage({ isPhone, link, hasPicture, show, line, isBuilding, isL
       {asked && !isPhone && <Why asked={asked} show={show} onOpen={onOpen} />}
     </div>
   );
-}
+});

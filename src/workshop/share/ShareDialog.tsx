@@ -58,7 +58,12 @@ function ShareSheet({ session, start, onClose }: ShareProps) {
   const [hasCode, setHasCode] = useState(start === 'qr');
   const isOpen = useAfterPaint();
   return (
-    <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
+    <Dialog
+      title={hasCode ? 'Scan to open this scenario' : 'Share'}
+      size={hasCode ? 'full' : 'wide'}
+      isComing={!isOpen}
+      onClose={onClose}
+    >
       {isOpen ? <Shared {...{ session, seen, hasCode, setHasCode, onClose }} /> : <div className={styles.allComing} />}
     </Dialog>
   );

@@ -154,13 +154,17 @@ function fill(
   const [least, most] = size.width.map((width) => (width / 2) * scale.unit) as [number, number];
   const radii: number[] = [];
   for (let radius = given ?? most; radius >= (given ?? least); radius -= STEP * scale.unit) radii.push(radius);
+  const figures = turns.map((turn) => ({ turn, shares: corners(members.length, turn) }));
   const bestOf = (radius: number, before: Filled | undefined, leastWorth: number): Filled | undefined => {
     let best = before;
-    for (const turn of turns) {
-      for (const margin of marginsOf(radius, scale)) {
-        const centres = corners(members.length, box, margin, turn);
-        const most = radius / scale.unit - (turn === TURNS[0] ? 0 : TURN_COST);
-        const placed = placeWords(centres, radius, box, scale, most - (best?.worth ?? leastWorth));
+    const margins = marginsOf(radius, scale);
+    for (const { turn, shares } of figures) {
+      const most = radius / scale.unit - (turn === TURNS[0] ? 0 : TURN_COST);
+      for (const margin of margins) {
+        const troubleMost = most - (best?.worth ?? leastWorth);
+        if (troubleMost <= 0) break;
+        const centres = stretched(shares, box, margin);
+        const placed = placeWords(centres, radius, box, scale, troubleMost);
         if (placed === undefined) continue;
         const { words, trouble, isCrowded } = placed;
         const places = centres.map(({ x, y }, i): Place => {
@@ -208,17 +212,23 @@ function marginsOf(radius: number, { unit, wordsUnit, wordsWidth }: Manner): rea
   return widths.flatMap(([left, right]) => heights.map(([top, bottom]) => ({ left, right, top, bottom })));
 }
 
-/** The corners of a regular figure, stretched to fill the box. */
-function corners(count: number, box: Box, { left, right, top, bottom }: Margin, turn: number): Point[] {
+/** The corners of a regular figure, as shares of its width and height. */
+function corners(count: number, turn: number): Point[] {
   // Two stand across, so that there is a way to be seen between them.
   const raw = Array.from({ length: count }, (_, i) => directionAt(i / count + turn + (count === 2 ? 0.125 : 0)));
-  const spread = (value: number, all: readonly number[], start: number, length: number): number => {
+  const share = (value: number, all: readonly number[]): number => {
     const [low, high] = [Math.min(...all), Math.max(...all)];
-    return start + (high - low < 0.01 ? length / 2 : ((value - low) / (high - low)) * length);
+    return high - low < 0.01 ? 0.5 : (value - low) / (high - low);
   };
   const [xs, ys] = [raw.map(({ x }) => x), raw.map(({ y }) => y)];
-  const [width, height] = [Math.max(0, box.width - left - right), Math.max(0, box.height - top - bottom)];
-  return raw.map(({ x, y }) => ({ x: spread(x, xs, box.x + left, width), y: spread(y, ys, box.y + top, height) }));
+  return raw.map(({ x, y }) => ({ x: share(x, xs), y: share(y, ys) }));
+}
+
+/** The figure fills what the margin leaves of the box. */
+function stretched(shares: readonly Point[], box: Box, { left, right, top, bottom }: Margin): Point[] {
+  const width = Math.max(0, box.width - left - right);
+  const height = Math.max(0, box.height - top - bottom);
+  return shares.map(({ x, y }) => ({ x: box.x + left + x * width, y: box.y + top + y * height }));
 }
 
 /**
@@ -232,16 +242,26 @@ function placeWords(
   scale: Manner,
   most: number,
 ): { words: WordsPlace[]; trouble: number; isCrowded: boolean } | undefined {
-  const discs = centres.map((centre) => around(centre, 2 * radius, 2 * radius));
-  const ways = centres.flatMap((a, i) => centres.slice(i + 1).map((b) => ({ a, b })));
-  const middle = centreOf(discs.reduce(union));
-  const words: WordsPlace[] = [];
+  let trouble = 0;
+  let isCrowded = false;
+  const ways: { readonly a: Point; readonly b: Point }[] = [];
   // Between two discs a message must be seen on its way.
-  const narrow = ways.map(({ a, b }) => 2 * radius + 48 * scale.unit - distance(a, b));
-  let trouble = narrow.reduce((sum, lack) => sum + Math.max(0, lack) / scale.unit, 0);
+  for (let i = 0; i < centres.length; i++)
+    for (let k = i + 1; k < centres.length; k++) {
+      const way = { a: centres[i]!, b: centres[k]! };
+      ways.push(way);
+      const lack = 2 * radius + 48 * scale.unit - distance(way.a, way.b);
+      trouble += Math.max(0, lack) / scale.unit;
+      if (trouble >= most) return undefined;
+      isCrowded ||= lack > 40 * scale.unit;
+    }
+  const discs = centres.map((centre) => around(centre, 2 * radius, 2 * radius));
   trouble += discs.filter((disc) => !contains(room, disc, 1)).length * 100;
   if (trouble >= most) return undefined;
-  let isCrowded = narrow.some((lack) => lack > 40 * scale.unit) || trouble >= 100;
+  isCrowded ||= trouble >= 100;
+  const middle = centreOf(discs.reduce(union));
+  const words: WordsPlace[] = [];
+  const taken = [...discs];
   // A large ring has hundreds of ways. So each count ends as soon as it costs too much.
   for (const { a, b } of ways) {
     if (!centres.some((c, i) => c !== a && c !== b && passes(a, b, discs[i]!))) continue;
@@ -250,24 +270,27 @@ function placeWords(
   }
   for (const centre of centres) {
     let best: { place: WordsPlace; cost: number } | undefined;
-    for (const [rank, place] of besideOf(centre, radius, scale).entries()) {
+    const places = besideOf(centre, radius, scale);
+    const fromMiddle = distance(middle, centre);
+    for (let rank = 0; rank < places.length; rank++) {
+      const place = places[rank]!;
       const isOut = contains(room, place.box, 1) ? 0 : 200;
-      const isHit = (other: Box) => overlap(place.box, other);
-      const hits = discs.filter(isHit).length + words.filter(({ box }) => isHit(box)).length;
-      const isInside = distance(middle, centreOf(place.box)) < distance(middle, centre);
-      const costWith = (crossed: number): number =>
-        isOut + 60 * hits + 8 * crossed + 0.3 * rank + (isInside ? scale.insideCost : 0);
+      if (best !== undefined && isOut >= best.cost) continue;
+      let hits = 0;
+      for (const box of taken) if (overlap(place.box, box)) hits++;
+      const inside = distance(middle, centreOf(place.box)) < fromMiddle ? scale.insideCost : 0;
       const clear = grown(place.box, ASIDE * scale.unit);
-      let cost = costWith(0);
+      let cost = isOut + 60 * hits + 0.3 * rank + inside;
       let crossed = 0;
       for (const { a, b } of ways) {
         if (best !== undefined && cost >= best.cost) break;
-        if (passes(a, b, clear)) cost = costWith(++crossed);
+        if (passes(a, b, clear)) cost = isOut + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
       }
       if (best === undefined || cost < best.cost) best = { place, cost };
       if (cost < 0.3 * (rank + 1)) break;
     }
     words.push(best!.place);
+    taken.push(best!.place.box);
     trouble += best!.cost;
     isCrowded ||= best!.cost >= 60;
     if (trouble >= most) return undefined;

@@ -163,6 +163,7 @@ export function lostTraffic(
     const way = rule.kind === 'cut' ? wayBetween(plan, rule.from, rule.to) : undefined;
     return way === undefined || rule.kind !== 'cut' ? [] : [standOn(way, cutShare(plan, rule.from, rule.to))];
   });
+  let taken: readonly Box[] | undefined;
   return drops.toReversed().flatMap(({ id, address, atMicros, data }): Traveller[] => {
     const goneMicros = atMicros + world.lostMicros;
     if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
@@ -172,6 +173,7 @@ export function lostTraffic(
     const face = way && world.faceOf(message, from, view);
     if (way === undefined || face === undefined) return [];
     const breaksAt = breakOf(plan, way, from, address, data.reason as string);
+    if (face.job === undefined && breaksAt < 0) return [];
     const broken: Traveller = {
       ...lookOf(plan, way, `${from}>${address}`, face, message, followedJob),
       key: `x${id}`,
@@ -184,10 +186,10 @@ export function lostTraffic(
     };
     const at = pointAt(broken, viewMicros)!;
     const cross = around(at, CROSS * plan.unit, CROSS * plan.unit);
+    taken ??= [...plan.places.values()].flatMap(takenBy);
     const isAlone =
-      shown.every((other) => distance(at, other) > ALIKE * plan.unit) &&
-      ![...plan.places.values()].flatMap(takenBy).some((box) => overlap(box, cross, 3));
-    if (face.job === undefined && (!isAlone || breaksAt < 0)) return [];
+      shown.every((other) => distance(at, other) > ALIKE * plan.unit) && !taken.some((box) => overlap(box, cross, 3));
+    if (face.job === undefined && !isAlone) return [];
     shown.push(at);
     return [broken];
   });

@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useId, useLayoutEffect, useRef, useState } from 'react';
 import { cx } from './cx.ts';
 import styles from './Dialog.module.css';
 import { IconButton } from './IconButton.tsx';
@@ -20,6 +20,7 @@ export type DialogProps = {
 export function Dialog({ title, onClose, children, actions, size = 'normal', isComing = false }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
+  const [opener] = useState(() => document.activeElement);
   useLayoutEffect(() => {
     const element = dialog.current;
     if (isComing && topLayer && element) {
@@ -29,7 +30,6 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
         element.popover = null;
       };
     }
-    const opener = document.activeElement;
     if (element && !element.open) {
       if (typeof element.showModal === 'function') element.showModal();
       else element.setAttribute('open', '');
@@ -37,9 +37,14 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
     return () => {
       if (typeof element?.close === 'function') element.close();
       else element?.removeAttribute('open');
-      if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
     };
   }, [isComing]);
+  useLayoutEffect(
+    () => () => {
+      if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
+    },
+    [opener],
+  );
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a press on the ground beside it; the key for it is Esc
     <dialog

@@ -1,13 +1,11 @@
-/** Asked only until it is so: the question makes the browser lay out the page at once. */
-let hasLayout = false;
-
 /**
  * Calls back as soon as the browser has painted what stands there now; at once where nothing can be seen, so that there is
  * nothing to wait for. What it returns cancels that.
  */
 export function afterPaint(run: () => void): () => void {
-  hasLayout ||= document.body.clientHeight > 0;
-  if (document.hidden || !hasLayout) {
+  // To tell its height, the browser has to lay out the page at once. A page that somebody has pressed has one.
+  const hasHeight = navigator.userActivation?.hasBeenActive || document.body.clientHeight > 0;
+  if (document.hidden || !hasHeight) {
     run();
     return () => {};
   }

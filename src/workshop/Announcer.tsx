@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { beatOf } from '../panels/beat.ts';
 import { scrubbing } from '../panels/scrubbing.ts';
 import { useTheSession } from '../panels/useSession.ts';
 import type { SessionState } from '../playback/types.ts';
@@ -25,10 +26,15 @@ export default function Announcer() {
         setText(next);
       }, afterMs);
     };
-    const stop = session.subscribe((state, before) => {
-      const broken = newlyBroken(state, before);
+    let last = session.getState();
+    let known = brokenIn(last);
+    const stop = beatOf(session)(() => {
+      const [before, knownBefore, state] = [last, known, session.getState()];
+      last = state;
+      known = brokenIn(state);
+      const broken = state.playing ? known.find((title) => !knownBefore.includes(title)) : undefined;
       if (broken !== undefined) {
-        sayLater(Math.max(0, saidAtMs + EVERY_MS - performance.now()), () => broken);
+        sayLater(Math.max(0, saidAtMs + EVERY_MS - performance.now()), () => `Broken: ${broken}.`);
       } else if (before.playing && !state.playing) {
         sayLater(SETTLED_MS, () => summaryOf(session.getState()));
       } else if (!state.playing && state.viewMicros !== before.viewMicros) {
@@ -47,20 +53,15 @@ export default function Announcer() {
   );
 }
 
-function newlyBroken(state: SessionState, before: SessionState): string | undefined {
-  if (!state.playing || state.frame === before.frame) return undefined;
-  const broken = state.frame.promises.find(
-    ({ id, verdict }) =>
-      verdict.kind === 'broken' && before.frame.promises.find((one) => one.id === id)?.verdict.kind !== 'broken',
-  );
-  return broken && `Broken: ${broken.title}.`;
-}
+/** The titles of the promises that are broken by now. */
+const brokenIn = ({ frame }: SessionState): readonly string[] =>
+  frame.promises.filter(({ verdict }) => verdict.kind === 'broken').map(({ title }) => title);
 
 /** Where the run stands, in one sentence. */
 function summaryOf(state: SessionState): string | undefined {
   if (state.playing) return undefined;
   const headline = state.world.headline(state.scenario.headline ?? '', state.frame.figures);
-  const broken = state.frame.promises.filter(({ verdict }) => verdict.kind === 'broken').map(({ title }) => title);
+  const broken = brokenIn(state);
   const ends = state.viewMicros >= state.untilMicros ? ' The run ends here.' : '';
   const brokenWords = broken.length === 0 ? '' : ` Broken: ${broken.join(', ')}.`;
   return `At ${formatDuration(state.viewMicros)}: ${headline.replaceAll(' · ', ', ')}.${brokenWords}${ends}`;

@@ -1,6 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, useFrame, useSession } from '../../src/panels/useSession.ts';
+import { stageFirst } from '../../src/panels/beat.ts';
+import { SessionContext, useFrame, useIsPlaying, useSession } from '../../src/panels/useSession.ts';
 import type { Session } from '../../src/playback/session.ts';
 import { sessionOf } from './withSession.tsx';
 
@@ -21,12 +22,17 @@ function Lister() {
   return <i>{frame.atMicros}</i>;
 }
 
+function Playing() {
+  return <b>{useIsPlaying() ? 'plays' : 'stands'}</b>;
+}
+
 function show(): Session {
   const session = sessionOf('one-is-not-enough');
   render(
     <SessionContext value={session}>
       <Reader />
       <Lister />
+      <Playing />
     </SessionContext>,
   );
   renders = 0;
@@ -50,6 +56,7 @@ beforeEach(() => {
 
 afterEach(() => {
   vi.useRealTimers();
+  vi.restoreAllMocks();
 });
 
 describe('what a panel shows', () => {
@@ -75,5 +82,30 @@ describe('what a panel shows', () => {
     act(() => session.getState().seek(1_234_000));
     expect(screen.getByText('1234000 at 2')).toBeVisible();
     expect(screen.getByText('1234000', { selector: 'i' })).toBeVisible();
+  });
+
+  it('has the frame of an action at once, however new the last one is', () => {
+    const session = show();
+    act(() => session.getState().play());
+    playASecond(session);
+    for (let action = 0; action < 2; action++) {
+      act(() => session.getState().advance(20));
+      act(() => session.getState().setParameter('workers', 2 + action));
+      expect(screen.getByText(`${session.getState().frame.atMicros}`, { selector: 'i' })).toBeVisible();
+    }
+  });
+
+  it('hears of a press on the stage one picture later, but for Play itself, and of the next action at once again', () => {
+    vi.spyOn(document.body, 'clientHeight', 'get').mockReturnValue(600);
+    const session = show();
+    const playing = screen.getByText('stands');
+    act(() => stageFirst(session.getState().play));
+    expect(playing).toHaveTextContent('plays');
+    act(() => stageFirst(() => session.getState().setSpeed(2)));
+    expect(screen.getByText('0 at 1')).toBeVisible();
+    act(() => void vi.advanceTimersByTime(20));
+    expect(screen.getByText('0 at 2')).toBeVisible();
+    act(() => session.getState().setSpeed(4));
+    expect(screen.getByText('0 at 4')).toBeVisible();
   });
 });

@@ -15,7 +15,7 @@ for (const [device, options] of [
   ['a phone', PHONE],
   ['a laptop', LAPTOP],
 ] as const) {
-  test(`on ${device} the keys go on at Pause after a bet, kill the leader, and rewind`, async ({ open }) => {
+  test(`on ${device} the keys go on at Pause after a bet, kill the leader, rewind and share`, async ({ open }) => {
     const { page } = await open('#/play?s=kill-the-leader', options);
     await ready(page);
     await tabTo(page, button(page, 'Between 150'));
@@ -29,6 +29,15 @@ for (const [device, options] of [
     await page.keyboard.press('Shift+ArrowLeft');
     expect(await microsOf(page)).toBeLessThan(before);
     await node(page, 'server-1', 'leads').waitFor();
+
+    await button(page, 'Share').press('Enter');
+    await page.locator('dialog:modal:focus-within').waitFor();
+    await page.keyboard.press('Escape');
+    await expect.poll(() => button(page, 'Share').evaluate((one) => one === document.activeElement)).toBe(true);
+    if (options !== PHONE) return;
+    await button(page, 'More').press('Enter');
+    await page.locator('aside:focus').waitFor();
+    expect(await button(page, 'More').count()).toBe(0);
   });
 }
 

@@ -69,8 +69,9 @@ function looks(): number {
   return times.sort((a, b) => a - b)[Math.floor(0.95 * LOOKS)]!;
 }
 
-/** Five turns make a thousand. */
-const SEEDS = 200;
+/** Fifty turns make a thousand. */
+const SEEDS = 20;
+let lastSeed = 0;
 
 /** Runs of `kill-the-leader` over 30 s, all promises watched: milliseconds for each. */
 function seeds(): number {
@@ -81,7 +82,7 @@ function seeds(): number {
   });
   hear({ kind: 'open', scenario: long, hash: false, verdictsOnly: true });
   const spentMs = costOf(() => {
-    for (let seed = 1; seed <= SEEDS; seed++) hear({ kind: 'job', job: { index: 0, seed, vary: {} } });
+    for (let job = 0; job < SEEDS; job++) hear({ kind: 'job', job: { index: 0, seed: ++lastSeed, vary: {} } });
   });
   return spentMs / SEEDS;
 }

@@ -3,6 +3,7 @@
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
+import { mean } from 'd3-array';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
 import { EMPTY_PAGE, framesOf, p95, servePage, workUntilStage } from './pages.mjs';
@@ -12,10 +13,13 @@ const RELEASED = '9f863e8';
 const TURNS = 5;
 const PAGE_TURNS = 7;
 
-/** What Node measures. `goal` is the largest share of 1.0.0's cost; `most` holds for the figure itself. */
+/**
+ * What Node measures. `goal` is the largest share of 1.0.0's cost; `most` holds for the figure itself. Many `turns` count
+ * by their mean, with all pauses of the garbage collector.
+ */
 const FIGURES = /** @type {const} */ ([
-  { id: 'recorded', words: 'Raft, 600 s recorded: µs an event', goal: 0.65 },
-  { id: 'seeds', words: 'kill-the-leader, 30 s: ms a seed', goal: 0.53 },
+  { id: 'recorded', words: 'Raft, 600 s recorded: µs an event', goal: 0.65, turns: 20 },
+  { id: 'seeds', words: 'kill-the-leader, 30 s: ms a seed', goal: 0.53, turns: 50 },
   { id: 'looks', words: 'any moment of a long run, p95: ms', goal: 0.7 },
   { id: 'workers', words: 'an event with 100 workers, not 4: times', most: 2 },
   { id: 'servers', words: 'an event with 101 servers, not 5: times', most: 2 },
@@ -61,7 +65,7 @@ function line(words, before, now, { goal, most }) {
  * @param {() => Promise<number>} before
  * @param {() => Promise<number>} now
  */
-async function inTurns(turns, before, now) {
+async function inTurns(turns, before, now, middleOf = median) {
   /** @type {number[]} */
   const olds = [];
   /** @type {number[]} */
@@ -70,7 +74,7 @@ async function inTurns(turns, before, now) {
     olds.push(await before());
     news.push(await now());
   }
-  return /** @type {const} */ ([median(olds), median(news)]);
+  return /** @type {const} */ ([middleOf(olds), middleOf(news)]);
 }
 
 export async function benchGoals() {
@@ -86,9 +90,10 @@ export async function benchGoals() {
       line(
         words,
         ...(await inTurns(
-          TURNS,
+          'turns' in aim ? aim.turns : TURNS,
           () => old.ask(id),
           () => now.ask(id),
+          'turns' in aim ? (numbers) => mean(numbers) ?? Number.NaN : median,
         )),
         aim,
       );

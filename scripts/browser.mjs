@@ -27,6 +27,9 @@ const OFF_FOR_PLAYWRIGHT = [
   'msEdgeUpdateLaunchServicesPreferredVersion',
 ];
 
+/** And it switches these on. */
+const ON_FOR_PLAYWRIGHT = ['CDPScreenshotNewSurface', 'SkipListAccountsWithoutGaiaCookies'];
+
 /** With each window, Chromium would start two pages for its address bar, and a spare process. Nobody types an address here. */
 const OFF_FOR_SPEED = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'];
 
@@ -51,7 +54,7 @@ const BROWSER_ARGS = [
  */
 const FOR_SHORT_VISITS = [
   '--in-process-gpu',
-  '--enable-features=NetworkServiceInProcess2',
+  `--enable-features=${[...ON_FOR_PLAYWRIGHT, 'NetworkServiceInProcess2']}`,
   '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000',
 ];
 

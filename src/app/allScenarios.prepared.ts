@@ -5,7 +5,7 @@ import { isListed, worldIndex } from '../worlds/worldIndex.ts';
 
 /*
  * All scenarios as one looks for them. The build runs this file, so that the page gets neither the library nor its worlds
- * (`prepared` in vite.config.ts).
+ * (`scripts/prepared.ts`).
  */
 
 /** A scenario, or several that ask the same question. */

@@ -9,7 +9,7 @@ import type { Film, MarkId, StoredMark } from './film.ts';
 
 /*
  * The first seconds of the first scenario, as the stage shows them. The build runs this file, and the page gets what it
- * exports: neither the simulation nor the stage (`prepared` in vite.config.ts).
+ * exports: neither the simulation nor the stage (`scripts/prepared.ts`).
  */
 
 /** The first photo has just been uploaded. */

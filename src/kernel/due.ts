@@ -32,10 +32,15 @@ export function sweep(run: Run): void {
   if (run.agenda.size > 4 * live) run.agenda.retain((due) => isWanted(run, due));
 }
 
-function isWanted({ flights, bodies }: Run, due: Due): boolean {
+/** A message that is dropped or delayed by hand leaves the agenda at once. That is rare, and so no other needs to be looked up. */
+export function cancelDelivery(run: Run, seq: number): void {
+  run.agenda.retain((due) => due.seq !== seq);
+}
+
+function isWanted({ bodies }: Run, due: Due): boolean {
   switch (due.what) {
     case 'delivery':
-      return flights.get(due.seq) !== undefined;
+      return true;
     case 'timer':
       return bodies.get(due.address)?.timers.get(due.name) === due;
     case 'sync':

@@ -1,4 +1,5 @@
 import type { Body } from './body.ts';
+import { cancelDelivery } from './due.ts';
 import { awaitedBy, calmDelay, decideFate } from './network.ts';
 import { hashSubject } from './random.ts';
 import type { Run } from './run.ts';
@@ -90,7 +91,10 @@ function copiesOf(run: Run, messageId: number): readonly (readonly [seq: number,
 export function dropMessage(run: Run, messageId: number, causeId: number): string | undefined {
   const copies = copiesOf(run, messageId);
   if (copies.length === 0) return `message ${messageId} is not on its way`;
-  for (const [seq] of copies) lose(run, seq, 'byHand', causeId);
+  for (const [seq] of copies) {
+    cancelDelivery(run, seq);
+    lose(run, seq, 'byHand', causeId);
+  }
   return undefined;
 }
 
@@ -98,6 +102,7 @@ export function delayMessage(run: Run, messageId: number, byMicros: Micros, caus
   const copies = copiesOf(run, messageId);
   if (copies.length === 0) return `message ${messageId} is not on its way`;
   for (const [seq, flight] of copies) {
+    cancelDelivery(run, seq);
     land(run, seq);
     launch(run, { ...flight, dueMicros: flight.dueMicros + byMicros });
     run.emit('messageDelayed', flight.to, causeId, { messageId, byMicros });

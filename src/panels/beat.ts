@@ -12,7 +12,7 @@ export const BEAT_MS = 100;
 const BEAT_SHARE = 1 / 24;
 const BEAT_LONGEST_MS = 400;
 
-/** What somebody did, or what ended: shown at once. All else follows the time. */
+/** What somebody did, or what ended: shown at once, or with the next picture (`stageFirst`). All else follows the time. */
 const ACTIONS = [
   ...(['world', 'opened', 'scenario', 'marks', 'untilMicros', 'playing', 'speed'] as const),
   ...(['ghost', 'runA', 'selection', 'notice', 'edited'] as const),
@@ -40,7 +40,7 @@ type Subscribe = (listener: () => void) => () => void;
 
 const beats = new WeakMap<Session, Subscribe>();
 
-/** Tells of a session's changes: of actions at once, of time that passes while playing ten times a second. */
+/** Tells of a session's changes: of actions without waiting for a beat, of time that passes while playing ten times a second. */
 export function beatOf(session: Session): Subscribe {
   const known = beats.get(session);
   if (known !== undefined) return known;

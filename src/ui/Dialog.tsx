@@ -46,7 +46,6 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
     [opener],
   );
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: a press on the ground beside it; the key for it is Esc
     <dialog
       ref={dialog}
       className={cx(styles.dialog, styles[size])}
@@ -54,6 +53,12 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
       onCancel={(event) => {
         event.preventDefault();
         onClose();
+      }}
+      onKeyDown={(event) => {
+        // Until it is modal, the browser keeps no key from the page.
+        if (!isComing) return;
+        event.stopPropagation();
+        if (event.key === 'Escape') onClose();
       }}
       onClick={(event) => {
         if (event.target === dialog.current) onClose();

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { beatOf } from '../panels/beat.ts';
+import { beatOf, isMoving } from '../panels/beat.ts';
 import { scrubbing } from '../panels/scrubbing.ts';
 import { useTheSession } from '../panels/useSession.ts';
 import type { SessionState } from '../playback/types.ts';
@@ -35,9 +35,7 @@ export default function Announcer() {
       const broken = state.playing ? known.find((title) => !knownBefore.includes(title)) : undefined;
       if (broken !== undefined) {
         sayLater(Math.max(0, saidAtMs + EVERY_MS - performance.now()), () => `Broken: ${broken}.`);
-      } else if (before.playing && !state.playing) {
-        sayLater(SETTLED_MS, () => summaryOf(session.getState()));
-      } else if (!state.playing && state.viewMicros !== before.viewMicros) {
+      } else if (!isMoving(state) && (isMoving(before) || state.viewMicros !== before.viewMicros)) {
         sayLater(SETTLED_MS, () => summaryOf(session.getState()));
       }
     });
@@ -59,7 +57,7 @@ const brokenIn = ({ frame }: SessionState): readonly string[] =>
 
 /** Where the run stands, in one sentence. */
 function summaryOf(state: SessionState): string | undefined {
-  if (state.playing) return undefined;
+  if (isMoving(state)) return undefined;
   const headline = state.world.headline(state.scenario.headline ?? '', state.frame.figures);
   const broken = brokenIn(state);
   const ends = state.viewMicros >= state.untilMicros ? ' The run ends here.' : '';

@@ -1,4 +1,5 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { type Drawer, type DrawerId, drawersOf } from '../panels/drawers.ts';
 import type { Opened } from '../panels/openDrawer.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
@@ -35,6 +36,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   const drawers = drawersOf(world);
   const current = drawers.find(({ id }) => id === opened?.drawer);
   const drawer = useRef<HTMLElement>(null);
+  const more = useRef<HTMLButtonElement>(null);
   const isByKey = useRef(false);
   // Where one was reading: on a phone the lesson goes away for each run that it opens.
   const places = useRef(new Map<DrawerId, number>());
@@ -68,6 +70,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
           <>
             {!current && <div ref={onLine} className={styles.line} />}
             <button
+              ref={more}
               type="button"
               // To take away what has the focus, the browser would first lay out the page.
               hidden={current !== undefined}
@@ -115,8 +118,11 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             // In a text, Esc closes suggestions.
             if (!isFreeEscape(event) || isTyping(event.target)) return;
             event.preventDefault();
-            sheet.current?.querySelector<HTMLElement>('nav [aria-expanded="true"]')?.focus();
-            onOpen(undefined);
+            const entry = sheet.current?.querySelector<HTMLElement>('nav [aria-expanded="true"]');
+            flushSync(() => onOpen(undefined));
+            // On a phone the entries may be behind *More* again. What is hidden takes no focus.
+            more.current?.focus();
+            entry?.focus();
           }}
         >
           <Contents isAtOnce={!isPhone && current.id === 'lesson'} onHere={scrollBack}>

@@ -1,6 +1,6 @@
 import type { Scenario } from '../scenarios/types.ts';
 
-/** A library scenario without its library: the build writes each into a file of its own (`vite.config.ts`). */
+/** A library scenario without its library: the build writes each into a file of its own (`scripts/prepared.ts`). */
 export async function loadScenario(preset: string): Promise<Scenario> {
   if (import.meta.env.DEV) {
     const { library } = await import('../worlds/released.ts');

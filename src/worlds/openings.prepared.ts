@@ -2,8 +2,8 @@ import type { StageId } from '../lessons/lesson.ts';
 import { lessons } from './lessons.ts';
 
 /*
- * What each open lesson begins with, so that its address opens before its words come. The build runs this file (`prepared` in
- * vite.config.ts).
+ * What each open lesson begins with, so that its address opens before its words come. The build runs this file
+ * (`scripts/prepared.ts`).
  */
 
 /** An open lesson, as far as its address needs it. */

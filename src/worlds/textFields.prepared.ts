@@ -2,7 +2,7 @@ import type { Card, LessonWords } from '../lessons/lesson.ts';
 
 /*
  * What the text fields of all lessons ask, by their ids: the wall and a phone keep what was written, also where no lesson is open. The build
- * runs this file (`prepared` in vite.config.ts).
+ * runs this file (`scripts/prepared.ts`).
  */
 
 const words = import.meta.glob<LessonWords>('./*/lesson/words.ts', { import: 'words', eager: true });

@@ -1,6 +1,6 @@
 import { lessons } from './lessons.ts';
 
-/* The open workshops, as the front door lists them without their words. The build runs this file (`prepared` in vite.config.ts). */
+/* The open workshops, as the front door lists them without their words. The build runs this file (`scripts/prepared.ts`). */
 
 export type Workshop = {
   readonly lesson: string;

@@ -3,7 +3,7 @@ import { library } from './released.ts';
 
 /*
  * Which worlds there are and in which of them each library scenario stands, so that the page can tell from a link which world to
- * load. The build runs this file (`prepared` in vite.config.ts).
+ * load. The build runs this file (`scripts/prepared.ts`).
  */
 
 /** A world, as far as it is known before it is loaded. */

@@ -2,7 +2,7 @@ import { csharpInterfaces } from '../../lessons/reference/csharp.ts';
 
 /*
  * The interfaces as they stand in the files that people compile and run. The build runs this file, so that the page gets these
- * few lines of them (`prepared` in vite.config.ts).
+ * few lines of them (`scripts/prepared.ts`).
  */
 
 const programs = import.meta.glob<string>('../../../docs/csharp/**/*.cs', {

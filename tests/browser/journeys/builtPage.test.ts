@@ -70,10 +70,14 @@ test('a part that could not be fetched comes when one retries', async ({ open })
   faults.length = 0;
 });
 
-test('the browser of these journeys has all switched off that Playwright switches off', async ({ browser }) => {
+test('the browser of these journeys has all switched on and off that Playwright switches on and off', async ({
+  browser,
+}) => {
   const session = await browser.newBrowserCDPSession();
   const { commandLine } = await session.send('SystemInfo.getInfo');
-  const lists = [...commandLine.matchAll(/--disable-features=(\S+)/g)].map(([, list]) => list!.split(','));
-  expect(lists.length).toBeGreaterThan(1);
-  expect(lists.at(-1)).toEqual(expect.arrayContaining(lists[0]!));
+  for (const flag of [/--disable-features=(\S+)/g, /--enable-features=(\S+)/g]) {
+    const lists = [...commandLine.matchAll(flag)].map(([, list]) => list!.split(','));
+    expect(lists.length).toBeGreaterThan(1);
+    expect(lists.at(-1)).toEqual(expect.arrayContaining(lists[0]!));
+  }
 });

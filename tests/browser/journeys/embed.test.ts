@@ -121,11 +121,11 @@ test('“Open” leads to the whole page, at this moment and with all that was d
   await frame.getByRole('button', { name: /^Kill the leader/ }).click();
   await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  const shown = Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());
   const [whole] = await Promise.all([context.waitForEvent('page'), frame.getByRole('link', { name: 'Open' }).click()]);
   await ready(whole);
   expect(whole.url()).not.toContain('ui=stage');
-  expect(Math.abs((await microsOf(whole)) - shown)).toBeLessThan(1_000);
+  const shown = async () => Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());
+  await expect.poll(async () => Math.abs((await microsOf(whole)) - (await shown()))).toBeLessThan(1_000);
   await whole.locator('[data-address]', { hasText: 'was leader' }).waitFor();
   // The frame keeps its own run.
   expect(page.url()).toBe(blog.url);

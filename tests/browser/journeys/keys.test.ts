@@ -38,6 +38,8 @@ for (const [device, options] of [
     await button(page, 'More').press('Enter');
     await page.locator('aside:focus').waitFor();
     expect(await button(page, 'More').count()).toBe(0);
+    await page.keyboard.press('Escape');
+    await hasFocus(page, 'More');
   });
 }
 

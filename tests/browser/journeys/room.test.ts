@@ -235,7 +235,7 @@ test('nothing is fetched ahead while a run plays, and all the rest when it stand
   await page.goto(`${inject('pageUrl')}#/play?s=naive&until=400000`);
   await ready(page);
   await button(page, 'Play').click();
-  await button(page, 'Pause').waitFor();
+  await expect.poll(() => microsOf(page)).toBeGreaterThan(0);
   bring();
   await expect.poll(() => microsOf(page)).toBeGreaterThan(3_000_000);
   expect(await isHere('/ReadingPage-')).toBe(false);

@@ -1,6 +1,7 @@
 import type { Env } from '../../../kernel/types.ts';
 import { chunkFrom, compact, entryAt, termAt } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';
+import { Remembered } from './remembered.ts';
 import { rememberReply } from './sessions.ts';
 import { type Applied, applyCommand, type StateMachine } from './stateMachine.ts';
 import { freshDisk, freshLeadership, note, type Out, send } from './step.ts';
@@ -53,17 +54,15 @@ function applyCommitted(server: Draft, env: Env, out: Out): void {
 }
 
 /**
- * The result of an entry, together with the state before it. All servers apply the same entries to the same state, and a
+ * All servers apply the same entries to the same state, and a
  * restarted server applies them again, so they can all use the first result. It is used only for exactly that state: if a
  * broken rule has led to a different one, the command is applied again.
  */
-const remembered = new WeakMap<CommandEntry, { readonly before: StateMachine; readonly applied: Applied }>();
-
 function appliedOnce(before: StateMachine, entry: CommandEntry): Applied {
-  const known = remembered.get(entry);
+  const known = Remembered.of(entry);
   if (known?.before === before) return known.applied;
   const applied = applyCommand(before, entry.command, entry.index);
-  remembered.set(entry, { before, applied });
+  Remembered.keep(entry, { before, applied });
   return applied;
 }
 

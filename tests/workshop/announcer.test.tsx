@@ -27,4 +27,8 @@ test('a screen reader hears of a promise that breaks while the run plays, and wh
   act(() => session.getState().pause());
   pass(400);
   expect(container.textContent).toMatch(/^At .* Broken: No job is lost\.$/);
+  // What was broken before is no news.
+  act(() => session.getState().play());
+  for (let frame = 0; frame < 50; frame++) pass(50);
+  expect(container.textContent).toMatch(/^At /);
 });

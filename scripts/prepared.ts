@@ -39,7 +39,8 @@ export function scenarioFiles(): Plugin {
     name: 'lockstep:scenario-files',
     apply: 'build',
     async generateBundle() {
-      for (const scenario of (await preparedSources()).library)
+      const { library } = await preparedSources();
+      for (const scenario of library)
         this.emitFile({
           type: 'asset',
           fileName: `scenarios/${scenario.preset}.json`,

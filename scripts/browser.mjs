@@ -58,7 +58,7 @@ const FOR_SHORT_VISITS = [
   '--js-flags=--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000',
 ];
 
-/** Chromium without its windows and menus, which Debian packs on its own. It would round the widths of letters to pixels. */
+/** Chromium without its windows and menus, which Debian packs on its own. Without the flag, it rounds letter widths to pixels. */
 const SHELL = { name: 'chromium-headless-shell', args: ['--font-render-hinting=none'] };
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome', 'microsoft-edge'];
@@ -128,7 +128,7 @@ export function findBrowser() {
 }
 
 /**
- * How the tests start the Chromium that is here. `findBrowser` sees to it that there is one.
+ * How the tests start the Chromium that is here. `findBrowser` installs one if there is none.
  * @returns {{ executablePath: string | undefined, args: string[] }}
  */
 export function testBrowser() {

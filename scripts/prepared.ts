@@ -5,7 +5,7 @@ type Sources = typeof import('./preparedSources.ts');
 
 let running: Promise<Sources> | undefined;
 
-/** What the build needs of the sources. They run once for all who ask: most of them lean on every world. */
+/** What the build needs of the sources. They run only once, because most of them import every world. */
 export function preparedSources(): Promise<Sources> {
   running ??= runnerImport<Sources>(resolve(import.meta.dirname, 'preparedSources.ts')).then(({ module }) => module);
   return running;

@@ -32,7 +32,7 @@ export function sweep(run: Run): void {
   if (run.agenda.size > 4 * live) run.agenda.retain((due) => isWanted(run, due));
 }
 
-/** A message that is dropped or delayed by hand leaves the agenda at once. That is rare, and so no other needs to be looked up. */
+/** A message that is dropped or delayed by hand leaves the agenda at once. So every delivery on the agenda is still wanted. */
 export function cancelDelivery(run: Run, seq: number): void {
   run.agenda.retain((due) => due.seq !== seq);
 }

@@ -40,7 +40,7 @@ export class Flights {
     return place < 0 ? undefined : this.slots[place];
   }
 
-  /** Puts another in the place of a message that is on its way, or none. */
+  /** Replaces a message that is on its way. `undefined` removes it. */
   replace(seq: number, flight: InFlight | undefined): void {
     const place = this.placeOf(seq);
     if (place < 0 || this.slots[place] === undefined) return;

@@ -46,7 +46,7 @@ export function isShallowSame<Value extends object>(a: Value, b: Value): boolean
 }
 
 /**
- * The present frame, renewed about once in `everyMs` of wall time, 100 or more, while playing; at once after an action, and otherwise.
+ * The present frame. While the run plays, it is renewed after an action and about every `everyMs` (100 or more); else at each change.
  * Lists and tables need no sixty pictures a second.
  */
 export function useFrame(everyMs = 200): Frame {

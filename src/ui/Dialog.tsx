@@ -12,7 +12,7 @@ export type DialogProps = {
   /** Buttons at the bottom. */
   readonly actions?: ReactNode;
   readonly size?: 'small' | 'normal' | 'wide' | 'full';
-  /** It is still empty, and only lies on the page. For a modal dialog the browser has to style all of the page anew. */
+  /** It is still empty, and not modal yet: a modal dialog makes the browser restyle the whole page, which is slow. */
   readonly isComing?: boolean;
 };
 
@@ -55,7 +55,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
         onClose();
       }}
       onKeyDown={(event) => {
-        // Until it is modal, the browser keeps no key from the page.
+        // Until it is modal, keys would reach the page behind it.
         if (!isComing) return;
         event.stopPropagation();
         if (event.key === 'Escape') onClose();

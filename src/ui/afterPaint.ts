@@ -3,7 +3,7 @@
  * nothing to wait for. What it returns cancels that.
  */
 export function afterPaint(run: () => void): () => void {
-  // To tell its height, the browser has to lay out the page at once. A page that somebody has pressed has one.
+  // Reading the height forces a layout. If somebody has pressed the page, we know that it has a height.
   const hasHeight = navigator.userActivation?.hasBeenActive || document.body.clientHeight > 0;
   if (document.hidden || !hasHeight) {
     run();

@@ -72,7 +72,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             <button
               ref={more}
               type="button"
-              // To take away what has the focus, the browser would first lay out the page.
+              // Hidden, not removed: removing the focused button would force a layout.
               hidden={current !== undefined}
               className={cx(styles.entry, styles.more, isBroken && styles.red)}
               aria-label={isBroken ? 'More: a promise is broken' : undefined}

@@ -73,8 +73,12 @@ function looks(): number {
 const SEEDS = 20;
 let lastSeed = 0;
 
+/** What the command line does before a sweep. Version 1.0.0 has no such file. */
+const beforeSweep = import.meta.glob<() => void>('../src/cli/manyRuns.ts', { eager: true, import: 'expectManyRuns' });
+
 /** Runs of `kill-the-leader` over 30 s, all promises watched: milliseconds for each. */
 function seeds(): number {
+  if (lastSeed === 0) for (const prepare of Object.values(beforeSweep)) prepare();
   const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader')!;
   const long = { ...scenario, untilMs: 30_000, parameters: { ...scenario.parameters, operationIntervalMs: 200 } };
   const hear = serveJobs(worldOf, (answer) => {
@@ -126,8 +130,7 @@ const figures = { recorded, looks, seeds, workers, servers };
 export type FigureName = keyof typeof figures;
 
 process.on('message', (name: FigureName) => {
-  history = name === 'looks' ? history : undefined;
-  // A sweep goes on from seed to seed. After a full collection between two runs, V8 would compile much of it anew.
+  // The last recording stays meanwhile, as a page always has one. With no run left, V8 would throw away the kernel's compiled code.
   if (name !== 'seeds') globalThis.gc?.();
   process.send!(figures[name]());
 });

@@ -81,9 +81,10 @@ export async function benchGoals() {
   console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}\n`);
   console.log(`${''.padEnd(42)}${'1.0.0'.padStart(8)}${'now'.padStart(8)}   ratio    goal`);
   await withCommit(RELEASED, async (tree, folder) => {
-    const old = await startSide(tree, 'bench/figures.ts', join(folder, 'before.mjs'));
-    const now = await startSide(ROOT, 'bench/figures.ts', join(folder, 'now.mjs'));
     for (const { id, words, ...aim } of FIGURES) {
+      // New processes, so that no row inherits what V8 has learnt in another.
+      const old = await startSide(tree, 'bench/figures.ts', join(folder, 'before.mjs'));
+      const now = await startSide(ROOT, 'bench/figures.ts', join(folder, 'now.mjs'));
       // The first turn only warms up.
       await old.ask(id);
       await now.ask(id);
@@ -97,9 +98,9 @@ export async function benchGoals() {
         )),
         aim,
       );
+      old.stop();
+      now.stop();
     }
-    old.stop();
-    now.stop();
 
     const [oldPage, newPage] = [
       await servePage(tree, join(folder, 'page')),

@@ -1,13 +1,13 @@
 import type { Body, PendingSync } from './body.ts';
 import { invariant } from './invariant.ts';
 import type { Run } from './run.ts';
-import type { Effect, Micros } from './types.ts';
+import type { Address, Effect, Micros } from './types.ts';
 
 /** Writes to the disk. Answers whether that takes time; if not, the data is safe already. */
 export function write(run: Run, body: Body, { disk, then }: Effect & { kind: 'persist' }, causeId: number): boolean {
   const { address, slowFactor } = body;
-  const draw = () => run.nextDraw(run.streams.named(`disk:${address}`));
-  const takes = Math.round(run.world.diskSyncMicros(address, run.parameters, draw) * slowFactor);
+  body.drawForDisk ??= drawsOfDisk(run, address);
+  const takes = Math.round(run.world.diskSyncMicros(address, run.parameters, body.drawForDisk) * slowFactor);
   if (takes === 0 && body.syncs.length === 0) {
     body.disk = disk;
     return false;
@@ -17,6 +17,11 @@ export function write(run: Run, body: Body, { disk, then }: Effect & { kind: 'pe
   body.syncs.push(sync);
   run.agenda.add({ at: sync.due, seq: sync.seq, what: 'sync', address });
   return true;
+}
+
+function drawsOfDisk(run: Run, address: Address): () => number {
+  const stream = run.streams.named(`disk:${address}`);
+  return () => run.nextDraw(stream);
 }
 
 /** Ends the first write under way. */

@@ -19,9 +19,24 @@ const SWEEP_SIZE = 1_024;
 export function nextDue(run: Run): Due | undefined {
   for (;;) {
     const due = run.agenda.peek();
-    if (due === undefined || isWanted(run, due)) return due;
-    run.agenda.pop();
+    if (due === undefined) return undefined;
+    if (due.what === 'timer') {
+      const timers = run.bodies.get(due.address)?.timers;
+      const running = timers?.get(due.name);
+      if (running === due) return due;
+      run.agenda.pop();
+      if (running?.standIn === due) enter(run, timers!, running);
+    } else if (isWanted(run, due)) return due;
+    else run.agenda.pop();
   }
+}
+
+/** Puts a timer on the agenda when its stand-in has come up. */
+function enter(run: Run, timers: Body['timers'], running: Timer): void {
+  const { at, seq, what, address, name, startedMicros, dueMicros, work, causeId } = running;
+  const timer: Timer = { at, seq, what, address, name, startedMicros, dueMicros, work, causeId, standIn: undefined };
+  timers.set(name, timer);
+  run.agenda.add(timer);
 }
 
 /** Clears out cancelled entries where they are many. */
@@ -41,8 +56,10 @@ function isWanted({ bodies }: Run, due: Due): boolean {
   switch (due.what) {
     case 'delivery':
       return true;
-    case 'timer':
-      return bodies.get(due.address)?.timers.get(due.name) === due;
+    case 'timer': {
+      const running = bodies.get(due.address)?.timers.get(due.name);
+      return running === due || running?.standIn === due;
+    }
     case 'sync':
       return isWriting(bodies.get(due.address), due.seq);
     case 'resume':

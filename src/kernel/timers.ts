@@ -37,14 +37,19 @@ function setTimer(
   body: Body,
   name: string,
   startedMicros: Micros,
-  dueMicros: Micros,
+  at: Micros,
   work: boolean,
   causeId: number,
 ): void {
   const seq = ++run.seq;
   const { address } = body;
-  const timer: Timer = { at: dueMicros, seq, what: 'timer', address, name, startedMicros, dueMicros, work, causeId };
+  const running = body.timers.get(name);
+  const entered = running?.standIn ?? running;
+  // One that is due by now may have left the agenda for the mailbox.
+  const standIn = entered !== undefined && entered.at > run.nowMicros && entered.at <= at ? entered : undefined;
+  const timer: Timer = { at, seq, what: 'timer', address, name, startedMicros, dueMicros: at, work, causeId, standIn };
   body.timers.set(name, timer);
+  if (standIn !== undefined) return;
   run.agenda.add(timer);
   sweep(run);
 }

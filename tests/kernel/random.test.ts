@@ -46,7 +46,7 @@ describe('draw', () => {
     );
   });
 
-  it('has no memory: the order of the questions does not matter, not even past the remembered names', () => {
+  it('has no memory: the order of the questions does not matter', () => {
     const ask = (i: number) => draw(7, `job:${i}`, i % 5);
     const forwards = range(25_000).map(ask);
     const backwards = range(25_000).reverse().map(ask).reverse();

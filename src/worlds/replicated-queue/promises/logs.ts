@@ -77,11 +77,7 @@ function checkAdded(before: RaftHistory, look: Look, added: Entry, previousTerm:
     history = breaks(history, 'termsInLogRise', entry, because);
   }
   if (known === undefined) {
-    history = withField(
-      history,
-      'known',
-      history.known.set(added.index, atIndex.concat({ entry: added, previousTerm })),
-    );
+    history = withField(history, 'known', history.known.set(added.index, [...atIndex, { entry: added, previousTerm }]));
     if (!history.termsInLogs.has(added.term)) {
       history = withField(history, 'termsInLogs', history.termsInLogs.set(added.term, true));
     }

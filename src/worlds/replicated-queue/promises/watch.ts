@@ -24,13 +24,13 @@ export const HEARD: readonly string[] = [
 /** Checks one event for all promises of the cluster at once. */
 export function watchRaft(history: RaftHistory, entry: TraceEntry, view: WorldView): RaftHistory {
   const self = entry.address;
-  if (entry.kind === 'operationReturned') return checkReturned(history, entry);
-  if (!self.startsWith('server-')) return history;
   switch (entry.kind) {
     case 'messageSent':
       return checkSent(history, entry, view);
+    case 'operationReturned':
+      return checkReturned(history, entry);
     case 'stateEntered':
-      return checkRole(history, entry);
+      return self.startsWith('server-') ? checkRole(history, entry) : history;
     case 'crashed':
       return forgetLeadership(history, self);
     default:
@@ -40,7 +40,8 @@ export function watchRaft(history: RaftHistory, entry: TraceEntry, view: WorldVi
 
 function look(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHistory {
   const self = entry.address;
-  const server = view.process(self)?.data as Server | undefined;
+  const process = view.process(self);
+  const server = process?.kind === 'server' ? (process.data as Server | undefined) : undefined;
   if (server === undefined) return before;
   const { leadership, disk, commitIndex } = server;
   let history = before;

@@ -4,6 +4,9 @@ const NONE: readonly Effect[] = [];
 
 /** Effects in their order. Most events have one or two, and an array would take room for seventeen at the first `push`. */
 export class Effects {
+  /** Between two events no other is left. V8 would then forget their shape in a pause, and the compiled code of the whole server with it. */
+  static readonly kept = new Effects();
+
   private first: Effect | undefined;
   private second: Effect | undefined;
   private all: Effect[] | undefined;

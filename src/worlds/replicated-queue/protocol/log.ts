@@ -16,6 +16,8 @@ export type Log = {
   /** The entry with index i is at i − 1 − shift. The vector's own first index moves with the compaction. */
   readonly entries: ChunkedVector<Entry>;
   readonly shift: number;
+  /** No entry after this index is a configuration. So a restarted server need not look through its whole log for one. */
+  readonly configuredUpTo: LogIndex;
 };
 
 /** A log without entries, as at a first boot. */
@@ -30,6 +32,7 @@ export function logAfter(snapshotIndex: LogIndex, snapshotTerm: Term): Log {
     lastTerm: snapshotTerm,
     entries: emptyVector(),
     shift: snapshotIndex,
+    configuredUpTo: 0,
   };
 }
 
@@ -62,11 +65,12 @@ export function append(log: Log, entry: Entry): Log {
   next.lastIndex = entry.index;
   next.lastTerm = entry.term;
   next.entries = log.entries.append(entry);
+  if (entry.kind === 'configuration') next.configuredUpTo = entry.index;
   return next;
 }
 
-function copyOf({ snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift }: Log): Fresh<Log> {
-  return { snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift };
+function copyOf({ snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift, configuredUpTo }: Log): Fresh<Log> {
+  return { snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift, configuredUpTo };
 }
 
 /** Deletes the entry at `fromIndex` and all that follow it (AppendEntries, rule 3). */

@@ -1,8 +1,7 @@
 import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import { CHUNK_SIZE } from '../../../kernel/chunkedVector.ts';
 import type { Address, Parameters } from '../../../kernel/types.ts';
-import { chunkFrom, entryAt, type Log } from './log.ts';
-import type { Entry, LogIndex, Snapshot } from './types.ts';
+import { entryAt, type Log } from './log.ts';
+import type { LogIndex, Snapshot } from './types.ts';
 
 /**
  * The members of the cluster (DISS 4). `outgoing` is the old set of voters during a joint change (DISS 4.3). As long as it
@@ -57,29 +56,12 @@ export function configurationIn(
   initial: Configuration,
   upTo: LogIndex = log.lastIndex,
 ): { readonly configuration: Configuration; readonly configurationIndex: LogIndex } {
-  for (let index = upTo; index > log.snapshotIndex; index--) {
-    const chunk = chunkFrom(log, index - CHUNK_SIZE + 1);
-    if (chunk !== undefined && !hasConfiguration(chunk)) {
-      index -= CHUNK_SIZE - 1;
-      continue;
-    }
+  for (let index = Math.min(upTo, log.configuredUpTo); index > log.snapshotIndex; index--) {
     const entry = entryAt(log, index);
     if (entry?.kind === 'configuration') return { configuration: entry.configuration, configurationIndex: index };
   }
   if (snapshot !== undefined) return { configuration: snapshot.configuration, configurationIndex: snapshot.lastIndex };
   return { configuration: initial, configurationIndex: 0 };
-}
-
-/** Of most chunks it is known that they have none: a restarted server looks through its whole log. */
-const searched = new WeakMap<readonly Entry[], boolean>();
-
-function hasConfiguration(chunk: readonly Entry[]): boolean {
-  let has = searched.get(chunk);
-  if (has === undefined) {
-    has = chunk.some((entry) => entry.kind === 'configuration');
-    searched.set(chunk, has);
-  }
-  return has;
 }
 
 export type Change = { readonly do: 'addServer' | 'removeServer' | 'promote'; readonly server: Address };

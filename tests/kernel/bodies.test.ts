@@ -236,7 +236,10 @@ describe('timers', () => {
     const restless = puppet({
       on: (event) =>
         event.type === 'commanded'
-          ? [timer('steady', 50), ...Array.from({ length: 3_000 }, () => timer('restless', 60))]
+          ? [
+              timer('steady', 50),
+              ...Array.from({ length: 3_000 }, () => [cancel('restless'), timer('restless', 60)]).flat(),
+            ]
           : [],
     });
     const world = stage({ cast: { a: restless, b: puppet() } })

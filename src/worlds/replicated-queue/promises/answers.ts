@@ -82,14 +82,16 @@ function checkWritten(
   index: number,
 ): RaftHistory {
   const self = entry.address;
+  const old = before.acknowledged.get(self) ?? NOTHING;
+  // The answer to a heartbeat confirms nothing new.
+  if (old.term >= term && old.index >= index) return before;
   const process = view.process(self);
   const disk = process?.disk as RaftDisk | undefined;
   const server = process?.data as Server | undefined;
   if (server === undefined) return before;
   const own = termAt(server.disk.log, index);
-  const old = before.acknowledged.get(self) ?? NOTHING;
   // The entry was overwritten in the meantime: the answer was written before that, and is sent only now.
-  if (own === undefined || (old.term >= term && old.index >= index)) return before;
+  if (own === undefined) return before;
   const written = disk === undefined ? undefined : termAt(disk.log, index);
   // The same, with a new entry at this place: the confirmed one is on the disk, and the new one is being written.
   if (server.disk.currentTerm > term && written !== undefined && written !== own && written <= term) return before;

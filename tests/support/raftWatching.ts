@@ -14,7 +14,7 @@ type Shown = { readonly data: Server; readonly disk: RaftDisk | undefined };
 /** Watches servers that the test makes up. What is not said of a server is as it was when it was last shown. */
 export class RaftWatching {
   history: RaftHistory = NO_HISTORY;
-  private readonly shown = new Map<string, Shown & { readonly status: ProcessView['status'] }>();
+  private readonly shown = new Map<string, Shown & Pick<ProcessView, 'kind' | 'status'>>();
   private id = 0;
 
   constructor(private readonly parameters: Readonly<Record<string, unknown>> = {}) {}
@@ -27,7 +27,7 @@ export class RaftWatching {
 
   /** Something has happened to a server, and this is what it is like now. `disk`: where memory is ahead of it. */
   sees(n: number, { data, disk }: Shown, kind = 'timerFired', fields: TraceEntry['data'] = {}): this {
-    this.shown.set(address(n), { data, disk, status: 'up' });
+    this.shown.set(address(n), { kind: 'server', data, disk, status: 'up' });
     return this.hears(kind, address(n), fields);
   }
 

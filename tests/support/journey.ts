@@ -66,6 +66,9 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
   return { page, faults };
 }
 
+/** Vitest sets a fixture up anew for each `test` that extends it. They all share this browser, which closes with the last of them. */
+let shared: { readonly browser: Promise<Browser>; users: number } | undefined;
+
 /**
  * A test that walks through the built page. What `open` gives is closed at the end, and a fault that the test did not
  * take out of `faults` fails it.
@@ -73,9 +76,15 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
 export const test = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
   .extend('browser', { scope: 'worker' }, async ({}, { onCleanup }): Promise<Browser> => {
-    const browser = await chromium.launch({ ...testBrowser(), timeout: 120_000 });
-    onCleanup(() => browser.close());
-    return browser;
+    shared ??= { browser: chromium.launch({ ...testBrowser(), timeout: 120_000 }), users: 0 };
+    const own = shared;
+    own.users++;
+    onCleanup(async () => {
+      if (--own.users > 0) return;
+      shared = undefined;
+      await (await own.browser).close();
+    });
+    return own.browser;
   })
   .extend('open', async ({ browser }, { onCleanup }): Promise<Open> => {
     const visits: Visit[] = [];

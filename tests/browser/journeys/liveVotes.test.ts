@@ -1,5 +1,5 @@
 import type { Locator, Page } from 'playwright';
-import { button, expect, linkOf, playable } from '../../support/journey.ts';
+import { button, expect, faster, linkOf, playable } from '../../support/journey.ts';
 import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.ts';
 
 const cardOf = (page: Page) => page.getByRole('region', { name: 'A vote' });
@@ -14,6 +14,7 @@ test('people are the servers, and the link replays their votes', async ({ room }
   await playable(wall);
   for (const [at, phone] of phones.entries()) await phone.getByText(`You are server ${at + 1}.`).waitFor();
   await expectSameRun(wall, phones);
+  await faster(wall);
   await button(wall, 'Play').click();
 
   const [first, second, third] = phones.map(cardOf) as [Locator, Locator, Locator];

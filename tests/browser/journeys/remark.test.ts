@@ -1,4 +1,4 @@
-import { button, expect, LAPTOP, linkOf, microsOf, PHONE, ready, test } from '../../support/journey.ts';
+import { button, expect, faster, LAPTOP, linkOf, microsOf, PHONE, ready, test } from '../../support/journey.ts';
 
 test('a remark stops the run of whoever opens the link, and shows who is meant; a changed past silences it', async ({
   open,
@@ -25,6 +25,7 @@ test('a remark stops the run of whoever opens the link, and shows who is meant; 
   await isSaid();
   await reader.locator('body').press('r');
   await reader.getByText('Server 4 waits for a sign of life.').waitFor({ state: 'detached' });
+  await faster(reader);
   await button(reader, 'Play').click();
   await isSaid();
   await button(reader, 'Play').waitFor();

@@ -130,7 +130,8 @@ const figures = { recorded, looks, seeds, workers, servers };
 export type FigureName = keyof typeof figures;
 
 process.on('message', (name: FigureName) => {
-  // The last recording stays meanwhile, as a page always has one. With no run left, V8 would throw away the kernel's compiled code.
+  // A full collection that finds no run makes V8 throw away the kernel's compiled code. A sweep has none between two seeds, and a
+  // page always has a run. So the last recording stays.
   if (name !== 'seeds') globalThis.gc?.();
   process.send!(figures[name]());
 });

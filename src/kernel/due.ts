@@ -15,7 +15,7 @@ export type Due = { readonly at: Micros; readonly seq: number } & (
 /** Cleared out when at least this many entries are on the agenda and most of them are cancelled ones. */
 const SWEEP_SIZE = 1_024;
 
-/** The next agenda entry that still means something; cancelled ones before it are thrown away. */
+/** The next agenda entry that still means something. Cancelled ones before it are thrown away, and stand-ins give way to their timers. */
 export function nextDue(run: Run): Due | undefined {
   for (;;) {
     const due = run.agenda.peek();

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cancel, ms, puppet, stage, telling, timer } from '../support/stage.ts';
+import { cancel, ms, puppet, type Stage, stage, telling, timer } from '../support/stage.ts';
 
-const firedIn = (world) => world.trace('timerFired').map(({ name, atMs }) => `${name} at ${atMs}`);
+const firedIn = (world: Stage) => world.trace('timerFired').map(({ name, atMs }) => `${name} at ${atMs}`);
 
 /** What a process is told in each millisecond. No time: the timer is cancelled. */
 const orders = fc.array(

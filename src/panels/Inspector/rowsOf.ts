@@ -6,6 +6,9 @@ export type Row = { readonly path: string; readonly label: string; readonly dept
 const ROWS_MOST = 60;
 const DEPTH_MOST = 3;
 
+/** Fields that only the simulation needs: no real process has them. */
+const BOOKKEEPING = ['outbox', 'shift', 'configuredUpTo'];
+
 /** A process's data as rows of words. Long lists become counts; names say their unit with their last word. */
 export function rowsOf(value: unknown, nowMicros: Micros): readonly Row[] {
   const rows: Row[] = [];
@@ -21,7 +24,8 @@ export function rowsOf(value: unknown, nowMicros: Micros): readonly Row[] {
     const parts = Array.isArray(of)
       ? of.map((one, index) => [String(index + 1), one] as const)
       : Object.entries(of as object);
-    for (const [key, part] of parts.slice(0, 20)) if (key !== 'outbox') walk(part, key, `${path}.${key}`, depth + 1);
+    for (const [key, part] of parts.slice(0, 20))
+      if (!BOOKKEEPING.includes(key)) walk(part, key, `${path}.${key}`, depth + 1);
   };
   walk(value, '', '', 0);
   return rows;

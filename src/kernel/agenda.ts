@@ -3,6 +3,9 @@ import type { Micros } from './types.ts';
 /** Anything with a moment and a place among equals. */
 export type Scheduled = { readonly at: Micros; readonly seq: number };
 
+/** A smaller agenda is never cleared out. */
+const CROWDED_LEAST = 1_024;
+
 /**
  * What is due, by (at, seq): a binary heap that only grows and pops. What was cancelled stays until it surfaces and is
  * skipped by its owner, so entries are immutable and a copy of the array is a snapshot.
@@ -11,10 +14,18 @@ export class Agenda<T extends Scheduled> {
   private heap: T[];
   /** The moment of each entry: entries have many shapes, and reading them is slower than reading a list of numbers. */
   private ats: number[];
+  /** How many entries were left when it was last cleared out. */
+  private retained: number;
 
   constructor(heap: readonly T[] = []) {
     this.heap = heap.slice();
     this.ats = heap.map(({ at }) => at);
+    this.retained = heap.length;
+  }
+
+  /** Whether it has doubled since it was last cleared out. So each new entry pays only a small share of the next time. */
+  get isCrowded(): boolean {
+    return this.heap.length >= Math.max(CROWDED_LEAST, 2 * this.retained);
   }
 
   get size(): number {
@@ -70,6 +81,7 @@ export class Agenda<T extends Scheduled> {
   retain(isWanted: (entry: T) => boolean): void {
     this.heap = this.heap.filter(isWanted).sort((a, b) => a.at - b.at || a.seq - b.seq);
     this.ats = this.heap.map(({ at }) => at);
+    this.retained = this.heap.length;
   }
 
   /** The entries in heap order. Snapshots store them. */

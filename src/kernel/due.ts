@@ -12,9 +12,6 @@ export type Due = { readonly at: Micros; readonly seq: number } & (
   | { readonly what: 'hasten'; readonly address: Address; readonly causeId: number }
 );
 
-/** Cleared out when at least this many entries are on the agenda and most of them are cancelled ones. */
-const SWEEP_SIZE = 1_024;
-
 /** The next agenda entry that still means something. Cancelled ones before it are thrown away, and stand-ins give way to their timers. */
 export function nextDue(run: Run): Due | undefined {
   for (;;) {
@@ -39,12 +36,9 @@ function enter(run: Run, timers: Body['timers'], running: Timer): void {
   run.agenda.add(timer);
 }
 
-/** Clears out cancelled entries where they are many. */
+/** Removes the cancelled entries if the agenda is crowded. */
 export function sweep(run: Run): void {
-  if (run.agenda.size < SWEEP_SIZE) return;
-  let live = run.flights.size;
-  for (const body of run.bodies.values()) live += body.timers.size + body.syncs.length + 2;
-  if (run.agenda.size > 4 * live) run.agenda.retain((due) => isWanted(run, due));
+  if (run.agenda.isCrowded) run.agenda.retain((due) => isWanted(run, due));
 }
 
 /** A message that is dropped or delayed by hand leaves the agenda at once. So every delivery on the agenda is still wanted. */

@@ -63,6 +63,18 @@ describe('time', () => {
 });
 
 describe('the agenda', () => {
+  it('is cleared out only each time that it has doubled, also if nothing was cancelled', () => {
+    const agenda = new Agenda<{ at: number; seq: number }>();
+    const sizes: number[] = [];
+    for (let seq = 1; seq <= 5_000; seq++) {
+      agenda.add({ at: seq, seq });
+      if (!agenda.isCrowded) continue;
+      sizes.push(seq);
+      agenda.retain(() => true);
+    }
+    expect(sizes).toEqual([1_024, 2_048, 4_096]);
+  });
+
   it('gives back by moment, then by number, whatever the order in which it was filled', () => {
     const due = Array.from({ length: 300 }, (_, i) => ({ at: (i * 7919) % 40, seq: (i * 104729) % 300 }));
     const agenda = new Agenda<{ at: number; seq: number }>();

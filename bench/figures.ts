@@ -130,8 +130,8 @@ const figures = { recorded, looks, seeds, workers, servers };
 export type FigureName = keyof typeof figures;
 
 process.on('message', (name: FigureName) => {
-  // A full collection that finds no run makes V8 throw away the kernel's compiled code. A sweep has none between two seeds, and a
-  // page always has a run. So the last recording stays.
+  // If no run exists during a full garbage collection, V8 discards the kernel's compiled code. That happens neither in a page nor in
+  // a sweep. So `history` keeps the last recording, and no collection is forced between seeds.
   if (name !== 'seeds') globalThis.gc?.();
   process.send!(figures[name]());
 });

@@ -11,7 +11,7 @@ const ROUNDS = 3;
 type Measured = { readonly alone: number; readonly together: number };
 
 async function once(scenario: Scenario, seedCount: number, workerUrl: URL): Promise<Measured> {
-  // Else only the second sweep would have it.
+  // Both sweeps get the same options of V8.
   expectManyRuns();
   const plan = planSweep(scenario, catalogue, { seeds: { first: 1, last: seedCount } });
   if (!plan.ok) throw new Error(plan.problem.sentence);

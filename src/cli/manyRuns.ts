@@ -2,8 +2,8 @@ import { setFlagsFromString } from 'node:v8';
 
 /** Tells V8 that many short runs follow, in all threads. With Node 24, a sweep then takes a sixth less processor time. */
 export function expectManyRuns(): void {
-  // V8 would learn that log entries live long, and put them among the old objects. There they would outlast their run.
+  // V8 would allocate log entries in the old generation, where they stay long after their run has ended.
   setFlagsFromString('--no-allocation-site-pretenuring');
-  // Each core has runs of its own, so none is free to help with the garbage.
+  // All cores are busy with runs, so helper threads of the garbage collector gain nothing.
   setFlagsFromString('--no-parallel-scavenge');
 }

@@ -23,7 +23,7 @@ export class Agenda<T extends Scheduled> {
     this.retained = heap.length;
   }
 
-  /** Whether it has doubled since it was last cleared out. So each new entry pays only a small share of the next time. */
+  /** Whether it has doubled since it was last cleared out. So clearing out costs little for each entry. */
   get isCrowded(): boolean {
     return this.heap.length >= Math.max(CROWDED_LEAST, 2 * this.retained);
   }

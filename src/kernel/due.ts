@@ -12,7 +12,7 @@ export type Due = { readonly at: Micros; readonly seq: number } & (
   | { readonly what: 'hasten'; readonly address: Address; readonly causeId: number }
 );
 
-/** The next agenda entry that still means something. Cancelled ones before it are thrown away, and stand-ins give way to their timers. */
+/** The next entry that is due. On the way, it removes cancelled entries, and replaces stand-ins by their timers. */
 export function nextDue(run: Run): Due | undefined {
   for (;;) {
     const due = run.agenda.peek();
@@ -22,14 +22,14 @@ export function nextDue(run: Run): Due | undefined {
       const running = timers?.get(due.name);
       if (running === due) return due;
       run.agenda.pop();
-      if (running?.standIn === due) enter(run, timers!, running);
+      if (running?.standIn === due) replaceStandIn(run, timers!, running);
     } else if (isWanted(run, due)) return due;
     else run.agenda.pop();
   }
 }
 
-/** Puts a timer on the agenda when its stand-in has come up. */
-function enter(run: Run, timers: Body['timers'], running: Timer): void {
+/** Puts a timer on the agenda in place of its stand-in. */
+function replaceStandIn(run: Run, timers: Body['timers'], running: Timer): void {
   const { at, seq, what, address, name, startedMicros, dueMicros, work, causeId } = running;
   const timer: Timer = { at, seq, what, address, name, startedMicros, dueMicros, work, causeId, standIn: undefined };
   timers.set(name, timer);

@@ -44,9 +44,9 @@ function setTimer(
   const seq = ++run.seq;
   const { address } = body;
   const running = body.timers.get(name);
-  const entered = running?.standIn ?? running;
-  // One that is due by now may have left the agenda for the mailbox.
-  const standIn = entered !== undefined && entered.at > run.nowMicros && entered.at <= at ? entered : undefined;
+  const entry = running?.standIn ?? running;
+  // An entry that is already due may be in the mailbox, so it can't be a stand-in.
+  const standIn = entry !== undefined && entry.at > run.nowMicros && entry.at <= at ? entry : undefined;
   const timer: Timer = { at, seq, what: 'timer', address, name, startedMicros, dueMicros: at, work, causeId, standIn };
   body.timers.set(name, timer);
   if (standIn !== undefined) return;

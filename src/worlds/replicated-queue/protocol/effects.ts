@@ -4,7 +4,7 @@ const NONE: readonly Effect[] = [];
 
 /** Effects in their order. Most events have one or two, and an array would take room for seventeen at the first `push`. */
 export class Effects {
-  /** Between two events no other is left. V8 would then forget their shape in a pause, and the compiled code of the whole server with it. */
+  /** Keeps one object of this class alive. Without it, V8 would discard the server's compiled code while a run is paused. */
   static readonly kept = new Effects();
 
   private first: Effect | undefined;

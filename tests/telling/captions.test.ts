@@ -45,6 +45,17 @@ describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
   });
 });
 
+test.each([
+  [{ do: 'crash', target: 'worker-2' }, true],
+  [{ do: 'crash', target: 'worker-1' }, false],
+  [{ do: 'pause', target: 'worker-1' }, false],
+  [{ do: 'cut', from: 'broker', to: 'worker-1' }, false],
+])('after %j, it is said that worker 1 takes the first job: %s', (action, isSaid) => {
+  const script = [{ atMs: 1_000, ...action }] as Scenario['script'];
+  const texts = told('worker-dies', 1, { script }).map(({ text }) => text);
+  expect(texts.includes('Job 1 arrives. Worker 1 takes it.')).toBe(isSaid);
+});
+
 test('a comparison tells what happens to both plainly, and the rest with the name of its side', () => {
   const texts = told('one-slow-worker').map(({ text }) => text);
   expect(texts).toContain('Worker 3 now needs 4 times as long.');

@@ -38,6 +38,10 @@ const alsoLostFromHand = (worker: Address, job: number, story: LiveStory): reado
 const fetchedWith = ({ atMicros, data }: TraceEntry, story: Story): readonly number[] =>
   itemsOf(story.all('itemDelivered', (one) => one.atMicros === atMicros && one.data.to === data.to));
 
+/** The queue also delivers to a worker that has crashed, is paused, or is cut off. That worker takes nothing. */
+const canTake = ({ data }: TraceEntry, story: Story): boolean =>
+  story.body(data.to as Address) === 'up' && story.isConnected(BROKER, data.to as Address);
+
 /** Jobs whose result took effect, and those of them that were done more than once. */
 const done = (story: Story): number => itemsOf(story.all('effectApplied')).length;
 const doneTwice = (story: Story): number =>
@@ -381,7 +385,7 @@ export const lines: readonly Line[] = [
     id: 'fetched',
     hears: ['itemDelivered'],
     most: 1,
-    weight: (entry, story) => (fetchedWith(entry, story).length === 2 ? 4 : 0),
+    weight: (entry, story) => (fetchedWith(entry, story).length === 2 && canTake(entry, story) ? 4 : 0),
     claim: ([entry], story) => ({ ids: fetchedWith(entry!, story), by: entry!.data.to as Address }),
     say: ({ ids, by }, name) =>
       `${capital(name(by))} takes ${jobs(ids)} at once. Their visibility timeouts all begin now.`,
@@ -391,7 +395,7 @@ export const lines: readonly Line[] = [
     id: 'first',
     hears: ['itemDelivered'],
     most: 1,
-    weight: (_, story) => (story.all('itemDelivered').length === 1 ? 3 : 0),
+    weight: (entry, story) => (story.all('itemDelivered').length === 1 && canTake(entry, story) ? 3 : 0),
     claim: ([entry], story) =>
       story.all('itemDelivered').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to as Address },
     say: ({ job, to }, name) => `Job ${job} arrives. ${capital(name(to))} takes it.`,

@@ -21,6 +21,7 @@ function hear(message: FromWorker): void {
 
 /** Whoever still waits is told; the next wish starts a new worker. */
 function fail(because: string): void {
+  worker?.stop();
   worker = undefined;
   const waiting = [...hearers.values()];
   hearers.clear();

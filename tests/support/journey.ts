@@ -44,7 +44,7 @@ async function visit(browser: Browser, fragment: string, options: BrowserContext
   }
   const faults: string[] = [];
   page.on('console', (message) => message.type() === 'error' && faults.push(`console: ${message.text()}`));
-  page.on('pageerror', (error) => faults.push(`uncaught: ${error.stack ?? error.message}`));
+  page.on('pageerror', (error) => faults.push(`uncaught: ${error.stack || error.message}`));
   page.on('requestfailed', (request) => {
     const error = request.failure()?.errorText ?? '';
     // Who reloads a page ends what it was still fetching.
@@ -212,4 +212,19 @@ export async function linkOf(page: Page): Promise<string> {
 /** By how many pixels the page is wider than its window. */
 export function excessWidth(page: Page): Promise<number> {
   return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+}
+
+/** Drops a file anywhere on the page, as soon as the page takes files. */
+export async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
+  const isTaken = () =>
+    page.evaluate(
+      ([name, text]) => {
+        const bytes = Uint8Array.from(atob(text!), (letter) => letter.charCodeAt(0));
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([bytes], name!));
+        return !document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+      },
+      [name, bytes.toString('base64')],
+    );
+  await expect.poll(isTaken).toBe(true);
 }

@@ -31,6 +31,8 @@ export async function expectSameRun(wall: Page, phones: readonly Page[]): Promis
   for (const phone of phones) await expect.poll(() => runOn(phone)).toBe(run);
 }
 
+const LOST_PART = /^\w*Error: (Failed to fetch dynamically imported module|Unable to preload CSS|Could not load http)/;
+
 export const liveTest = test
   /** What is special about the server. */
   .extend('served', (): Partial<LiveOptions> => ({}))
@@ -39,6 +41,7 @@ export const liveTest = test
     let { server, port }: { server: Server | undefined; port: number } = await startLive(options);
     const pages: Page[] = [];
     const faults: string[] = [];
+    let wasKilled = false;
     onCleanup(async () => {
       await Promise.all(pages.map((one) => one.context().close()));
       if (server) await kill(server);
@@ -48,11 +51,13 @@ export const liveTest = test
       const context = await newDevice(browser, how);
       const opened = await context.newPage();
       pages.push(opened);
-      opened.on('pageerror', (error) => faults.push(error.stack ?? error.message));
+      opened.on('pageerror', (error) => faults.push(error.stack || error.message));
       opened.on('console', (message) => {
         // A server or a wall that is away is no fault of the page, nor is another wall that leads now.
         const isExpected = /^Failed to load resource: (net::|.* (409|503) )/.test(message.text());
-        const isFault = message.type() === 'error' && !isExpected;
+        // A killed server takes along the parts that were on their way, and React reports each one that the page caught.
+        const isLostPart = wasKilled && LOST_PART.test(message.text());
+        const isFault = message.type() === 'error' && !isExpected && !isLostPart;
         if (isFault) faults.push(message.text());
       });
       await opened.goto(new URL(address, `http://127.0.0.1:${port}`).href);
@@ -65,6 +70,7 @@ export const liveTest = test
       openPhone: (how) => open('', how),
       openNotes: (how) => open(`#notes=${notesKeyOf(SECRET)}`, how),
       async killServer() {
+        wasKilled = true;
         await kill(server!);
         server = undefined;
       },

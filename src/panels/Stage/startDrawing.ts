@@ -7,8 +7,12 @@ export type Drawing = {
   readonly end: () => void;
 };
 
+const FIRST_WAIT_MS = 1_000;
+const LONGEST_WAIT_MS = 10_000;
+
 /**
- * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that.
+ * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the code of
+ * neither can be fetched, it tries again until the network is back.
  * `onAnew`: another one draws now, who knows nothing yet.
  */
 export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (message: FromDrawing) => void): Drawing {
@@ -23,16 +27,17 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
     onSaid(message);
   };
   const drawHere = async () => {
-    const { createDrawing } = await import('./drawing.ts');
+    const module = await import('./drawing.ts').catch(() => undefined);
     if (isOver) return;
-    const draw = createDrawing(canvas, { say });
+    if (module === undefined) return startLater();
+    const draw = module.createDrawing(canvas, { say });
     // In this thread, the page's fonts are there already.
     draw({ is: 'newFonts' });
     hear = (messages) => messages.forEach(draw);
     onAnew();
   };
-  if (typeof Worker === 'undefined' || canvas.transferControlToOffscreen === undefined) drawHere();
-  else {
+  const start = () => {
+    if (typeof Worker === 'undefined' || canvas.transferControlToOffscreen === undefined) return void drawHere();
     const worker = new Worker(new URL('./drawingWorker.ts', import.meta.url), { type: 'module' });
     const far = canvas.transferControlToOffscreen();
     worker.postMessage(far, [far]);
@@ -48,7 +53,19 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
       canvas = other;
       drawHere();
     });
-  }
+  };
+  let failures = 0;
+  const startLater = () => {
+    const timer = setTimeout(
+      () => {
+        start();
+        onAnew();
+      },
+      Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** failures++),
+    );
+    stop = () => clearTimeout(timer);
+  };
+  start();
   // What belongs to a frame travels with it.
   let waiting: ToDrawing[] = [];
   return {

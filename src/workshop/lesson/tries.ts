@@ -1,12 +1,15 @@
 import type { FromTries } from '../../exercises/browserWorker.ts';
 import type { TriedSituation, Wish } from '../../exercises/tries.ts';
 
+/** What came of a situation; at the end undefined. After `failed` nothing more comes. */
+type Hearer = (tried: TriedSituation | undefined | 'failed') => void;
+
 let worker: Worker | undefined;
 let count = 0;
-const hearers = new Map<number, (tried: TriedSituation | undefined) => void>();
+const hearers = new Map<number, Hearer>();
 
-/** Tries a version of a rule beside the page, and hears what came of each situation; at the end undefined. */
-export function tryBeside(wish: Wish, onTried: (tried: TriedSituation | undefined) => void): () => void {
+/** Tries a version of a rule beside the page. */
+export function tryBeside(wish: Wish, onTried: Hearer): () => void {
   // Tests have no workers.
   if (typeof Worker === 'undefined') return tryHere(wish, onTried);
   if (worker === undefined) {
@@ -15,6 +18,7 @@ export function tryBeside(wish: Wish, onTried: (tried: TriedSituation | undefine
       hearers.get(id)?.(tried);
       if (tried === undefined) hearers.delete(id);
     });
+    worker.addEventListener('error', fail);
   }
   const id = ++count;
   hearers.set(id, onTried);
@@ -22,7 +26,16 @@ export function tryBeside(wish: Wish, onTried: (tried: TriedSituation | undefine
   return () => hearers.delete(id);
 }
 
-function tryHere(wish: Wish, onTried: (tried: TriedSituation | undefined) => void): () => void {
+/** The next wish starts a new worker. */
+function fail(): void {
+  worker?.terminate();
+  worker = undefined;
+  const waiting = [...hearers.values()];
+  hearers.clear();
+  for (const hear of waiting) hear('failed');
+}
+
+function tryHere(wish: Wish, onTried: Hearer): () => void {
   let isGone = false;
   import('../../exercises/tries.ts').then(({ tryVersion }) => {
     for (const tried of tryVersion(wish)) if (!isGone) onTried(tried);

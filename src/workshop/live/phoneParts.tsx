@@ -101,13 +101,20 @@ export function phoneParts(follower: ReturnType<typeof followLead>): PhoneParts 
   }
 
   function TakeHome() {
+    const [hasFailed, setFailed] = useState(false);
     useEffect(() => void home().catch(() => {}), []);
+    const save = async () => {
+      const module = await home().catch(() => undefined);
+      setFailed(module === undefined);
+      module?.takeHome(chronicle);
+    };
     return (
       <p className={styles.takeHome}>
         The runs of today, your sentences and your rules, in one page:{' '}
-        <Button size="small" onClick={() => home().then(({ takeHome }) => takeHome(chronicle))}>
+        <Button size="small" onClick={save}>
           Save it
         </Button>
+        <span role="status">{hasFailed && ' This needs a connection to the wall. Try again in a moment.'}</span>
       </p>
     );
   }

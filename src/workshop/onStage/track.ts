@@ -18,6 +18,9 @@ type Wanted = Pick<SessionState, 'scenario' | 'untilMicros' | 'speed'>;
 /** The stage comes first; then there is time to tell the run before somebody presses Play. */
 const IDLE_MS = 800;
 
+/** After a failure, the next look at the run asks again, but no sooner than this. */
+const RETRY_MS = 2_000;
+
 /** Speeds that differ by less change no pace. */
 const SPEED_DIGITS = 2;
 const isSame = (one: Wanted, other: Wanted): boolean =>
@@ -32,6 +35,7 @@ const isSame = (one: Wanted, other: Wanted): boolean =>
 export class Track {
   private captions: readonly Caption[] = [];
   private wanted: Wanted | undefined;
+  private retryAtMs = Number.POSITIVE_INFINITY;
   private unhear = () => {};
   private readonly early: ReturnType<typeof setTimeout>;
 
@@ -45,7 +49,8 @@ export class Track {
 
   /** The caption that belongs to the moment in view. */
   at(state: SessionState): Caption | undefined {
-    if (this.wanted === undefined || !isSame(this.wanted, state)) this.ask(state);
+    if (this.wanted === undefined || !isSame(this.wanted, state) || performance.now() >= this.retryAtMs)
+      this.ask(state);
     const nowMs = state.viewMicros / 1_000;
     const last = this.captions.findLast(({ atMs }) => atMs <= nowMs);
     return last === undefined || last.untilMs < nowMs ? undefined : last;
@@ -63,6 +68,7 @@ export class Track {
 
   private ask({ scenario: whole, untilMicros, speed }: SessionState): void {
     this.wanted = { scenario: whole, untilMicros, speed };
+    this.retryAtMs = Number.POSITIVE_INFINITY;
     const scenario = { ...whole, untilMs: Math.round(untilMicros / 1_000) };
     if (typeof Worker === 'undefined') {
       const { world } = this.session.getState();
@@ -71,8 +77,12 @@ export class Track {
     }
     this.unhear();
     this.unhear = askLab({ kind: 'narrate', scenario, speed }, (message) => {
-      if (message.kind !== 'told') return;
-      this.captions = message.captions;
+      if (message.kind === 'told') this.captions = message.captions;
+      else {
+        // What is known may be of the run before a change.
+        this.captions = [];
+        this.retryAtMs = performance.now() + RETRY_MS;
+      }
       this.onTold();
     });
   }

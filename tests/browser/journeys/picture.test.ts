@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import {
   accessibilityFaults,
   button,
+  drop,
   expect,
   linkOf,
   microsOf,
@@ -11,20 +12,6 @@ import {
   scrubTo,
   test,
 } from '../../support/journey.ts';
-
-/** Drops a file anywhere on the page. */
-async function drop(page: Page, name: string, bytes: Buffer): Promise<void> {
-  await page.evaluate(
-    ([name, text]) => {
-      const bytes = Uint8Array.from(atob(text!), (letter) => letter.charCodeAt(0));
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([bytes], name!, { type: 'image/png' }));
-      const event = { dataTransfer, bubbles: true, cancelable: true };
-      document.body.dispatchEvent(new DragEvent('drop', event));
-    },
-    [name, bytes.toString('base64')],
-  );
-}
 
 /** What a button of the open dialog saves. */
 async function saved(page: Page, region: string, name: string): Promise<Buffer> {

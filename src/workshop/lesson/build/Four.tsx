@@ -12,11 +12,12 @@ import { Worse } from './Worse.tsx';
 import { notePassed, useWritten, writeCode } from './written.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
+const NOT_TRIED = 'The page could not try it. Press it again in a moment.';
 
 /** What was tried stays known while the page is open: on a phone the cards go away with their sheet. */
 const remembered = new Map<string, ReadonlyMap<string, Tried>>();
 
-type Tried = { readonly situations: readonly TriedSituation[]; readonly isOver: boolean };
+type Tried = { readonly situations: readonly TriedSituation[]; readonly isOver: boolean; readonly hasFailed?: true };
 
 /** Which of four? One way to write the rule keeps every promise. A press on a card is the bet, and runs that version. */
 export function Four({ exercise }: { readonly exercise: Exercise }) {
@@ -42,6 +43,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
     const over = [...tried].filter(([, { isOver }]) => isOver);
     setTried(new Map(over).set(version, { situations, isOver: false }));
     stop.current = tryBeside({ exercise: exercise.id, version }, (one) => {
+      if (one === 'failed') return setTried(new Map(over).set(version, { situations, isOver: false, hasFailed: true }));
       if (one !== undefined) situations.push(one);
       const result = { situations: [...situations], isOver: one === undefined };
       setTried((before) => new Map(before).set(version, result));
@@ -109,7 +111,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
                       </li>
                     )),
                   )}
-                  {!result.isOver && <li>Trying it …</li>}
+                  {!result.isOver && <li>{result.hasFailed ? NOT_TRIED : 'Trying it …'}</li>}
                 </ul>
               )}
               {isRight && (

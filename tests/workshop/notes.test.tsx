@@ -9,10 +9,11 @@ import { sessionOf } from '../panels/withSession.tsx';
 
 const STEER = { own: undefined, onStep() {}, onOpen() {} };
 
-it('notes whose projected tab was closed follow a new one', async () => {
+it('notes whose projected tab has gone follow a new one, until their own is back', async () => {
   hostNotes(sessionOf('naive'), STEER);
   const told: Told[] = [];
-  const { stop } = followTab(tabName(), (one) => told.push(one));
+  const own = tabName();
+  const { stop } = followTab(own, (one) => told.push(one));
   const title = () => {
     const last = told.at(-1);
     return last?.do === 'follow' ? last.run?.title : last?.do;
@@ -23,6 +24,13 @@ it('notes whose projected tab was closed follow a new one', async () => {
   renameTab();
   hostNotes(sessionOf('poison'), STEER);
   await vi.waitFor(() => expect(title()).toBe(sessionOf('poison').getState().opened.title));
+
+  const [hall, back] = ['lockstep.projected', `lockstep.projected.${own}`].map((name) => new BroadcastChannel(name));
+  back!.onmessage = () => back!.postMessage({ do: 'follow', run: { title: 'Back at last' } });
+  hall!.postMessage({ do: 'here', tab: own });
+  await vi.waitFor(() => expect(title()).toBe('Back at last'));
+  hall!.close();
+  back!.close();
   stop();
 });
 

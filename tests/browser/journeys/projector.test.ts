@@ -42,6 +42,8 @@ test('the notes follow the projected page and steer it, through a reload of eith
   await noted(notes, 'Context · 3');
   await page.reload();
   await projected(page, 'Context · 3');
+  await button(notes, 'Play').waitFor();
+  await noted(notes, 'Context · 3');
   await next(notes).click();
   await projected(page, 'Context · 4');
   await next(page).click();

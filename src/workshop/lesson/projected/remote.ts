@@ -144,7 +144,7 @@ export function obey(command: Command, session: Session | undefined): void {
   else if (command.do === 'room') gathered.here?.notes?.wish(command.wish);
 }
 
-/** Follows the tab of this name; when it has gone, another one that projects. */
+/** Follows the tab of this name; as long as it is gone, another one that projects. */
 export function followTab(id: string, onTold: (told: Told) => void): Following {
   const hall = new BroadcastChannel(HALL);
   let channel: BroadcastChannel | undefined;
@@ -167,7 +167,10 @@ export function followTab(id: string, onTold: (told: Told) => void): Following {
     ask({ do: 'tell' });
   };
   hall.onmessage = ({ data }: MessageEvent<InHall>) => {
-    if (data.do === 'here' && isAlone) follow(data.tab);
+    if (data.do !== 'here') return;
+    // Their own tab goes before all others, however long its reload took.
+    if (data.tab === id) isAlone = false;
+    if (data.tab === id || isAlone) follow(data.tab);
   };
   follow(id);
   seek();

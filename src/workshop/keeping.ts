@@ -82,7 +82,9 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros)
       timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
   });
-  if (session.getState().scenario !== written) timer = setTimeout(() => write(session.getState()), SETTLED_MS);
+  const now = session.getState();
+  if (now.scenario !== written || momentOf(now).viewMs !== undefined)
+    timer = setTimeout(() => write(session.getState()), SETTLED_MS);
   window.addEventListener('pagehide', leave);
   document.addEventListener('visibilitychange', onVisibility);
   return () => {

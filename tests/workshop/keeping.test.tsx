@@ -157,3 +157,12 @@ describe('what can be undone', () => {
     expect(keptSteps(world, scenario)).toBeUndefined();
   });
 });
+
+it('keeps a moment to which somebody went before this part was there', () => {
+  const session = sessionOf('naive');
+  session.getState().seek(2_000_000);
+  const entry = entryHere();
+  stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
+  vi.advanceTimersByTime(500);
+  expect(history.state.viewMs).toBe(2_000);
+});

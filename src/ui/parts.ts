@@ -21,6 +21,9 @@ export type PartsProgress = {
   readonly isKept: boolean | undefined;
 };
 
+/** A part that has just come gets this long to ask for the parts that it needs. */
+const NEXT_NEED_MS = 300;
+
 const parts: Part[] = [];
 /** How many reasons there are to fetch nothing ahead just now. */
 let holds = 0;
@@ -92,7 +95,10 @@ export function registerPart<T>(name: string, load: () => Promise<T>, keep?: (lo
  */
 export async function fetchParts(): Promise<PartsProgress> {
   for (;;) {
-    while (holds > 0) await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
+    while (holds > 0) {
+      await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
+      await new Promise((resolve) => setTimeout(resolve, NEXT_NEED_MS));
+    }
     const next = parts.find((part) => part.state === 'waiting');
     if (!next || isReplaced) return progress;
     // It has told of its failure itself.

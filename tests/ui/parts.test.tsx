@@ -185,6 +185,9 @@ describe('a part that loads on its own', () => {
     await new Promise((resolve) => setTimeout(resolve));
     expect(load).not.toHaveBeenCalled();
     release();
+    // What was waited for is drawn first, and may need another part.
+    await new Promise((resolve) => setTimeout(resolve));
+    expect(load).not.toHaveBeenCalled();
     await fetched;
     expect(load).toHaveBeenCalledOnce();
   });

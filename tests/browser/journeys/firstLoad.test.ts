@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright';
 import { inject } from 'vitest';
 import { worldIndex } from '../../../src/worlds/worldIndex.ts';
-import { button, expect, LAPTOP, microsOf, playable, test } from '../../support/journey.ts';
+import { button, expect, LAPTOP, microsOf, newDevice, playable, test } from '../../support/journey.ts';
 
 /** What one may have to fetch in JavaScript before a link can be played, gzipped, and in how many requests. */
 const MOST_BYTES = 215_000;
@@ -35,8 +35,7 @@ const scriptBytes = (fetched: readonly Fetched[]) =>
 
 /** Opens an address with only these files. */
 async function visit(browser: Browser, fragment = ''): Promise<{ page: Page; fetched: readonly Fetched[] }> {
-  const context = await browser.newContext(LAPTOP);
-  context.setDefaultTimeout(20_000);
+  const context = await newDevice(browser, LAPTOP);
   const page = await context.newPage();
   const fetched = await onlyTheFirstFiles(page);
   // What is held back would keep the page loading for ever.

@@ -116,7 +116,10 @@ function Failed({
         </>
       }
     >
-      <p>If your connection is unstable, wait a moment and retry. The rest of the page still works.</p>
+      <p>
+        If your connection is unstable, wait a moment and retry. If that doesn’t help, reload the page. The rest of it
+        still works.
+      </p>
     </Trouble>
   );
 }

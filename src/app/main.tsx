@@ -14,6 +14,9 @@ const StageAlone = partFrom(
   importAgain(() => import('./StageAlone.tsx')),
 );
 
+/** How long the page of a live server waits for another try, if it could not join. */
+const RELOAD_MS = 1_000;
+
 const root = document.getElementById('root');
 const show = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{page}</StrictMode>);
 
@@ -21,8 +24,15 @@ const show = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{p
 const { live } = document.documentElement.dataset;
 if (live === undefined) show(/^#\/play\?.*ui=stage(&|$)/.test(location.hash) ? <StageAlone /> : <App />);
 else {
-  const { hash, pathname } = location;
-  // The trainer's secrets go out of sight before anything else, because the address bar is projected.
-  if (/^#(lead|notes)=/.test(hash)) history.replaceState(null, '', pathname);
-  import('../workshop/live/join.tsx').then(({ join }) => join(live, hash, <App />)).then(show, () => location.reload());
+  // The trainer's secrets go out of sight before anything else, because the address bar is projected. Until the code that keeps them is
+  // here, they wait in the history, which a reload leaves as it is.
+  const hash: string = location.hash || (history.state?.secret ?? '');
+  const isSecret = /^#(lead|notes)=/.test(hash);
+  if (isSecret) history.replaceState({ secret: hash }, '', location.pathname);
+  import('../workshop/live/join.tsx')
+    .then(({ join }) => {
+      if (isSecret) history.replaceState(null, '');
+      return join(live, hash, <App />);
+    })
+    .then(show, () => setTimeout(() => location.reload(), RELOAD_MS));
 }

@@ -27,6 +27,7 @@ const NEXT_NEED_MS = 300;
 const parts: Part[] = [];
 /** How many reasons there are to fetch nothing ahead just now. */
 let holds = 0;
+let releasedAtMs = Number.NEGATIVE_INFINITY;
 const whenNobodyWaits: (() => void)[] = [];
 const listeners = new Set<() => void>();
 let isReplaced = false;
@@ -49,6 +50,7 @@ function tell() {
 export function holdParts(): () => void {
   holds++;
   return () => {
+    releasedAtMs = performance.now();
     if (--holds === 0) for (const goOn of whenNobodyWaits.splice(0)) goOn();
   };
 }
@@ -95,9 +97,11 @@ export function registerPart<T>(name: string, load: () => Promise<T>, keep?: (lo
  */
 export async function fetchParts(): Promise<PartsProgress> {
   for (;;) {
-    while (holds > 0) {
-      await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
-      await new Promise((resolve) => setTimeout(resolve, NEXT_NEED_MS));
+    while (holds > 0) await new Promise<void>((resolve) => whenNobodyWaits.push(resolve));
+    const leftMs = releasedAtMs + NEXT_NEED_MS - performance.now();
+    if (leftMs > 0) {
+      await new Promise((resolve) => setTimeout(resolve, leftMs));
+      continue;
     }
     const next = parts.find((part) => part.state === 'waiting');
     if (!next || isReplaced) return progress;

@@ -1,4 +1,3 @@
-import { useEffect, useReducer } from 'react';
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import { type Arrival, arrival } from '../ui/index.ts';
@@ -75,31 +74,6 @@ export function worldOf(id: string): World | undefined {
 export function presetHere(id: string | undefined): Scenario | undefined {
   const world = worldOfPreset(id);
   return world === undefined ? undefined : catalogueOf(world).presets.find(({ preset }) => preset === id);
-}
-
-/** Lets a world come with its library, and draws again when it is here. */
-export function useArrivalOf(world: string | undefined): void {
-  const [, again] = useReducer((count: number) => count + 1, 0);
-  useEffect(() => {
-    const coming = arrivals.get(world ?? '');
-    if (coming === undefined || coming.here() !== undefined) return;
-    let isGone = false;
-    coming.load().then(
-      () => !isGone && again(),
-      // What could not be fetched is said in the footer, with a way to retry.
-      () => {},
-    );
-    return () => {
-      isGone = true;
-    };
-  }, [world]);
-}
-
-/** A library scenario, also of another world than the room's: undefined until that world has come. */
-export function usePreset(id: string): Scenario | undefined {
-  const preset = presetHere(id);
-  useArrivalOf(preset === undefined ? worldOfPreset(id) : undefined);
-  return preset;
 }
 
 /** Fetches what a link in the short form opens, while the room's own code is still on its way. Never fails: the room tries again. */

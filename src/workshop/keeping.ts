@@ -5,7 +5,7 @@ import type { LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { inLesson, linkOf, withLinkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';
-import { keepPlace } from './entries.ts';
+import { keepPlace, savedMomentMs } from './entries.ts';
 import type { OpenLesson } from './lessonOf.ts';
 import { keepSteps } from './steps.ts';
 
@@ -83,8 +83,8 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
       timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
   });
   const now = session.getState();
-  if (now.scenario !== written || momentOf(now).viewMs !== undefined)
-    timer = setTimeout(() => write(session.getState()), SETTLED_MS);
+  const hasMoved = placeMsOf(now) !== (savedMomentMs() ?? now.scenario.opensAtMs ?? 0);
+  if (now.scenario !== written || hasMoved) timer = setTimeout(() => write(session.getState()), SETTLED_MS);
   window.addEventListener('pagehide', leave);
   document.addEventListener('visibilitychange', onVisibility);
   return () => {

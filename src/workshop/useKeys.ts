@@ -30,7 +30,7 @@ export function useKeys(session: Session, room: RoomActions): void {
       if (here === undefined)
         keyboard.load().then(
           () => !isGone && hear(event),
-          // What could not be fetched is said in the footer, and the next press fetches it again.
+          // The next press fetches it again.
           () => {},
         );
       else {

@@ -14,6 +14,10 @@ export type Visit = {
   readonly faults: string[];
 };
 
+/** What React writes to the console when the page has caught the failure of a part. */
+export const LOST_PART =
+  /^\w*Error: (Failed to fetch dynamically imported module|Unable to preload CSS|Could not load http)/;
+
 /** `SLOWER=6 npx vitest run --project journeys` walks as on a machine that is six times slower: who waits too little fails. */
 const TIMES_SLOWER = Number(process.env.SLOWER ?? 1);
 

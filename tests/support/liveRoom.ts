@@ -3,7 +3,7 @@ import type { BrowserContextOptions, Page } from 'playwright';
 import { expect, inject } from 'vitest';
 import { notesKeyOf } from '../../src/cli/live/guards.ts';
 import type { LiveOptions } from '../../src/cli/live/server.ts';
-import { LAPTOP, newDevice, PHONE, test } from './journey.ts';
+import { LAPTOP, LOST_PART, newDevice, PHONE, test } from './journey.ts';
 import { kill, SECRET, startLive } from './liveServer.ts';
 
 /** A live workshop on the built page: a wall and phones, each in a browser of its own. */
@@ -30,8 +30,6 @@ export async function expectSameRun(wall: Page, phones: readonly Page[]): Promis
   const run = await runOn(wall);
   for (const phone of phones) await expect.poll(() => runOn(phone)).toBe(run);
 }
-
-const LOST_PART = /^\w*Error: (Failed to fetch dynamically imported module|Unable to preload CSS|Could not load http)/;
 
 export const liveTest = test
   /** What is special about the server. */

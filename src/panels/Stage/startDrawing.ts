@@ -1,3 +1,5 @@
+import { importAgain } from '../../ui/importAgain.ts';
+import { keepTrying } from '../../ui/keepTrying.ts';
 import type { FromDrawing, ToDrawing } from './drawing.ts';
 
 export type Drawing = {
@@ -7,8 +9,7 @@ export type Drawing = {
   readonly end: () => void;
 };
 
-const FIRST_WAIT_MS = 1_000;
-const LONGEST_WAIT_MS = 10_000;
+const loadDrawing = importAgain(() => import('./drawing.ts'));
 
 /**
  * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the code of
@@ -18,54 +19,48 @@ const LONGEST_WAIT_MS = 10_000;
 export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (message: FromDrawing) => void): Drawing {
   let canvas = document.createElement('canvas');
   host.append(canvas);
-  let isOver = false;
+  let workers = 0;
   let hear: ((messages: readonly ToDrawing[]) => void) | undefined;
-  let stop = () => {};
+  let endWorker = () => {};
   let isReady = false;
   const say = (message: FromDrawing) => {
     if (message.is === 'ready') isReady = true;
     onSaid(message);
   };
-  const drawHere = async () => {
-    const module = await import('./drawing.ts').catch(() => undefined);
-    if (isOver) return;
-    if (module === undefined) return startLater();
-    const draw = module.createDrawing(canvas, { say });
-    // In this thread, the page's fonts are there already.
-    draw({ is: 'newFonts' });
-    hear = (messages) => messages.forEach(draw);
-    onAnew();
-  };
-  const start = () => {
-    if (typeof Worker === 'undefined' || canvas.transferControlToOffscreen === undefined) return void drawHere();
-    const worker = new Worker(new URL('./drawingWorker.ts', import.meta.url), { type: 'module' });
-    const far = canvas.transferControlToOffscreen();
-    worker.postMessage(far, [far]);
-    hear = (messages) => worker.postMessage(messages);
-    stop = () => worker.terminate();
-    worker.addEventListener('message', ({ data }) => say(data));
-    worker.addEventListener('error', () => {
-      stop();
-      isReady = false;
-      hear = undefined;
-      const other = document.createElement('canvas');
-      canvas.replaceWith(other);
-      canvas = other;
-      drawHere();
+  /** Ends only when the worker fails. */
+  const drawInWorker = () =>
+    new Promise<void>((resolve) => {
+      const worker = new Worker(new URL('./drawingWorker.ts', import.meta.url), { type: 'module' });
+      const far = canvas.transferControlToOffscreen();
+      worker.postMessage(far, [far]);
+      hear = (messages) => worker.postMessage(messages);
+      endWorker = () => worker.terminate();
+      worker.addEventListener('message', ({ data }) => say(data));
+      worker.addEventListener('error', () => {
+        endWorker();
+        isReady = false;
+        hear = undefined;
+        const other = document.createElement('canvas');
+        canvas.replaceWith(other);
+        canvas = other;
+        resolve();
+      });
+      if (++workers > 1) onAnew();
     });
-  };
-  let failures = 0;
-  const startLater = () => {
-    const timer = setTimeout(
-      () => {
-        start();
-        onAnew();
-      },
-      Math.min(LONGEST_WAIT_MS, FIRST_WAIT_MS * 2 ** failures++),
-    );
-    stop = () => clearTimeout(timer);
-  };
-  start();
+  const stopTrying = keepTrying(
+    async () => {
+      if (typeof Worker !== 'undefined' && canvas.transferControlToOffscreen !== undefined)
+        await drawInWorker().catch(() => {});
+      return loadDrawing();
+    },
+    ({ createDrawing }) => {
+      const draw = createDrawing(canvas, { say });
+      // In this thread, the page's fonts are there already.
+      draw({ is: 'newFonts' });
+      hear = (messages) => messages.forEach(draw);
+      onAnew();
+    },
+  );
   // What belongs to a frame travels with it.
   let waiting: ToDrawing[] = [];
   return {
@@ -77,8 +72,8 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
     },
     isReady: () => isReady,
     end() {
-      isOver = true;
-      stop();
+      stopTrying();
+      endWorker();
       canvas.remove();
     },
   };

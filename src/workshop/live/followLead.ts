@@ -8,6 +8,8 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionActions } from '../../playback/types.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
+import { importAgain } from '../../ui/importAgain.ts';
+import { keepTrying } from '../../ui/keepTrying.ts';
 import { inLesson, linkOf } from '../address.ts';
 import { readBet } from '../bets.ts';
 import type { LessonPlace } from '../lesson/own/here.ts';
@@ -42,6 +44,8 @@ export type Phone = {
   /** The people who answer for the servers of the wall's cluster. */
   readonly votes: VotesOnWall;
 };
+
+const loadOwn = importAgain(() => import('../lesson/own/ofLink.ts'));
 
 const TAKEN = 200;
 const REFUSED = [400, 413];
@@ -96,6 +100,7 @@ export function followLead(
   let clock: ClockOnWall | undefined;
   /** Which card of somebody's own lesson was last. */
   let followed = '';
+  let stopFollowing = () => {};
   /** The address of the wall's run, as it stands in this page. */
   let fragment: string | undefined;
   let room: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
@@ -171,10 +176,8 @@ export function followLead(
     const led = JSON.stringify(own) ?? 'none';
     if (led !== followed && (own || followed || before)) {
       followed = led;
-      import('../lesson/own/ofLink.ts').then(
-        ({ followOwn }) => followOwn(own, before),
-        () => {},
-      );
+      stopFollowing();
+      stopFollowing = keepTrying(loadOwn, ({ followOwn }) => isAlone() || followOwn(own, before));
     }
     if (!phone.get().hasRun) phone.set({ hasRun: true });
     if (room !== undefined && first !== undefined && now !== undefined) room.show(ownedOf(now, first));

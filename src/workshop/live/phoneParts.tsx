@@ -114,7 +114,9 @@ export function phoneParts(follower: ReturnType<typeof followLead>): PhoneParts 
         <Button size="small" onClick={save}>
           Save it
         </Button>
-        <span role="status">{hasFailed && ' This needs a connection to the wall. Try again in a moment.'}</span>
+        <span role="status">
+          {hasFailed && ' This needs a connection to the wall. Try again in a moment, or reload the page.'}
+        </span>
       </p>
     );
   }

@@ -6,6 +6,7 @@ import type { Gathered } from '../gathered.ts';
 import { idOfKey, isOwnId, placeHere, setPlaceHere } from '../lesson/own/here.ts';
 import { isFromLink, readLessons } from '../lesson/own/kept.ts';
 import { placeNow } from '../lesson/projected/place.ts';
+import { sayNotLoaded } from '../notLoaded.ts';
 import { saveFile } from '../share/saveFile.ts';
 import type { Chronicle } from './chronicle.ts';
 import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
@@ -53,8 +54,7 @@ export function roomNotesOf(
           const notice = await openCard(own.lesson, { key: own.key, card: 0 });
           if (notice) sessionHere()?.setState({ notice });
         },
-        // What could not be fetched is said in the footer.
-        () => {},
+        () => sayNotLoaded(sessionHere()),
       );
   }
 
@@ -106,8 +106,7 @@ export function roomNotesOf(
         case 'keep':
           return keep();
         case 'vote':
-          // What could not be fetched is said in the footer.
-          startVotes().catch(() => {});
+          startVotes().catch(() => sayNotLoaded(sessionHere()));
           return;
       }
     },

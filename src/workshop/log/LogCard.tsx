@@ -12,6 +12,7 @@ import { inShort, lostIn } from '../../records/inShort.ts';
 import { asSentence } from '../../scenarios/sentences.ts';
 import type { Checked, Scenario } from '../../scenarios/types.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
+import { keepTrying } from '../../ui/keepTrying.ts';
 import { formatDuration } from '../../words/format.ts';
 import type { GivenLog } from '../share/givenLog.ts';
 import styles from './LogCard.module.css';
@@ -126,17 +127,12 @@ function useScenario(
 ): Checked<Scenario> | undefined {
   const [scenario, setScenario] = useState<Checked<Scenario>>();
   useEffect(() => {
-    let isGone = false;
     setScenario(undefined);
     if (log === undefined) return;
-    runOfLog(log, { title: keepNames ? name : undefined, keepNames, hasDeadLetters }).then(
-      (checked) => !isGone && setScenario(checked),
-      // What could not be fetched is said in the footer.
-      () => {},
+    return keepTrying(
+      () => runOfLog(log, { title: keepNames ? name : undefined, keepNames, hasDeadLetters }),
+      setScenario,
     );
-    return () => {
-      isGone = true;
-    };
   }, [log, name, keepNames, hasDeadLetters]);
   return scenario;
 }

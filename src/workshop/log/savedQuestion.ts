@@ -1,6 +1,7 @@
 import type { Session } from '../../playback/session.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
+import { sayNotLoaded } from '../notLoaded.ts';
 
 /** The promise that a queue breaks when it loses a job. */
 const PROMISE = 'noJobLost';
@@ -21,7 +22,7 @@ function askAtEnd(session: Session, scenario: Scenario): void {
     // Every room has this file, and few ask.
     import('../../panels/Hindsight/asking.ts').then(
       ({ askSaved }) => askSaved(session, PROMISE),
-      () => {},
+      () => sayNotLoaded(session),
     );
   };
   const stop = session.subscribe(look);

@@ -4,6 +4,7 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import type { Caption } from '../../telling/commentator.ts';
+import { keepTrying } from '../../ui/keepTrying.ts';
 
 type Narrate = (scenario: Scenario, world: World, speed: number) => readonly Caption[];
 
@@ -17,9 +18,6 @@ type Wanted = Pick<SessionState, 'scenario' | 'untilMicros' | 'speed'>;
 
 /** The stage comes first; then there is time to tell the run before somebody presses Play. */
 const IDLE_MS = 800;
-
-/** After a failure, the next look at the run asks again, but no sooner than this. */
-const RETRY_MS = 2_000;
 
 /** Speeds that differ by less change no pace. */
 const SPEED_DIGITS = 2;
@@ -35,7 +33,6 @@ const isSame = (one: Wanted, other: Wanted): boolean =>
 export class Track {
   private captions: readonly Caption[] = [];
   private wanted: Wanted | undefined;
-  private retryAtMs = Number.POSITIVE_INFINITY;
   private unhear = () => {};
   private readonly early: ReturnType<typeof setTimeout>;
 
@@ -49,8 +46,7 @@ export class Track {
 
   /** The caption that belongs to the moment in view. */
   at(state: SessionState): Caption | undefined {
-    if (this.wanted === undefined || !isSame(this.wanted, state) || performance.now() >= this.retryAtMs)
-      this.ask(state);
+    if (this.wanted === undefined || !isSame(this.wanted, state)) this.ask(state);
     const nowMs = state.viewMicros / 1_000;
     const last = this.captions.findLast(({ atMs }) => atMs <= nowMs);
     return last === undefined || last.untilMs < nowMs ? undefined : last;
@@ -68,7 +64,6 @@ export class Track {
 
   private ask({ scenario: whole, untilMicros, speed }: SessionState): void {
     this.wanted = { scenario: whole, untilMicros, speed };
-    this.retryAtMs = Number.POSITIVE_INFINITY;
     const scenario = { ...whole, untilMs: Math.round(untilMicros / 1_000) };
     if (typeof Worker === 'undefined') {
       const { world } = this.session.getState();
@@ -76,14 +71,26 @@ export class Track {
       return;
     }
     this.unhear();
-    this.unhear = askLab({ kind: 'narrate', scenario, speed }, (message) => {
-      if (message.kind === 'told') this.captions = message.captions;
-      else {
-        // What is known may be of the run before a change.
-        this.captions = [];
-        this.retryAtMs = performance.now() + RETRY_MS;
-      }
-      this.onTold();
-    });
+    let unhear = () => {};
+    const narrate = () =>
+      new Promise<readonly Caption[]>((resolve, reject) => {
+        unhear = askLab({ kind: 'narrate', scenario, speed }, (message) => {
+          unhear();
+          if (message.kind === 'told') return resolve(message.captions);
+          // What is known may be of the run before a change.
+          this.take([]);
+          reject(new Error('The run could not be told.'));
+        });
+      });
+    const stop = keepTrying(narrate, (captions) => this.take(captions));
+    this.unhear = () => {
+      stop();
+      unhear();
+    };
+  }
+
+  private take(captions: readonly Caption[]): void {
+    this.captions = captions;
+    this.onTold();
   }
 }

@@ -3,8 +3,8 @@ import { happenings, preparation, withoutNetwork } from '../../lessons/facilitat
 import type { Lesson, RoomQuestion, RunSheetRow } from '../../lessons/lesson.ts';
 import { arrival, Button, cx } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
-import { usePreset } from '../catalogues.ts';
 import RoomCode from '../lesson/RoomCode.tsx';
+import { usePreset } from '../useArrivalOf.ts';
 import page from './page.module.css';
 import styles from './RunSheetPage.module.css';
 

@@ -1,7 +1,5 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Page } from 'playwright';
-import { inject } from 'vitest';
 import { accessibilityFaults, expect, test } from '../../support/journey.ts';
 
 test('the built page opens from a sub-path without a fault', async ({ open }) => {
@@ -48,41 +46,6 @@ test('the page cannot speak to another origin', async ({ open }) => {
 test('the policy is the first thing in the head', async ({ open }) => {
   const { page } = await open();
   expect(await page.locator('head > :first-child').getAttribute('http-equiv')).toBe('Content-Security-Policy');
-});
-
-/** Browsers of before autumn 2026 never ask again for a module that they could not fetch (`ui/importAgain.ts`). */
-async function asksAgain(page: Page): Promise<boolean> {
-  let asked = 0;
-  await page.route('**/nowhere.js', (route) => {
-    asked += 1;
-    return route.abort();
-  });
-  // As text, because Vitest rewrites each import in a function.
-  for (let turn = 0; turn < 2; turn++)
-    await page.evaluate(`import(new URL('nowhere.js', location).href).catch(() => {})`);
-  return asked === 2;
-}
-
-test('a part that could not be fetched comes when one retries', async ({ open }) => {
-  const { page, faults } = await open();
-  await page.locator('h1').first().waitFor();
-  const way = (await asksAgain(page)) ? 'Retry' : 'Reload the page';
-  for (const missing of ['room', 'distribution']) {
-    const files = `**/assets/${missing}-*.js`;
-    await page.route(files, (route) => route.abort());
-    await page.goto('about:blank');
-    await page.goto(`${inject('pageUrl')}#/play?s=one-slow-worker`);
-    const retry = page.getByRole('button', { name: way });
-    await retry.waitFor();
-    await page.unroute(files);
-    await retry.click();
-    await page.locator('[data-address]').first().waitFor();
-  }
-  expect(
-    faults.every((fault) => /ERR_FAILED|Failed to|Could not/.test(fault)),
-    faults.join('\n'),
-  ).toBe(true);
-  faults.length = 0;
 });
 
 test('the browser of these journeys has all switched on and off that Playwright switches on and off', async ({

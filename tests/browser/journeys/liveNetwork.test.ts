@@ -79,3 +79,17 @@ test('a phone that could not fetch a part of the page finds to the wall by itsel
   await playable(wall);
   await expectSameRun(wall, [phone]);
 });
+
+test('a wall that could not join at first still leads, and its secret stays out of sight', async ({
+  room,
+  connect,
+}) => {
+  const network = await connect({ loses: /assets\/live-[\w-]{8}\.js/ });
+  const wall = await room.open(`${network.address}/#lead=${SECRET}`, LAPTOP);
+  await wall.waitForEvent('load');
+  expect(wall.url()).not.toContain(SECRET);
+  network.mend();
+  await room.openPhone();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  expect(await wall.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(SECRET);
+});

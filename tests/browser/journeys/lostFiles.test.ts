@@ -1,5 +1,17 @@
 import type { Page } from 'playwright';
-import { button, drop, expect, PHONE, ready, test, type Visit } from '../../support/journey.ts';
+import { inject } from 'vitest';
+import {
+  action,
+  button,
+  drop,
+  expect,
+  LOST_PART,
+  PHONE,
+  playable,
+  ready,
+  test,
+  type Visit,
+} from '../../support/journey.ts';
 
 /** These files don't arrive until the network is mended. Mending waits until the page has missed each of them. */
 async function lose(page: Page, ...names: readonly string[]): Promise<() => Promise<void>> {
@@ -16,15 +28,63 @@ async function lose(page: Page, ...names: readonly string[]): Promise<() => Prom
   };
 }
 
-/** The browser reports each lost file. Anything else is a fault. */
-function expectOnlyLosses({ faults }: Visit): void {
-  expect(faults.splice(0).filter((fault) => !/^(failed|console): .*ERR_FAILED$/.test(fault))).toEqual([]);
+/** The browser reports each lost file, and React each part that the page caught. Anything else is a fault. */
+async function expectOnlyLosses({ page, faults }: Visit): Promise<void> {
+  await page.close();
+  const isLoss = (fault: string) =>
+    /^(failed|console): .*ERR_FAILED$/.test(fault) || LOST_PART.test(fault.replace('console: ', ''));
+  expect(faults.splice(0).filter((fault) => !isLoss(fault))).toEqual([]);
+}
+
+/** Browsers of before autumn 2026 never ask again for a module that they could not fetch (`ui/importAgain.ts`). */
+async function asksAgain(page: Page): Promise<boolean> {
+  let asked = 0;
+  await page.route('**/nowhere.js', (route) => {
+    asked += 1;
+    return route.abort();
+  });
+  // As text, because Vitest rewrites each import in a function.
+  for (let turn = 0; turn < 2; turn++)
+    await page.evaluate(`import(new URL('nowhere.js', location).href).catch(() => {})`);
+  return asked === 2;
 }
 
 const goTo = (page: Page, fragment: string) =>
   page.evaluate((hash) => {
     location.hash = hash;
   }, fragment);
+
+test('a part that could not be fetched comes when one retries', async ({ open }) => {
+  const visit = await open();
+  const { page } = visit;
+  const way = (await asksAgain(page)) ? 'Retry' : 'Reload the page';
+  for (const missing of ['room', 'distribution']) {
+    await page.goto('about:blank');
+    const mend = await lose(page, missing);
+    await page.goto(`${inject('pageUrl')}#/play?s=one-slow-worker`);
+    const retry = page.getByRole('button', { name: way });
+    await retry.waitFor();
+    await mend();
+    await retry.click();
+    await page.locator('[data-address]').first().waitFor();
+  }
+  await expectOnlyLosses(visit);
+});
+
+test('a room becomes whole and keeps its changes as soon as the network is back', async ({ open }) => {
+  const visit = await open();
+  const { page } = visit;
+  const needsReload = !(await asksAgain(page));
+  const mend = await lose(page, 'soon', 'work-queue-library');
+  await goTo(page, '#/play?s=naive');
+  await playable(page);
+  await mend();
+  if (needsReload) await page.reload();
+  await ready(page);
+  await action(page, 'Kill a worker').click();
+  await expect.poll(() => page.url()).toContain('do=crash:worker');
+  await expectOnlyLosses(visit);
+});
 
 test('a run is drawn and told as soon as the network is back', async ({ open }) => {
   const visit = await open();
@@ -33,13 +93,15 @@ test('a run is drawn and told as soon as the network is back', async ({ open }) 
   await goTo(page, '#/play?s=naive');
   await ready(page);
   await mend();
+  // The run must not be over before they are back.
+  await expect.poll(() => page.workers().length).toBe(2);
   await button(page, 'Play').click();
   await page.locator('[data-painted]').waitFor();
   await page
     .getByRole('status')
     .getByText(/^Job \d+ |^Worker \d/)
     .waitFor();
-  expectOnlyLosses(visit);
+  await expectOnlyLosses(visit);
 });
 
 test('a rule that could not be tried says so, and is tried at the next press', async ({ open }) => {
@@ -56,7 +118,7 @@ test('a rule that could not be tried says so, and is tried at the next press', a
     .getByRole('button', { name: /^(See it happen|Watch it)$/ })
     .first()
     .waitFor();
-  expectOnlyLosses(visit);
+  await expectOnlyLosses(visit);
 });
 
 test('a lesson that could not be opened says so', async ({ open }) => {
@@ -66,5 +128,5 @@ test('a lesson that could not be opened says so', async ({ open }) => {
   await lose(page, 'notes');
   await drop(page, 'mine.json', Buffer.from('{ "cards": [] }'));
   await page.getByText('The file mine.json needs a part of this page that could not be loaded').waitFor();
-  expectOnlyLosses(visit);
+  await expectOnlyLosses(visit);
 });

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { CardRun, LessonWords } from '../../../lessons/lesson.ts';
 import type { OwnCard } from '../../../scenarios/ownLesson.ts';
+import { keepTrying } from '../../../ui/keepTrying.ts';
 import { lessonParts } from '../lessonParts.ts';
 import { Cards } from '../parts/Cards.tsx';
 import { ReadingContext } from '../room.ts';
@@ -48,15 +49,10 @@ export function usePiece(card: OwnCard | string | undefined): FoundPiece | undef
   const [found, setFound] = useState<{ readonly card: string; readonly piece: FoundPiece | undefined }>();
   useEffect(() => {
     if (typeof card !== 'string') return;
-    let isGone = false;
-    pieceOf(card).then(
-      (piece) => !isGone && setFound({ card, piece }),
-      // What could not be fetched is said in the footer.
-      () => {},
+    return keepTrying(
+      () => pieceOf(card),
+      (piece) => setFound({ card, piece }),
     );
-    return () => {
-      isGone = true;
-    };
   }, [card]);
   return found?.card === card ? found?.piece : undefined;
 }

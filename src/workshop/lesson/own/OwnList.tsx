@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { OwnCard, OwnLesson } from '../../../scenarios/ownLesson.ts';
 import { cx } from '../../../ui/index.ts';
+import { keepTrying } from '../../../ui/keepTrying.ts';
 import { Author } from '../../write/Author.tsx';
 import { CardText } from './CardText.tsx';
 import { type Head, headOf } from './cards.ts';
@@ -73,17 +74,7 @@ function beginningOf(card: OwnCard | string): OwnCard | undefined {
 
 function useHeads({ cards }: OwnLesson): readonly Head[] {
   const [heads, setHeads] = useState<readonly Head[]>([]);
-  useEffect(() => {
-    let isGone = false;
-    Promise.all(cards.map(headOf)).then(
-      (next) => !isGone && setHeads(next),
-      // What could not be fetched is said in the footer.
-      () => {},
-    );
-    return () => {
-      isGone = true;
-    };
-  }, [cards]);
+  useEffect(() => keepTrying(() => Promise.all(cards.map(headOf)), setHeads), [cards]);
   return heads;
 }
 

@@ -18,10 +18,12 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
   const chosen = useChosen(challenge);
   const world = worldOf(presetOfGoal(goals[0]!).world);
   const [met, setMet] = useState<readonly (readonly boolean[] | undefined)[]>([]);
+  const [trouble, setTrouble] = useState<string>();
   useEffect(() => {
     let isGone = false;
     setMet([]);
-    const timer = setTimeout(async () => {
+    setTrouble(undefined);
+    const runAll = async () => {
       for (const [place, goal] of challenge.goals.entries()) {
         const scenario = scenarioOf(challenge, goal, chosen);
         await runMany(
@@ -33,9 +35,10 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
             if (!isGone) setMet((before) => Object.assign([...before], { [place]: answers }));
           },
           () => isGone,
-        ).catch(() => {});
+        );
       }
-    }, SETTLED_MS);
+    };
+    const timer = setTimeout(() => runAll().catch((error: Error) => isGone || setTrouble(error.message)), SETTLED_MS);
     return () => {
       isGone = true;
       clearTimeout(timer);
@@ -59,6 +62,7 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
         );
       })}
       {readout && <p role="status">{readout(scenarioOf(challenge, goals[0]!, chosen))}</p>}
+      {trouble && <p role="alert">{`The runs failed to start: ${trouble}`}</p>}
       <div className={styles.goals}>
         {goals.map((goal, place) => (
           <section key={goal.preset} className={styles.goal}>
@@ -71,7 +75,9 @@ export function Choose({ challenge }: { readonly challenge: Challenge }) {
                     <LampGlyph state={is === undefined ? 'pending' : is ? 'kept' : 'broken'} />
                     <span>
                       {check.sentence}
-                      <span className={styles.soft}>{is === undefined ? ' running …' : is ? ' Yes.' : ' No.'}</span>
+                      <span className={styles.soft}>
+                        {is === undefined ? !trouble && ' running …' : is ? ' Yes.' : ' No.'}
+                      </span>
                     </span>
                   </li>
                 );

@@ -3,7 +3,7 @@ import type { SweepLine } from '../../../lab/sweep.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { formatDuration, lazyPart } from '../../../ui/index.ts';
 import { ladder, scenarioOfOwnRule, scenarioOfRung } from '../../../worlds/work-queue/lesson/ladder.ts';
-import { usePreset } from '../../catalogues.ts';
+import { usePreset } from '../../useArrivalOf.ts';
 import type { OwnRunProps } from '../build/OwnRun.tsx';
 import { runMany } from '../lab.ts';
 import { OpenScenario } from './Open.tsx';

@@ -7,7 +7,8 @@ import { accept } from '../../../scenarios/sentences.ts';
 import type { Checked, Scenario } from '../../../scenarios/types.ts';
 import { worldOfInput } from '../../../worlds/inputWorld.ts';
 import { worldOfPreset } from '../../../worlds/worldIndex.ts';
-import { arrivalOf, useArrivalOf } from '../../catalogues.ts';
+import { arrivalOf } from '../../catalogues.ts';
+import { useArrivalOf } from '../../useArrivalOf.ts';
 
 /** Somebody's own run, as the schema takes it. */
 export const inputOf = (own: JsonObject): JsonObject => ({ format: 1, ...own });

@@ -5,6 +5,7 @@ import { isSameScenario } from '../../../scenarios/scenario.ts';
 import { asSentence } from '../../../scenarios/sentences.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, lazyPart, MenuButton } from '../../../ui/index.ts';
+import { sayNotLoaded } from '../../notLoaded.ts';
 import { Author } from '../../write/Author.tsx';
 import { lessonParts } from '../lessonParts.ts';
 import { NextWorkshop } from '../NextWorkshop.tsx';
@@ -117,8 +118,7 @@ function Deck({
         onOpen: (what) => {
           loadRun(what).then(
             (checked) => checked.ok && latest.current.onOpen(checked.value),
-            // What could not be fetched is said in the footer.
-            () => {},
+            () => sayNotLoaded(session),
           );
         },
       }),

@@ -1,0 +1,29 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { keepTrying } from '../../src/ui/keepTrying.ts';
+import { NewVersion } from '../../src/ui/newVersion.ts';
+
+beforeEach(() => void vi.useFakeTimers({ now: 0 }));
+afterEach(() => void vi.useRealTimers());
+
+it('waits longer after each failure, at most ten seconds, and ends with the first success', async () => {
+  const seconds: number[] = [];
+  const onHere = vi.fn();
+  keepTrying(async () => (seconds.push(Date.now() / 1_000) < 7 ? Promise.reject(new Error('Away')) : 'here'), onHere);
+  await vi.advanceTimersByTimeAsync(100_000);
+  expect(seconds).toEqual([0, 1, 3, 7, 15, 25, 35]);
+  expect(onHere.mock.calls).toEqual([['here']]);
+});
+
+it.each([
+  ['while it loads', 50, () => Promise.resolve()],
+  ['before a failure', 50, () => Promise.reject(new Error('Away'))],
+  ['while it waits', 500, () => Promise.reject(new Error('Away'))],
+  ['by a new version', 60_000, () => Promise.reject(new NewVersion())],
+])('does nothing more once it is stopped %s', async (_, stopMs, end) => {
+  const load = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 100)).then(end));
+  const onHere = vi.fn();
+  setTimeout(keepTrying(load, onHere), stopMs);
+  await vi.advanceTimersByTimeAsync(100_000);
+  expect(load).toHaveBeenCalledOnce();
+  expect(onHere).not.toHaveBeenCalled();
+});

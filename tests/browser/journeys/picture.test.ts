@@ -65,6 +65,7 @@ test('a clip moves without the page', async ({ open }) => {
     for (const frameIndex of [0, frames - 1]) {
       const { image } = await decoder.decode({ frameIndex });
       canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
+      image.close();
       shown.push(canvas.toDataURL());
     }
     return { frames, isMoving: shown[0] !== shown[1] };

@@ -1,25 +1,54 @@
 import type { LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
-import { catalogueOf } from './catalogues.ts';
+import type { Arrival } from '../ui/index.ts';
+import { keepTrying } from '../ui/keepTrying.ts';
+import { arrivalOf, catalogueOf } from './catalogues.ts';
 import { openLink } from './opening.ts';
 import { packing } from './packing.ts';
 
 /**
  * The link to a scenario in the present engine, undefined where it is none that can be opened again, and where what
- * writes links has not come (`packing.ts`): then `withLinkOf` waits for it.
+ * it needs has not come (`missingForLinks`): then `withLinkOf` waits for it.
  */
 export function linkOf(scenario: Scenario, view: LinkView = {}): string | undefined {
   return packing.here()?.linkTo(scenario, view, catalogueOf(scenario.world));
 }
 
-/** Does something with the link to a scenario: at once, or when what packs it has come. Nothing where there is no link. */
+/** A link is written by what packs it, and checked against the library of its world. Answers which of them has not come yet. */
+export const missingForLinks = (world: string): Arrival<unknown> | undefined =>
+  [packing, arrivalOf(world)].find((part) => part !== undefined && part.here() === undefined);
+
+export const loadForLinks = (world: string): Promise<unknown> =>
+  Promise.all([packing.load(), arrivalOf(world)?.load()]);
+
+/** By the world, in the order of asking: a later link must not be overwritten by an earlier one. */
+const waiting = new Map<string, (() => void)[]>();
+
+function serveWaiting(world: string): void {
+  const uses = waiting.get(world) ?? [];
+  waiting.delete(world);
+  for (const use of uses) use();
+}
+
+/** Does something with the link to a scenario: at once, or when all that it needs has come. Nothing where there is no link. */
 export function withLinkOf(scenario: Scenario, view: LinkView, use: (link: string) => void): void {
+  const { world } = scenario;
   const useNow = () => {
     const link = linkOf(scenario, view);
     if (link !== undefined) use(link);
     return link !== undefined;
   };
-  if (!useNow() && packing.here() === undefined) packing.load().then(useNow, () => {});
+  if (missingForLinks(world) === undefined) {
+    serveWaiting(world);
+    useNow();
+  } else if (waiting.has(world)) waiting.get(world)!.push(useNow);
+  else if (!useNow()) {
+    waiting.set(world, [useNow]);
+    keepTrying(
+      () => loadForLinks(world),
+      () => serveWaiting(world),
+    );
+  }
 }
 
 /** The link to a scenario, undefined where none would open again: the scenario is bad, or too large for a link. */

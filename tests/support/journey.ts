@@ -232,3 +232,13 @@ export async function drop(page: Page, name: string, bytes: Buffer): Promise<voi
     );
   await expect.poll(isTaken).toBe(true);
 }
+
+/** The scripts of this name are on their way until one calls what this returns. */
+export async function holdBack(page: Page, name: string): Promise<() => void> {
+  let bring = () => {};
+  const isBrought = new Promise<void>((resolve) => {
+    bring = resolve;
+  });
+  await page.route(`**/assets/${name}-*.js`, (route) => isBrought.then(() => route.continue()));
+  return bring;
+}

@@ -1,7 +1,8 @@
 import { type MouseEvent, useEffect } from 'react';
 import { msOfMicros } from '../../kernel/time.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
-import { linkOf } from '../address.ts';
+import { linkOf, loadForLinks, missingForLinks } from '../address.ts';
+import { sayNotLoaded } from '../notLoaded.ts';
 import { packing } from '../packing.ts';
 import styles from './StageRoom.module.css';
 
@@ -12,11 +13,20 @@ export function OpenWhole() {
   useEffect(() => {
     packing.load().catch(() => {});
   }, []);
-  const lead = ({ currentTarget }: MouseEvent<HTMLAnchorElement>) => {
+  const lead = (event: MouseEvent<HTMLAnchorElement>) => {
+    const { currentTarget } = event;
     const { scenario, viewMicros } = session.getState();
     const viewMs = msOfMicros(viewMicros);
     const there = linkOf(scenario, viewMs === (scenario.opensAtMs ?? 0) ? {} : { viewMs });
     if (there !== undefined) currentTarget.href = there;
+    else if (event.type === 'click' && missingForLinks(scenario.world)) {
+      // As it stands, it leads to the run before anybody did anything.
+      event.preventDefault();
+      loadForLinks(scenario.world).then(
+        () => currentTarget.click(),
+        () => sayNotLoaded(session),
+      );
+    }
   };
   return (
     <a

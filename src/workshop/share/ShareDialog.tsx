@@ -18,10 +18,9 @@ import {
 } from '../../ui/index.ts';
 import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { formatCounted } from '../../words/format.ts';
-import { linkOf } from '../address.ts';
+import { linkOf, missingForLinks } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
 import { isShown } from '../onStage/isShown.ts';
-import { packing } from '../packing.ts';
 import { addressForNow, addressToKeep, isPassing } from '../wholeAddress.ts';
 import { authorOf } from '../write/authorOf.ts';
 import { Code, Meter } from './Code.tsx';
@@ -45,7 +44,8 @@ type ShareProps = {
 /** The run as a link, a QR code, in other documents and as a file; and what was kept on this device. */
 export default function ShareDialog(props: ShareProps) {
   const [, lookAgain] = useReducer((count: number) => count + 1, 0);
-  return packing.here() === undefined ? <packing.Waiting onHere={lookAgain} /> : <ShareSheet {...props} />;
+  const missing = missingForLinks(props.session.getState().scenario.world);
+  return missing ? <missing.Waiting onHere={lookAgain} /> : <ShareSheet {...props} />;
 }
 
 /** The dialog opens at once. The link comes with the next picture, and all other ways with the one after it. */

@@ -5,6 +5,7 @@ import {
   button,
   drop,
   expect,
+  holdBack,
   LOST_PART,
   PHONE,
   playable,
@@ -84,6 +85,23 @@ test('a room becomes whole and keeps its changes as soon as the network is back'
   await action(page, 'Kill a worker').click();
   await expect.poll(() => page.url()).toContain('do=crash:worker');
   await expectOnlyLosses(visit);
+});
+
+test('what somebody does before the library is here is in the address and in Share afterwards', async ({ open }) => {
+  const { page } = await open();
+  const bring = await holdBack(page, 'replicated-queue-library');
+  await goTo(page, '#/play?s=kill-the-leader');
+  await playable(page);
+  await action(page, 'Kill the leader').click();
+  await button(page, 'Pause').click();
+  await button(page, 'Share').click();
+  await page.getByText(/^Loading the world/).waitFor();
+  // The page has tried to write the address by then.
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1_000)));
+  expect(page.url()).not.toContain('do=');
+  bring();
+  await expect.poll(() => page.url()).toContain('do=crash:leader');
+  expect(await page.getByRole('dialog').getByRole('textbox').first().inputValue()).toContain('do=crash:leader');
 });
 
 test('a run is drawn and told as soon as the network is back', async ({ open }) => {

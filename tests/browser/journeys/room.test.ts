@@ -8,6 +8,7 @@ import {
   DOWN,
   excessWidth,
   expect,
+  holdBack,
   LAPTOP,
   microsOf,
   node,
@@ -228,9 +229,7 @@ test('nothing is fetched ahead while a run plays, and all the rest when it stand
   const isHere = (part: string) =>
     page.evaluate((name) => performance.getEntriesByType('resource').some((one) => one.name.includes(name)), part);
   // One part is slow, so that fetching is not over before Play is pressed.
-  let bring = () => {};
-  const isBrought = new Promise<void>((resolve) => (bring = resolve));
-  await page.route('**/assets/CloudPage-*.js', (route) => isBrought.then(() => route.continue()));
+  const bring = await holdBack(page, 'CloudPage');
   // Only now: on a slow machine the page might ask for that part before the route is there.
   await page.goto(`${inject('pageUrl')}#/play?s=naive&until=400000`);
   await ready(page);

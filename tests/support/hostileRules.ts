@@ -23,7 +23,7 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
     'This never ends.',
   ],
   ['a text that grows', 'let text = "x"; for (;;) text += text;', 'too much memory'],
-  ['a list that grows', 'const list = []; for (;;) list.push(new Array(1000).fill(0));', 'too much memory'],
+  ['a list that grows', 'const list = []; for (;;) list.push(new Uint8Array(1e6));', 'too much memory'],
   ['a recursion', 'const deeper = () => deeper() + 1; return deeper();', 'calls itself without end'],
   ['a deep text', 'return JSON.parse("[".repeat(1e6));', ''],
   ['a long decision', 'return "x".repeat(1e6);', 'more than 1000 characters'],

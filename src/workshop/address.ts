@@ -1,7 +1,6 @@
 import type { LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import type { Arrival } from '../ui/index.ts';
-import { keepTrying } from '../ui/keepTrying.ts';
 import { arrivalOf, catalogueOf } from './catalogues.ts';
 import { openLink } from './opening.ts';
 import { packing } from './packing.ts';
@@ -14,41 +13,26 @@ export function linkOf(scenario: Scenario, view: LinkView = {}): string | undefi
   return packing.here()?.linkTo(scenario, view, catalogueOf(scenario.world));
 }
 
-/** A link is written by what packs it, and checked against the library of its world. Answers which of them has not come yet. */
+/** A link is written by what packs it, and may need the library of its world. Answers which of them has not come yet. */
 export const missingForLinks = (world: string): Arrival<unknown> | undefined =>
   [packing, arrivalOf(world)].find((part) => part !== undefined && part.here() === undefined);
 
-export const loadForLinks = (world: string): Promise<unknown> =>
-  Promise.all([packing.load(), arrivalOf(world)?.load()]);
-
-/** By the world, in the order of asking: a later link must not be overwritten by an earlier one. */
-const waiting = new Map<string, (() => void)[]>();
-
-function serveWaiting(world: string): void {
-  const uses = waiting.get(world) ?? [];
-  waiting.delete(world);
-  for (const use of uses) use();
-}
-
-/** Does something with the link to a scenario: at once, or when all that it needs has come. Nothing where there is no link. */
-export function withLinkOf(scenario: Scenario, view: LinkView, use: (link: string) => void): void {
-  const { world } = scenario;
-  const useNow = () => {
-    const link = linkOf(scenario, view);
-    if (link !== undefined) use(link);
-    return link !== undefined;
-  };
-  if (missingForLinks(world) === undefined) {
-    serveWaiting(world);
-    useNow();
-  } else if (waiting.has(world)) waiting.get(world)!.push(useNow);
-  else if (!useNow()) {
-    waiting.set(world, [useNow]);
-    keepTrying(
-      () => loadForLinks(world),
-      () => serveWaiting(world),
-    );
-  }
+/**
+ * Does something with the link to a scenario: at once, or when what it needs has come. Nothing where there is no link. `onMissing`: what it
+ * needs could not be fetched.
+ */
+export function withLinkOf(
+  scenario: Scenario,
+  view: LinkView,
+  use: (link: string) => void,
+  onMissing = () => {},
+): void {
+  const link = linkOf(scenario, view);
+  if (link !== undefined) use(link);
+  else
+    missingForLinks(scenario.world)
+      ?.load()
+      .then(() => withLinkOf(scenario, view, use, onMissing), onMissing);
 }
 
 /** The link to a scenario, undefined where none would open again: the scenario is bad, or too large for a link. */

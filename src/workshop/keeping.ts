@@ -3,7 +3,7 @@ import type { Session } from '../playback/session.ts';
 import type { SessionState } from '../playback/types.ts';
 import type { LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
-import { inLesson, linkOf, withLinkOf } from './address.ts';
+import { inLesson, linkOf, missingForLinks, withLinkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';
 import { keepPlace, savedMomentMs } from './entries.ts';
 import type { OpenLesson } from './lessonOf.ts';
@@ -59,9 +59,11 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     const { entry, looks, lesson } = around();
     const viewMs = placeMsOf(state);
     if (scenario === written) return keepPlace(entry, { viewMs });
-    written = scenario;
+    // As long as something for its link is missing, each write asks again, with the latest moment.
+    if (missingForLinks(scenario.world) === undefined) written = scenario;
     keepSteps(session);
     withLinkOf(scenario, looks, (link) => {
+      written = scenario;
       keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
       keep(state);
     });
@@ -79,7 +81,8 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
   const stop = session.subscribe((state, before) => {
     // Its entry is told only afterwards that another run stands here (`Playground.tsx`).
     if (state.opened !== before.opened) save(before);
-    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros)
+    const hasLinkNow = state.world !== before.world && state.scenario !== written;
+    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasLinkNow)
       timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
   });
   const now = session.getState();

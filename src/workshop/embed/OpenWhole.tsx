@@ -1,7 +1,7 @@
 import { type MouseEvent, useEffect } from 'react';
 import { msOfMicros } from '../../kernel/time.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
-import { linkOf, loadForLinks, missingForLinks } from '../address.ts';
+import { linkOf, missingForLinks } from '../address.ts';
 import { sayNotLoaded } from '../notLoaded.ts';
 import { packing } from '../packing.ts';
 import styles from './StageRoom.module.css';
@@ -14,18 +14,14 @@ export function OpenWhole() {
     packing.load().catch(() => {});
   }, []);
   const lead = (event: MouseEvent<HTMLAnchorElement>) => {
-    const { currentTarget } = event;
-    const { scenario, viewMicros } = session.getState();
+    const { scenario, opened, viewMicros } = session.getState();
     const viewMs = msOfMicros(viewMicros);
     const there = linkOf(scenario, viewMs === (scenario.opensAtMs ?? 0) ? {} : { viewMs });
-    if (there !== undefined) currentTarget.href = there;
-    else if (event.type === 'click' && missingForLinks(scenario.world)) {
-      // As it stands, it leads to the run before anybody did anything.
+    if (there !== undefined) event.currentTarget.href = there;
+    else if (scenario !== opened && missingForLinks(scenario.world)) {
+      // As it stands, it leads to the run before anybody did anything. A browser would block a tab that opens later.
       event.preventDefault();
-      loadForLinks(scenario.world).then(
-        () => currentTarget.click(),
-        () => sayNotLoaded(session),
-      );
+      sayNotLoaded(session);
     }
   };
   return (

@@ -12,6 +12,7 @@ import type { Scenario, SideName } from '../../scenarios/types.ts';
 import { cx, lazyPart, useMediaQuery } from '../../ui/index.ts';
 import { withLinkOf } from '../address.ts';
 import type { SidesProps } from '../compare/Sides.tsx';
+import { sayNotLoaded } from '../notLoaded.ts';
 import { ActionRow } from '../onStage/ActionRow.tsx';
 import { Caption } from '../onStage/Caption.tsx';
 import { hasBegun } from '../onStage/isShown.ts';
@@ -64,12 +65,17 @@ export function StageRoom({ session, link }: RoomProps) {
   const { theme, ui } = link.view;
   const onOpen = useCallback(
     (scenario: Scenario, viewMicros?: number) =>
-      withLinkOf(scenario, { theme, ui }, (there) => {
-        session.getState().open(scenario, viewMicros === undefined ? {} : { viewMicros });
-        session.getState().play();
-        // *Back* belongs to the page around it.
-        history.replaceState(history.state, '', there);
-      }),
+      withLinkOf(
+        scenario,
+        { theme, ui },
+        (there) => {
+          session.getState().open(scenario, viewMicros === undefined ? {} : { viewMicros });
+          session.getState().play();
+          // *Back* belongs to the page around it.
+          history.replaceState(history.state, '', there);
+        },
+        () => sayNotLoaded(session),
+      ),
     [session, theme, ui],
   );
   const insets = useMemo(() => ({ top: isLow ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isLow, unit]);

@@ -101,6 +101,8 @@ export function followLead(
   /** Which card of somebody's own lesson was last. */
   let followed = '';
   let stopFollowing = () => {};
+  /** Where its owner was in a lesson, until the part that follows lessons is here. */
+  let theirPlace: LessonPlace | undefined;
   /** The address of the wall's run, as it stands in this page. */
   let fragment: string | undefined;
   let room: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
@@ -177,7 +179,11 @@ export function followLead(
     if (led !== followed && (own || followed || before)) {
       followed = led;
       stopFollowing();
-      stopFollowing = keepTrying(loadOwn, ({ followOwn }) => isAlone() || followOwn(own, before));
+      theirPlace ??= before;
+      stopFollowing = keepTrying(loadOwn, ({ followOwn }) => {
+        if (!isAlone()) followOwn(own, theirPlace);
+        theirPlace = undefined;
+      });
     }
     if (!phone.get().hasRun) phone.set({ hasRun: true });
     if (room !== undefined && first !== undefined && now !== undefined) room.show(ownedOf(now, first));

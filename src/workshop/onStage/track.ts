@@ -4,6 +4,7 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import type { Caption } from '../../telling/commentator.ts';
+import { isReplaced, NewVersion } from '../../ui/index.ts';
 import { keepTrying } from '../../ui/keepTrying.ts';
 
 type Narrate = (scenario: Scenario, world: World, speed: number) => readonly Caption[];
@@ -79,7 +80,7 @@ export class Track {
           if (message.kind === 'told') return resolve(message.captions);
           // What is known may be of the run before a change.
           this.take([]);
-          reject(new Error('The run could not be told.'));
+          isReplaced().then((is) => reject(is ? new NewVersion() : new Error('The run could not be told.')));
         });
       });
     const stop = keepTrying(narrate, (captions) => this.take(captions));

@@ -41,15 +41,11 @@ type ShareProps = {
   readonly onClose: () => void;
 };
 
-/** The run as a link, a QR code, in other documents and as a file; and what was kept on this device. */
-export default function ShareDialog(props: ShareProps) {
-  const [, lookAgain] = useReducer((count: number) => count + 1, 0);
-  const missing = missingForLinks(props.session.getState().scenario.world);
-  return missing ? <missing.Waiting onHere={lookAgain} /> : <ShareSheet {...props} />;
-}
-
-/** The dialog opens at once. The link comes with the next picture, and all other ways with the one after it. */
-function ShareSheet({ session, start, onClose }: ShareProps) {
+/**
+ * The run as a link, a QR code, in other documents and as a file; and what was kept on this device. The dialog opens at once. The link comes
+ * with the next picture, and all other ways with the one after it.
+ */
+export default function ShareDialog({ session, start, onClose }: ShareProps) {
   // It may play on behind the dialog, or be on its way to the moment that is meant.
   const [seen] = useState(() => {
     const state = session.getState();
@@ -89,12 +85,15 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
   const isWhole = useAfterPaint();
   const field = useRef<HTMLInputElement>(null);
 
+  const [, lookAgain] = useReducer((count: number) => count + 1, 0);
+  const missing = missingForLinks(scenario.world);
   const { link, page } = useMemo(() => {
     const shared = withMoment ? { viewMs: Math.round(viewMicros) / 1000 } : {};
     const link = linkOf(scenario, shared);
     return { link, page: link && scenarioPage(scenario, link, shared) };
-  }, [scenario, viewMicros, withMoment]);
-  if (link === undefined) return <Trouble title="There is no link to this run." />;
+  }, [scenario, viewMicros, withMoment, missing]);
+  if (link === undefined)
+    return missing ? <missing.Waiting onHere={lookAgain} /> : <Trouble title="There is no link to this run." />;
   // Who scans a code sees no preview, and is there sooner without the page that has one.
   const direct = addressForNow(link);
   const address = page ?? addressToKeep(link);

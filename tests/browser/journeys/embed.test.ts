@@ -124,10 +124,20 @@ test('“Open” leads to the whole page, at this moment and with all that was d
   await frame.getByRole('button', { name: /^Kill the leader/ }).click();
   await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  const [whole] = await Promise.all([
-    context.waitForEvent('page'),
-    frame.getByRole('link', { name: 'Open' }).click().then(bring),
-  ]);
+  const link = frame.getByRole('link', { name: 'Open' });
+  await link.click();
+  await frame.getByText('That needs a part of this page that has not arrived yet.').waitFor();
+  expect(context.pages()).toEqual([page]);
+  bring();
+  let whole = page;
+  await expect
+    .poll(async () => {
+      // A press that finds the link writes it there.
+      if (!(await link.getAttribute('href'))!.includes('do=')) await link.click();
+      whole = context.pages().at(-1)!;
+      return whole !== page;
+    })
+    .toBe(true);
   await ready(whole);
   expect(whole.url()).not.toContain('ui=stage');
   const shown = async () => Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());

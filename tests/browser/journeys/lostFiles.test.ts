@@ -7,9 +7,11 @@ import {
   expect,
   holdBack,
   LOST_PART,
+  linkOf,
   PHONE,
   playable,
   ready,
+  scrubTo,
   test,
   type Visit,
 } from '../../support/journey.ts';
@@ -88,20 +90,29 @@ test('a room becomes whole and keeps its changes as soon as the network is back'
 });
 
 test('what somebody does before the library is here is in the address and in Share afterwards', async ({ open }) => {
-  const { page } = await open();
-  const bring = await holdBack(page, 'replicated-queue-library');
+  const visit = await open();
+  const { page } = visit;
+  // The library is lost for a while, or in an older browser only late.
+  const library = 'replicated-queue-library';
+  const mend = (await asksAgain(page)) ? await lose(page, library) : await holdBack(page, library);
+  const afterWriting = () => page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 800)));
   await goTo(page, '#/play?s=kill-the-leader');
   await playable(page);
   await action(page, 'Kill the leader').click();
   await button(page, 'Pause').click();
+  await afterWriting();
+  await scrubTo(page, 900);
   await button(page, 'Share').click();
-  await page.getByText(/^Loading the world/).waitFor();
-  // The page has tried to write the address by then.
-  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1_000)));
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText(/^(Loading|Could not show) the world/).waitFor();
+  await page.keyboard.press('Escape');
+  await afterWriting();
   expect(page.url()).not.toContain('do=');
-  bring();
+  await mend();
   await expect.poll(() => page.url()).toContain('do=crash:leader');
-  expect(await page.getByRole('dialog').getByRole('textbox').first().inputValue()).toContain('do=crash:leader');
+  expect(await page.evaluate(() => history.state.viewMs)).toBe(900);
+  expect(await linkOf(page)).toContain('do=crash:leader');
+  await expectOnlyLosses(visit);
 });
 
 test('a run is drawn and told as soon as the network is back', async ({ open }) => {

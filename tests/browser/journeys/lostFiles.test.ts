@@ -118,7 +118,9 @@ test('what somebody does before the library is here is in the address and in Sha
 test('a run is drawn and told as soon as the network is back', async ({ open }) => {
   const visit = await open();
   const { page } = visit;
-  const mend = await lose(page, 'drawingWorker', 'drawing', 'browserWorker');
+  // What draws without a worker stays lost.
+  await lose(page, 'drawing');
+  const mend = await lose(page, 'drawingWorker', 'browserWorker');
   await goTo(page, '#/play?s=naive');
   await ready(page);
   await mend();

@@ -24,8 +24,8 @@ const show = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{p
 const { live } = document.documentElement.dataset;
 if (live === undefined) show(/^#\/play\?.*ui=stage(&|$)/.test(location.hash) ? <StageAlone /> : <App />);
 else {
-  // The trainer's secrets go out of sight before anything else, because the address bar is projected. Until the code that keeps them is
-  // here, they wait in the history, which a reload leaves as it is.
+  // The trainer's secrets go out of sight before anything else, because the address bar is projected. They stay in `history.state`
+  // until `join` has stored them, so that a reload doesn't lose them.
   const hash: string = location.hash || (history.state?.secret ?? '');
   const isSecret = /^#(lead|notes)=/.test(hash);
   if (isSecret) history.replaceState({ secret: hash }, '', location.pathname);

@@ -4,8 +4,8 @@ const FIRST_WAIT_MS = 1_000;
 const LONGEST_WAIT_MS = 10_000;
 
 /**
- * Loads something that the page needs without anybody's asking, and tries again until the network is back. It gives up if the host has a
- * new version of the page. Answers how to stop.
+ * Loads something in the background, and tries again until the network is back. It gives up if the host has a new version of the page.
+ * Returns a function that stops it.
  */
 export function keepTrying<T>(load: () => Promise<T>, onHere: (loaded: T) => void): () => void {
   let isStopped = false;

@@ -117,8 +117,8 @@ function Failed({
       }
     >
       <p>
-        If your connection is unstable, wait a moment and retry. If that doesn’t help, reload the page. The rest of it
-        still works.
+        The rest of the page still works. If your connection is unstable, wait a moment and retry. If that doesn’t help,
+        reload the page.
       </p>
     </Trouble>
   );

@@ -13,13 +13,13 @@ export function linkOf(scenario: Scenario, view: LinkView = {}): string | undefi
   return packing.here()?.linkTo(scenario, view, catalogueOf(scenario.world));
 }
 
-/** A link is written by what packs it, and may need the library of its world. Answers which of them has not come yet. */
+/** Writing a link needs the packing code, and often the world's library. Returns the first of them that has not arrived yet. */
 export const missingForLinks = (world: string): Arrival<unknown> | undefined =>
   [packing, arrivalOf(world)].find((part) => part !== undefined && part.here() === undefined);
 
 /**
- * Does something with the link to a scenario: at once, or when what it needs has come. Nothing where there is no link. `onMissing`: what it
- * needs could not be fetched.
+ * Does something with the link to a scenario: at once, or when what it needs has come. It does nothing if the scenario has no link, and
+ * calls `onMissing` if a part could not be fetched.
  */
 export function withLinkOf(
   scenario: Scenario,

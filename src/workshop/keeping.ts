@@ -59,7 +59,7 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     const { entry, looks, lesson } = around();
     const viewMs = placeMsOf(state);
     if (scenario === written) return keepPlace(entry, { viewMs });
-    // As long as something for its link is missing, each write asks again, with the latest moment.
+    // While a part that links need is missing, each write tries again with the latest moment.
     if (missingForLinks(scenario.world) === undefined) written = scenario;
     keepSteps(session);
     withLinkOf(scenario, looks, (link) => {

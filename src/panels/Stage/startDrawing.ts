@@ -12,14 +12,14 @@ export type Drawing = {
 const loadDrawing = importAgain(() => import('./drawing.ts'));
 
 /**
- * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the code of
- * neither can be fetched, it tries again until the network is back.
+ * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the page can
+ * fetch neither, it tries again until the network is back.
  * `onAnew`: another one draws now, who knows nothing yet.
  */
 export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (message: FromDrawing) => void): Drawing {
   let canvas = document.createElement('canvas');
   host.append(canvas);
-  let workers = 0;
+  let isRetry = false;
   let hear: ((messages: readonly ToDrawing[]) => void) | undefined;
   let endWorker = () => {};
   let isReady = false;
@@ -45,7 +45,8 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
         canvas = other;
         resolve();
       });
-      if (++workers > 1) onAnew();
+      if (isRetry) onAnew();
+      isRetry = true;
     });
   const stopTrying = keepTrying(
     async () => {

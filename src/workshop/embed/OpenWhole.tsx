@@ -19,7 +19,7 @@ export function OpenWhole() {
     const there = linkOf(scenario, viewMs === (scenario.opensAtMs ?? 0) ? {} : { viewMs });
     if (there !== undefined) event.currentTarget.href = there;
     else if (scenario !== opened && missingForLinks(scenario.world)) {
-      // As it stands, it leads to the run before anybody did anything. A browser would block a tab that opens later.
+      // The old link would open the run without the changes. We can't wait for the new one: browsers block a tab that opens late.
       event.preventDefault();
       sayNotLoaded(session);
     }

@@ -1,7 +1,7 @@
 import type { FromTries } from '../../exercises/browserWorker.ts';
 import type { TriedSituation, Wish } from '../../exercises/tries.ts';
 
-/** What came of a situation; at the end undefined. After `failed` nothing more comes. */
+/** Gets the result of each situation, and then undefined. `failed` means that no more results will come. */
 type Hearer = (tried: TriedSituation | undefined | 'failed') => void;
 
 let worker: Worker | undefined;

@@ -142,7 +142,7 @@ test('a rule that could not be tried says so, and is tried at the next press', a
   await goTo(page, '#/learn/01-work-queues?stage=implement');
   const card = page.locator('ol button[aria-pressed]').first();
   await card.click();
-  await page.getByText('The page could not try it. Press it again in a moment.').waitFor();
+  await page.getByText('The page could not run this version. Press it again in a moment.').waitFor();
   await mend();
   await card.click();
   await page

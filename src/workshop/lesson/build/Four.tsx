@@ -12,7 +12,7 @@ import { Worse } from './Worse.tsx';
 import { notePassed, useWritten, writeCode } from './written.ts';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
-const NOT_TRIED = 'The page could not try it. Press it again in a moment.';
+const NOT_TRIED = 'The page could not run this version. Press it again in a moment.';
 
 /** What was tried stays known while the page is open: on a phone the cards go away with their sheet. */
 const remembered = new Map<string, ReadonlyMap<string, Tried>>();

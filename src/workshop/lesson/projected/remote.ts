@@ -144,7 +144,7 @@ export function obey(command: Command, session: Session | undefined): void {
   else if (command.do === 'room') gathered.here?.notes?.wish(command.wish);
 }
 
-/** Follows the tab of this name; as long as it is gone, another one that projects. */
+/** Follows the tab of this name. While that tab is gone, it follows another one that projects. */
 export function followTab(id: string, onTold: (told: Told) => void): Following {
   const hall = new BroadcastChannel(HALL);
   let channel: BroadcastChannel | undefined;

@@ -80,7 +80,7 @@ function OneNumber({ isShort }: { readonly isShort: boolean }) {
   const words = isOpen ? (isShort ? title : '') : world.headline(id ?? '', frame.figures, isShort);
   return (
     <p className={styles.headline} title={words}>
-      {words}
+      {unbroken(words)}
     </p>
   );
 }
@@ -104,3 +104,6 @@ function ScenarioName({ isPhone, onOpen }: Pick<BarProps, 'isPhone' | 'onOpen'>)
     </h1>
   );
 }
+
+/** A number stays on one line with its word. */
+const unbroken = (words: string): string => words.replace(/(\d) (?=[a-z])/g, '$1\u00a0');

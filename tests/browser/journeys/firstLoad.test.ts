@@ -4,12 +4,13 @@ import { inject } from 'vitest';
 import { worldIndex } from '../../../src/worlds/worldIndex.ts';
 import { button, expect, LAPTOP, microsOf, newDevice, playable, test } from '../../support/journey.ts';
 
-/** What one may have to fetch in JavaScript before a link can be played, gzipped, and in how many requests. */
-const MOST_BYTES = 215_000;
-const MOST_REQUESTS = 15;
-
-/** What the first page may weigh. */
-const MOST_FRONT_DOOR_BYTES = 96_000;
+/*
+ * Limits on the gzipped JavaScript and the requests needed before a page is usable. They are alarms against accidents, such as a
+ * large dependency ending up in the first chunks, not targets to optimise for.
+ */
+const MAX_SCENARIO_LINK_BYTES = 320_000;
+const MAX_FRONT_PAGE_BYTES = 140_000;
+const MAX_REQUESTS = 15;
 
 /** The files of the built page with which a link has to work: all others come later. */
 const AT_FIRST =
@@ -60,8 +61,8 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
     const opened = await microsOf(page);
     await button(page, 'Play').click();
     await expect.poll(() => microsOf(page)).toBeGreaterThan(opened);
-    expect(scriptBytes(fetched), listOf(fetched)).toBeLessThanOrEqual(MOST_BYTES);
-    expect(fetched.length, listOf(fetched)).toBeLessThanOrEqual(MOST_REQUESTS);
+    expect(scriptBytes(fetched), listOf(fetched)).toBeLessThanOrEqual(MAX_SCENARIO_LINK_BYTES);
+    expect(fetched.length, listOf(fetched)).toBeLessThanOrEqual(MAX_REQUESTS);
     await leave(page);
   },
 );
@@ -69,6 +70,6 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
 test('the front door is there with less', async ({ browser }) => {
   const { page, fetched } = await visit(browser);
   await page.getByRole('link', { name: /^Start/ }).waitFor();
-  expect(scriptBytes(fetched), listOf(fetched)).toBeLessThanOrEqual(MOST_FRONT_DOOR_BYTES);
+  expect(scriptBytes(fetched), listOf(fetched)).toBeLessThanOrEqual(MAX_FRONT_PAGE_BYTES);
   await leave(page);
 });

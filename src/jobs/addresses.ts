@@ -1,6 +1,4 @@
-import type { Address } from '../kernel/types.ts';
-
-/** Those of whom there is one. */
-export const BROKER: Address = 'broker';
-export const DEPENDENCY: Address = 'photo-store';
-export const RESULT_STORE: Address = 'result-store';
+/** The addresses of the processes that exist once. */
+export const BROKER = 'broker';
+export const DEPENDENCY = 'photo-store';
+export const RESULT_STORE = 'result-store';

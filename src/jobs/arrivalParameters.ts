@@ -38,3 +38,7 @@ export const arrivalParameters = {
     max: 20,
   }),
 };
+
+export type ArrivalParams = {
+  readonly [Name in keyof typeof arrivalParameters]: (typeof arrivalParameters)[Name]['default'];
+};

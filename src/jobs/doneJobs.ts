@@ -1,17 +1,18 @@
+import { getDataOrDisk, getProcess } from '../kernel/processLookup.ts';
 import type { WorldView } from '../kernel/types.ts';
-import { type JobPlace, type JobThere, kept, times } from '../measures/jobPlaces.ts';
+import { type JobPlace, type JobThere, times } from '../measures/jobPlaces.ts';
 import { RESULT_STORE } from './addresses.ts';
-import type { ResultStoreData } from './resultStore.machine.ts';
+import type { JobsWorld } from './world.ts';
 
 /** Whether the store has the result of a job. */
 export const hasResult =
-  (view: WorldView) =>
+  (view: WorldView<JobsWorld>) =>
   (id: number): boolean =>
-    kept<ResultStoreData>(view.process(RESULT_STORE))?.ledger.has(id) === true;
+    getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.has(id) === true;
 
 /** The jobs that have a result, the latest first. */
-export function doneJobs(view: WorldView): JobPlace {
-  const store = kept<ResultStoreData>(view.process(RESULT_STORE));
+export function doneJobs(view: WorldView<JobsWorld>): JobPlace {
+  const store = getDataOrDisk(getProcess(view, RESULT_STORE));
   const jobs = [...(store?.recent ?? [])].reverse().map((row): JobThere => {
     const words = [
       ...(row.times > 1 ? [`done ${times(row.times)}`] : []),

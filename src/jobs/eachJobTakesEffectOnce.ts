@@ -1,22 +1,22 @@
+import { getProcess } from '../kernel/processLookup.ts';
 import type { Micros } from '../kernel/types.ts';
 import type { Watcher } from '../promises/promise.ts';
 import { RESULT_STORE } from './addresses.ts';
-import type { ResultStoreData } from './resultStore.machine.ts';
+import type { JobsWorld } from './world.ts';
 
 type Break = { readonly atMicros: Micros; readonly entryId: number; readonly itemId: number; readonly by: string };
 type State = { readonly first: Break | undefined; readonly count: number };
 
 /** No job has more than one effect. It reads the ledger, not what the result store reports. */
-export const eachJobTakesEffectOnce: Watcher<State> = {
+export const eachJobTakesEffectOnce: Watcher<State, JobsWorld, 'effectApplied'> = {
   id: 'eachJobTakesEffectOnce',
   title: 'Each job takes effect once',
   sentence: 'No job is stored twice in the results.',
   hears: ['effectApplied'],
   start: { first: undefined, count: 0 },
   step: (state, entry, view) => {
-    const itemId = entry.data.itemId as number;
-    const store = view.process(RESULT_STORE)?.data as ResultStoreData | undefined;
-    const row = store?.ledger.get(itemId);
+    const { itemId } = entry.data;
+    const row = getProcess(view, RESULT_STORE)?.data?.ledger.get(itemId);
     if (row === undefined || row.times < 2) return state;
     const { atMicros, id: entryId } = entry;
     return { first: state.first ?? { atMicros, entryId, itemId, by: row.by }, count: state.count + 1 };

@@ -1,12 +1,15 @@
 import { parseAddress, spokenAddress } from '../kernel/addresses.ts';
 import { trueDuration } from '../kernel/clock.ts';
 import { areConnected } from '../kernel/network.ts';
-import type { Address, Clock, Message, Micros, ProcessView, RunningTimer, WorldView } from '../kernel/types.ts';
+import { getDataOrDisk, getProcess } from '../kernel/processLookup.ts';
+import type { Address, Clock, Micros, ProcessView, RunningTimer, WorldView } from '../kernel/types.ts';
 import { hueOfItem } from '../stage/parts/hue.ts';
 import type { Running } from '../stage/pen.ts';
 import type { Face } from '../stage/picture.ts';
 import type { Side, SideWords } from '../stage/stageWorld.ts';
-import type { ResultStoreData } from './resultStore.machine.ts';
+import { RESULT_STORE } from './addresses.ts';
+import type { StoreReply } from './messages.ts';
+import type { JobsWorld } from './world.ts';
 
 /** What every world asks of a view. */
 
@@ -80,9 +83,8 @@ export function reachWords(
 }
 
 /** What the album answers: a result that it had already comes back, and has no second effect. */
-export function storedFace({ itemId }: Message, from: Address, view: WorldView): Face {
-  const id = itemId as number;
-  const { times = 0, recognised = 0 } = dataOf<ResultStoreData>(view, from)?.ledger.get(id) ?? {};
+export function storedFace({ itemId: id }: StoreReply, view: WorldView<JobsWorld>): Face {
+  const { times = 0, recognised = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.get(id) ?? {};
   if (recognised > 0) return { form: 'card', job: { id }, label: `×${times + recognised}`, isHollow: true };
   return { form: 'dot', hue: hueOfItem(id), isHollow: true, isCourtesy: true };
 }

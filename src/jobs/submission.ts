@@ -1,47 +1,49 @@
-import type { Address, Command, ProcessView, TraceEntry } from '../kernel/types.ts';
+import { getProcesses } from '../kernel/processLookup.ts';
+import type { Address, ProcessOf } from '../kernel/types.ts';
 import { because, type Chronicle } from '../telling/chronicle.ts';
-import { ending, hindrance, isOut, type Obstacle } from '../telling/obstacles.ts';
+import { ending, hindrance, isOut, type Obstacle, type ObstacleRemedy } from '../telling/obstacles.ts';
 import { msOf } from '../telling/story.ts';
 import type { Reason, Remedy } from '../telling/why.ts';
 import { jobs, later, moment, span } from '../telling/wording.ts';
 import { BROKER } from './addresses.ts';
-import type { ProducerData } from './producer.machine.ts';
-import type { ResultStoreData } from './resultStore.machine.ts';
+import type { JobsWorld } from './world.ts';
 
 /*
  * Where jobs come from and where results go, the same in several worlds: producers that submit jobs, and the store of their
  * results. `BROKER` is what takes the jobs, whatever a world calls it.
  */
 
-export const jobIn = ({ data }: TraceEntry): number => (data.itemId ?? data.jobId) as number;
-export const about = (jobId: number) => (entry: TraceEntry) => jobIn(entry) === jobId;
+type JobReason = Omit<Reason, 'remedies'> & { readonly remedies?: readonly ObstacleRemedy<JobsWorld>[] };
+
+const about = (jobId: number) => (entry: { readonly data: { readonly itemId: number } }) => entry.data.itemId === jobId;
 
 /** Ends what is in the way, if the job is then done sooner. */
-export const endings = (jobId: number, ...obstacles: readonly (Obstacle | undefined)[]): readonly Remedy[] =>
-  obstacles.flatMap((one) => (one === undefined ? [] : [ending(one, doneSooner(jobId, one))]));
+export const endings = (
+  jobId: number,
+  ...obstacles: readonly (Obstacle | undefined)[]
+): readonly ObstacleRemedy<JobsWorld>[] =>
+  obstacles.flatMap((one) => (one === undefined ? [] : [ending<JobsWorld>(one, doneSooner(jobId, one))]));
 
 const doneSooner =
-  (jobId: number, { label, act }: Obstacle): Remedy['proves'] =>
+  (jobId: number, { label, act }: Obstacle): Remedy<JobsWorld>['proves'] =>
   (other, asItIs) => {
     const [then, without = Number.POSITIVE_INFINITY] = [other, asItIs()].map(
       (one) => one.first('effectApplied', about(jobId))?.atMicros,
     );
-    const acted = other.last('commandGiven', ({ data }) => (data.command as Command | undefined)?.do === act.do);
+    const acted = other.last('commandGiven', ({ data }) => data.command.do === act.do);
     if (then === undefined || acted === undefined || then > without - 100_000) return undefined;
     return `${label}, and job ${jobId} is done ${later((then - acted.atMicros) / 1_000)}.`;
   };
 
 /** A job that has not been taken yet: its producer waits, or has given up. */
-export function notQueued(jobId: number, run: Chronicle): Reason | undefined {
-  const { end } = run.run;
-  const producer = end.addresses().find((address) => {
-    const { kind, data } = end.process(address)!;
-    return kind === 'producer' && (data as ProducerData | undefined)?.pending.some(({ item }) => item.id === jobId);
-  });
-  return producer === undefined ? neverQueued(jobId, run) : submitted(jobId, producer, run);
+export function notQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | undefined {
+  const producer = getProcesses(run.run.end, 'producer').find(({ data }) =>
+    data?.pending.some(({ item }) => item.id === jobId),
+  );
+  return producer === undefined ? neverQueued(jobId, run) : submitted(jobId, producer.address, run);
 }
 
-function submitted(jobId: number, producer: Address, run: Chronicle): Reason {
+function submitted(jobId: number, producer: Address, run: Chronicle<JobsWorld>): JobReason {
   const question = `Why does job ${jobId} wait?`;
   const inTheWay = hindrance(producer, BROKER, run) ?? isOut(producer, run);
   const refused = run.last('itemRefused', about(jobId));
@@ -57,7 +59,7 @@ function submitted(jobId: number, producer: Address, run: Chronicle): Reason {
 }
 
 /** Nobody submits it again. */
-function neverQueued(jobId: number, run: Chronicle): Reason | undefined {
+function neverQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | undefined {
   const failed = run.last('submissionFailed', about(jobId));
   const created = run.last('itemCreated', about(jobId));
   const crash = created && run.last('crashed', ({ address, id }) => address === created.address && id > created.id);
@@ -65,13 +67,16 @@ function neverQueued(jobId: number, run: Chronicle): Reason | undefined {
   const none = because(`${run.nameFirst(BROKER)} did not have the job yet.`, created);
   if (failed === undefined) return crash && { question, because: [run.fault(crash), none] };
   const out = run.last(['crashed', 'paused'], ({ address, id }) => address === BROKER && id < failed.id);
-  const text = `${run.nameFirst(failed.address)} gave up submitting it ${moment(failed)}: ${String(failed.data.reason)}.`;
+  const text = `${run.nameFirst(failed.address)} gave up submitting it ${moment(failed)}: ${failed.data.reason}.`;
   return { question, because: [because(text, failed), out && run.fault(out)] };
 }
 
 /** What a producer does, or waits for. */
-export function ofProducer({ address, data, timers }: ProcessView, run: Chronicle): Reason {
-  const { pending } = data as ProducerData;
+export function ofProducer(
+  { address, data, timers }: ProcessOf<JobsWorld, 'producer'>,
+  run: Chronicle<JobsWorld>,
+): JobReason {
+  const pending = data?.pending ?? [];
   const [queue, producer] = [run.name(BROKER), run.name(address)];
   if (pending.length > 0) {
     const ids = jobs(pending.map(({ item }) => item.id));
@@ -88,7 +93,7 @@ export function ofProducer({ address, data, timers }: ProcessView, run: Chronicl
   const isOver = timers.every(({ name }) => name !== 'arrival');
   const text =
     last &&
-    `${run.nameFirst(address)} created job ${jobIn(last)} ${moment(last)}. It waits for no answer from ${queue}.`;
+    `${run.nameFirst(address)} created job ${last.data.itemId} ${moment(last)}. It waits for no answer from ${queue}.`;
   return {
     question: `What does ${producer} do?`,
     because: [
@@ -99,17 +104,17 @@ export function ofProducer({ address, data, timers }: ProcessView, run: Chronicl
 }
 
 /** What the result store has. */
-export function ofResults({ data }: ProcessView, run: Chronicle): Reason {
-  const { ledger } = data as ResultStoreData;
+export function ofResults({ data }: ProcessOf<JobsWorld, 'result-store'>, run: Chronicle<JobsWorld>): JobReason {
+  const count = data?.ledger.size ?? 0;
   const last = run.last('effectApplied');
-  const has = ledger.size === 1 ? 'the result of one job' : `the results of ${ledger.size} jobs`;
+  const has = count === 1 ? 'the result of one job' : `the results of ${count} jobs`;
   return {
     question: 'What does the result store do?',
     because: [
-      because(ledger.size === 0 ? 'It has no results yet.' : `It keeps ${has}.`),
-      ledger.size === 0 || last === undefined
+      because(count === 0 ? 'It has no results yet.' : `It keeps ${has}.`),
+      count === 0 || last === undefined
         ? undefined
-        : because(`The last one was job ${jobIn(last)}, from ${run.name(last.data.by)}, ${moment(last)}.`, last),
+        : because(`The last one was job ${last.data.itemId}, from ${run.name(last.data.by)}, ${moment(last)}.`, last),
     ],
   };
 }

@@ -1,12 +1,14 @@
-import type { TraceEntry } from '../kernel/types.ts';
+import type { WorldWith } from '../kernel/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
 import type { Fault } from '../telling/entries.ts';
 import { all, at } from '../telling/entries.ts';
 
-export const jobOf = ({ data }: TraceEntry): number => data.itemId as number;
+type QueueWorld = WorldWith<{ kind: 'itemEnqueued' | 'effectApplied'; itemId: number }>;
+
+export const jobOf = ({ data }: { readonly data: { readonly itemId: number } }): number => data.itemId;
 
 /** The first job that the queue accepted and whose result was never stored, other than these. */
-export function firstUndone(run: RecordedRun, others: readonly number[] = []): Fault | undefined {
+export function firstUndone(run: RecordedRun<QueueWorld>, others: readonly number[] = []): Fault | undefined {
   const settled = new Set([...all(run, 'effectApplied').map(jobOf), ...others]);
   const undone = all(run, 'itemEnqueued').find((entry) => !settled.has(jobOf(entry)));
   if (undone === undefined) return undefined;

@@ -24,6 +24,14 @@ export type ImageWorkItem = WorkItem & {
   readonly recorded?: RecordedFate;
 };
 
+export type ItemSize = 'constant' | 'exponential' | 'heavyTailed';
+
+export type WorkItemParams = {
+  readonly itemSize: ItemSize;
+  readonly poisonProbability: number;
+  readonly poisonItems: readonly number[];
+};
+
 const OPERATIONS: readonly JobOperation[] = ['thumbnail', 'resize', 'watermark', 'convert'];
 const SUBJECTS = ['beach', 'wedding', 'cat', 'passport', 'skyline', 'forest', 'birthday', 'menu', 'team', 'sunset'];
 
@@ -35,18 +43,17 @@ const HEAVY_TAIL_SHAPE = 2.2;
 
 /**
  * Creates job `id`. Everything random about it comes from its own stream (`job:<id>:…`), so it is the same with every
- * retry strategy. Parameters: `itemSize`, `poisonProbability`, `poisonItems`.
+ * retry strategy.
  */
-export function makeImageWorkItem(id: number, env: Env): ImageWorkItem {
-  const { parameters } = env;
-  const poisonItems = parameters.poisonItems as readonly number[];
+export function makeImageWorkItem(id: number, env: Env<WorkItemParams>): ImageWorkItem {
+  const { itemSize, poisonItems, poisonProbability } = env.parameters;
   return {
     id,
     attempts: 0,
     imageName: nameOfPhoto(id),
-    size: sizeOf(id, parameters.itemSize as string, env),
+    size: sizeOf(id, itemSize, env),
     operation: OPERATIONS[id % OPERATIONS.length]!,
-    poison: poisonItems.includes(id) || env.fate(`job:${id}:poison`) < (parameters.poisonProbability as number),
+    poison: poisonItems.includes(id) || env.fate(`job:${id}:poison`) < poisonProbability,
   };
 }
 
@@ -59,7 +66,7 @@ export const nameOfPhoto = (id: number): string => `${subjectOf(id)}-${id}.jpg`;
 export const customersNameOfPhoto = (id: number): string => `${subjectOf(id)}.jpg`;
 
 /** How much work a job is, as a multiple of the mean; drawn from its own fate. */
-export function sizeOf(id: number, kind: string, env: Env): number {
+export function sizeOf(id: number, kind: ItemSize, env: Env): number {
   const u = () => env.fate(`job:${id}:size`);
   switch (kind) {
     case 'exponential':

@@ -1,9 +1,12 @@
 import { crash, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
+import { isKernelCommand, type KernelCommand } from './kernelCommand.ts';
 import { delayMessage, dropMessage } from './mail.ts';
 import { setParameter, tell } from './processes.ts';
 import type { Run } from './run.ts';
 import { microsOfMs } from './time.ts';
-import type { Address, Command, Json, Micros, Rule } from './types.ts';
+import type { Address, Command, Micros, Rule } from './types.ts';
+
+type CommandWith<Verb> = Extract<KernelCommand, { do: Verb }>;
 
 /** The address under which commands stand in the trace. */
 export const SCRIPT_ADDRESS: Address = 'script';
@@ -16,9 +19,10 @@ const REST = 'rest';
  * Answers the reason where it missed; the run goes on in any case. Fields were checked when the scenario was read.
  */
 export function performCommand(run: Run, command: Command, causeId: number): string | undefined {
+  if (!isKernelCommand(command)) return byTheWorld(run, command, causeId);
   switch (command.do) {
     case 'set':
-      setParameter(run, command.parameter as string, command.value as Json, causeId, SCRIPT_ADDRESS);
+      setParameter(run, command.parameter, command.value, causeId, SCRIPT_ADDRESS);
       return undefined;
     case 'crash':
       return atTarget(run, command, (address) => crash(run, address, causeId));
@@ -31,12 +35,10 @@ export function performCommand(run: Run, command: Command, causeId: number): str
     case 'resume':
       return atTarget(run, command, (address) => resume(run, address, causeId));
     case 'skew':
-      return atTarget(run, command, (address) =>
-        skew(run, address, command.offsetMs as number | undefined, command.ratePpm as number | undefined, causeId),
-      );
+      return atTarget(run, command, (address) => skew(run, address, command.offsetMs, command.ratePpm, causeId));
     case 'slow':
       return atTarget(run, command, (address) =>
-        slow(run, address, command.factor as number, optionalMicros(command.forMs), causeId),
+        slow(run, address, command.factor, optionalMicros(command.forMs), causeId),
       );
     case 'partition':
       return partition(run, command, causeId);
@@ -46,24 +48,22 @@ export function performCommand(run: Run, command: Command, causeId: number): str
       );
     case 'cut':
     case 'slowLink':
-      return changeLink(run, command, command.do, causeId);
+      return changeLink(run, command, causeId);
     case 'mend':
       return mend(run, command, causeId);
     case 'drop':
       return command.message === undefined
         ? awaitMessage(run, command, causeId)
-        : dropMessage(run, command.message as number, causeId);
+        : dropMessage(run, command.message, causeId);
     case 'delay':
       return command.message === undefined
         ? awaitMessage(run, command, causeId)
-        : delayMessage(run, command.message as number, microsOfMs(command.byMs as number), causeId);
-    default:
-      return byTheWorld(run, command, causeId);
+        : delayMessage(run, command.message, microsOfMs(command.byMs), causeId);
   }
 }
 
-function optionalMicros(ms: Json | undefined): Micros | undefined {
-  return ms === undefined ? undefined : microsOfMs(ms as number);
+function optionalMicros(ms: number | undefined): Micros | undefined {
+  return ms === undefined ? undefined : microsOfMs(ms);
 }
 
 /** An address as it stands, or the one that a role means at this moment. */
@@ -81,15 +81,18 @@ function nobody(target: string): string {
   return `nobody is ${target} at this moment`;
 }
 
-function atTarget(run: Run, command: Command, act: (address: Address) => string | undefined): string | undefined {
-  const target = command.target as string;
+function atTarget(
+  run: Run,
+  { target }: { readonly target: string },
+  act: (address: Address) => string | undefined,
+): string | undefined {
   const address = resolve(run, target);
   return address === undefined ? nobody(target) : act(address);
 }
 
-function partition(run: Run, command: Command, causeId: number): string | undefined {
-  const named = command.sides as readonly (readonly string[])[];
-  const id = (command.id as string | undefined) ?? freeRuleId(run, 'partition');
+function partition(run: Run, command: CommandWith<'partition'>, causeId: number): string | undefined {
+  const named = command.sides;
+  const id = command.id ?? freeRuleId(run, 'partition');
   const others = run.rules.filter((rule) => rule.id !== id);
   // With the id of a partition the sides are drawn anew; any other rule is lifted by no mistake.
   if (run.rules.some((rule) => rule.id === id && rule.kind !== 'partition')) return `there is a rule ${id} already`;
@@ -132,33 +135,36 @@ function resolveFree(run: Run, role: string, taken: ReadonlySet<Address>): Addre
 }
 
 /** Both ends of a link as they are now, or the reason why there is none. */
-function endsOf(run: Run, command: Command): { readonly from: Address; readonly to: Address } | string {
-  const from = resolve(run, command.from as string);
-  if (from === undefined) return nobody(command.from as string);
-  const to = resolve(run, command.to as string);
-  return to === undefined ? nobody(command.to as string) : { from, to };
+function endsOf(
+  run: Run,
+  command: CommandWith<'cut' | 'slowLink' | 'mend'>,
+): { readonly from: Address; readonly to: Address } | string {
+  const from = resolve(run, command.from);
+  if (from === undefined) return nobody(command.from);
+  const to = resolve(run, command.to);
+  return to === undefined ? nobody(command.to) : { from, to };
 }
 
-function changeLink(run: Run, command: Command, kind: 'cut' | 'slowLink', causeId: number): string | undefined {
+function changeLink(run: Run, command: CommandWith<'cut' | 'slowLink'>, causeId: number): string | undefined {
   const ends = endsOf(run, command);
   if (typeof ends === 'string') return ends;
   const { from, to } = ends;
   if (from === to) return `both ends of the link are ${from} at this moment`;
   const bothWays = command.bothWays !== false;
-  const id = freeRuleId(run, kind);
-  if (kind === 'cut') {
-    run.rules = [...run.rules, { id, kind, from, to, bothWays }];
+  const id = freeRuleId(run, command.do);
+  if (command.do === 'cut') {
+    run.rules = [...run.rules, { id, kind: 'cut', from, to, bothWays }];
     run.emit('linkCut', SCRIPT_ADDRESS, causeId, { id, from, to, bothWays });
   } else {
-    const byMicros = microsOfMs(command.byMs as number);
-    run.rules = [...run.rules, { id, kind, from, to, byMicros, bothWays }];
+    const byMicros = microsOfMs(command.byMs);
+    run.rules = [...run.rules, { id, kind: 'slowLink', from, to, byMicros, bothWays }];
     run.emit('linkSlowed', SCRIPT_ADDRESS, causeId, { id, from, to, byMicros, bothWays });
   }
   return undefined;
 }
 
 /** Lifts what was done to a link: cuts and slow-downs. */
-function mend(run: Run, command: Command, causeId: number): string | undefined {
+function mend(run: Run, command: CommandWith<'mend'>, causeId: number): string | undefined {
   const ends = endsOf(run, command);
   if (typeof ends === 'string') return ends;
   const { from, to } = ends;
@@ -173,16 +179,17 @@ function mend(run: Run, command: Command, causeId: number): string | undefined {
 }
 
 /** Waits for the next message of a kind from one to another; who is meant by a role is decided now. */
-function awaitMessage(run: Run, command: Command, causeId: number): string | undefined {
+function awaitMessage(run: Run, command: CommandWith<'drop' | 'delay'>, causeId: number): string | undefined {
   const ends: { from?: Address; to?: Address } = {};
   for (const end of ['from', 'to'] as const) {
-    if (command[end] === undefined) continue;
-    ends[end] = resolve(run, command[end] as string);
-    if (ends[end] === undefined) return nobody(command[end] as string);
+    const target = command[end];
+    if (target === undefined) continue;
+    ends[end] = resolve(run, target);
+    if (ends[end] === undefined) return nobody(target);
   }
   const id = freeRuleId(run, command.do);
-  const messageKind = command.kind as string | undefined;
-  const byMicros = optionalMicros(command.byMs);
+  const messageKind = command.kind;
+  const byMicros = command.do === 'delay' ? microsOfMs(command.byMs) : undefined;
   run.rules = [...run.rules, { id, kind: 'awaitedMessage', messageKind, ...ends, byMicros }];
   run.emit('messageAwaited', SCRIPT_ADDRESS, causeId, { id, messageKind, ...ends, byMicros });
   return undefined;

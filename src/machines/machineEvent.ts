@@ -22,7 +22,7 @@ export function machineEvent(event: ProcessEvent, env: Env, isMessageWhole: bool
     case 'timer':
       return { type: typeOfTimer(event.name), name: event.name, env };
     case 'commanded':
-      return { ...event.command, type: `command.${event.command.do}`, env };
+      return { ...event.command, command: event.command, type: `command.${event.command.do}`, env };
     case 'parameterChanged':
       return { type: 'parameterChanged', name: event.name, env };
     default:

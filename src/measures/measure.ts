@@ -1,4 +1,4 @@
-import type { Fold, Micros, WorldView } from '../kernel/types.ts';
+import type { EntryKind, Fold, Micros, WorldTypes, WorldView } from '../kernel/types.ts';
 import type { JobPlace } from './jobPlaces.ts';
 
 export type FigureUnit = 'count' | 'perSecond' | 'ms' | 'ratio' | 'share';
@@ -51,11 +51,12 @@ export type Band = {
 };
 
 /** A figure or series folded over the trace. */
-export interface Measure<S = unknown> extends Fold<S> {
+export interface Measure<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
+  extends Fold<S, W, Kind> {
   figures(state: S, nowMicros: Micros): readonly Figure[];
   series?(state: S): readonly ChartSeries[];
   /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
   bands?(state: S): readonly Band[];
   /** Where the jobs are at an instant, in the order of their way through the system. */
-  jobPlaces?(view: WorldView, state: S): readonly JobPlace[];
+  jobPlaces?(view: WorldView<W>, state: S): readonly JobPlace[];
 }

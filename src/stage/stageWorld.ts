@@ -1,4 +1,4 @@
-import type { Address, Message, Micros, TraceEntry, WorldView } from '../kernel/types.ts';
+import type { Address, MessageOf, Micros, TraceEntry, WorldTypes, WorldView } from '../kernel/types.ts';
 import type { Box } from './parts/box.ts';
 import type { Pen } from './pen.ts';
 import type { Face } from './picture.ts';
@@ -46,8 +46,8 @@ export type Figure<Looks> = {
 };
 
 /** What the stage is told of a run. */
-export type StageMoment = {
-  readonly view: WorldView;
+export type StageMoment<W extends WorldTypes = WorldTypes> = {
+  readonly view: WorldView<W>;
   /** What a promise or a measure has folded so far, by its id: for what the processes themselves no longer know. */
   readonly fold: <State>(id: string) => State;
   /** It is seen beside another run, where nobody steers by hand. */
@@ -58,30 +58,30 @@ export type StageMoment = {
  * `cells`: each member has its own place, across the flow. `ring`: each talks to each. `one`: one place for all of
  * them, as for a picture of what they have in common.
  */
-export type Group = {
+export type Group<W extends WorldTypes = WorldTypes> = {
   readonly members: readonly Address[];
   readonly as: 'one' | 'cells' | 'ring';
   // biome-ignore lint/suspicious/noExplicitAny: `group` ties the looks to the figure.
   readonly figure: Figure<any>;
-  readonly looksOf: (address: Address, moment: StageMoment) => unknown;
+  looksOf(address: Address, moment: StageMoment<W>): unknown;
   /** Those from outside who talk to all of a ring: they stand beside it, each on its own side of a partition. */
-  readonly guests?: Group;
+  readonly guests?: Group<W>;
   /** Set by the engine while a partition stands: the members from this one on are cut off from the others. */
   readonly cutFrom?: number;
 };
 
-export function group<Looks>(
+export function group<Looks, W extends WorldTypes = WorldTypes>(
   figure: Figure<Looks>,
   members: readonly Address[],
-  looksOf: (address: Address, moment: StageMoment) => Looks,
+  looksOf: (address: Address, moment: StageMoment<W>) => Looks,
   as: Group['as'] = members.length === 1 ? 'one' : 'cells',
-): Group {
+): Group<W> {
   return { figure, members, looksOf, as };
 }
 
 /** A column of a wide stage, a row of an upright one. */
-export type Band = {
-  readonly groups: readonly Group[];
+export type Band<W extends WorldTypes = WorldTypes> = {
+  readonly groups: readonly Group<W>[];
   /** Left out where there is no room for all: the highest number goes first. */
   readonly goes?: number;
   /** On an upright stage it shares the row of the band after it. */
@@ -122,34 +122,34 @@ export type SideWords = Side & {
   readonly words: readonly string[];
 };
 
-export type StageWorld = {
+export type StageWorld<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /**
    * It may depend on who is there, on parameters and on the direction of the flow, never on what they do: nothing appears
    * late, and nobody moves.
    */
-  bands(moment: StageMoment, axis: 'x' | 'y'): readonly Band[];
+  bands(moment: StageMoment<W>, axis: 'x' | 'y'): readonly Band<W>[];
   /** Below all bands, along the whole flow. */
-  ground?(moment: StageMoment): Group | undefined;
+  ground?(moment: StageMoment<W>): Group<W> | undefined;
   /** Who talks to whom at rest; within a ring everybody does. */
-  links(moment: StageMoment): readonly (readonly [Address, Address])[];
+  links(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
   /** Who else talks to whom, though no line is drawn: these links can be cut, too. */
-  alsoTalk?(view: WorldView): readonly (readonly [Address, Address])[];
+  alsoTalk?(view: WorldView<W>): readonly (readonly [Address, Address])[];
   /** Who waits for whom to go: the one who watches first. */
-  watches?(moment: StageMoment): readonly (readonly [Address, Address])[];
-  faceOf(message: Message, from: Address, view: WorldView): Face | undefined;
+  watches?(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
+  faceOf(message: MessageOf<W>, from: Address, view: WorldView<W>): Face | undefined;
   /** Whether the jobs are those of a real queue, of which nobody has a photo. */
-  hasPlainJobs?(view: WorldView): boolean;
+  hasPlainJobs?(view: WorldView<W>): boolean;
   /** What a message says, in a few words; without it, its kind is named. */
-  read?(message: Message): string;
+  read?(message: MessageOf<W>): string;
   /** What a node is called, and what it does. */
-  spoken(address: Address, moment: StageMoment): Spoken;
+  spoken(address: Address, moment: StageMoment<W>): Spoken;
   /** What a side of a partition can do. */
-  sideWords?(members: readonly Address[], moment: StageMoment): SideWords;
+  sideWords?(members: readonly Address[], moment: StageMoment<W>): SideWords;
   /** Jobs that fall to the ground now; their cards have places in the ground's figure already. */
-  falls?(moment: StageMoment): readonly Fall[];
+  falls?(moment: StageMoment<W>): readonly Fall[];
   /** Where the followed job has been, oldest first, from the entries about it. */
-  visitedBy?(entries: readonly TraceEntry[]): readonly Address[];
+  visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
   /** How long what was lost is seen. */
   readonly lostMicros: Micros;
 };

@@ -1,10 +1,13 @@
-import type { Address, Json, Micros, TraceEntry, WorldView } from '../kernel/types.ts';
+import { isKernelEntry, isKind } from '../kernel/trace.ts';
+import type { Address, Micros, ParamName, TraceEntry, WorldTypes, WorldView } from '../kernel/types.ts';
 import type { Band } from '../measures/measure.ts';
-import type { Scenario, World } from '../scenarios/types.ts';
+import type { ScenarioOf, World } from '../scenarios/types.ts';
+import { EntryIndex } from './entryIndex.ts';
 import { msOf, Story } from './story.ts';
 import { capital, moment, span, them } from './wording.ts';
 
-type Where = (entry: TraceEntry) => boolean;
+/** No process notes that a job is lost. `lab/record.ts` adds these entries from the checker of `noJobLost`. */
+export type JobLostFact = Readonly<{ kind: 'jobLost'; itemId: number; because: string }>;
 
 /** A promise that is broken, and the entry that broke it. */
 export type Broken = {
@@ -16,15 +19,15 @@ export type Broken = {
 };
 
 /** A run as it can be told: its entries in order, with the lost jobs that no process notes. */
-export type RecordedRun = {
-  readonly scenario: Scenario;
+export type RecordedRun<W extends WorldTypes = WorldTypes> = {
+  readonly scenario: ScenarioOf<W>;
   readonly world: World;
-  readonly entries: readonly TraceEntry[];
+  readonly entries: readonly TraceEntry<W>[];
   readonly broken: readonly Broken[];
   /** Who led when, and when nobody did, as the timeline shows it. */
   readonly bands: readonly Band[];
   /** All processes and messages at its end: what somebody waits for stands there, not in the trace. */
-  readonly end: WorldView;
+  readonly end: WorldView<W>;
 };
 
 /** A sentence, and the entries that it rests on. Times in it are written by `moment`, so that one can go there. */
@@ -45,26 +48,28 @@ export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]
 export type Missing = Because & { readonly how: 'down' | 'paused' | 'apart' | 'lost' | 'late' | 'unsent' };
 
 /** A run that can be asked backwards. It holds nothing later than its moment: nothing is explained by the future. */
-export class Chronicle {
+export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   /** What captions know too: bodies, partitions, parameters, names. */
-  readonly story: Story;
-  private readonly byId = new Map<number, TraceEntry>();
-  private readonly byKind = new Map<string, TraceEntry[]>();
-  private readonly effects = new Map<number, TraceEntry[]>();
+  readonly story: Story<W>;
+  private readonly byId = new Map<number, TraceEntry<W>>();
+  private readonly effects = new Map<number, TraceEntry<W>[]>();
 
   constructor(
-    readonly run: RecordedRun,
+    readonly run: RecordedRun<W>,
     readonly untilMicros: Micros = Number.POSITIVE_INFINITY,
     /** When the person who asks acted. */
     private readonly ownMicros: readonly Micros[] = [],
   ) {
-    this.story = new Story(run.scenario, run.world);
+    super();
+    this.story = new Story<W>(run.scenario, run.world);
     for (const entry of run.entries) {
       if (entry.atMicros > untilMicros) break;
       this.story.hear(entry);
       this.byId.set(entry.id, entry);
-      add(this.byKind, entry.kind, entry);
-      add(this.effects, entry.causeId, entry);
+      this.add(entry);
+      const siblings = this.effects.get(entry.causeId);
+      if (siblings === undefined) this.effects.set(entry.causeId, [entry]);
+      else siblings.push(entry);
     }
   }
 
@@ -72,56 +77,40 @@ export class Chronicle {
   /** Where it begins a sentence: "Server 1". */
   readonly nameFirst = (address: unknown): string => capital(this.name(address));
 
-  get(id: number): TraceEntry | undefined {
+  get(id: number): TraceEntry<W> | undefined {
     return this.byId.get(id);
   }
 
-  all(kind: string, where: Where = () => true): readonly TraceEntry[] {
-    return (this.byKind.get(kind) ?? []).filter(where);
-  }
-
-  /** The oldest entry of these kinds. */
-  first(kinds: string | readonly string[], where: Where = () => true): TraceEntry | undefined {
-    let found: TraceEntry | undefined;
-    for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
-      const one = this.byKind.get(kind)?.find(where);
-      if (one !== undefined && (found === undefined || one.id < found.id)) found = one;
-    }
-    return found;
-  }
-
-  /** The newest entry of these kinds. */
-  last(kinds: string | readonly string[], where: Where = () => true): TraceEntry | undefined {
-    let found: TraceEntry | undefined;
-    for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
-      const one = this.byKind.get(kind)?.findLast(where);
-      if (one !== undefined && (found === undefined || one.id > found.id)) found = one;
-    }
-    return found;
-  }
-
-  /** A setting as it was then. */
-  setting(name: string, untilId = Number.POSITIVE_INFINITY): Json | undefined {
+  /** A parameter's value at the time of an entry. */
+  setting<Name extends ParamName<W>>(name: Name, untilId = Number.POSITIVE_INFINITY): W['params'][Name] {
     const changed = this.last('parameterChanged', ({ id, data }) => id <= untilId && data.name === name);
-    return changed === undefined ? this.run.scenario.parameters[name] : changed.data.value;
+    const { parameters } = this.run.scenario;
+    return (changed === undefined ? parameters : { ...parameters, [name]: changed.data.value })[name];
   }
 
   /** From an entry back to its root, each with its cause. */
-  chain(entry: TraceEntry): readonly TraceEntry[] {
-    const chain: TraceEntry[] = [];
-    for (let one: TraceEntry | undefined = entry; one !== undefined; one = this.byId.get(one.causeId)) chain.push(one);
+  chain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
+    const chain: TraceEntry<W>[] = [];
+    for (let one: TraceEntry<W> | undefined = entry; one !== undefined; one = this.byId.get(one.causeId))
+      chain.push(one);
     return chain;
   }
 
   /** What a process noted because of this entry. */
-  notes({ id }: TraceEntry): readonly TraceEntry[] {
+  notes({ id }: TraceEntry): readonly TraceEntry<W>[] {
     return (this.effects.get(id) ?? []).filter(({ kind }) => kind !== 'messageSent');
   }
 
   /** Whether the person who asks did this. */
   isOwn(entry: TraceEntry): boolean {
-    const root = this.chain(entry).at(-1)!;
+    const root = this.rootCause(entry);
     return root.kind === 'commandGiven' && this.ownMicros.includes(root.atMicros);
+  }
+
+  private rootCause(entry: TraceEntry): TraceEntry {
+    let root = entry;
+    for (let cause = this.get(root.causeId); cause !== undefined; cause = this.get(cause.causeId)) root = cause;
+    return root;
   }
 
   /**
@@ -163,13 +152,14 @@ export class Chronicle {
 
   private faultInWords(entry: TraceEntry, role?: string): string {
     const when = moment(entry);
-    const { address, data } = entry;
+    const { address } = entry;
     const isOwn = this.isOwn(entry);
     const name = role === undefined ? this.name(address) : `${this.name(address)}, ${role},`;
+    if (!isKernelEntry(entry)) return this.run.world.tell(entry)?.text ?? '';
     switch (entry.kind) {
       case 'crashed': {
-        const { command } = this.chain(entry).at(-1)!.data;
-        const isClean = (command as { readonly do?: string } | undefined)?.do === 'stop';
+        const root = this.rootCause(entry);
+        const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
         const did = isClean ? 'shut down' : 'crashed';
         return isOwn ? `You ${did} ${name} ${when}.` : `${capital(name)} ${did} ${when}.`;
       }
@@ -181,24 +171,18 @@ export class Chronicle {
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
       case 'partitioned': {
-        const [small = []] = [...(data.sides as Address[][])].sort((one, other) => one.length - other.length);
+        const [small = []] = entry.data.sides.toSorted((one, other) => one.length - other.length);
         const apart = small.filter((one) => !/^(client|producer)/.test(one));
         const who = them(apart.length > 0 ? apart : small, this.name);
         return `${isOwn ? 'You split the network' : 'The network split'} ${when}: ${who} could no longer reach the others.`;
       }
       case 'linkCut': {
-        const [from, to] = [this.name(data.from), this.name(data.to)];
-        const way = data.bothWays === true ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        const [from, to] = [this.name(entry.data.from), this.name(entry.data.to)];
+        const way = entry.data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
         return isOwn ? `You broke the link ${way} ${when}.` : `The link ${way} broke ${when}.`;
       }
       default:
         return this.run.world.tell(entry)?.text ?? '';
     }
   }
-}
-
-function add<K>(lists: Map<K, TraceEntry[]>, key: K, entry: TraceEntry): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [entry]);
-  else list.push(entry);
 }

@@ -1,6 +1,6 @@
 import type { Simulation } from '../kernel/simulation.ts';
 import { microsOfMs, msOfMicros } from '../kernel/time.ts';
-import type { Json, Micros, TraceEntry } from '../kernel/types.ts';
+import type { EntryKind, EntryOf, Json, Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import { LiveStory } from './story.ts';
 
@@ -35,27 +35,31 @@ export type Caption = {
  * bag. So a busy stage, or a high speed, merges and thins out by itself. First it finds out what is so at this moment, as data, and
  * then says that and nothing else: tests hold each claim against the processes themselves.
  */
-export type Line<C extends Claim = Claim> = {
+export type Line<
+  W extends WorldTypes = WorldTypes,
+  Kind extends EntryKind<W> = EntryKind<W>,
+  C extends Claim = Claim,
+> = {
   readonly id: string;
   /** Kinds of entry. `opened` is heard once, at the instant where watching begins. */
-  readonly hears: readonly string[];
+  readonly hears: readonly Kind[];
   /** 0: not here · 1 and 2: colour, for quiet moments · 3: a step · 4: a turn · 5: an action, a fault, a clash. */
-  weight(entry: TraceEntry, story: LiveStory): number;
+  weight(entry: EntryOf<W, Kind>, story: LiveStory<W>): number;
   /** Undefined: nothing to say after all, because it is no longer true, or known. `told`: how many times it has spoken. */
-  claim(entries: readonly TraceEntry[], story: LiveStory, told: number): C | undefined;
+  claim(entries: readonly EntryOf<W, Kind>[], story: LiveStory<W>, told: number): C | undefined;
   say(claim: C, name: NameOf): string;
   /** Only what has the same key is told together. */
-  key?(entry: TraceEntry): string;
+  key?(entry: EntryOf<W, Kind>): string;
   /** Waits this long for more of its kind, in wall time. */
   readonly gatherMs?: number;
   /** Keeps what it could not tell yet: for what is counted, or stays true. */
   readonly keeps?: true;
   /** It speaks again only when this has doubled: 1, 2, 4, 8 … */
-  count?(story: LiveStory): number;
+  count?(story: LiveStory<W>): number;
   /** Figures that it speaks of: if the scenario's headline is among them, it goes first. */
   readonly figures?: readonly string[];
   /** For what lasts (a partition, a slow clock): whether it still holds at the opening, if it began before. */
-  lasts?(entry: TraceEntry, story: LiveStory): boolean;
+  lasts?(entry: EntryOf<W, Kind>, story: LiveStory<W>): boolean;
   readonly most?: number;
   /** It says for how long nobody led. */
   readonly isSilence?: true;
@@ -63,8 +67,20 @@ export type Line<C extends Claim = Claim> = {
   readonly isDeed?: true;
 };
 
-/** A line whose words can only say what its own claim holds. */
-export const line = <C extends Claim>(one: Line<C>): Line => one as unknown as Line;
+/** The entry that the commentator gives its lines once, at the instant where watching begins. */
+export type OpenedFact = Readonly<{ kind: 'opened' }>;
+
+/**
+ * Returns the function that defines a world's lines. It infers a line's entries from `hears`, and the argument of `say` from
+ * `claim`. The result is a line of any world: the commentator passes a line only what it asked for.
+ */
+export const createLineBuilder =
+  <W extends WorldTypes>() =>
+  <Kind extends EntryKind<W>, C extends Claim>(definition: Line<W, Kind, C>) =>
+    definition as unknown as Line;
+
+/** Defines a line for any world. */
+export const line = createLineBuilder<WorldTypes>();
 
 type Bag = {
   readonly line: Line;

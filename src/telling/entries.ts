@@ -1,4 +1,4 @@
-import type { Micros, TraceEntry } from '../kernel/types.ts';
+import type { EntryKind, EntryOf, Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import type { RecordedRun } from './chronicle.ts';
 import { moment, plainText } from './wording.ts';
 
@@ -8,5 +8,9 @@ export type Fault = { readonly atMicros: Micros; readonly because: string };
 /** "at 1.239 s". */
 export const at = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(moment(entry));
 
-export const all = ({ entries }: RecordedRun, kind: string): readonly TraceEntry[] =>
-  entries.filter((entry) => entry.kind === kind);
+/** The run's entries of one kind, oldest first. */
+export const all = <W extends WorldTypes, Kind extends EntryKind<W>>(
+  { entries }: RecordedRun<W>,
+  kind: Kind,
+): readonly EntryOf<W, Kind>[] =>
+  entries.filter((entry): entry is TraceEntry<W> & EntryOf<W, Kind> => entry.kind === kind);

@@ -1,16 +1,16 @@
 import { parseAddress } from '../kernel/addresses.ts';
-import type { Address, Json, TraceEntry } from '../kernel/types.ts';
+import type { Address, KernelEntry, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import { type Claim, type Line, line, type NameOf } from './commentator.ts';
 import type { LiveStory, Story } from './story.ts';
 import { capital, span, them } from './wording.ts';
 
 /** What a world adds: who has a rank that matters when it stops, and what stops with a crash. */
-export type Manner<More extends Claim = Claim> = {
+export type Manner<W extends WorldTypes = WorldTypes, More extends Claim = Claim> = {
   /** Whether it led when it crashed or was paused. */
-  wasLeader?(address: Address, story: LiveStory): boolean;
+  wasLeader?(address: Address, story: LiveStory<W>): boolean;
   crash?: {
     /** What stops with it. */
-    claim(address: Address, story: LiveStory): More | undefined;
+    claim(address: Address, story: LiveStory<W>): More | undefined;
     say(claim: More, name: NameOf): string;
   };
   /** Who comes back with what was on its disk: it matters to the story. */
@@ -24,8 +24,11 @@ const addressesOf = (entries: readonly TraceEntry[]) => [...new Set(entries.map(
  * Actions and faults, the same in all worlds. They go first, because somebody did them. Where the seed draws one after the other,
  * only those are told that stop somebody of rank, such as the leader.
  */
-export const faultLines = <More extends Claim>(manner: Manner<More>): readonly Line[] =>
-  linesIn(manner as unknown as Manner).map((one) => ({
+export const faultLines = <W extends WorldTypes, More extends Claim>(manner: Manner<W, More>): readonly Line[] =>
+  withPriority(manner as unknown as Manner);
+
+const withPriority = (manner: Manner): readonly Line[] =>
+  linesIn(manner).map((one) => ({
     ...one,
     isDeed: true,
     weight(entry, story) {
@@ -51,11 +54,11 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
       const [first] = who;
       if (first === undefined) return undefined;
       if (who.length > 1) return { who, isLeader: false, stops: undefined };
-      return { who, isLeader: wasLeader(first, story), stops: crash?.claim(first, story) as Json | undefined };
+      return { who, isLeader: wasLeader(first, story), stops: crash?.claim(first, story) };
     },
     say({ who, isLeader, stops }, name) {
       if (who.length > 1) return capital(`${them(who, name)} crash.`);
-      const more = stops === undefined ? '' : ` ${crash!.say(stops as Claim, name)}`;
+      const more = stops === undefined ? '' : ` ${crash!.say(stops, name)}`;
       return `${ranked(who[0]!, isLeader, name)} crashes.${more}`;
     },
   }),
@@ -92,7 +95,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     claim(entries, story) {
       const entry = entries.at(-1)!;
       if (!story.isInForce(entry)) return undefined;
-      const sides = (entry.data.sides as Address[][]).filter((side) => side.length > 0);
+      const sides = entry.data.sides.filter((side) => side.length > 0);
       // Where everybody is on one side, nothing is split.
       if (sides.length < 2) return undefined;
       const inOrder = sides.toSorted((a, b) => a.length - b.length);
@@ -119,8 +122,8 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
       // One action: what was cut at the same moment.
       const entries = all.filter(({ atMicros }) => atMicros === all.at(-1)!.atMicros);
       if (!entries.every((entry) => story.isInForce(entry))) return undefined;
-      const links = entries.map(({ data }) => ({ from: data.from as Address, to: data.to as Address }));
-      const bothWays = entries.every(({ data }) => data.bothWays === true);
+      const links = entries.map(({ data }) => ({ from: data.from, to: data.to }));
+      const bothWays = entries.every(({ data }) => data.bothWays);
       return { bothWays, cuts: starsOf(links, bothWays) };
     },
     say({ bothWays, cuts }, name) {
@@ -143,7 +146,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     claim(entries, story) {
       const count = entries.filter(({ data }) => {
         const cut = story.last('linkCut', (one) => one.data.id === data.id);
-        return cut !== undefined && story.isConnected(cut.data.from as Address, cut.data.to as Address);
+        return cut !== undefined && story.isConnected(cut.data.from, cut.data.to);
       }).length;
       return count === 0 ? undefined : { count };
     },
@@ -157,7 +160,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     claim(entries, story) {
       const entry = entries.findLast((one) => isLatest(one, story));
       if (entry === undefined) return undefined;
-      const { ratePpm = TRUE_RATE, offsetMs = 0 } = entry.data as { ratePpm?: number; offsetMs?: number };
+      const { ratePpm = TRUE_RATE, offsetMs = 0 } = entry.data;
       return { who: entry.address, ratePpm, offsetMs };
     },
     say({ who, ratePpm, offsetMs }, name) {
@@ -174,8 +177,9 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     lasts: ({ data }) => data.factor !== 1,
     claim(entries, story, told) {
       const entry = entries.findLast((one) => isLatest(one, story));
-      const factor = entry?.data.factor as number;
-      return entry === undefined || (factor === 1 && told === 0) ? undefined : { who: entry.address, factor };
+      if (entry === undefined) return undefined;
+      const { factor } = entry.data;
+      return factor === 1 && told === 0 ? undefined : { who: entry.address, factor };
     },
     say({ who, factor }, name) {
       if (factor === 1) return `${capital(name(who))} is as fast as before.`;
@@ -187,11 +191,11 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     hears: ['parameterChanged'],
     // What a process sets, such as an autoscaler, its world tells.
     weight: ({ address }) => (address === 'script' ? 5 : 0),
-    key: ({ data }) => String(data.name),
+    key: ({ data }) => data.name,
     claim(entries, story) {
       const entry = entries.at(-1)!;
       const text = story.world.tell(entry)?.text;
-      return text === undefined ? undefined : { name: entry.data.name as string, value: entry.data.value!, text };
+      return text === undefined ? undefined : { name: entry.data.name, value: entry.data.value, text };
     },
     say: ({ text }) => text,
   }),
@@ -201,7 +205,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     weight: ({ data }) => (data.reason === 'byHand' ? 5 : 0),
     claim(entries) {
       const { address: to, data } = entries.at(-1)!;
-      return { from: data.from as Address, to, kind: (data.message as { kind: string }).kind };
+      return { from: data.from, to, kind: data.message.kind };
     },
     say({ from, to, kind }, name) {
       const what = kind === 'request' || kind === 'reply' ? kind : 'message';
@@ -240,7 +244,7 @@ const isIn = ({ from, to }: Star, link: Link): boolean =>
 const isLatest = (entry: TraceEntry, story: LiveStory): boolean =>
   story.last(entry.kind, ({ address }) => address === entry.address) === entry;
 
-const isOff = ({ data }: TraceEntry): boolean =>
+const isOff = ({ data }: KernelEntry<'skewed'>): boolean =>
   (data.ratePpm ?? TRUE_RATE) !== TRUE_RATE || (data.offsetMs ?? 0) !== 0;
 
 /** "servers 1 and 5, with client 1,". */
@@ -254,5 +258,5 @@ function sideInWords(side: readonly Address[], name: NameOf): string {
 /** A stop is a command to the process, and then a crash that takes nothing with it. */
 export function isCleanStop({ causeId }: TraceEntry, story: Story): boolean {
   const given = story.last('commandGiven', ({ id }) => id === causeId);
-  return (given?.data.command as { do?: string } | undefined)?.do === 'stop';
+  return given?.data.command.do === 'stop';
 }

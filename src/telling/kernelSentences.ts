@@ -1,12 +1,11 @@
-import type { Message, TraceEntry } from '../kernel/types.ts';
+import { type DropReason, isKernelEntry } from '../kernel/trace.ts';
+import type { Json, KernelEntry, MessageOf, ParamName, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import { spoken } from '../scenarios/names.ts';
 import type { CastDescription, ParameterDescription, Sentence } from '../scenarios/types.ts';
 
 /*
  * What the kernel's own entries mean, in plain sentences: faults, the network, parameters. The same words in all worlds.
  */
-
-type Data = { readonly [field: string]: unknown };
 
 /** How a world speaks of a message that is gone. `about` follows the message's name: " about job 3". */
 export type DroppedMessage = {
@@ -16,12 +15,12 @@ export type DroppedMessage = {
   readonly itemId?: number | undefined;
 };
 
-type WorldNames = {
+type WorldNames<W extends WorldTypes = WorldTypes> = {
   readonly cast: readonly CastDescription[];
   readonly parameters: readonly ParameterDescription[];
-  readonly ofMessage: (message: Message, reason: string) => DroppedMessage;
+  readonly ofMessage: (message: MessageOf<W>, reason: DropReason) => DroppedMessage;
   /** What a new value means, where its label says little. */
-  readonly settings?: { readonly [parameter: string]: (value: unknown) => string | undefined };
+  readonly settings?: { readonly [Name in ParamName<W>]?: (value: W['params'][Name]) => string | undefined };
 };
 
 /** A sentence from its words: first letter and full stop are added. */
@@ -34,23 +33,22 @@ function capital(text: string): string {
 }
 
 /** A duration as people say it: "300 ms", "2.5 s". */
-export function seconds(ms: unknown): string {
-  const value = Number(ms);
-  return value < 1000 ? `${Math.round(value)} ms` : `${Math.round(value / 100) / 10} s`;
+export function seconds(value: unknown): string {
+  const ms = Number(value);
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
 }
 
 /** Tells the kernel's entries in the names and parameters of a world; undefined for what is not worth a row. */
-export function kernelSentences({
-  cast,
-  parameters,
-  ofMessage,
-  settings = {},
-}: WorldNames): (entry: TraceEntry) => Sentence | undefined {
+export function kernelSentences<W extends WorldTypes>(
+  names: WorldNames<W>,
+): (entry: TraceEntry) => Sentence | undefined {
+  // The entries come from the same world, so its callbacks get only its own messages and values.
+  const { cast, parameters, ofMessage, settings = {} } = names as unknown as WorldNames;
   const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
   const name = (address: unknown) => spoken({ cast }, String(address));
   const labelOf = (parameter: string) => described.get(parameter)?.label ?? parameter;
 
-  const setting = (parameter: string, value: unknown): string => {
+  const setting = (parameter: string, value: Json): string => {
     const counted = cast.find(({ countParameter }) => countParameter === parameter)?.label;
     if (counted !== undefined) return value === 1 ? `there is now 1 ${counted}` : `there are now ${value} ${counted}s`;
     return settings[parameter]?.(value) ?? `“${labelOf(parameter)}” is now ${words(parameter, value)}`;
@@ -58,8 +56,9 @@ export function kernelSentences({
 
   return (entry) => {
     const address = name(entry.address);
-    const data = entry.data as Data;
-    switch (entry.kind) {
+    if (!isKernelEntry(entry)) return undefined;
+    const { kind, data } = entry;
+    switch (kind) {
       case 'crashed':
         return say('trouble', `${address} crashes`);
       case 'restarted':
@@ -81,18 +80,18 @@ export function kernelSentences({
           data.factor === 1 ? 'milestone' : 'trouble',
           data.factor === 1
             ? `${address} works at its usual pace again`
-            : `${address} works ${String(data.factor)} times slower`,
+            : `${address} works ${data.factor} times slower`,
         );
       case 'parameterChanged':
-        return say('action', setting(String(data.name), data.value));
+        return say('action', setting(data.name, data.value));
       case 'partitioned':
-        return say('trouble', splitInWords(data.sides as readonly (readonly string[])[], name));
+        return say('trouble', splitInWords(data.sides, name));
       case 'healed':
         return say('milestone', 'the network is connected again');
       case 'linkCut':
         return say(
           'trouble',
-          data.bothWays === true
+          data.bothWays
             ? `${name(data.from)} and ${name(data.to)} cannot reach each other`
             : `${name(data.from)} cannot reach ${name(data.to)}`,
         );
@@ -100,17 +99,17 @@ export function kernelSentences({
         return say('milestone', 'the link works again');
       case 'linkSlowed': {
         const [from, to] = [name(data.from), name(data.to)];
-        const way = data.bothWays === true ? `between ${from} and ${to}` : `from ${from} to ${to}`;
-        return say('trouble', `messages ${way} take ${seconds(Number(data.byMicros) / 1000)} longer`);
+        const way = data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        return say('trouble', `messages ${way} take ${seconds(data.byMicros / 1000)} longer`);
       }
       case 'messageAwaited':
         return say('action', awaited(data));
       case 'messageNotAwaited':
         return say('action', 'the next message is delivered normally after all');
       case 'messageDelayed':
-        return say('trouble', `a message to ${address} is delayed by ${seconds(Number(data.byMicros) / 1000)}`);
+        return say('trouble', `a message to ${address} is delayed by ${seconds(data.byMicros / 1000)}`);
       case 'messageDropped':
-        return dropped(entry, data);
+        return dropped(entry.address, data);
       case 'commandMissed':
         return say('action', `nothing happens: ${name(data.reason)}`);
       default:
@@ -119,16 +118,16 @@ export function kernelSentences({
   };
 
   /** A parameter's value as its control shows it. */
-  function words(name: unknown, value: unknown): string {
-    const parameter = described.get(String(name));
+  function words(name: string, value: Json): string {
+    const parameter = described.get(name);
     if (parameter?.kind === 'choice') {
       const chosen = parameter.choices.find((choice) => choice.value === value);
       return chosen === undefined ? String(value) : `“${chosen.label}”`;
     }
     if (parameter?.kind === 'boolean') return value === true ? 'yes' : 'no';
-    if (parameter?.kind === 'numbers') return (value as readonly number[]).join(', ') || 'none';
-    if (parameter?.kind === 'number') {
-      const word = parameter.words?.[Number(value)];
+    if (Array.isArray(value)) return value.join(', ') || 'none';
+    if (parameter?.kind === 'number' && typeof value === 'number') {
+      const word = parameter.words?.[value];
       if (word !== undefined) return `“${word}”`;
       if (parameter.unit === 'ms') return seconds(value);
       if (parameter.unit === 'perSecond') return `${String(value)} a second`;
@@ -136,20 +135,20 @@ export function kernelSentences({
     return String(value);
   }
 
-  function awaited(data: Data): string {
-    const about = data.messageKind === undefined ? '' : ` (${String(data.messageKind)})`;
+  function awaited(data: KernelEntry<'messageAwaited'>['data']): string {
+    const about = data.messageKind === undefined ? '' : ` (${data.messageKind})`;
     const from = data.from === undefined ? '' : ` from ${name(data.from)}`;
     const to = data.to === undefined ? '' : ` to ${name(data.to)}`;
-    const fate = data.byMicros === undefined ? 'lost' : `${seconds(Number(data.byMicros) / 1000)} late`;
+    const fate = data.byMicros === undefined ? 'lost' : `${seconds(data.byMicros / 1000)} late`;
     return `the next message${about}${from}${to} will be ${fate}`;
   }
 
-  function dropped(entry: TraceEntry, data: Data): Sentence {
-    const reason = DROP_REASONS[String(data.reason)] ?? String(data.reason);
-    const { level, words: kind, about, itemId } = ofMessage(data.message as Message, String(data.reason));
+  function dropped(to: string, data: KernelEntry<'messageDropped'>['data']): Sentence {
+    const reason = DROP_REASONS[data.reason];
+    const { level, words: kind, about, itemId } = ofMessage(data.message, data.reason);
     return say(
       level,
-      `a message (${kind})${about} from ${name(data.from)} to ${name(entry.address)} does not arrive: ${reason}`,
+      `a message (${kind})${about} from ${name(data.from)} to ${name(to)} does not arrive: ${reason}`,
       itemId,
     );
   }
@@ -167,7 +166,7 @@ function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words[words.length - 1]}`;
 }
 
-const DROP_REASONS: { readonly [reason: string]: string } = {
+const DROP_REASONS: Readonly<Record<DropReason, string>> = {
   lost: 'lost on the way',
   recipientDown: 'its recipient is down',
   noSuchRecipient: 'its recipient has left',

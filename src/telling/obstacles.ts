@@ -1,14 +1,21 @@
+import type { KernelCommand } from '../kernel/kernelCommand.ts';
 import { blockedBy } from '../kernel/network.ts';
-import type { Address, Command, Json, TraceEntry } from '../kernel/types.ts';
+import type { Address, KernelEntry, WorldTypes } from '../kernel/types.ts';
 import type { Because, Chronicle } from './chronicle.ts';
 import type { Remedy } from './why.ts';
 
 /** What is in somebody's way at the end of a run, and the command that ends it. */
-export type Obstacle = Because & { readonly act: Command; readonly label: string };
+export type Obstacle = Because & {
+  readonly act: Extract<KernelCommand, { do: 'restart' | 'resume' | 'heal' | 'mend' }>;
+  readonly label: string;
+};
 
 /** Somebody is down or paused, or the network is split or broken: how to end that. */
-export function obstacle(fault: TraceEntry, run: Chronicle): Obstacle {
-  const { address, data } = fault;
+export function obstacle(
+  fault: KernelEntry<'crashed' | 'paused' | 'partitioned' | 'linkCut'>,
+  run: Chronicle,
+): Obstacle {
+  const { address } = fault;
   const is = run.fault(fault);
   switch (fault.kind) {
     case 'crashed':
@@ -17,9 +24,9 @@ export function obstacle(fault: TraceEntry, run: Chronicle): Obstacle {
       return { ...is, act: { do: 'resume', target: address }, label: `Resume ${run.name(address)}` };
     case 'partitioned':
       return { ...is, act: { do: 'heal' }, label: 'Heal the network' };
-    default: {
-      const { from, to, bothWays } = data as { [end: string]: Json };
-      return { ...is, act: { do: 'mend', from: from!, to: to!, bothWays: bothWays! }, label: 'Restore the link' };
+    case 'linkCut': {
+      const { from, to, bothWays } = fault.data;
+      return { ...is, act: { do: 'mend', from, to, bothWays }, label: 'Restore the link' };
     }
   }
 }
@@ -44,5 +51,10 @@ export function apart(one: Address, other: Address, run: Chronicle): Obstacle | 
 export const hindrance = (who: Address, of: Address, run: Chronicle): Obstacle | undefined =>
   isOut(of, run) ?? apart(who, of, run);
 
-/** To end what is in the way. */
-export const ending = ({ act, label }: Obstacle, proves: Remedy['proves']): Remedy => ({ act, label, proves });
+/** A remedy that ends an obstacle. Its command is the kernel's, so it fits any world that has what `proves` reads. */
+export type ObstacleRemedy<W extends WorldTypes> = Pick<Obstacle, 'act' | 'label'> & Pick<Remedy<W>, 'proves'>;
+
+export const ending = <W extends WorldTypes>(
+  { act, label }: Obstacle,
+  proves: Remedy<W>['proves'],
+): ObstacleRemedy<W> => ({ act, label, proves });

@@ -1,4 +1,4 @@
-import type { Micros, TraceEntry } from '../kernel/types.ts';
+import type { Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import type { Scenario, SideName } from '../scenarios/types.ts';
 import { type Caption, mostlyReadMs, readingMs, TICK_MS } from './commentator.ts';
 
@@ -13,9 +13,9 @@ const DIFFERENCE = { line: 'difference', weight: 6 };
 const PATIENT: { readonly [line: string]: number } = { difference: 3_000, parameterChanged: 3_000 };
 
 /** What both sides decided about the same thing, one way here and another way there. */
-export type Difference = (
-  first: readonly TraceEntry[],
-  second: readonly TraceEntry[],
+export type Difference<W extends WorldTypes = WorldTypes> = (
+  first: readonly TraceEntry<W>[],
+  second: readonly TraceEntry<W>[],
   name: (address: unknown) => string,
 ) => readonly { readonly atMicros: Micros; tell(first: string, second: string): string }[];
 

@@ -1,10 +1,10 @@
 import { areConnected } from '../kernel/network.ts';
 import { microsOfMs, msOfMicros } from '../kernel/time.ts';
-import type { Address, Micros, Parameters, Rule, TraceEntry, WorldView } from '../kernel/types.ts';
+import { isKind } from '../kernel/trace.ts';
+import type { Address, Micros, Rule, TraceEntry, WorldTypes, WorldView } from '../kernel/types.ts';
 import { spoken } from '../scenarios/names.ts';
-import type { Scenario, World } from '../scenarios/types.ts';
-
-type Where = (entry: TraceEntry) => boolean;
+import type { Scenario, ScenarioOf, World } from '../scenarios/types.ts';
+import { EntryIndex } from './entryIndex.ts';
 
 /** Messages, timers and the like carry no story of their own: they cause what is worth telling. */
 const TRIGGERS: ReadonlySet<string> = new Set([
@@ -21,14 +21,13 @@ const FAULTS: ReadonlySet<string> = new Set([
 const FEW_FAULTS = 2;
 
 /** What has happened so far, findable by kind, newest last. Nothing in it is later than `nowMs`. */
-export class Story {
+export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   nowMs = 0;
-  parameters: Parameters;
+  parameters: W['params'];
   /** What the network does to messages now, as the kernel has it. */
   rules: readonly Rule[] = [];
-  private readonly byKind = new Map<string, TraceEntry[]>();
-  private readonly triggers: TraceEntry[] = [];
-  private readonly triggerOf = new Map<number, TraceEntry>();
+  private readonly triggers: TraceEntry<W>[] = [];
+  private readonly triggerOf = new Map<number, TraceEntry<W>>();
   private readonly subjects: readonly string[];
   private readonly scripted: ReadonlySet<Micros>;
   /** Commands that the seed drew, and the faults that they brought: which one it was. */
@@ -36,22 +35,23 @@ export class Story {
   private draws = 0;
 
   constructor(
-    readonly scenario: Scenario,
+    readonly scenario: ScenarioOf<W>,
     readonly world: World,
   ) {
+    super();
     this.parameters = scenario.parameters;
     this.subjects = subjectsOf(scenario);
     this.scripted = new Set(scenario.script.map(({ atMs }) => microsOfMs(atMs)));
   }
 
-  hear(entry: TraceEntry): void {
+  hear(entry: TraceEntry<W>): void {
     this.nowMs = msOf(entry);
     if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros)) this.drawn.set(entry.id, ++this.draws);
     // The end of a pause is caused by the pause.
     if (FAULTS.has(entry.kind) && this.drawn.has(entry.causeId))
       this.drawn.set(entry.id, this.drawn.get(entry.causeId)!);
-    if (entry.kind === 'parameterChanged')
-      this.parameters = { ...this.parameters, [entry.data.name as string]: entry.data.value! };
+    if (isKind(entry, 'parameterChanged'))
+      this.parameters = { ...this.parameters, [entry.data.name]: entry.data.value };
     this.rules = rulesAfter(this.rules, entry);
     if (TRIGGERS.has(entry.kind)) {
       this.triggers.push(entry);
@@ -60,9 +60,7 @@ export class Story {
     }
     const trigger = this.triggers.findLast(({ id }) => id === entry.causeId);
     if (trigger !== undefined) this.triggerOf.set(entry.id, trigger);
-    const list = this.byKind.get(entry.kind);
-    if (list === undefined) this.byKind.set(entry.kind, [entry]);
-    else list.push(entry);
+    this.add(entry);
   }
 
   /** Whether the scenario's question speaks of it by name: "job 4", "server 5". */
@@ -83,23 +81,8 @@ export class Story {
   }
 
   /** The message or the timer that made a process note this. */
-  trigger({ id }: TraceEntry): TraceEntry | undefined {
+  trigger({ id }: TraceEntry): TraceEntry<W> | undefined {
     return this.triggerOf.get(id);
-  }
-
-  all(kind: string, where?: Where): readonly TraceEntry[] {
-    const list = this.byKind.get(kind) ?? [];
-    return where === undefined ? list : list.filter(where);
-  }
-
-  /** The newest entry of these kinds. */
-  last(kinds: string | readonly string[], where: Where = () => true): TraceEntry | undefined {
-    let found: TraceEntry | undefined;
-    for (const kind of typeof kinds === 'string' ? [kinds] : kinds) {
-      const one = this.byKind.get(kind)?.findLast(where);
-      if (one !== undefined && (found === undefined || one.id > found.id)) found = one;
-    }
-    return found;
   }
 
   body(of: Address): 'up' | 'paused' | 'crashed' {
@@ -126,11 +109,11 @@ export class Story {
 }
 
 /** A story that is told while the run stands at its last moment: what is so now is read from the processes themselves. */
-export class LiveStory extends Story {
+export class LiveStory<W extends WorldTypes = WorldTypes> extends Story<W> {
   constructor(
-    scenario: Scenario,
+    scenario: ScenarioOf<W>,
     world: World,
-    readonly view: WorldView,
+    readonly view: WorldView<W>,
   ) {
     super(scenario, world);
   }
@@ -144,16 +127,11 @@ function subjectsOf({ question = '', watch = '' }: Scenario): readonly string[] 
   return named.map(([, kind, number]) => `${/photo/i.test(kind!) ? 'job' : kind!.toLowerCase()}-${number}`);
 }
 
-const RULE_KINDS: { readonly [entry: string]: Rule['kind'] } = {
-  partitioned: 'partition',
-  linkCut: 'cut',
-  linkSlowed: 'slowLink',
-};
-
-/** The entry of a rule holds all of it. */
-function rulesAfter(rules: readonly Rule[], { kind, data }: TraceEntry): readonly Rule[] {
-  const kindOfRule = RULE_KINDS[kind];
-  if (kindOfRule === undefined && kind !== 'healed' && kind !== 'linkMended') return rules;
-  const others = rules.filter(({ id }) => id !== data.id);
-  return kindOfRule === undefined ? others : [...others, { ...data, kind: kindOfRule } as unknown as Rule];
+/** The network's rules after an entry. The entry of a rule holds all of it. */
+function rulesAfter(rules: readonly Rule[], entry: TraceEntry): readonly Rule[] {
+  const others = () => rules.filter(({ id }) => id !== entry.data.id);
+  if (isKind(entry, 'partitioned')) return [...others(), { ...entry.data, kind: 'partition' }];
+  if (isKind(entry, 'linkCut')) return [...others(), { ...entry.data, kind: 'cut' }];
+  if (isKind(entry, 'linkSlowed')) return [...others(), { ...entry.data, kind: 'slowLink' }];
+  return entry.kind === 'healed' || entry.kind === 'linkMended' ? others() : rules;
 }

@@ -1,4 +1,13 @@
-import type { Address, Command, Micros, Parameters, TraceEntry } from '../kernel/types.ts';
+import type {
+  Address,
+  CommandOf,
+  EntryKind,
+  EntryOf,
+  Micros,
+  ParamOverrides,
+  TraceEntry,
+  WorldTypes,
+} from '../kernel/types.ts';
 import { type Because, type Broken, because, Chronicle, type RecordedRun, type Silence } from './chronicle.ts';
 import { plainText } from './wording.ts';
 
@@ -21,40 +30,42 @@ export type Question = {
 };
 
 /** Settings that would have prevented it, or what can be done about it now. */
-export type Cure =
-  | { readonly set: Parameters; readonly act?: undefined }
-  | { readonly act: Command; readonly set?: undefined };
+export type Cure<W extends WorldTypes = WorldTypes> =
+  | { readonly set: ParamOverrides<W>; readonly act?: undefined }
+  | { readonly act: CommandOf<W>; readonly set?: undefined };
 
 /** What may help. It is named only if a second run, with the same seed, shows that it does. */
-export type Remedy = Cure & {
+export type Remedy<W extends WorldTypes = WorldTypes> = Cure<W> & {
   /** Names the other run beside this one, "With backoff", or what is done: "Restart server 1". */
   readonly label: string;
   /**
    * What the second run shows; undefined if it does not help there, or if the situation never came about. `asItIs`: the run that
    * was asked about, as long as the other one.
    */
-  proves(other: Chronicle, asItIs: () => Chronicle): string | undefined;
+  proves(other: Chronicle<W>, asItIs: () => Chronicle<W>): string | undefined;
 };
 
-export type Reason = {
+export type Reason<W extends WorldTypes = WorldTypes> = {
   /** "Why did nobody lead?" */
   readonly question: string;
   /** The nearest reason first, then what began it. */
   readonly because: readonly (Because | undefined)[];
-  readonly remedies?: readonly Remedy[];
+  readonly remedies?: readonly Remedy<W>[];
 };
 
 /** What a world can explain. */
-export type Reasons = {
+export type Reasons<W extends WorldTypes = WorldTypes> = {
   /** By kind of entry. Where one event led to several, the first of these kinds says most. */
-  readonly entry: { readonly [kind: string]: (entry: TraceEntry, run: Chronicle) => Reason | undefined };
+  readonly entry: {
+    readonly [Kind in EntryKind<W>]?: (entry: EntryOf<W, Kind>, run: Chronicle<W>) => Reason<W> | undefined;
+  };
   /** What became of a job, or what it waits for. */
-  job?(jobId: number, run: Chronicle): Reason | undefined;
+  job?(jobId: number, run: Chronicle<W>): Reason<W> | undefined;
   /** What a process waits for, or why it stands as it does. */
-  address?(address: Address, run: Chronicle, atMicros: Micros): Reason | undefined;
-  noLeader?(run: Chronicle, atMicros: Micros): Reason | undefined;
+  address?(address: Address, run: Chronicle<W>, atMicros: Micros): Reason<W> | undefined;
+  noLeader?(run: Chronicle<W>, atMicros: Micros): Reason<W> | undefined;
   /** Why a promise is broken, where the entry that broke it does not say enough. */
-  promise?(broken: Broken, run: Chronicle): Pick<Reason, 'because'> | undefined;
+  promise?(broken: Broken, run: Chronicle<W>): Pick<Reason, 'because'> | undefined;
 };
 
 export type Step = { readonly text: string; readonly entryIds: readonly number[]; readonly silence?: Silence };
@@ -137,7 +148,7 @@ function ofEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | 
     const here = [link, ...run.notes(link)];
     for (const [kind, reasonFor] of Object.entries(reasons.entry))
       for (const one of here) {
-        const reason = one.kind === kind ? reasonFor(one, run) : undefined;
+        const reason = one.kind === kind ? reasonFor?.(one, run) : undefined;
         if (reason !== undefined) return reason;
       }
   }

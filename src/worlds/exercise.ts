@@ -1,4 +1,4 @@
-import type { Json, Parameters } from '../kernel/types.ts';
+import type { Json, ParamOverrides, WorldTypes } from '../kernel/types.ts';
 import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
@@ -13,28 +13,28 @@ export type Version = {
 };
 
 /** A run in which the rule has to prove itself: a library scenario with what it has otherwise. */
-export type Situation = {
+export type Situation<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "The photo store is down". */
   readonly label: string;
   readonly preset: string;
   readonly untilMs: number;
-  readonly parameters?: Parameters;
-  readonly script?: readonly ScenarioEntry[];
+  readonly parameters?: ParamOverrides<W>;
+  readonly script?: readonly ScenarioEntry<W>[];
   readonly start?: Json;
   /** What varies with the seed when the rule is tried many times. */
-  readonly rough?: Parameters;
+  readonly rough?: ParamOverrides<W>;
   /** Random faults, other ones for each seed. */
   readonly faults?: FaultMix;
 };
 
 /** Something that the rule must achieve, in one or several situations. */
-export type Check = {
+export type Check<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "Every job survives the outage". */
   readonly title: string;
   readonly situations: readonly string[];
-  judge(run: RecordedRun): Fault | undefined;
+  judge(run: RecordedRun<W>): Fault | undefined;
 };
 
 /** Something that a learner's code can use, as an editor completes it. */
@@ -51,7 +51,7 @@ export type Word = {
 export type GeneratedRule = { readonly code: string; readonly csharp: readonly string[] };
 
 /** One function of a few lines that a learner writes, and that everybody on the stage then uses. */
-export type Exercise = {
+export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** 1 to 4. */
   readonly workshop: number;
@@ -70,18 +70,18 @@ export type Exercise = {
   readonly lesson?: string;
   readonly starter: Version;
   /** The rule that does the same as these settings: the way from sliders to code. */
-  ruleOf?(settings: Parameters): GeneratedRule;
+  ruleOf?(settings: W['params']): GeneratedRule;
   readonly solution: Version;
   readonly wrong: readonly Version[];
   /** Ids of the four versions that a phone shows, in the order of the cards A to D. Only the solution keeps every promise. */
   readonly four: readonly [string, string, string, string];
-  readonly situations: readonly Situation[];
-  readonly checks: readonly Check[];
+  readonly situations: readonly Situation<W>[];
+  readonly checks: readonly Check<W>[];
   /**
    * What the attack adds: an ordinary situation with random faults, and what must hold there. A fault that no rule survives would
    * prove nothing, so each exercise has its own.
    */
-  readonly randomFaults: { readonly situation: Situation; readonly check: Check };
+  readonly randomFaults: { readonly situation: Situation<W>; readonly check: Check<W> };
   readonly hints: readonly Hint[];
 };
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { doneJobs } from '../../src/jobs/doneJobs.ts';
+import type { JobsWorld } from '../../src/jobs/world.ts';
 import type { WorldView } from '../../src/kernel/types.ts';
 
 test('a job that is done says how many times it was done, and how many duplicates were ignored', () => {
@@ -9,7 +10,9 @@ test('a job that is done says how many times it was done, and how many duplicate
     { itemId: 3, by: 'worker-1', times: 2, recognised: 3 },
   ];
   const ledger = new Map(recent.map((row) => [row.itemId, row]));
-  const view = { process: () => ({ data: { ledger, recent } }) } as unknown as WorldView;
+  const view = {
+    process: () => ({ kind: 'result-store', data: { ledger, recent } }),
+  } as unknown as WorldView<JobsWorld>;
   expect(doneJobs(view)).toEqual({
     title: 'Done',
     count: 3,

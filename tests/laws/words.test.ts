@@ -15,7 +15,10 @@ const PLAIN: readonly (readonly [instead: string, phrase: RegExp])[] = [
   ['so', /\b(?:Thus|Hence)\b/],
 ];
 
-const texts = everySentence('src').filter(({ where }) => !where.startsWith('src/lessons/glossary.ts'));
+// Comments are for developers, and use the industry's terms.
+const texts = everySentence('src').filter(
+  ({ where, isComment }) => !isComment && !where.startsWith('src/lessons/glossary.ts'),
+);
 const found = (phrase: RegExp, among: readonly Text[]) =>
   among.flatMap(({ where, text }) => {
     const match = phrase.exec(text);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ProducerData } from '../../src/jobs/producer.machine.ts';
-import type { ResultStoreData } from '../../src/jobs/resultStore.machine.ts';
+import type { ProducerData } from '../../src/jobs/producer.ts';
+import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
 import { microsOfMs } from '../../src/kernel/time.ts';
 import type { WorldView } from '../../src/kernel/types.ts';
 import type {

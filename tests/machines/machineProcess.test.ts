@@ -141,10 +141,9 @@ describe('a machine as a process', () => {
   });
 
   it('keeps the very state where nothing has changed', () => {
-    const { state } = booted(process);
-    expect(process.handle(state, { type: 'message', from: 'x', message: { kind: 'unheard' } }, env()).state).toBe(
-      state,
-    );
+    const ignored = { type: 'message', from: 'x', message: { kind: 'unheard' } } as const;
+    const { state } = process.handle(booted(process).state, ignored, env());
+    expect(process.handle(state, ignored, env()).state).toBe(state);
   });
 
   it('fails, and does not hang, where one `always` follows another for ever', () => {

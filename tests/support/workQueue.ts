@@ -1,4 +1,4 @@
-import type { ResultStoreData } from '../../src/jobs/resultStore.machine.ts';
+import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
 import { defaultsOf } from '../../src/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../src/scenarios/types.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';

@@ -1,6 +1,6 @@
 import { createSimulation, type Simulation } from '../../kernel/simulation.ts';
 import { microsOfMs } from '../../kernel/time.ts';
-import type { Fold, Json, Micros } from '../../kernel/types.ts';
+import type { Fold, Micros } from '../../kernel/types.ts';
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
@@ -42,7 +42,7 @@ const usefulWork = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => 
   hears: [kind],
   start: 0,
   step: (count, entry) => {
-    const isUseful = Object.entries(data).every(([field, value]: [string, Json]) => entry.data[field] === value);
+    const isUseful = Object.entries(data).every(([field, value]) => entry.data[field] === value);
     return isUseful ? count + 1 : count;
   },
 });

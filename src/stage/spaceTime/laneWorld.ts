@@ -1,4 +1,4 @@
-import type { Address, ProcessView } from '../../kernel/types.ts';
+import type { Address, ProcessView, WorldTypes } from '../../kernel/types.ts';
 import type { Tone } from '../pen.ts';
 import type { Face } from '../picture.ts';
 import type { StageWorld } from '../stageWorld.ts';
@@ -14,11 +14,11 @@ export type Standing = {
 };
 
 /** How a world describes its lanes. */
-export type LaneDescription = {
+export type LaneDescription<W extends WorldTypes = WorldTypes> = {
   /** What a lane is called where there is little room: "S1". */
   shortName(address: Address): string;
   /** What a process that is up is now, if that is worth a band. It is asked again when the process has noted something. */
-  standing(process: ProcessView): Standing | undefined;
+  standing(process: ProcessView<W>): Standing | undefined;
   /** What the signs of messages mean. */
   readonly legend: readonly { readonly face: Face; readonly says: string }[];
   /** Words on the bands and above the picture that not everybody knows. */

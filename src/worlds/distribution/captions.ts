@@ -1,6 +1,6 @@
 import { parseAddress } from '../../kernel/addresses.ts';
 import { areConnected } from '../../kernel/network.ts';
-import type { Address, TraceEntry } from '../../kernel/types.ts';
+import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
 import { type Line, line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
@@ -93,7 +93,7 @@ const longestWait = (entries: readonly TraceEntry[], story: Story): TraceEntry =
 
 /** What may be said of shared work. */
 export const lines: readonly Line[] = [
-  ...faultLines<{ readonly stops: 'dispatching' | 'itsJobs' | 'nothing' }>({
+  ...faultLines<WorldTypes, { readonly stops: 'dispatching' | 'itsJobs' | 'nothing' }>({
     crash: {
       claim(address, story) {
         if (address === DISPATCHER) return { stops: 'dispatching' };

@@ -1,5 +1,5 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import type { Address, TraceEntry } from '../../kernel/types.ts';
+import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
 import { type Line, line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
@@ -54,7 +54,7 @@ function gapBefore(entry: TraceEntry, story: Story): number | undefined {
 
 /** What may be said of an election with a lock service. */
 export const lines: readonly Line[] = [
-  ...faultLines<{ readonly assigning: number }>({
+  ...faultLines<WorldTypes, { readonly assigning: number }>({
     wasLeader,
     crash: {
       claim: (address, story) => (wasLeader(address, story) && !isAssigning(story) ? { assigning: 0 } : undefined),

@@ -10,7 +10,7 @@ import {
   SHOWN_MOST,
   storedFace,
 } from '../../jobs/readings.ts';
-import type { ResultStoreData } from '../../jobs/resultStore.machine.ts';
+import type { ResultStoreData } from '../../jobs/resultStore.ts';
 import { parseAddress } from '../../kernel/addresses.ts';
 import { instantOf } from '../../kernel/clock.ts';
 import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
@@ -74,7 +74,7 @@ export const stage: StageWorld = {
     });
   },
 
-  faceOf(message, from, view): Face {
+  faceOf(message, _from, view): Face {
     const job = { id: (message.jobId ?? message.itemId) as number };
     const label = String(message.token);
     const hue = typeof message.token === 'number' ? hueOfTerm(message.token) : undefined;
@@ -89,7 +89,7 @@ export const stage: StageWorld = {
           ? { form: 'dot', hue, isHollow: true, isCourtesy: true }
           : { form: 'card', job, label, hue, isRefused: true };
       case 'stored':
-        return storedFace(message, from, view);
+        return storedFace(message, view);
       case 'assignment':
       case 'store':
         return { form: 'card', job };

@@ -1,5 +1,5 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import type { Address, TraceEntry } from '../../kernel/types.ts';
+import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
 import { type Line, line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
@@ -128,7 +128,7 @@ function howLost(ids: readonly number[], lostBy: Address, story: LiveStory) {
 
 /** What may be said of a work queue. `jobLost` comes from the book of all jobs: no process notes that a job is gone. */
 export const lines: readonly Line[] = [
-  ...faultLines<{ readonly job?: number; readonly more?: readonly number[] }>({
+  ...faultLines<WorldTypes, { readonly job?: number; readonly more?: readonly number[] }>({
     crash: {
       claim(address, story) {
         if (address === BROKER) return {};

@@ -1,6 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
-import type { ProducerData } from '../../../jobs/producer.machine.ts';
-import type { ResultStoreData } from '../../../jobs/resultStore.machine.ts';
+import type { ProducerData } from '../../../jobs/producer.ts';
+import type { ResultStoreData } from '../../../jobs/resultStore.ts';
 import { spokenAddress } from '../../../kernel/addresses.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';

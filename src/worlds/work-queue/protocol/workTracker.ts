@@ -1,6 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
-import type { ProducerData } from '../../../jobs/producer.machine.ts';
-import type { ResultStoreData } from '../../../jobs/resultStore.machine.ts';
+import type { ProducerData } from '../../../jobs/producer.ts';
+import type { ResultStoreData } from '../../../jobs/resultStore.ts';
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';

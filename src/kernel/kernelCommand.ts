@@ -1,0 +1,51 @@
+import type { Command, Parameters } from './values.ts';
+
+type SetCommand<P extends Parameters> = {
+  [Name in keyof P & string]: Readonly<{ do: 'set'; parameter: Name; value: P[Name] }>;
+}[keyof P & string];
+
+type Link = { from: string; to: string; bothWays?: boolean };
+
+/** Either the id of a `messageSent` entry, or a filter for the next message. */
+type MessageSelector = { message?: number; kind?: string; from?: string; to?: string };
+
+/** The commands of every world. Targets and link ends are addresses or roles. `scenarios/commands.ts` validates the fields. */
+export type KernelCommand<P extends Parameters = Parameters> =
+  | SetCommand<P>
+  | Readonly<
+      | { do: 'crash'; target: string }
+      | { do: 'restart'; target: string }
+      | { do: 'wipeDisk'; target: string }
+      | { do: 'pause'; target: string; forMs?: number }
+      | { do: 'resume'; target: string }
+      | { do: 'skew'; target: string; offsetMs?: number; ratePpm?: number }
+      | { do: 'slow'; target: string; factor: number; forMs?: number }
+      | { do: 'partition'; sides: readonly (readonly string[])[]; id?: string }
+      | { do: 'heal'; id?: string }
+      | ({ do: 'cut' } & Link)
+      | ({ do: 'slowLink'; byMs: number } & Link)
+      | ({ do: 'mend' } & Link)
+      | ({ do: 'drop' } & MessageSelector)
+      | ({ do: 'delay'; byMs: number } & MessageSelector)
+    >;
+
+const KERNEL_VERBS: ReadonlySet<string> = new Set<KernelCommand['do']>([
+  'set',
+  'crash',
+  'restart',
+  'wipeDisk',
+  'pause',
+  'resume',
+  'skew',
+  'slow',
+  'partition',
+  'heal',
+  'cut',
+  'slowLink',
+  'mend',
+  'drop',
+  'delay',
+]);
+
+/** Only for validated commands: it checks the verb, not the fields. */
+export const isKernelCommand = (command: Command): command is KernelCommand => KERNEL_VERBS.has(command.do);

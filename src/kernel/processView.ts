@@ -1,0 +1,55 @@
+import type { Address, Json, Micros } from './values.ts';
+
+/** A transition between two states, named by their paths. `event` is empty for an eventless (`always`) transition. */
+export type StateTransition = {
+  readonly from: string;
+  readonly to: string;
+  readonly event: string;
+  readonly description: string | undefined;
+};
+
+export type ProcessStatus = 'up' | 'paused' | 'crashed';
+
+/**
+ * What a clock reads, and what its machine has counted, at the true instant `anchorMicros`. From there on both go on at
+ * `ratePpm`, in parts per million (1,000,000 = true). Setting the clock changes the reading alone.
+ */
+export type Clock = {
+  readonly anchorMicros: Micros;
+  readonly readingMicros: Micros;
+  readonly elapsedMicros: Micros;
+  readonly ratePpm: number;
+};
+
+/** A timer that runs; all instants are true simulated time. */
+export type RunningTimer = {
+  readonly name: string;
+  readonly startedMicros: Micros;
+  readonly dueMicros: Micros;
+  readonly work: boolean;
+};
+
+/** A read-only view of a process. */
+export type ProcessOfKind<Kind = string, Data = unknown, Disk = unknown> = {
+  readonly address: Address;
+  /** The part of the cast: `worker`, `broker`. */
+  readonly kind: Kind;
+  readonly status: ProcessStatus;
+  /** The state's name, e.g. `processing`; the last one before the crash while crashed. */
+  readonly state: string;
+  /** Undefined while it is crashed. */
+  readonly data: Data | undefined;
+  /** Undefined until its first write. */
+  readonly disk: Disk | undefined;
+  /** The transitions that its latest event took. */
+  readonly lastTransitions?: readonly StateTransition[] | undefined;
+  readonly clock: Clock;
+  readonly timers: readonly RunningTimer[];
+  /** Messages and timers that wait because it is paused. */
+  readonly heldCount: number;
+  readonly pausedUntilMicros: Micros | undefined;
+  /** When its status last changed. */
+  readonly statusSinceMicros: Micros;
+  readonly slowFactor: number;
+  inspect(): Json;
+};

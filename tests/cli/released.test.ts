@@ -1,14 +1,41 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { main as live } from '../../src/cli/live/main.ts';
+import { main as servePage } from '../../src/cli/live/page.ts';
+import { main as watch } from '../../src/cli/live/watch.ts';
+import { getQuestionFields } from '../support/exerciseQuestions.ts';
+import { missingIn, readReleases } from '../support/releasedNames.ts';
 import { type Came, runLine } from '../support/terminalLine.ts';
 
 /* Command lines as scripts have them, from the lists of released names: each option counts, and exit status and names stay. */
 
-const FOLDER = join(import.meta.dirname, '../released');
+type Released = {
+  readonly terminal: { readonly [line: string]: Came };
+  /** Command lines that start a server, with every option. */
+  readonly servers?: readonly string[];
+  /** By exercise: a learner's correct rule, and the fields of the questions that rules and programs receive. */
+  readonly exercises?: { readonly [id: string]: { readonly solution: string; readonly question: readonly string[] } };
+};
 
-describe.each(readdirSync(FOLDER))('%s', (file) => {
-  const { terminal }: { terminal: { [line: string]: Came } } = JSON.parse(readFileSync(join(FOLDER, file), 'utf8'));
+const SERVERS = { live, watch, lockstep: servePage };
+
+describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers = [], exercises = {} }) => {
+  test.each(servers)('%s is still accepted', async (line) => {
+    const [command, ...args] = line.split(' ');
+    const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+    onTestFinished(() => stdout.mockRestore());
+    // Unknown options are refused before `--help` is handled, and `--help` returns before anything listens.
+    const main = SERVERS[command as keyof typeof SERVERS];
+    expect(await main([...args, '--help'], { page: '', call: command! })).toBe(0);
+  });
+
+  test.each(Object.entries(exercises))('%s still asks with the same fields', (id, { question }) => {
+    expect(missingIn(getQuestionFields(id), question)).toEqual([]);
+  });
+
+  test.each(Object.entries(exercises))('a rule written for %s still passes', async (id, { solution }) => {
+    const { status, said } = await runLine(`exercise ${id} good.ts --runs 1`, solution);
+    expect(status, said).toBe(0);
+  });
 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {
     const came = await runLine(line);

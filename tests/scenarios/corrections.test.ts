@@ -64,7 +64,7 @@ test('an older link says so where this version corrected its world, and nothing 
 /* The digests of each release's runs, as `tests/laws/hashes.json` held them. A file of a release is never changed. */
 const RELEASED = join(import.meta.dirname, '../laws/released');
 const digestsIn = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
-const ENGINES: { readonly [file: string]: number } = { '1.0.0.json': 1 };
+const ENGINES: { readonly [file: string]: number } = { '1.0.0.json': 1, '1.1.0.json': 2 };
 
 it.each(readdirSync(RELEASED))('%s: each run that has changed since is among the corrections', (file) => {
   const now = digestsIn(join(RELEASED, '../hashes.json'));

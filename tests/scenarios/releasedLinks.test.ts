@@ -1,22 +1,34 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { parseRoute } from '../../src/app/route.ts';
 import { tryVersion } from '../../src/exercises/tries.ts';
+import { readLog, scenarioOf, settingsOf } from '../../src/records/index.ts';
 import { type LinkView, readLink, writeLink } from '../../src/scenarios/link.ts';
+import { type OwnLesson, readLesson } from '../../src/scenarios/ownLesson.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario, Side } from '../../src/scenarios/types.ts';
+import { linkIn } from '../../src/workshop/share/pictureLink.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+import { readReleases } from '../support/releasedNames.ts';
 
 /*
  * Links that people may have sent. Each file holds links of one release, one a line, with what decides the run that they
  * opened; texts may change. A file of a release is never changed: mend the code. Before a release,
- * `FREEZE_LINKS=<release> npx vitest run tests/scenarios/releasedLinks.test.ts` writes its file.
+ * `FREEZE_LINKS=<release> npx vitest run tests/scenarios/releasedLinks.test.ts` writes its file. `links/lessons` and `links/pictures` hold
+ * links to people's own lessons, and saved pictures with a link inside.
  */
 
 const FOLDER = join(import.meta.dirname, 'links');
 
-type Released = { readonly link: string; readonly view: LinkView; readonly opens: object };
+type Released = {
+  readonly link: string;
+  readonly view: LinkView;
+  readonly opens: object;
+  /** Text by the link's author. Unlike the library's text, it must never change. */
+  readonly authored?: object;
+};
 
 /** What decides a run. Parameters that came later stand at their defaults, and disturb nothing. */
 function decisiveIn({ world, seed, untilMs, parameters, script, start, rule, compare }: Scenario): object {
@@ -29,6 +41,25 @@ const made = (input: object): Scenario => {
   const checked = checkScenario({ format: 1, ...input }, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
+};
+
+/** The scenario that the page makes of a dropped log. */
+function importLog(file: string, keepNames: boolean): Scenario {
+  const reading = readLog(readFileSync(join(import.meta.dirname, '../cases/own', file)));
+  if (!reading.ok) throw new Error(reading.problem.sentence);
+  return made(scenarioOf(reading.log, settingsOf(reading.log), { title: file, keepNames, hasDeadLetters: keepNames }));
+}
+
+const AUTHORED = {
+  title: 'Wer räumt auf?',
+  by: 'Zoë',
+  lang: 'de',
+  question: 'Was geschieht mit dem Auftrag?',
+  answers: [{ text: 'Er geht verloren' }, { text: 'Er kommt zurück', right: true, because: 'Die Frist läuft ab.' }],
+  stops: [
+    { when: { atMs: 3_000 }, why: 'Dieser Worker hält den Auftrag.', at: ['worker-1', 'broker'] },
+    { when: { atMs: 9_000 }, why: 'Jetzt ist er wieder sichtbar.', stale: true },
+  ],
 };
 
 /** One of each kind that this release can write. */
@@ -51,6 +82,11 @@ function linksOfToday(): readonly string[] {
     [withActions('herd', 5), { selection: { kind: 'address', id: 'worker-2' }, theme: 'projector' }],
     [made({ preset: 'poison', untilMs: 60_000, parameters: { poisonItems: [3, 5], idempotent: true } }), {}],
     [made({ format: 1, world: ofTheirOwn.world, ...decisiveIn(ofTheirOwn), title: 'Our own: “größer”' }), {}],
+    [made({ preset: 'worker-dies', ...AUTHORED }), {}],
+    [made({ preset: 'kill-the-leader', script: [{ atMs: 900, do: 'crash', target: 'leader' }] }), { ui: 'stage' }],
+    [importLog('csharp-naive.jsonl', false), {}],
+    [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
+    [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
     ...exercises.map((exercise) => {
       const [tried] = tryVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;
@@ -64,12 +100,14 @@ if (release !== undefined) {
   const lines = linksOfToday().map((link) => {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
-    return JSON.stringify({ link, view: opened.value.view, opens: decisiveIn(opened.value.scenario) });
+    const { view, scenario } = opened.value;
+    const authored = scenario.by === AUTHORED.by ? AUTHORED : undefined;
+    return JSON.stringify({ link, view, opens: decisiveIn(scenario), authored });
   });
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);
 }
 
-describe.each(readdirSync(FOLDER))('%s', (file) => {
+describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s', (file) => {
   const links = readFileSync(join(FOLDER, file), 'utf8')
     .trim()
     .split('\n')
@@ -85,5 +123,29 @@ describe.each(readdirSync(FOLDER))('%s', (file) => {
     if (!opened.ok) throw new Error(opened.problem.sentence);
     expect(opened.value.view).toEqual(one.view);
     expect(JSON.parse(JSON.stringify(decisiveIn(opened.value.scenario)))).toMatchObject(one.opens);
+    if (one.authored) expect(opened.value.scenario).toMatchObject(one.authored);
   });
 });
+
+type ReleasedLesson = { readonly link: string; readonly lesson: OwnLesson; readonly runs: readonly object[] };
+
+describe.each(readReleases<readonly ReleasedLesson[]>('scenarios/links/lessons'))('lessons of %s', (_, lessons) => {
+  test.each(lessons)('$lesson.title opens with the same cards and runs', ({ link, lesson, runs }) => {
+    const { page, query } = parseRoute(link);
+    expect(page).toBe('own-lesson');
+    expect(readLesson(query)).toEqual({ ok: true, value: lesson });
+    const opened = lesson.cards.flatMap((card) => (typeof card === 'object' && card.run ? [made(card.run)] : []));
+    expect(JSON.parse(JSON.stringify(opened.map(decisiveIn)))).toMatchObject(runs);
+  });
+});
+
+describe.each(readReleases<Released>('scenarios/links/pictures'))(
+  'the picture of %s',
+  (file, { link, view, opens }) => {
+    test('opens the same run at the same moment', () => {
+      const embedded = linkIn(readFileSync(join(FOLDER, 'pictures', file.replace(/json$/, 'png'))));
+      expect(embedded).toBe(link);
+      expect(readLink(embedded, catalogue)).toMatchObject({ ok: true, value: { view, scenario: opens } });
+    });
+  },
+);

@@ -1,23 +1,50 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { COMMANDS } from '../../src/cli/main.ts';
+import type { Lesson } from '../../src/lessons/lesson.ts';
+import { piecesOf } from '../../src/lessons/pieces.ts';
 import { panelsOf } from '../../src/panels/registry.tsx';
 import { commandsOf } from '../../src/scenarios/commands.ts';
 import { SCENARIO_KEYS } from '../../src/scenarios/keys.ts';
 import type { World } from '../../src/scenarios/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
+import { lessons } from '../../src/worlds/lessons.ts';
 import { catalogue } from '../../src/worlds/released.ts';
+
+/** The JSON files of a folder below `tests`, one per release, as `[file name, content]`. They never change: fix the code instead. */
+export function readReleases<Content>(folder: string): readonly (readonly [string, Content])[] {
+  const path = join(import.meta.dirname, '..', folder);
+  const files = readdirSync(path).filter((file) => file.endsWith('.json'));
+  return files.map((file) => [file, JSON.parse(readFileSync(join(path, file), 'utf8'))]);
+}
 
 /** Names by what they name. */
 export type Names = { readonly [what: string]: Names | readonly string[] };
 
 /** All names by which files, links and command lines speak of what there is. */
-export const namesOfToday = (): Names => ({
+export const namesOfToday = async (): Promise<Names> => ({
   worlds: Object.fromEntries(catalogue.worlds.map((world) => [world.id, namesIn(world)])),
   scenarios: catalogue.presets.map(({ preset }) => preset!),
   fields: SCENARIO_KEYS,
   exercises: exercises.map(({ id }) => id),
   rules: exercises.map(({ rule }) => rule),
   options: Object.fromEntries(COMMANDS.map(({ name, options }) => [name, options])),
+  exerciseWords: Object.fromEntries(exercises.map(({ id, words }) => [id, words.map(({ word }) => word)])),
+  lessons: Object.fromEntries(await Promise.all(lessons.map(async (one) => [one.id, await getLessonNames(one)]))),
 });
+
+/** The ids by which people's own lessons include parts of a workshop, and under which browsers store their guesses. */
+async function getLessonNames(lesson: Lesson): Promise<Names> {
+  const { words } = await lesson.loadWords();
+  const cards = Object.values(words.stages).flatMap(({ cards, deeper = [] }) => [
+    ...cards,
+    ...deeper.flatMap((section) => section.cards),
+  ]);
+  return {
+    pieces: piecesOf(lesson, words).map(({ id }) => id),
+    guesses: cards.flatMap(({ guess }) => guess?.id ?? []),
+  };
+}
 
 function namesIn(world: World): Names {
   return {

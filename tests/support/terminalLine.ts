@@ -15,9 +15,12 @@ const PROGRAM = `import { createInterface } from 'node:readline';
 createInterface({ input: process.stdin }).on('line', () => console.log('{"do":"giveUp"}'));`;
 
 /** Runs a command line in a folder of its own, with a rule and a program in it. `FILE` is where it may write. */
-export async function runLine(line: string): Promise<Came & { readonly said: string }> {
+export async function runLine(
+  line: string,
+  goodRule = afterFailure.solution.code,
+): Promise<Came & { readonly said: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-line-'));
-  writeFileSync(join(folder, 'good.ts'), afterFailure.solution.code);
+  writeFileSync(join(folder, 'good.ts'), goodRule);
   writeFileSync(join(folder, 'bad.ts'), afterFailure.starter.code);
   writeFileSync(join(folder, 'program.mjs'), PROGRAM);
   const file = join(folder, 'file');

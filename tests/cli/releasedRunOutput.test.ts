@@ -1,0 +1,37 @@
+import { describe, expect, test } from 'vitest';
+import type { RunResult } from '../../src/lab/run.ts';
+import { missingIn, readReleases } from '../support/releasedNames.ts';
+import { collectProcessFields, FieldCollector, type FieldsByGroup, runWithTrace } from '../support/runOutputFields.ts';
+
+/*
+ * Scripts read the JSON of `run` and its trace, so released field names, state names, entry kinds, message kinds and timer names
+ * stay. New ones may be added. For each world, a release's file lists the names, and a few scenarios that together reach all of them.
+ */
+
+type Released = {
+  readonly [world: string]: { readonly fields: FieldsByGroup; readonly scenarios: readonly object[] };
+};
+
+describe.each(readReleases<Released>('released/run-output'))('%s', (_, worlds) => {
+  test.each(Object.entries(worlds))('%s keeps every name in its output and trace', async (_, { fields, scenarios }) => {
+    const collector = new FieldCollector();
+    for (const scenario of scenarios) {
+      const { output, trace } = await runWithTrace(scenario);
+      collector.addResult(output);
+      for (const entry of trace) collector.addTraceEntry(entry);
+      const inspected = collectProcessFields(output.scenario, collector);
+      // The data inspected during the run only counts if it is what the command prints.
+      const printed = Object.entries(output.final.processes).map(([address, { data }]) => [address, data] as const);
+      expect(new Map(printed)).toEqual(inspected);
+    }
+    expect(missingIn(collector.fields(), fields)).toEqual([]);
+  });
+});
+
+test('a comparison prints its sides as first and second, and names the side in each trace entry', async () => {
+  const comparison = { format: 1, preset: 'one-queue-or-four' };
+  const { output, trace } = await runWithTrace<{ first: RunResult; second: RunResult }>(comparison);
+  expect(output.first.final.processes).toHaveProperty('dispatcher');
+  expect(output.second.final.processes).toHaveProperty('dispatcher');
+  expect(new Set(trace.map(({ side }) => side))).toEqual(new Set(['first', 'second']));
+});

@@ -15,11 +15,20 @@ function git(...args) {
 }
 
 /**
+ * The lockfile without the project's own entry, whose version changes with each release.
+ * @param {string} folder
+ */
+function lockedDependencies(folder) {
+  const { '': _, ...dependencies } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8')).packages;
+  return JSON.stringify(dependencies);
+}
+
+/**
  * A commit with other packages than the working tree gets its own; else both share them.
  * @param {string} tree
  */
 function bringPackages(tree) {
-  const [ours, theirs] = [ROOT, tree].map((folder) => readFileSync(join(folder, 'package-lock.json'), 'utf8'));
+  const [ours, theirs] = [ROOT, tree].map(lockedDependencies);
   if (ours === theirs) return symlinkSync(join(ROOT, 'node_modules'), join(tree, 'node_modules'));
   const { status } = spawnSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], {
     cwd: tree,

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import type { Parameters } from '../../src/kernel/index.ts';
+import type { Scenario } from '../../src/scenarios/types.ts';
 import { leadsWithinMs } from '../../src/worlds/leader-election/promises/bound.ts';
 import { library } from '../../src/worlds/released.ts';
 import { missed } from '../support/watchedRun.ts';
@@ -161,8 +162,14 @@ const ELECTIONS: readonly Study[] = Object.keys(ELECTION_RULES).map((rule) => ({
   rows: [{ name: `${rule}: share of the seeds`, take: 'kept', expected: 1, tolerance: 0 }],
 }));
 
+const hasExpectations = ({ expects = [] }: Scenario) => expects.length > 0;
+
+/** Scenarios with no outcome to check, such as the replay of a log. A row for them would pass whatever happened. */
+const UNCHECKED_PRESETS = library.filter((scenario) => !hasExpectations(scenario)).map(({ preset }) => preset!);
+
 /** Two are not meant to make a point on any seed: one is swept over many, and the other's seed was looked for. */
 const SCENARIOS: readonly Study[] = library
+  .filter(hasExpectations)
   .map(({ preset }) => preset!)
   .filter((preset) => !['chaos-raft', 'fencing-off-chaos'].includes(preset))
   .map((preset) => ({
@@ -302,6 +309,16 @@ export async function main([words = '']: readonly string[] = []): Promise<number
   const tasks = STUDIES.flatMap((one, study) =>
     isChosen(one) ? Array.from({ length: one.seeds }, (_, k) => ({ study, seed: k + 1 })) : [],
   );
+  const unchecked = UNCHECKED_PRESETS.filter((preset) => preset.includes(words));
+  const uncheckedNote = `Not checked, because they state no expected outcome: ${unchecked.join(', ')}.`;
+  if (tasks.length === 0) {
+    if (unchecked.length === 0) {
+      console.error(`No row contains "${words}".`);
+      return 2;
+    }
+    console.log(uncheckedNote);
+    return 0;
+  }
   let done = 0;
   await runAll(tasks, ({ study, seed }, answer) => {
     answers[study]![seed - 1] = answer;
@@ -326,6 +343,7 @@ export async function main([words = '']: readonly string[] = []): Promise<number
       console.log(`| ${name} | ${expected} | ${found.toFixed(digits)} | ${interval} | ${verdict} |`);
     }
   });
+  if (unchecked.length > 0) console.log(`\n${uncheckedNote}`);
   return missed === 0 ? 0 : 1;
 }
 

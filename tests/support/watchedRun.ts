@@ -93,15 +93,14 @@ export function missed(
   looksAt: (run: WatchedRun) => readonly Look[] = () => [],
 ): string[] {
   const sides = scenario.compare === undefined ? [scenario] : SIDES.map((side) => sideOf(scenario, side));
-  const ratios = scenario.expects!.flatMap((one) => ('firstOverSecond' in one ? [one] : []));
+  const ratios = (scenario.expects ?? []).flatMap((one) => ('firstOverSecond' in one ? [one] : []));
   const found: string[] = [];
   const compared = sides.map((side, place) => {
+    const { expects = [] } = side;
     const run = new WatchedRun(side, seed);
     const values = new Map<string, number | undefined>();
     const looks = [
-      ...side.expects!.flatMap((one) =>
-        'figure' in one && !('firstOverSecond' in one) ? [lookAt(one, run, found)] : [],
-      ),
+      ...expects.flatMap((one) => ('figure' in one && !('firstOverSecond' in one) ? [lookAt(one, run, found)] : [])),
       ...ratios.map((one): Look => [one.atMs, () => values.set(one.figure, run.figure(one.figure))]),
       ...(place === 0 ? looksAt(run) : []),
     ];
@@ -110,7 +109,7 @@ export function missed(
       look();
     }
     run.runUntil(scenario.untilMs);
-    for (const one of side.expects!) {
+    for (const one of expects) {
       if (!('promise' in one)) continue;
       const verdict = run.verdict(one.promise);
       const late = verdict.kind === 'broken' && one.byMs !== undefined && verdict.atMicros > one.byMs * 1000;

@@ -1,13 +1,17 @@
-import type { Json } from '../kernel/types.ts';
+import type { Json, WorldView } from '../kernel/types.ts';
 import type { StageAction } from './types.ts';
 
-/** A button that gives a setting another value; once it has that value, there is nothing more to do. */
-export const pressToSet = (
+/**
+ * A button that sets a parameter, and is disabled while the parameter has that value. The result keeps the literal types of the
+ * name and the value, so a list of `StageAction<W>` checks both against its world.
+ */
+export const pressToSet = <Name extends string, const Value extends Json>(
   action: Pick<StageAction, 'id' | 'label' | 'shortLabel' | 'icon' | 'sentence'>,
-  parameter: string,
-  value: Json,
-): StageAction => ({
+  parameter: Name,
+  value: Value,
+) => ({
   ...action,
-  kind: 'press',
-  command: ({ parameters }) => (parameters[parameter] === value ? undefined : { do: 'set', parameter, value }),
+  kind: 'press' as const,
+  command: ({ parameters }: Pick<WorldView, 'parameters'>) =>
+    parameters[parameter] === value ? undefined : { do: 'set' as const, parameter, value },
 });

@@ -9,12 +9,12 @@ import {
 import type { Command } from '../../src/kernel/types.ts';
 import { client } from '../../src/worlds/replicated-queue/protocol/client.machine.ts';
 import type { Client } from '../../src/worlds/replicated-queue/protocol/client.ts';
+import type { ClientReply, ClientRequest } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import {
   applyCommand,
   NEW_STATE_MACHINE,
   type StateMachine,
 } from '../../src/worlds/replicated-queue/protocol/stateMachine.ts';
-import type { ClientReply, ClientRequest } from '../../src/worlds/replicated-queue/protocol/types.ts';
 import { raftWorker } from '../../src/worlds/replicated-queue/protocol/worker.machine.ts';
 import type { RaftWorker } from '../../src/worlds/replicated-queue/protocol/worker.ts';
 

@@ -1,5 +1,5 @@
 import { microsOfMs } from '../../src/kernel/time.ts';
-import type { Address, Effect, Env, Fact, Outcome, ProcessEvent } from '../../src/kernel/types.ts';
+import type { Address, Effect, Env, Fact, ProcessEvent } from '../../src/kernel/types.ts';
 import { defaultsOf } from '../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import {
@@ -9,13 +9,15 @@ import {
   type Entry,
   entryAt,
   type Log,
-  type MessageOf,
   type Operation,
   type RaftDisk,
   type RaftMessage,
+  type RaftMessageOf,
   type Server,
   server as serverProcess,
 } from '../../src/worlds/replicated-queue/protocol/index.ts';
+
+type ServerOutcome = ReturnType<typeof serverProcess.boot>;
 
 /*
  * One Raft server, fed by hand: what it is told goes in, what it says comes out, as values. Logs are written as the terms
@@ -25,7 +27,7 @@ import {
 export type Sent = { readonly to: Address; readonly message: RaftMessage };
 
 /** A message of a kind without what the test need not say. */
-type Loose<K extends RaftMessage['kind']> = Partial<Omit<MessageOf<K>, 'from' | 'kind'>>;
+type Loose<K extends RaftMessage['kind']> = Partial<Omit<RaftMessageOf<K>, 'from' | 'kind'>>;
 
 export type RaftServerOptions = {
   readonly self?: Address;
@@ -103,7 +105,7 @@ export class RaftServer {
   /** Timers that run, each with its duration in milliseconds. */
   readonly timers = new Map<string, number>();
   private writes: Write[] = [];
-  private outcome!: Outcome<unknown, unknown>;
+  private outcome!: ServerOutcome;
 
   constructor(private readonly options: RaftServerOptions) {
     this.self = options.self ?? 'server-1';
@@ -266,7 +268,7 @@ export class RaftServer {
   said<K extends RaftMessage['kind']>(
     kind: K,
     to?: Address,
-  ): readonly (Omit<MessageOf<K>, 'from'> & { readonly to: Address })[] {
+  ): readonly (Omit<RaftMessageOf<K>, 'from'> & { readonly to: Address })[] {
     return this.sent
       .filter((one) => one.message.kind === kind && (to === undefined || one.to === to))
       .map((one) => ({ ...one.message, to: one.to }) as never);
@@ -290,7 +292,7 @@ export class RaftServer {
     return this;
   }
 
-  private take(outcome: Outcome<unknown, unknown>): void {
+  private take(outcome: ServerOutcome): void {
     this.outcome = outcome;
     this.perform(outcome.effects);
     if (this.options.diskIsSlow !== true) this.syncAll();

@@ -1,5 +1,5 @@
 import type { Address } from '../../src/kernel/types.ts';
-import type { MessageOf, RaftMessage } from '../../src/worlds/replicated-queue/protocol/index.ts';
+import type { RaftMessage, RaftMessageOf } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { ELECTIONS_BY_HAND, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
 
 /*
@@ -175,7 +175,7 @@ export class RaftTable {
     return [...this.servers].filter(([, one]) => one.role === 'leader').map(([n]) => n);
   }
 
-  on<K extends RaftMessage['kind']>(kind: K, which: Omit<Which, 'kind'> = {}): readonly MessageOf<K>[] {
+  on<K extends RaftMessage['kind']>(kind: K, which: Omit<Which, 'kind'> = {}): readonly RaftMessageOf<K>[] {
     return this.lying
       .filter((one) => fits(one, { ...which, kind }))
       .map(({ from, message }) => ({ ...message, from }) as never);

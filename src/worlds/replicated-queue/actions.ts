@@ -4,7 +4,7 @@ import { messagesLost } from '../../scenarios/messagesLost.ts';
 import { pressToSet } from '../../scenarios/pressToSet.ts';
 import type { StageAction } from '../../scenarios/types.ts';
 import type { Client } from './protocol/client.ts';
-import type { Server } from './protocol/types.ts';
+import type { Server } from './protocol/index.ts';
 import { resolveRoleOfReplicatedQueue } from './roles.ts';
 
 const leaderOf = (view: WorldView): Address | undefined => resolveRoleOfReplicatedQueue('leader', view, () => 0);

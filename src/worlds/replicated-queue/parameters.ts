@@ -1,4 +1,15 @@
-import { choice, count, factor, group, ms, off, on, probability } from '../../scenarios/parameterBuilder.ts';
+import type { Env } from '../../kernel/types.ts';
+import {
+  choice,
+  count,
+  factor,
+  group,
+  ms,
+  off,
+  on,
+  type ParamsOf,
+  probability,
+} from '../../scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
 
 /** The rules that make Raft safe. Without each of them, some promise breaks. */
@@ -37,8 +48,8 @@ export const ruleParameters = group('Rules of Raft', {
   ),
 });
 
-/** The replicated queue's parameters, in the order of the page. */
-export const replicatedQueueParameters: readonly ParameterDescription[] = [
+// No type annotation here: it would erase the names and types that `Params` is inferred from.
+const definitions = [
   ...group('Cluster', {
     servers: count(
       'Servers',
@@ -273,3 +284,10 @@ export const replicatedQueueParameters: readonly ParameterDescription[] = [
     }),
   }),
 ];
+
+/** The replicated queue's parameters, in the order of the page. */
+export const replicatedQueueParameters: readonly ParameterDescription[] = definitions;
+
+export type Params = ParamsOf<typeof definitions>;
+
+export type RaftEnv = Env<Params>;

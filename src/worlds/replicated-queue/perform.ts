@@ -1,5 +1,5 @@
 import type { Command, CommandOutcome, ProcessView, WorldView } from '../../kernel/types.ts';
-import type { Server } from './protocol/types.ts';
+import type { Server } from './protocol/index.ts';
 import { leaderOf, resolveRoleOfReplicatedQueue } from './roles.ts';
 
 /** Carries out a command of this world: which process is told, or why nothing happens. */

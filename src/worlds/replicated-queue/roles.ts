@@ -1,5 +1,5 @@
 import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
-import type { Server } from './protocol/types.ts';
+import type { Server } from './protocol/index.ts';
 
 /** The roles of the replicated queue. */
 export const replicatedQueueRoles = [

@@ -1,8 +1,8 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address, Json, Parameters } from '../../kernel/types.ts';
 import { show } from '../../scenarios/sentences.ts';
+import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';
-import type { RaftDisk, Term } from './protocol/types.ts';
 
 /*
  * A run can begin with given disks, for states that hardly ever come about by waiting (Raft paper, figures 7 and 8).

@@ -1,90 +1,92 @@
-import { createMachine } from 'xstate';
-import type { Address } from '../../../kernel/types.ts';
-import { act, machineProcess, when } from '../../../machines/machineProcess.ts';
-import { isRegistering } from './asking.ts';
-import {
-  afterHearing,
-  bootClient,
-  type Client,
-  type ClientDisk,
-  clientJson,
-  NEW_CLIENT,
-  oweOne,
-  reschedule,
-  staleServer,
-  want,
-  wantJob,
-} from './client.ts';
-import { hearingAnswers, stepping } from './hearing.ts';
+import { setup } from 'xstate';
+import { machineProcess } from '../../../machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import * as actions from './client.actions.ts';
+import { type Client, type ClientSpec, inspectClient, NEW_CLIENT } from './client.ts';
+import { isRegistering } from './requester.ts';
 
-const hearing = {
-  ...hearingAnswers(afterHearing),
-  'timer.operation': { actions: stepping<Client>((client, { env }) => oweOne(client, env)) },
-  'command.submit': {
-    actions: stepping<Client>((client, { env, item }) => wantJob(client, item as number | undefined, env)),
-  },
-  'command.read': {
-    actions: stepping<Client>((client, { env, key, at }) => {
-      const pinnedTo = (at as Address | undefined) ?? staleServer(env);
-      return want(client, { operation: { op: 'read', key: key as string }, pinnedTo }, env);
-    }),
-  },
-  'command.write': {
-    actions: stepping<Client>((client, { env, key, value }) => {
-      const operation = { op: 'write', key: key as string, value: value as number } as const;
-      return want(client, { operation, pinnedTo: undefined }, env);
-    }),
-  },
-  parameterChanged: { actions: stepping<Client>((client, { env }) => reschedule(client, env)) },
-  leaveRequested: 'gone',
-};
+const { types, guard, action, on } = typedMachine<ClientSpec>();
 
-const registers = when<Client>((client) => isRegistering(client.asker));
-const waits = when<Client>((client) => client.asker.open.length > 0 && !isRegistering(client.asker));
-const isIdle = when<Client>((client) => client.asker.open.length === 0);
+const clientSetup = setup({
+  types,
+  guards: {
+    isRegistering: guard(({ asker }) => isRegistering(asker)),
+    isWaiting: guard(({ asker }) => asker.open.length > 0 && !isRegistering(asker)),
+    isIdle: guard(({ asker }) => asker.open.length === 0),
+  },
+  actions: {
+    boot: on('boot').action(actions.boot),
+    generateOperation: action(actions.generateOperation),
+    rescheduleWorkload: action(actions.rescheduleWorkload),
+    submitJob: on('command.submit').action(actions.submitJob),
+    read: on('command.read').action(actions.read),
+    write: on('command.write').action(actions.write),
+    handleReply: on('reply').action(actions.handleReply),
+    handleTimeout: on('timer.answer').action(actions.handleTimeout),
+    retryRequest: on('timer.again').action(actions.retryRequest),
+    shutDown: action(actions.shutDown),
+  },
+});
 
-/** A client of the cluster. It finds the leader, sends it requests, and repeats them if its delivery allows that. */
-export const clientMachine = createMachine({
+// The id and the names of states are part of the trace: don't rename them.
+const config: ConfigOf<typeof clientSetup> = {
   id: 'client',
   meta: { takesWholeMessages: true },
   context: { ...NEW_CLIENT, outbox: [] },
   initial: 'off',
+  on: {
+    reply: { actions: 'handleReply' },
+    'timer.answer': { actions: 'handleTimeout' },
+    'timer.again': { actions: 'retryRequest' },
+    'timer.operation': { actions: 'generateOperation' },
+    'command.submit': { actions: 'submitJob' },
+    'command.read': { actions: 'read' },
+    'command.write': { actions: 'write' },
+    parameterChanged: { actions: 'rescheduleWorkload' },
+  },
   states: {
-    off: {
-      on: {
-        boot: {
-          target: 'idle',
-          actions: stepping<Client>((_, { env, disk }) => bootClient(disk as ClientDisk | undefined, env)),
-        },
-      },
-    },
+    off: { on: { boot: { target: 'idle', actions: 'boot', description: 'starts up' } } },
     idle: {
       description: 'It has no open request.',
-      on: hearing,
+      on: { leaveRequested: { target: 'gone', description: 'is removed', meta: { isRare: true } } },
       always: [
-        { guard: registers, target: 'registering' },
-        { guard: waits, target: 'waiting' },
+        { guard: 'isRegistering', target: 'registering', description: 'needs a session' },
+        { guard: 'isWaiting', target: 'waiting', description: 'sends a request' },
       ],
     },
     registering: {
       description: 'It opens a session, so that the cluster can recognise repeated requests.',
-      on: hearing,
+      meta: { showIf: ({ delivery }) => delivery === 'exactlyOnce' },
+      on: { leaveRequested: { target: 'gone', description: 'is removed', meta: { isRare: true } } },
       always: [
-        { guard: waits, target: 'waiting' },
-        { guard: isIdle, target: 'idle' },
+        { guard: 'isWaiting', target: 'waiting', description: 'gets a session' },
+        { guard: 'isIdle', target: 'idle', description: 'has nothing to send', meta: { isRare: true } },
       ],
     },
     waiting: {
       description: 'It is waiting for an answer from the cluster.',
-      on: hearing,
+      on: { leaveRequested: { target: 'gone', description: 'is removed', meta: { isRare: true } } },
       always: [
-        { guard: registers, target: 'registering' },
-        { guard: isIdle, target: 'idle' },
+        { guard: 'isRegistering', target: 'registering', description: 'needs a session', meta: { isRare: true } },
+        { guard: 'isIdle', target: 'idle', description: 'finishes its requests' },
       ],
     },
-    gone: { description: 'It has left.', entry: act(() => ({ effects: [{ kind: 'leave' }] })) },
+    gone: { description: 'It has left.', entry: 'shutDown' },
   },
-});
+};
 
-/** A client as a process; its disk keeps its numbers and its session. */
-export const client = machineProcess<Client>({ machine: clientMachine, inspect: clientJson });
+/** A client of the cluster. It finds the leader, sends it requests, and repeats them if its delivery allows that. */
+export const clientMachine = clientSetup.createMachine(config);
+
+/** A client as a process. Its disk keeps its request numbers and its session. */
+export const client = machineProcess<Client>({
+  machine: clientMachine,
+  inspect: inspectClient,
+  keyFacts: ({ asker, returned, refused, unknown }) => ({
+    'Asks first': asker.preferred,
+    'Open requests': asker.open.length,
+    Answered: returned,
+    Refused: refused,
+    'Outcome unknown': unknown,
+  }),
+});

@@ -1,50 +1,62 @@
-import type { Address, Env } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
 import { ruled } from '../../../machines/ruled.ts';
-import { commitUpTo } from './applying.ts';
-import { afterConfigurationCommitted } from './changes.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { commitTo } from './apply.ts';
+import { afterConfigurationCommitted } from './configChange.ts';
 import { termAt } from './log.ts';
+import type { Output } from './output.ts';
 import { quorumIndex } from './quorum.ts';
 import { answerReads } from './reads.ts';
 import { IS_COMMITTED } from './rules.ts';
-import type { Out } from './step.ts';
-import type { LogIndex, Server } from './types.ts';
+import type { LogIndex, Server } from './server.ts';
 
 /** The leader commits what it can, and answers the reads that waited for it. */
-export function advanceCommit(server: Server, env: Env, out: Out): Server {
+export function advanceCommit(server: Server, env: RaftEnv, out: Output): Server {
   // There is nothing to commit. This is the usual case, because a leader gets an answer to every heartbeat.
   const isAllCommitted = server.commitIndex === server.disk.log.lastIndex;
-  return answerReads(isAllCommitted ? server : commitWhatIsHeld(server, env, out), env, out);
+  return answerReads(isAllCommitted ? server : maybeCommit(server, env, out), env, out);
 }
 
-function commitWhatIsHeld(server: Server, env: Env, out: Out): Server {
+function maybeCommit(server: Server, env: RaftEnv, out: Output): Server {
   const { durableIndex, progress } = server.leadership!;
-  const heldUpTo = (voter: Address) => (voter === env.address ? durableIndex : (progress.get(voter)?.matchIndex ?? 0));
-  const index = (env.decider && ruledIndex(server, heldUpTo, env)) ?? countedIndex(server, heldUpTo, env);
+  const getMatchIndex = (voter: Address) =>
+    voter === env.address ? durableIndex : (progress.get(voter)?.matchIndex ?? 0);
+  const index =
+    (env.decider && getCommitIndexByRule(server, getMatchIndex, env)) ??
+    getCommitIndexByQuorum(server, getMatchIndex, env);
   if (index <= server.commitIndex) return server;
-  return afterConfigurationCommitted(commitUpTo(server, index, env, out), env, out);
+  return afterConfigurationCommitted(commitTo(server, index, env, out), env, out);
 }
 
-type HeldUpTo = (voter: Address) => LogIndex;
+type GetMatchIndex = (voter: Address) => LogIndex;
 
 /**
  * The leader's rule of commitment (DISS Figure 3.1: leaders, rule 4; 3.6.2): an entry is committed once a quorum holds it
  * on disk *and it is of the leader's own term*. Entries of older terms are committed with it, never by counting copies.
  */
-function countedIndex({ configuration, disk, commitIndex }: Server, heldUpTo: HeldUpTo, env: Env): LogIndex {
-  const index = quorumIndex(configuration, heldUpTo);
+function getCommitIndexByQuorum(
+  { configuration, disk, commitIndex }: Server,
+  getMatchIndex: GetMatchIndex,
+  env: RaftEnv,
+): LogIndex {
+  const index = quorumIndex(configuration, getMatchIndex);
   const isOwn = termAt(disk.log, index) === disk.currentTerm;
-  return isOwn || env.parameters.commitsOwnTermOnly !== true ? index : commitIndex;
+  return isOwn || !env.parameters.commitsOwnTermOnly ? index : commitIndex;
 }
 
 /**
  * The newest entry that the run's own rule calls committed. The rule knows one majority. While the members change there are
  * two, so it is asked once for each. Undefined in a run without such a rule.
  */
-function ruledIndex({ configuration, disk, commitIndex }: Server, heldUpTo: HeldUpTo, env: Env): LogIndex | undefined {
+function getCommitIndexByRule(
+  { configuration, disk, commitIndex }: Server,
+  getMatchIndex: GetMatchIndex,
+  env: RaftEnv,
+): LogIndex | undefined {
   const { voters, outgoing } = configuration;
   const says = (index: LogIndex, servers: readonly Address[]) =>
     ruled(env, IS_COMMITTED, () => ({
-      entry: { copies: servers.filter((one) => heldUpTo(one) >= index).length, term: termAt(disk.log, index)! },
+      entry: { copies: servers.filter((one) => getMatchIndex(one) >= index).length, term: termAt(disk.log, index)! },
       cluster: { servers: servers.length, term: disk.currentTerm },
     }));
   for (let index = disk.log.lastIndex; index > commitIndex; index--) {

@@ -1,28 +1,28 @@
-import type { Effect } from '../../../kernel/types.ts';
+import type { ServerEffect } from './server.ts';
 
-const NONE: readonly Effect[] = [];
+const NONE: readonly ServerEffect[] = [];
 
-/** Effects in their order. Most events have one or two, and an array would take room for seventeen at the first `push`. */
+/** A list of effects. Most events have one or two, and an array would allocate room for seventeen at the first `push`. */
 export class Effects {
   /** Keeps one object of this class alive. Without it, V8 would discard the server's compiled code while a run is paused. */
-  static readonly kept = new Effects();
+  static readonly keepAlive = new Effects();
 
-  private first: Effect | undefined;
-  private second: Effect | undefined;
-  private all: Effect[] | undefined;
+  private first: ServerEffect | undefined;
+  private second: ServerEffect | undefined;
+  private all: ServerEffect[] | undefined;
 
   get isEmpty(): boolean {
     return this.first === undefined;
   }
 
-  push(effect: Effect): void {
+  push(effect: ServerEffect): void {
     if (this.first === undefined) this.first = effect;
     else if (this.second === undefined) this.second = effect;
     else if (this.all === undefined) this.all = [this.first, this.second, effect];
     else this.all.push(effect);
   }
 
-  list(): readonly Effect[] {
+  list(): readonly ServerEffect[] {
     const { first, second, all } = this;
     if (first === undefined) return NONE;
     return second === undefined ? [first] : (all ?? [first, second]);

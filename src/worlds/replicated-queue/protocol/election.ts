@@ -1,17 +1,20 @@
-import type { Address, Env } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
 import { ruled } from '../../../machines/ruled.ts';
+import type { RaftEnv } from '../parameters.ts';
 import { isUpToDate } from './log.ts';
 import { configurationIn, initialConfiguration, isVoter, otherVoters } from './membership.ts';
+import type { RaftMessageOf } from './messages.ts';
+import { note, type Output, send } from './output.ts';
 import { tallyVotes, type VoteOutcome } from './quorum.ts';
 import { CAST_VOTE, type CastVoteQuestion, GRANT_VOTE, type GrantVoteQuestion } from './rules.ts';
-import { adoptTerm, freshDisk, hearsLeader, note, type Out, restartElectionTimer, type Step, send } from './step.ts';
-import type { Draft, MessageOf, Server } from './types.ts';
+import { type Draft, editDisk, type Server } from './server.ts';
+import { adoptTerm, hasRecentLeader, restartElectionTimer } from './term.ts';
 
 /**
  * Whether this server may become a candidate at all: only with a vote. A server that has just lost it may still do so while
  * that change is not committed, because it may have to complete the change (DISS 4.2.2).
  */
-export function mayCampaign(server: Server, env: Env): boolean {
+export function mayCampaign(server: Server, env: RaftEnv): boolean {
   const { configuration, configurationIndex, commitIndex, disk } = server;
   if (isVoter(configuration, env.address)) return true;
   if (configurationIndex <= commitIndex) return false;
@@ -20,7 +23,7 @@ export function mayCampaign(server: Server, env: Env): boolean {
 }
 
 /** Pre-vote: asks the others whether they would vote for this server, without changing any term (DISS 9.6). */
-export function askPreVotes(server: Draft, env: Env, out: Out): Server {
+export function startPreVote(server: Draft, env: RaftEnv, out: Output): Server {
   const term = server.disk.currentTerm + 1;
   note(out, { kind: 'electionStarted', term, isPreVote: true, isTransfer: false });
   restartElectionTimer(env, out);
@@ -30,12 +33,12 @@ export function askPreVotes(server: Draft, env: Env, out: Out): Server {
       send(voter, { kind: 'preVote', term, lastLogIndex: lastIndex, lastLogTerm: lastTerm, isTransfer: false }),
     );
   }
-  server.candidacy = { term, granted: ownVote(server, env), refused: [], isTransfer: false };
+  server.candidacy = { term, granted: getOwnVote(server, env), refused: [], isTransfer: false };
   return server;
 }
 
 /** Starts a new term and votes for itself. When that vote is on the disk, it asks all others for theirs (DISS 3.4). */
-export function startElection(server: Draft, isTransfer: boolean, env: Env, out: Out): Server {
+export function startElection(server: Draft, isTransfer: boolean, env: RaftEnv, out: Output): Server {
   const term = server.disk.currentTerm + 1;
   note(out, { kind: 'electionStarted', term, isPreVote: false, isTransfer });
   restartElectionTimer(env, out);
@@ -45,61 +48,66 @@ export function startElection(server: Draft, isTransfer: boolean, env: Env, out:
       send(voter, { kind: 'requestVote', term, lastLogIndex: lastIndex, lastLogTerm: lastTerm, isTransfer }),
     );
   }
-  const disk = freshDisk(server);
+  const disk = editDisk(server);
   disk.currentTerm = term;
   disk.votedFor = env.address;
   server.leaderId = undefined;
   server.leaderHeardMicros = Number.NEGATIVE_INFINITY;
-  server.candidacy = { term, granted: ownVote(server, env), refused: [], isTransfer };
+  server.candidacy = { term, granted: getOwnVote(server, env), refused: [], isTransfer };
   return server;
 }
 
 /** A candidate that is not in its own configuration asks, but does not count itself (DISS 4.2.2). */
-function ownVote(server: Server, env: Env): readonly Address[] {
+function getOwnVote(server: Server, env: RaftEnv): readonly Address[] {
   return isVoter(server.configuration, env.address) ? [env.address] : [];
 }
 
 /** Whether the server ignores a request for a vote completely, including its term (DISS 4.2.3). */
-export function ignoresVoteRequest(
-  server: Server,
-  request: { readonly isTransfer: boolean },
-  isLeader: boolean,
-  env: Env,
-): boolean {
-  if (env.parameters.leaderStickiness !== true || request.isTransfer) return false;
-  return isLeader || hearsLeader(server, env);
+export function ignoresVoteRequest(server: Server, request: RaftMessageOf<'requestVote'>, env: RaftEnv): boolean {
+  if (!env.parameters.leaderStickiness || request.isTransfer) return false;
+  return server.leadership !== undefined || hasRecentLeader(server, env);
 }
 
 /** RequestVote, the voter's side (DISS Figure 3.1: RequestVote, rules 1 and 2). */
-export const receiveRequestVote: Step<MessageOf<'requestVote'>> = (before, request, env, out, from) => {
+export function receiveRequestVote(
+  before: Server,
+  request: RaftMessageOf<'requestVote'>,
+  from: Address,
+  env: RaftEnv,
+  out: Output,
+): Server {
   const isStale = request.term < before.disk.currentTerm;
   const server = adoptTerm(before, request.term);
   const { currentTerm, votedFor } = server.disk;
   const granted =
     !isStale &&
-    (ruled(env, GRANT_VOTE, () => voteQuestion(server, request, from)) ??
+    (ruled(env, GRANT_VOTE, () => createVoteQuestion(server, request, from)) ??
       ruled(
         env,
         CAST_VOTE,
-        (): CastVoteQuestion => ({ voter: env.address, term: currentTerm, ...voteQuestion(server, request, from) }),
+        (): CastVoteQuestion => ({
+          voter: env.address,
+          term: currentTerm,
+          ...createVoteQuestion(server, request, from),
+        }),
       ) ??
-      deservesVote(server, request, env, from));
+      shouldGrantVote(server, request, env, from));
   out.durably.push(send(from, { kind: 'requestVoteReply', term: currentTerm, forTerm: request.term, granted }));
   if (!granted) return server;
   note(out, { kind: 'voteGranted', term: currentTerm, candidate: from });
   restartElectionTimer(env, out);
-  if (votedFor !== from) freshDisk(server).votedFor = from;
+  if (votedFor !== from) editDisk(server).votedFor = from;
   return server;
-};
-
-/** One vote in each term, and only for a candidate whose log is at least as up to date (DISS 3.4, 3.6.1). */
-function deservesVote(server: Server, request: MessageOf<'requestVote'>, env: Env, from: Address): boolean {
-  const { votedFor, log } = server.disk;
-  if (votedFor !== undefined && votedFor !== from) return false;
-  return env.parameters.checksLogUpToDate !== true || isUpToDate(log, request.lastLogIndex, request.lastLogTerm);
 }
 
-function voteQuestion({ disk }: Server, request: MessageOf<'requestVote'>, from: Address): GrantVoteQuestion {
+/** One vote in each term, and only for a candidate whose log is at least as up to date (DISS 3.4, 3.6.1). */
+function shouldGrantVote(server: Server, request: RaftMessageOf<'requestVote'>, env: RaftEnv, from: Address): boolean {
+  const { votedFor, log } = server.disk;
+  if (votedFor !== undefined && votedFor !== from) return false;
+  return !env.parameters.checksLogUpToDate || isUpToDate(log, request.lastLogIndex, request.lastLogTerm);
+}
+
+function createVoteQuestion({ disk }: Server, request: RaftMessageOf<'requestVote'>, from: Address): GrantVoteQuestion {
   const { lastIndex, lastTerm } = disk.log;
   return {
     candidate: { name: from, lastIndex: request.lastLogIndex, lastTerm: request.lastLogTerm },
@@ -108,23 +116,27 @@ function voteQuestion({ disk }: Server, request: MessageOf<'requestVote'>, from:
 }
 
 /** Pre-vote, the voter's side: it answers, but nothing changes on this server (DISS 9.6). */
-export const receivePreVote: Step<MessageOf<'preVote'>> = (server, request, env, out, from) => {
+export function receivePreVote(
+  server: Server,
+  request: RaftMessageOf<'preVote'>,
+  from: Address,
+  env: RaftEnv,
+  out: Output,
+): Server {
   const { currentTerm, log } = server.disk;
-  const isFit = env.parameters.checksLogUpToDate !== true || isUpToDate(log, request.lastLogIndex, request.lastLogTerm);
+  const isFit = !env.parameters.checksLogUpToDate || isUpToDate(log, request.lastLogIndex, request.lastLogTerm);
   const isLeader = server.leadership !== undefined;
-  const granted = request.term > currentTerm && isFit && !isLeader && !hearsLeader(server, env);
+  const granted = request.term > currentTerm && isFit && !isLeader && !hasRecentLeader(server, env);
   out.durably.push(send(from, { kind: 'preVoteReply', term: currentTerm, forTerm: request.term, granted }));
   return server;
-};
+}
 
 /** A vote counts once, and only in the current election. Late votes of older terms don't count (DISS 3.4). */
-export const receiveVote: Step<MessageOf<'requestVoteReply'> | MessageOf<'preVoteReply'>> = (
-  server,
-  reply,
-  _env,
-  _out,
-  from,
-) => {
+export function receiveVote(
+  server: Server,
+  reply: RaftMessageOf<'requestVoteReply' | 'preVoteReply'>,
+  from: Address,
+): Server {
   const { candidacy } = server;
   if (candidacy === undefined || candidacy.term !== reply.forTerm) return server;
   const { granted, refused } = candidacy;
@@ -134,9 +146,9 @@ export const receiveVote: Step<MessageOf<'requestVoteReply'> | MessageOf<'preVot
     ? { ...candidacy, granted: [...granted, from] }
     : { ...candidacy, refused: [...refused, from] };
   return counted;
-};
+}
 
-export function electionOutcome(server: Server): VoteOutcome {
+export function getElectionOutcome(server: Server): VoteOutcome {
   const { candidacy } = server;
   if (candidacy === undefined) return 'pending';
   return tallyVotes(server.configuration, candidacy.granted, candidacy.refused);

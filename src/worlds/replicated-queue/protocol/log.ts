@@ -1,7 +1,7 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Entry, LogIndex, Term } from './types.ts';
+import type { Entry, LogIndex, Term } from './server.ts';
 
 /**
  * The entries of a server after its snapshot (DISS 3.5, 5). Logs are immutable and share structure, so it costs little to
@@ -58,10 +58,10 @@ export function matches(log: Log, index: LogIndex, term: Term): boolean {
   return index <= log.lastIndex && termAt(log, index) === term;
 }
 
-/** Adds an entry. Its index must be the next one. (That terms never go back is a promise, so it is checked there, not here.) */
+/** Adds an entry. Its index must be the next one. (That terms never go back is an invariant with its own checker.) */
 export function append(log: Log, entry: Entry): Log {
   invariant(entry.index === log.lastIndex + 1, 'an entry was appended that is not the next one');
-  const next = copyOf(log);
+  const next = copyLog(log);
   next.lastIndex = entry.index;
   next.lastTerm = entry.term;
   next.entries = log.entries.append(entry);
@@ -69,7 +69,15 @@ export function append(log: Log, entry: Entry): Log {
   return next;
 }
 
-function copyOf({ snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift, configuredUpTo }: Log): Fresh<Log> {
+function copyLog({
+  snapshotIndex,
+  snapshotTerm,
+  lastIndex,
+  lastTerm,
+  entries,
+  shift,
+  configuredUpTo,
+}: Log): Fresh<Log> {
   return { snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift, configuredUpTo };
 }
 
@@ -77,17 +85,17 @@ function copyOf({ snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shi
 function truncate(log: Log, fromIndex: LogIndex): Log {
   invariant(fromIndex > log.snapshotIndex, 'an entry that a snapshot has replaced cannot be deleted');
   if (fromIndex > log.lastIndex) return log;
-  const next = copyOf(log);
+  const next = copyLog(log);
   next.lastIndex = fromIndex - 1;
   next.lastTerm = termAt(log, next.lastIndex)!;
   next.entries = log.entries.dropBack(log.lastIndex - next.lastIndex);
   return next;
 }
 
-/** The entries from an index on, at most `most` of them. */
-export function entriesFrom(log: Log, fromIndex: LogIndex, most: number): readonly Entry[] {
+/** The entries from an index on, at most `limit` of them. */
+export function entriesFrom(log: Log, fromIndex: LogIndex, limit: number): readonly Entry[] {
   if (fromIndex > log.lastIndex) return NONE;
-  return log.entries.slice(fromIndex - 1 - log.shift, Math.min(fromIndex - 1 + most, log.lastIndex) - log.shift);
+  return log.entries.slice(fromIndex - 1 - log.shift, Math.min(fromIndex - 1 + limit, log.lastIndex) - log.shift);
 }
 
 const NONE: readonly Entry[] = [];
@@ -97,7 +105,7 @@ export function compact(log: Log, index: LogIndex): Log {
   const term = termAt(log, index);
   invariant(term !== undefined && index <= log.lastIndex, 'a log was compacted beyond its end');
   if (index <= log.snapshotIndex) return log;
-  const next = copyOf(log);
+  const next = copyLog(log);
   next.snapshotIndex = index;
   next.snapshotTerm = term;
   next.entries = log.entries.dropFront(index - log.snapshotIndex);

@@ -1,7 +1,8 @@
 import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import type { Address, Parameters } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 import { entryAt, type Log } from './log.ts';
-import type { LogIndex, Snapshot } from './types.ts';
+import type { LogIndex, Snapshot } from './server.ts';
 
 /**
  * The members of the cluster (DISS 4). `outgoing` is the old set of voters during a joint change (DISS 4.3). As long as it
@@ -14,12 +15,12 @@ export type Configuration = {
   readonly outgoing: readonly Address[] | undefined;
 };
 
-const NOBODY: Configuration = { voters: [], learners: [], outgoing: undefined };
+const EMPTY_CONFIGURATION: Configuration = { voters: [], learners: [], outgoing: undefined };
 
 /** The first configuration of a server that has none on its disk. Spare servers belong to no cluster. */
-export function initialConfiguration(self: Address, parameters: Parameters): Configuration {
-  const count = parameters.servers as number;
-  if (parseAddress(self).number! > count) return NOBODY;
+export function initialConfiguration(self: Address, parameters: Params): Configuration {
+  const count = parameters.servers;
+  if (parseAddress(self).number! > count) return EMPTY_CONFIGURATION;
   return {
     voters: Array.from({ length: count }, (_, k) => addressOf('server', k + 1)),
     learners: [],
@@ -71,10 +72,10 @@ export type Change = { readonly do: 'addServer' | 'removeServer' | 'promote'; re
  * `joint`: the new voters together with the outgoing ones (DISS 4.3). `single`: the new voters at once, because two majorities
  * always share a member if their sets differ by one server (DISS 4.1). A learner has no vote, so it needs neither.
  */
-export function changed(
+export function applyChange(
   from: Configuration,
   change: Change,
-  mode: 'joint' | 'single',
+  mode: Params['membershipMode'],
   learnersFirst: boolean,
 ): Configuration | { readonly refusal: string } {
   const { server } = change;
@@ -102,7 +103,7 @@ function withVoters(
   from: Configuration,
   voters: readonly Address[],
   learners: readonly Address[],
-  mode: 'joint' | 'single',
+  mode: Params['membershipMode'],
 ): Configuration {
   return { voters, learners, outgoing: mode === 'joint' ? from.voters : undefined };
 }

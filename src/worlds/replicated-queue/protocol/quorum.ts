@@ -1,6 +1,6 @@
 import type { Address } from '../../../kernel/types.ts';
 import type { Configuration } from './membership.ts';
-import type { LogIndex } from './types.ts';
+import type { LogIndex } from './server.ts';
 
 /** How many of `count` are a majority: more than half. */
 export function majorityOf(count: number): number {
@@ -47,12 +47,12 @@ function tally(voters: readonly Address[], granted: readonly Address[], refused:
  * voters has reached every value.
  */
 export function quorumValue(configuration: Configuration, valueAt: (voter: Address) => number): number {
-  const value = medianOf(configuration.voters, valueAt);
+  const value = getMedian(configuration.voters, valueAt);
   if (configuration.outgoing === undefined) return value;
-  return Math.min(value, medianOf(configuration.outgoing, valueAt));
+  return Math.min(value, getMedian(configuration.outgoing, valueAt));
 }
 
-function medianOf(voters: readonly Address[], valueAt: (voter: Address) => number): number {
+function getMedian(voters: readonly Address[], valueAt: (voter: Address) => number): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY;
   // Insertion sort, highest first, because the sets are small and this runs at every answer.
   const values: number[] = [];

@@ -1,24 +1,26 @@
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Env } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { broadcastAppend } from './broadcast.ts';
+import type { ClientRequest } from './messages.ts';
+import { type Output, send } from './output.ts';
 import { quorumValue } from './quorum.ts';
-import { sendToAll } from './sending.ts';
+import { editLeadership, type Leadership, type PendingRead, type Server } from './server.ts';
 import { readKey } from './stateMachine.ts';
-import { freshLeadership, type Out, type Step, send } from './step.ts';
-import type { ClientRequest, Leadership, PendingRead, Server } from './types.ts';
 
 /** A read from the leader, in the mode that the parameters set (DISS 6.4). */
-export const readAtLeader: Step<ClientRequest> = (server, request, env, out, from) => {
-  switch (env.parameters.readMode as string) {
+export function readAtLeader(server: Server, request: ClientRequest, from: Address, env: RaftEnv, out: Output): Server {
+  switch (env.parameters.readMode) {
     case 'readIndex':
-      return beginReadIndex(server, request, env, out, from);
+      return beginReadIndex(server, request, from, env, out);
     case 'lease':
-      return readByLease(server, request, env, out, from);
+      return readByLease(server, request, from, env, out);
     default:
       // `stale`, and `leaderLocal`, which breaks a rule: a server that believes it leads answers from its memory.
       answerRead(server, from, request.number, request.operation, env, out);
       return server;
   }
-};
+}
 
 /** Answers from this server's own state, as it is now. */
 export function answerRead(
@@ -26,8 +28,8 @@ export function answerRead(
   client: Address,
   number: number,
   operation: ClientRequest['operation'],
-  env: Env,
-  out: Out,
+  env: RaftEnv,
+  out: Output,
 ): void {
   const value = operation.op === 'read' ? readKey(server.machine, operation.key) : null;
   out.now.push(send(client, { kind: 'reply', number, status: 'ok', leader: env.address, result: { value } }));
@@ -37,8 +39,8 @@ export function answerRead(
  * Read index (DISS 6.4): remember the commit index, use a round of heartbeats to make sure that nobody else leads, then wait
  * until everything up to that index is applied. A new leader first has to commit an entry of its own term.
  */
-const beginReadIndex: Step<ClientRequest> = (server, request, env, out, from) => {
-  const leadership = freshLeadership(server);
+function beginReadIndex(server: Server, request: ClientRequest, from: Address, env: RaftEnv, out: Output): Server {
+  const leadership = editLeadership(server);
   leadership.round += 1;
   const read: PendingRead = {
     client: from,
@@ -48,8 +50,8 @@ const beginReadIndex: Step<ClientRequest> = (server, request, env, out, from) =>
     round: leadership.round,
   };
   leadership.reads = [...leadership.reads, read];
-  return answerReads(sendToAll(server, true, env, out), env, out);
-};
+  return answerReads(broadcastAppend(server, true, env, out), env, out);
+}
 
 /** Whether the leader knows what is committed: only once an entry of its own term is (DISS 6.4). */
 function hasCommittedInTerm(server: Server, leadership: Leadership): boolean {
@@ -57,7 +59,7 @@ function hasCommittedInTerm(server: Server, leadership: Leadership): boolean {
 }
 
 /** Answers every read whose round is confirmed by a quorum and whose index is applied. */
-export function answerReads(before: Server, env: Env, out: Out): Server {
+export function answerReads(before: Server, env: RaftEnv, out: Output): Server {
   const leadership = before.leadership;
   if (leadership === undefined || leadership.reads.length === 0) return before;
   if (!hasCommittedInTerm(before, leadership)) return before;
@@ -73,7 +75,7 @@ export function answerReads(before: Server, env: Env, out: Out): Server {
       open.push(read.readIndex === undefined ? { ...read, readIndex } : read);
     }
   }
-  freshLeadership(before).reads = open;
+  editLeadership(before).reads = open;
   return before;
 }
 
@@ -82,7 +84,7 @@ export function answerReads(before: Server, env: Env, out: Out): Server {
  * its messages, and none of them votes for another server within the shortest election timeout, reduced by the assumed clock
  * drift (DISS 6.4.1). −∞ if it has no lease.
  */
-export function leaseEndMicros(server: Server, env: Env): number {
+export function leaseEndMicros(server: Server, env: RaftEnv): number {
   const leadership = server.leadership;
   if (!leadership?.mayLease || leadership.transfer !== undefined) return Number.NEGATIVE_INFINITY;
   const { parameters } = env;
@@ -91,14 +93,14 @@ export function leaseEndMicros(server: Server, env: Env): number {
       ? Number.POSITIVE_INFINITY
       : (leadership.progress.get(voter)?.heardSentMicros ?? Number.NEGATIVE_INFINITY),
   );
-  const timeoutMicros = microsOfMs(parameters.electionTimeoutMinMs as number);
-  return since + timeoutMicros / (parameters.clockDriftBound as number);
+  const timeoutMicros = microsOfMs(parameters.electionTimeoutMinMs);
+  return since + timeoutMicros / parameters.clockDriftBound;
 }
 
-const readByLease: Step<ClientRequest> = (server, request, env, out, from) => {
+function readByLease(server: Server, request: ClientRequest, from: Address, env: RaftEnv, out: Output): Server {
   const leadership = server.leadership!;
-  // A handover has failed, so the leader has to ask a majority for each read.
-  if (!leadership.mayLease && leadership.transfer === undefined) return beginReadIndex(server, request, env, out, from);
+  // A leadership transfer has failed, so the leader has to ask a majority for each read.
+  if (!leadership.mayLease && leadership.transfer === undefined) return beginReadIndex(server, request, from, env, out);
   const isSure = hasCommittedInTerm(server, leadership) && env.elapsedMicros < leaseEndMicros(server, env);
   if (isSure) answerRead(server, from, request.number, request.operation, env, out);
   else {
@@ -106,4 +108,4 @@ const readByLease: Step<ClientRequest> = (server, request, env, out, from) => {
     out.now.push(send(from, { kind: 'reply', number, status: 'refused', leader: undefined, result: undefined }));
   }
   return server;
-};
+}

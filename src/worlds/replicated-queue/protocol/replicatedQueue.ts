@@ -4,7 +4,7 @@ import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { LogIndex } from './types.ts';
+import type { LogIndex } from './server.ts';
 
 /*
  * The work queue that the cluster replicates. Every job is in exactly one place: waiting, in flight, done, or in the
@@ -35,7 +35,7 @@ export type DoneJob = QueuedJob & { readonly by: Address };
 /** A job in the dead-letter queue, and the reason. */
 export type DeadLetter = QueuedJob & { readonly reason: string };
 
-export type ReplicatedQueue = {
+export type JobQueue = {
   /** In the order of delivery. A job that comes back is added at the end. */
   readonly waiting: PersistentDeque<QueuedJob>;
   /** By position. */
@@ -49,7 +49,7 @@ export type ReplicatedQueue = {
   readonly positionsByKey: PersistentMap<string, LogIndex>;
 };
 
-export const EMPTY_QUEUE: ReplicatedQueue = {
+export const EMPTY_QUEUE: JobQueue = {
   waiting: emptyDeque(),
   inFlight: emptyMap(),
   nextVisibleMicros: undefined,
@@ -58,7 +58,7 @@ export const EMPTY_QUEUE: ReplicatedQueue = {
   positionsByKey: emptyMap(),
 };
 
-function copyOf(queue: ReplicatedQueue): Fresh<ReplicatedQueue> {
+function copyQueue(queue: JobQueue): Fresh<JobQueue> {
   const { waiting, inFlight, nextVisibleMicros, done, deadLetters, positionsByKey } = queue;
   return { waiting, inFlight, nextVisibleMicros, done, deadLetters, positionsByKey };
 }
@@ -71,21 +71,21 @@ export type QueueCounts = {
   readonly deadLetters: number;
 };
 
-export function countJobs(queue: ReplicatedQueue): QueueCounts {
+export function countJobs(queue: JobQueue): QueueCounts {
   const { waiting, inFlight, done, deadLetters } = queue;
   return { waiting: waiting.size, inFlight: inFlight.size, done: done.size, deadLetters: deadLetters.size };
 }
 
 /** Adds a job at the end of the queue, unless there was one with the same key. */
 export function submitJob(
-  queue: ReplicatedQueue,
+  queue: JobQueue,
   jobId: number,
   idempotencyKey: string | undefined,
   index: LogIndex,
-): { readonly queue: ReplicatedQueue; readonly position: LogIndex; readonly isDuplicate: boolean } {
+): { readonly queue: JobQueue; readonly position: LogIndex; readonly isDuplicate: boolean } {
   const known = idempotencyKey === undefined ? undefined : queue.positionsByKey.get(idempotencyKey);
   if (known !== undefined) return { queue, position: known, isDuplicate: true };
-  const next = copyOf(queue);
+  const next = copyQueue(queue);
   next.waiting = queue.waiting.pushBack({ position: index, jobId, receiveCount: 0 });
   if (idempotencyKey !== undefined) next.positionsByKey = queue.positionsByKey.set(idempotencyKey, index);
   return { queue: next, position: index, isDuplicate: false };
@@ -93,11 +93,11 @@ export function submitJob(
 
 /** Delivers the first waiting job and hides it until `visibleAtMicros`; `job` is undefined if none is waiting. */
 export function deliverJob(
-  queue: ReplicatedQueue,
+  queue: JobQueue,
   holder: Address,
   visibleAtMicros: Micros,
   index: LogIndex,
-): { readonly queue: ReplicatedQueue; readonly job: JobInFlight | undefined } {
+): { readonly queue: JobQueue; readonly job: JobInFlight | undefined } {
   const popped = queue.waiting.popFront();
   if (popped === undefined) return { queue, job: undefined };
   const [{ position, jobId, receiveCount }, waiting] = popped;
@@ -109,7 +109,7 @@ export function deliverJob(
     holder,
     visibleAtMicros,
   };
-  const next = copyOf(queue);
+  const next = copyQueue(queue);
   next.waiting = waiting;
   next.inFlight = queue.inFlight.set(position, job);
   next.nextVisibleMicros = Math.min(queue.nextVisibleMicros ?? visibleAtMicros, visibleAtMicros);
@@ -117,11 +117,11 @@ export function deliverJob(
 }
 
 /** Completes a job. Returns the same queue if the receipt is out of date. */
-export function completeJob(queue: ReplicatedQueue, position: LogIndex, receipt: LogIndex): ReplicatedQueue {
-  const job = heldUnder(queue, position, receipt);
+export function completeJob(queue: JobQueue, position: LogIndex, receipt: LogIndex): JobQueue {
+  const job = findInFlight(queue, position, receipt);
   if (job === undefined) return queue;
   const { jobId, receiveCount, holder } = job;
-  const next = withoutHeld(queue, job);
+  const next = withoutInFlight(queue, job);
   next.done = queue.done.append({ position, jobId, receiveCount, by: holder });
   return next;
 }
@@ -131,25 +131,25 @@ export function completeJob(queue: ReplicatedQueue, position: LogIndex, receipt:
  * if the receipt is out of date.
  */
 export function failJob(
-  queue: ReplicatedQueue,
+  queue: JobQueue,
   position: LogIndex,
   receipt: LogIndex,
   reason: string,
   maxReceiveCount: number,
-): ReplicatedQueue {
-  const job = heldUnder(queue, position, receipt);
-  return job === undefined ? queue : takeBack(queue, job, reason, maxReceiveCount);
+): JobQueue {
+  const job = findInFlight(queue, position, receipt);
+  return job === undefined ? queue : requeue(queue, job, reason, maxReceiveCount);
 }
 
 /** Takes back every job whose visibility timeout has ended by `atMicros`, the earliest first, then by position. */
-export function takeBackDue(queue: ReplicatedQueue, atMicros: Micros, maxReceiveCount: number): ReplicatedQueue {
+export function requeueExpired(queue: JobQueue, atMicros: Micros, maxReceiveCount: number): JobQueue {
   if (queue.nextVisibleMicros === undefined || queue.nextVisibleMicros > atMicros) return queue;
   const due: JobInFlight[] = [];
   queue.inFlight.forEach((job) => {
     if (job.visibleAtMicros <= atMicros) due.push(job);
   });
   due.sort((a, b) => a.visibleAtMicros - b.visibleAtMicros || a.position - b.position);
-  return due.reduce((rest, job) => takeBack(rest, job, VISIBILITY_RAN_OUT, maxReceiveCount), queue);
+  return due.reduce((rest, job) => requeue(rest, job, VISIBILITY_RAN_OUT, maxReceiveCount), queue);
 }
 
 /** The earliest time at which one of these jobs becomes visible; undefined if there are none. */
@@ -161,22 +161,22 @@ export function earliestVisible(inFlight: PersistentMap<LogIndex, JobInFlight>):
   return earliest;
 }
 
-function heldUnder(queue: ReplicatedQueue, position: LogIndex, receipt: LogIndex): JobInFlight | undefined {
+function findInFlight(queue: JobQueue, position: LogIndex, receipt: LogIndex): JobInFlight | undefined {
   const job = queue.inFlight.get(position);
   return job?.receipt === receipt ? job : undefined;
 }
 
-function takeBack(queue: ReplicatedQueue, job: JobInFlight, reason: string, maxReceiveCount: number): ReplicatedQueue {
+function requeue(queue: JobQueue, job: JobInFlight, reason: string, maxReceiveCount: number): JobQueue {
   const { position, jobId, receiveCount } = job;
-  const next = withoutHeld(queue, job);
+  const next = withoutInFlight(queue, job);
   if (maxReceiveCount > 0 && receiveCount >= maxReceiveCount) {
     next.deadLetters = queue.deadLetters.append({ position, jobId, receiveCount, reason });
   } else next.waiting = queue.waiting.pushBack({ position, jobId, receiveCount });
   return next;
 }
 
-function withoutHeld(queue: ReplicatedQueue, job: JobInFlight): Fresh<ReplicatedQueue> {
-  const next = copyOf(queue);
+function withoutInFlight(queue: JobQueue, job: JobInFlight): Fresh<JobQueue> {
+  const next = copyQueue(queue);
   next.inFlight = queue.inFlight.delete(job.position);
   if (job.visibleAtMicros === queue.nextVisibleMicros) next.nextVisibleMicros = earliestVisible(next.inFlight);
   return next;

@@ -1,15 +1,18 @@
 import type { Fresh } from '../../../kernel/fresh.ts';
-import type { Address, Env } from '../../../kernel/types.ts';
-import { commitUpTo } from './applying.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { commitTo } from './apply.ts';
 import { entriesFrom, lastIndexOfTermAtMost, matches, merge, termAt } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';
-import { adoptTerm, freshDisk, note, type Out, restartElectionTimer, type Step, send } from './step.ts';
-import type { Draft, MessageOf, Progress, RaftMessage, Server } from './types.ts';
+import type { PeerMessage, RaftMessageOf } from './messages.ts';
+import { note, type Output, send } from './output.ts';
+import { type Draft, editDisk, type Progress, type Server } from './server.ts';
+import { adoptTerm, restartElectionTimer } from './term.ts';
 
 // ————— the follower —————
 
 /** A message from a leader: notes its term and its address, and restarts the election timer (DISS 3.4). */
-export function hearLeader(before: Server, from: Address, term: number, env: Env, out: Out): Server {
+export function acceptLeader(before: Server, from: Address, term: number, env: RaftEnv, out: Output): Server {
   restartElectionTimer(env, out);
   const server: Draft = adoptTerm(before, term);
   server.leaderId = from;
@@ -18,20 +21,26 @@ export function hearLeader(before: Server, from: Address, term: number, env: Env
 }
 
 /** AppendEntries, the follower's side (DISS Figure 3.1: AppendEntries, rules 1 to 5). */
-export const receiveAppendEntries: Step<MessageOf<'appendEntries'>> = (before, append, env, out, from) => {
+export function receiveAppendEntries(
+  before: Server,
+  append: RaftMessageOf<'appendEntries'>,
+  from: Address,
+  env: RaftEnv,
+  out: Output,
+): Server {
   const { round, sentMicros, prevLogIndex, prevLogTerm, entries } = append;
   const { currentTerm } = before.disk;
-  if (append.term < currentTerm && env.parameters.refusesStaleTerm === true) {
-    out.durably.push(send(from, refusal(before, append, currentTerm)));
+  if (append.term < currentTerm && env.parameters.refusesStaleTerm) {
+    out.durably.push(send(from, createRejection(before, append, currentTerm)));
     return before;
   }
-  const server = hearLeader(before, from, append.term, env, out);
+  const server = acceptLeader(before, from, append.term, env, out);
   const { log } = server.disk;
   const term = server.disk.currentTerm;
   // Everything in a snapshot is committed, so the leader has it too (Leader Completeness).
-  const isSwallowed = prevLogIndex < log.snapshotIndex;
-  if (!isSwallowed && !matches(log, prevLogIndex, prevLogTerm)) {
-    out.durably.push(send(from, refusal(server, append, term)));
+  const isInSnapshot = prevLogIndex < log.snapshotIndex;
+  if (!isInSnapshot && !matches(log, prevLogIndex, prevLogTerm)) {
+    out.durably.push(send(from, createRejection(server, append, term)));
     return server;
   }
   const lastNewIndex = prevLogIndex + entries.length;
@@ -48,21 +57,26 @@ export const receiveAppendEntries: Step<MessageOf<'appendEntries'>> = (before, a
     sentMicros,
   };
   out.durably.push(send(from, success));
-  const written = entries.length === 0 ? server : takeEntries(server, entries, env, out);
-  return commitUpTo(written, Math.min(append.leaderCommit, lastNewIndex), env, out);
-};
+  const written = entries.length === 0 ? server : appendFromLeader(server, entries, env, out);
+  return commitTo(written, Math.min(append.leaderCommit, lastNewIndex), env, out);
+}
 
-function takeEntries(server: Server, entries: MessageOf<'appendEntries'>['entries'], env: Env, out: Out): Server {
+function appendFromLeader(
+  server: Server,
+  entries: RaftMessageOf<'appendEntries'>['entries'],
+  env: RaftEnv,
+  out: Output,
+): Server {
   const { log, snapshot } = server.disk;
   const merged = merge(log, entries);
   if (merged.log === log) return server;
   const { discardedFrom } = merged;
   if (discardedFrom !== undefined) note(out, { kind: 'entriesDiscarded', from: discardedFrom, to: log.lastIndex });
-  freshDisk(server).log = merged.log;
-  const concernsMembers =
+  editDisk(server).log = merged.log;
+  const changesMembers =
     entries.some((entry) => entry.kind === 'configuration') ||
     (discardedFrom !== undefined && discardedFrom <= server.configurationIndex);
-  if (!concernsMembers) return server;
+  if (!changesMembers) return server;
   const initial = initialConfiguration(env.address, env.parameters);
   return { ...server, ...configurationIn(merged.log, snapshot, initial) };
 }
@@ -71,7 +85,7 @@ function takeEntries(server: Server, entries: MessageOf<'appendEntries'>['entrie
  * A refusal says where the logs may still agree: at the follower's last entry, at or before the place in question, with a term
  * that is not newer than the leader's term there. So the leader skips a whole term at a time (DISS 3.5, the optimisation).
  */
-function refusal(server: Server, append: MessageOf<'appendEntries'>, term: number): RaftMessage {
+function createRejection(server: Server, append: RaftMessageOf<'appendEntries'>, term: number): PeerMessage {
   const { log } = server.disk;
   const hintIndex = lastIndexOfTermAtMost(log, append.prevLogIndex, append.prevLogTerm);
   return {
@@ -90,7 +104,7 @@ function refusal(server: Server, append: MessageOf<'appendEntries'>, term: numbe
 // ————— the leader —————
 
 /** What the leader assumes about a server before its first answer (DISS Figure 3.1: volatile state on leaders). */
-export function newProgress(lastIndex: number): Progress {
+export function createProgress(lastIndex: number): Progress {
   return {
     nextIndex: lastIndex + 1,
     matchIndex: 0,
@@ -105,7 +119,7 @@ export function newProgress(lastIndex: number): Progress {
 
 const NONE: readonly number[] = [];
 
-export function copyOfProgress(progress: Progress): Fresh<Progress> {
+export function copyProgress(progress: Progress): Fresh<Progress> {
   return {
     nextIndex: progress.nextIndex,
     matchIndex: progress.matchIndex,
@@ -118,8 +132,8 @@ export function copyOfProgress(progress: Progress): Fresh<Progress> {
   };
 }
 
-/** One AppendEntries from `nextIndex` on, with at most `most` entries. */
-export function appendMessage(server: Server, progress: Progress, most: number, env: Env): RaftMessage {
+/** One AppendEntries from `nextIndex` on, with at most `limit` entries. */
+export function createAppendEntries(server: Server, progress: Progress, limit: number, env: RaftEnv): PeerMessage {
   const { log, currentTerm } = server.disk;
   const prevLogIndex = progress.nextIndex - 1;
   return {
@@ -127,7 +141,7 @@ export function appendMessage(server: Server, progress: Progress, most: number, 
     term: currentTerm,
     prevLogIndex,
     prevLogTerm: termAt(log, prevLogIndex)!,
-    entries: most === 0 ? [] : entriesFrom(log, progress.nextIndex, most),
+    entries: limit === 0 ? [] : entriesFrom(log, progress.nextIndex, limit),
     leaderCommit: server.commitIndex,
     round: server.leadership!.round,
     sentMicros: env.elapsedMicros,
@@ -135,11 +149,11 @@ export function appendMessage(server: Server, progress: Progress, most: number, 
 }
 
 /** What the leader knows about a follower after an answer. Any answer counts as contact. */
-export function heardFrom(
+export function recordReply(
   progress: Progress,
   reply: { readonly round: number; readonly sentMicros: number },
 ): Fresh<Progress> {
-  const heard = copyOfProgress(progress);
+  const heard = copyProgress(progress);
   heard.heardRound = Math.max(progress.heardRound, reply.round);
   heard.heardSentMicros = Math.max(progress.heardSentMicros, reply.sentMicros);
   heard.isActive = true;
@@ -147,11 +161,11 @@ export function heardFrom(
 }
 
 /** A follower has the leader's log up to the `matchIndex` of its reply. That index never goes back (DISS Figure 3.1). */
-export function acknowledged(
+export function recordSuccess(
   progress: Progress,
   reply: { readonly matchIndex: number; readonly round: number; readonly sentMicros: number },
 ): Progress {
-  const heard = heardFrom(progress, reply);
+  const heard = recordReply(progress, reply);
   const match = Math.max(progress.matchIndex, reply.matchIndex);
   const { inFlight, sending } = progress;
   // The leader stops sending a snapshot when the follower has more than that.
@@ -171,16 +185,16 @@ const beyond = (inFlight: readonly number[], match: number) => inFlight.filter((
  * A follower has refused: `nextIndex` goes back to where the logs may agree (DISS 3.5). A late refusal changes nothing if
  * the logs are known to agree there, or if the leader no longer asks about that place. Undefined: nothing changes.
  */
-export function refused(
+export function recordRejection(
   server: Server,
   progress: Progress,
-  reply: MessageOf<'appendEntriesReply'>,
+  reply: RaftMessageOf<'appendEntriesReply'>,
 ): Progress | undefined {
   if (progress.mode === 'sendingSnapshot' || reply.refusedIndex <= progress.matchIndex) return undefined;
   if (progress.mode === 'probing' && reply.refusedIndex !== progress.nextIndex - 1) return undefined;
   const { log } = server.disk;
   const agreeing = lastIndexOfTermAtMost(log, Math.min(reply.hintIndex, reply.refusedIndex - 1), reply.hintTerm);
-  const next = copyOfProgress(progress);
+  const next = copyProgress(progress);
   next.mode = 'probing';
   next.inFlight = NONE;
   // The hint may point to entries that have been compacted since. Then the follower needs the snapshot.

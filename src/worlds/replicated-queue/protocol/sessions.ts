@@ -1,7 +1,7 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { Result } from './operations.ts';
-import type { LogIndex } from './types.ts';
+import type { LogIndex } from './server.ts';
 
 /*
  * The sessions of the clients (DISS 6.3). A session has the replies that its client may still ask for again. So a repeated
@@ -31,11 +31,11 @@ export const NO_SESSIONS: Sessions = emptyMap();
  * The most sessions that are kept. A limit by number and last use gives the same result on every server, because it depends
  * only on the log (DISS 6.3). With a limit by each server's own clock, the servers would differ.
  */
-export const SESSIONS_MOST = 64;
+export const MAX_SESSIONS = 64;
 
 /** Opens a session with the index of its entry as its number. If there are too many, the one that was unused for longest goes. */
 export function registerSession(sessions: Sessions, client: Address, index: LogIndex): Sessions {
-  return bounded(sessions.set(index, { client, lastUsedIndex: index, firstOpenNumber: 0, replies: [] }));
+  return evictOldest(sessions.set(index, { client, lastUsedIndex: index, firstOpenNumber: 0, replies: [] }));
 }
 
 /**
@@ -80,7 +80,7 @@ export function rememberReply(sessions: Sessions, use: SessionUse, result: Resul
   const replies = [...openReplies(known, use.firstOpenNumber), { number: use.number, result }];
   const next = used(known, use, replies, index);
   const remembered = sessions.set(use.session, next);
-  return known === undefined ? bounded(remembered) : remembered;
+  return known === undefined ? evictOldest(remembered) : remembered;
 }
 
 /** Notes that a session was used by a command that had been carried out before. */
@@ -108,8 +108,8 @@ function openReplies(known: ClientSession | undefined, firstOpenNumber: number):
     : known.replies.filter((reply) => reply.number >= firstOpenNumber);
 }
 
-function bounded(sessions: Sessions): Sessions {
-  if (sessions.size <= SESSIONS_MOST) return sessions;
+function evictOldest(sessions: Sessions): Sessions {
+  if (sessions.size <= MAX_SESSIONS) return sessions;
   let oldest: LogIndex | undefined;
   let oldestUse = Number.POSITIVE_INFINITY;
   sessions.forEach(({ lastUsedIndex }, session) => {

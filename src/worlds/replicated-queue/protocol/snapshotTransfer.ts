@@ -1,18 +1,25 @@
-import type { Address, Env } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
 import { compact, logAfter, matches } from './log.ts';
-import { hearLeader } from './replication.ts';
+import type { PeerMessage, RaftMessageOf } from './messages.ts';
+import { note, type Output, send } from './output.ts';
+import { acceptLeader } from './replication.ts';
+import { editDisk, type Progress, type Server, type Snapshot, type SnapshotSending } from './server.ts';
+import type { SnapshotRow } from './snapshotRows.ts';
 import { fromRows, toRows } from './stateMachine.ts';
-import { freshDisk, note, type Out, type Step, send } from './step.ts';
-import type { MessageOf, Progress, RaftMessage, Server, Snapshot, SnapshotRow, SnapshotSending } from './types.ts';
 
 /** The rows of chunk `chunk` of `chunks`. Chunks are about equally large, and the last ones may be empty. */
-function chunkOf(rows: readonly SnapshotRow[], chunk: number, chunks: number): readonly SnapshotRow[] {
+function getChunk(rows: readonly SnapshotRow[], chunk: number, chunks: number): readonly SnapshotRow[] {
   const size = Math.ceil(rows.length / chunks);
   return rows.slice(chunk * size, (chunk + 1) * size);
 }
 
 /** The next chunk for a follower that needs entries that the log no longer has (DISS 5, Figure 5.3). */
-export function snapshotMessage(server: Server, { snapshot, chunks, taken }: SnapshotSending, env: Env): RaftMessage {
+export function createInstallSnapshot(
+  server: Server,
+  { snapshot, chunks, taken }: SnapshotSending,
+  env: RaftEnv,
+): PeerMessage {
   return {
     kind: 'installSnapshot',
     term: server.disk.currentTerm,
@@ -21,19 +28,19 @@ export function snapshotMessage(server: Server, { snapshot, chunks, taken }: Sna
     configuration: snapshot.configuration,
     chunk: taken,
     chunks,
-    rows: chunkOf(toRows(snapshot.machine), taken, chunks),
+    rows: getChunk(toRows(snapshot.machine), taken, chunks),
     round: server.leadership!.round,
     sentMicros: env.elapsedMicros,
   };
 }
 
 /** Whether an answer is about the snapshot that is being sent, with the same number of chunks. */
-export function answersSending({ sending }: Progress, reply: MessageOf<'installSnapshotReply'>): boolean {
+export function isForCurrentSnapshot({ sending }: Progress, reply: RaftMessageOf<'installSnapshotReply'>): boolean {
   return sending?.snapshot.lastIndex === reply.lastIndex && sending.chunks === reply.chunks;
 }
 
 /** The follower has received chunks. Now the next one is due, or the snapshot is complete and the entries after it follow. */
-export function snapshotTaken(progress: Progress, chunksTaken: number): Progress {
+export function recordChunks(progress: Progress, chunksTaken: number): Progress {
   const { sending } = progress;
   if (sending === undefined) return progress;
   if (chunksTaken < sending.chunks) return { ...progress, sending: { ...sending, taken: chunksTaken } };
@@ -43,7 +50,13 @@ export function snapshotTaken(progress: Progress, chunksTaken: number): Progress
 }
 
 /** InstallSnapshot, the follower's side (DISS Figure 5.3). Chunks come in order; any other is asked for again. */
-export const receiveInstallSnapshot: Step<MessageOf<'installSnapshot'>> = (before, message, env, out, from) => {
+export function receiveInstallSnapshot(
+  before: Server,
+  message: RaftMessageOf<'installSnapshot'>,
+  from: Address,
+  env: RaftEnv,
+  out: Output,
+): Server {
   const { lastIndex, lastTerm, chunk, chunks, rows, round, sentMicros } = message;
   const reply = (server: Server, chunksTaken: number): void => {
     const { currentTerm } = server.disk;
@@ -59,11 +72,11 @@ export const receiveInstallSnapshot: Step<MessageOf<'installSnapshot'>> = (befor
       }),
     );
   };
-  if (message.term < before.disk.currentTerm && env.parameters.refusesStaleTerm === true) {
+  if (message.term < before.disk.currentTerm && env.parameters.refusesStaleTerm) {
     reply(before, 0);
     return before;
   }
-  const server = hearLeader(before, from, message.term, env, out);
+  const server = acceptLeader(before, from, message.term, env, out);
   if (lastIndex <= server.commitIndex) {
     // This server has everything in it already.
     reply(server, chunks);
@@ -89,13 +102,13 @@ export const receiveInstallSnapshot: Step<MessageOf<'installSnapshot'>> = (befor
   reply(server, chunks);
   const snapshot: Snapshot = { lastIndex, lastTerm, configuration: message.configuration, machine: fromRows(all) };
   return install({ ...server, incoming: undefined }, snapshot, from, out);
-};
+}
 
 /**
  * The snapshot replaces the log up to its end, in a single write (DISS 5.3). The server keeps the entries after that if its
  * log agrees with the snapshot, and deletes them if it does not.
  */
-function install(server: Server, snapshot: Snapshot, from: Address, out: Out): Server {
+function install(server: Server, snapshot: Snapshot, from: Address, out: Output): Server {
   const { log } = server.disk;
   const { lastIndex, lastTerm, machine, configuration } = snapshot;
   const keepsRest = matches(log, lastIndex, lastTerm);
@@ -103,7 +116,7 @@ function install(server: Server, snapshot: Snapshot, from: Address, out: Out): S
   if (!keepsRest && log.lastIndex > lastIndex) {
     note(out, { kind: 'entriesDiscarded', from: lastIndex + 1, to: log.lastIndex });
   }
-  const disk = freshDisk(server);
+  const disk = editDisk(server);
   disk.snapshot = snapshot;
   disk.log = keepsRest ? compact(log, lastIndex) : logAfter(lastIndex, lastTerm);
   const members =

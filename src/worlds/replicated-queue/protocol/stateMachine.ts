@@ -8,16 +8,16 @@ import {
   deliverJob,
   EMPTY_QUEUE,
   failJob,
+  type JobQueue,
   type QueueCounts,
-  type ReplicatedQueue,
+  requeueExpired,
   submitJob,
-  takeBackDue,
 } from './replicatedQueue.ts';
+import type { LogIndex } from './server.ts';
 import { askSession, NO_SESSIONS, registerSession, rememberReply, type Sessions, touchSession } from './sessions.ts';
-import type { LogIndex } from './types.ts';
 
-export { fromRows, toRows } from './machineRows.ts';
 export type { QueueCounts } from './replicatedQueue.ts';
+export { fromRows, toRows } from './snapshotRows.ts';
 
 /*
  * The state that the log builds: the same commands in the same order give the same state on every server (DISS 2.1). Nothing
@@ -25,7 +25,7 @@ export type { QueueCounts } from './replicatedQueue.ts';
  */
 
 export type StateMachine = {
-  readonly queue: ReplicatedQueue;
+  readonly queue: JobQueue;
   /** The key-value store. */
   readonly values: PersistentMap<string, number>;
   readonly sessions: Sessions;
@@ -71,7 +71,7 @@ export function queueCounts(machine: StateMachine): QueueCounts {
 }
 
 function afterTime(machine: StateMachine, { atMicros, maxReceiveCount }: ClientCommand): StateMachine {
-  return withQueue(machine, takeBackDue(machine.queue, atMicros, maxReceiveCount));
+  return withQueue(machine, requeueExpired(machine.queue, atMicros, maxReceiveCount));
 }
 
 type Performed = { readonly machine: StateMachine; readonly result: Result };
@@ -136,7 +136,7 @@ function performOnValues(
   }
 }
 
-function withQueue(machine: StateMachine, queue: ReplicatedQueue): StateMachine {
+function withQueue(machine: StateMachine, queue: JobQueue): StateMachine {
   const { values, sessions } = machine;
   return queue === machine.queue ? machine : { queue, values, sessions };
 }
@@ -150,12 +150,12 @@ function withSessions({ queue, values }: StateMachine, sessions: Sessions): Stat
   return { queue, values, sessions };
 }
 
-function settled(machine: StateMachine, queue: ReplicatedQueue): Performed {
+function settled(machine: StateMachine, queue: JobQueue): Performed {
   return { machine: withQueue(machine, queue), result: { isAccepted: queue !== machine.queue } };
 }
 
 /** The longest list that the inspector shows. */
-const SHOWN_MOST = 50;
+const MAX_ITEMS_SHOWN = 50;
 
 /** The state as the inspector shows it: all counts, and at most fifty items of each list (the last fifty of finished jobs). */
 export function machineJson(machine: StateMachine): Json {
@@ -163,12 +163,12 @@ export function machineJson(machine: StateMachine): Json {
   const counts = countJobs(queue);
   return {
     counts,
-    waiting: firstOf(queue.waiting),
-    inFlight: firstOf(queue.inFlight.values()).sort((a, b) => a.position - b.position),
-    done: queue.done.slice(Math.max(0, counts.done - SHOWN_MOST)),
-    deadLetters: queue.deadLetters.slice(Math.max(0, counts.deadLetters - SHOWN_MOST)),
-    values: Object.fromEntries(firstOf(values)),
-    sessions: firstOf(sessions)
+    waiting: takeFirst(queue.waiting),
+    inFlight: takeFirst(queue.inFlight.values()).sort((a, b) => a.position - b.position),
+    done: queue.done.slice(Math.max(0, counts.done - MAX_ITEMS_SHOWN)),
+    deadLetters: queue.deadLetters.slice(Math.max(0, counts.deadLetters - MAX_ITEMS_SHOWN)),
+    values: Object.fromEntries(takeFirst(values)),
+    sessions: takeFirst(sessions)
       .sort(([a], [b]) => a - b)
       .map(([session, { client, firstOpenNumber, replies }]) => ({
         session,
@@ -179,10 +179,10 @@ export function machineJson(machine: StateMachine): Json {
   };
 }
 
-function firstOf<T>(items: Iterable<T>): T[] {
+function takeFirst<T>(items: Iterable<T>): T[] {
   const first: T[] = [];
   for (const item of items) {
-    if (first.length === SHOWN_MOST) break;
+    if (first.length === MAX_ITEMS_SHOWN) break;
     first.push(item);
   }
   return first;

@@ -1,16 +1,17 @@
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Env } from '../../../kernel/types.ts';
-import { sendTo } from './sending.ts';
-import { note, type Out, send } from './step.ts';
-import type { Server } from './types.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { sendAppend } from './broadcast.ts';
+import { note, type Output, send } from './output.ts';
+import type { Server } from './server.ts';
 
 /*
- * The leader hands over (DISS 3.10). It accepts no new commands, brings the other server up to date, and tells it to start an
+ * Leadership transfer (DISS 3.10). The leader accepts no new commands, brings the other server up to date, and tells it to start an
  * election at once. If that has not worked after an election timeout, it continues as the leader.
  */
 
-/** Starts to hand over to `to`, if that is another voter. Asking again for the same server does not extend the time. */
-export function beginTransfer(before: Server, to: Address, env: Env, out: Out): Server {
+/** Starts a transfer to `to`, if that is another voter. Asking again for the same server does not extend the time. */
+export function startTransfer(before: Server, to: Address, env: RaftEnv, out: Output): Server {
   const leadership = before.leadership!;
   const isVoter = before.configuration.voters.includes(to);
   if (to === env.address || !isVoter) {
@@ -20,14 +21,14 @@ export function beginTransfer(before: Server, to: Address, env: Env, out: Out): 
   }
   if (leadership.transfer?.to === to) return before;
   note(out, { kind: 'transferStarted', to });
-  const afterMicros = microsOfMs(env.parameters.electionTimeoutMinMs as number);
+  const afterMicros = microsOfMs(env.parameters.electionTimeoutMinMs);
   out.now.push({ kind: 'startTimer', name: 'transfer', afterMicros });
   const begun = { ...before, leadership: { ...leadership, transfer: { to, isTold: false } } };
-  return followTransfer(sendTo(begun, to, false, env, out), to, out);
+  return maybeSendTimeoutNow(sendAppend(begun, to, false, env, out), to, out);
 }
 
 /** Tells the other server to start an election as soon as it has the leader's whole log. */
-export function followTransfer(before: Server, peer: Address, out: Out): Server {
+export function maybeSendTimeoutNow(before: Server, peer: Address, out: Output): Server {
   const leadership = before.leadership!;
   const { transfer } = leadership;
   if (transfer === undefined || transfer.to !== peer || transfer.isTold) return before;
@@ -37,8 +38,8 @@ export function followTransfer(before: Server, peer: Address, out: Out): Server 
   return { ...before, leadership: { ...leadership, mayLease: false, transfer: { ...transfer, isTold: true } } };
 }
 
-/** The handover has not worked in time, so the leader accepts commands again. */
-export function abandonTransfer(before: Server, out: Out): Server {
+/** The transfer has timed out, so the leader accepts commands again. */
+export function abortTransfer(before: Server, out: Output): Server {
   const leadership = before.leadership!;
   if (leadership.transfer === undefined) return before;
   note(out, { kind: 'transferEnded', to: leadership.transfer.to, succeeded: false });

@@ -3,7 +3,7 @@ import type { Band } from '../../../measures/measure.ts';
 import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
 import type { Reason, Remedy } from '../../../telling/why.ts';
 import { capital, moment, span, them } from '../../../telling/wording.ts';
-import type { MessageOf } from '../protocol/index.ts';
+import type { RaftMessageOf } from '../protocol/index.ts';
 import {
   hasMajority,
   hindrance,
@@ -257,7 +257,7 @@ export function noLeader(run: Chronicle, atMicros: Micros): Reason | undefined {
 function heldBack(run: Chronicle, now: number): Pick<Reason, 'because' | 'remedies'> | undefined {
   if (run.setting('checkQuorum', now) === true) return undefined;
   const refusals = run.all('messageSent', (one) => {
-    const message = messageOf(one) as MessageOf<'preVoteReply'> | undefined;
+    const message = messageOf(one) as RaftMessageOf<'preVoteReply'> | undefined;
     return (message?.kind === 'preVoteReply' || message?.kind === 'requestVoteReply') && !message.granted;
   });
   for (const refusal of refusals.toReversed()) {

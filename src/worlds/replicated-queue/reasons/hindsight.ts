@@ -1,7 +1,7 @@
 import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
 import { capital, moment, them } from '../../../telling/wording.ts';
-import type { LogIndex, MessageOf, RaftMessage, Term } from '../protocol/index.ts';
+import type { LogIndex, RaftMessage, RaftMessageOf, Term } from '../protocol/index.ts';
 
 /*
  * The cluster at an earlier moment, as its messages and notes tell it. A moment is the id of an entry: what has a higher id had
@@ -25,11 +25,11 @@ export function arrived<K extends RaftMessage['kind']>(
   kind: K,
   run: Chronicle,
   untilId: number,
-  where: (message: MessageOf<K>, entry: TraceEntry) => boolean,
+  where: (message: RaftMessageOf<K>, entry: TraceEntry) => boolean,
 ): readonly TraceEntry[] {
   return run.all('messageDelivered', (one) => {
     const message = messageOf(one);
-    return one.id <= untilId && message?.kind === kind && where(message as MessageOf<K>, one);
+    return one.id <= untilId && message?.kind === kind && where(message as RaftMessageOf<K>, one);
   });
 }
 
@@ -200,7 +200,7 @@ export function entryOn(
   ).findLast((one) => isConfirmed(one, run));
   if (copy === undefined || (own !== undefined && own.id > copy.id))
     return own === undefined ? undefined : { term: termOf(own), by: own };
-  const { entries } = messageOf(copy) as MessageOf<'appendEntries'>;
+  const { entries } = messageOf(copy) as RaftMessageOf<'appendEntries'>;
   return { term: entries.find((entry) => entry.index === index)!.term, by: copy };
 }
 
@@ -211,7 +211,7 @@ function isConfirmed(append: TraceEntry, run: Chronicle): boolean {
     if (message?.kind !== 'appendEntriesReply' || one.address !== append.address) return false;
     return one.causeId === append.id || run.get(one.causeId)?.causeId === append.id;
   });
-  return reply !== undefined && (messageOf(reply) as MessageOf<'appendEntriesReply'>).success;
+  return reply !== undefined && (messageOf(reply) as RaftMessageOf<'appendEntriesReply'>).success;
 }
 
 /** Everybody who ever had an entry, by its place and term. */

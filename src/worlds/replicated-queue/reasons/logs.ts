@@ -3,7 +3,7 @@ import { type Because, because, type Chronicle } from '../../../telling/chronicl
 import type { Reason } from '../../../telling/why.ts';
 import { capital, moment, span, them } from '../../../telling/wording.ts';
 import { ruleParameters } from '../parameters.ts';
-import type { ClientRequest, LogIndex, MessageOf } from '../protocol/index.ts';
+import type { ClientRequest, LogIndex, RaftMessageOf } from '../protocol/index.ts';
 import { CAST_VOTE, GRANT_VOTE, IS_COMMITTED } from '../protocol/rules.ts';
 import { asked } from '../requests.ts';
 import {
@@ -85,7 +85,7 @@ function whatKept(written: TraceEntry, deleted: TraceEntry, run: Chronicle): rea
   const lost = run.all('messageDropped', (one) => {
     const message = messageOf(one);
     if (one.data.from !== address || message?.kind !== 'appendEntries') return false;
-    return (message as MessageOf<'appendEntries'>).entries.some(
+    return (message as RaftMessageOf<'appendEntries'>).entries.some(
       (entry) => entry.index === data.index && entry.term === termOf(written),
     );
   });
@@ -131,7 +131,7 @@ function deciderOfVotes(voter: Address, run: Chronicle): string | undefined {
 export function messageSent(entry: TraceEntry, run: Chronicle): Reason | undefined {
   const message = messageOf(entry);
   if (message?.kind !== 'requestVoteReply' && message?.kind !== 'preVoteReply') return undefined;
-  const { granted, forTerm, term, kind } = message as MessageOf<'requestVoteReply'>;
+  const { granted, forTerm, term, kind } = message as RaftMessageOf<'requestVoteReply'>;
   if (granted) return undefined;
   const { address, data, id } = entry;
   const candidate = data.to as Address;

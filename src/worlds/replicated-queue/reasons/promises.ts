@@ -3,7 +3,7 @@ import { type Because, type Broken, because, type Chronicle } from '../../../tel
 import type { Reason } from '../../../telling/why.ts';
 import { moment, them } from '../../../telling/wording.ts';
 import { MAY_BREAK } from '../mayBreak.ts';
-import type { ClientRequest, LogIndex, MessageOf } from '../protocol/index.ts';
+import type { ClientRequest, LogIndex, RaftMessageOf } from '../protocol/index.ts';
 import { electionStarted, noLeader } from './elections.ts';
 import { entryOn, isServer, messageOf, reignOf, termOf, votesFor } from './hindsight.ts';
 import { finishedTwice, workSucceeded } from './jobs.ts';
@@ -105,16 +105,16 @@ const RULES: { readonly [parameter: string]: Rule } = {
           'messageSent',
           (one) => one.address === append.address && one.id < append.id && hasOwnTerm(one),
         );
-        return said === undefined ? 0 : (messageOf(said) as MessageOf<'appendEntries'>).term;
+        return said === undefined ? 0 : (messageOf(said) as RaftMessageOf<'appendEntries'>).term;
       };
       const obeyed = run.last('messageDelivered', (one) => {
         const message = messageOf(one);
         if (one.id > untilId || one.address !== address || message?.kind !== 'appendEntries') return false;
-        const { term, entries } = message as MessageOf<'appendEntries'>;
+        const { term, entries } = message as RaftMessageOf<'appendEntries'>;
         return entries.length > 0 && term < own(one);
       });
       if (obeyed === undefined) return undefined;
-      const { term } = messageOf(obeyed) as MessageOf<'appendEntries'>;
+      const { term } = messageOf(obeyed) as RaftMessageOf<'appendEntries'>;
       const text = `${run.nameFirst(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${moment(obeyed)}.`;
       return because(text, obeyed, run.get(obeyed.causeId));
     },
@@ -168,15 +168,15 @@ const hasOwnTerm = (one: TraceEntry): boolean => {
 
 function confirms(one: TraceEntry): boolean {
   const message = messageOf(one);
-  if (message?.kind === 'requestVoteReply') return (message as MessageOf<'requestVoteReply'>).granted;
-  return message?.kind === 'appendEntriesReply' && (message as MessageOf<'appendEntriesReply'>).success;
+  if (message?.kind === 'requestVoteReply') return (message as RaftMessageOf<'requestVoteReply'>).granted;
+  return message?.kind === 'appendEntriesReply' && (message as RaftMessageOf<'appendEntriesReply'>).success;
 }
 
 const writes = (one: TraceEntry): boolean => {
   const message = messageOf(one);
   return (
     message?.kind === 'requestVote' ||
-    (message?.kind === 'appendEntries' && (message as MessageOf<'appendEntries'>).entries.length > 0)
+    (message?.kind === 'appendEntries' && (message as RaftMessageOf<'appendEntries'>).entries.length > 0)
   );
 };
 
@@ -186,7 +186,7 @@ function isNewer(voter: Address, elected: TraceEntry, run: Chronicle): boolean {
     (one) => one.address === elected.address && one.data.to === voter,
   );
   if (request === undefined) return false;
-  const { lastLogIndex, lastLogTerm } = messageOf(request) as MessageOf<'requestVote'>;
+  const { lastLogIndex, lastLogTerm } = messageOf(request) as RaftMessageOf<'requestVote'>;
   const vote = run.last('voteGranted', (one) => one.address === voter && termOf(one) === termOf(elected));
   const next = vote && entryOn(voter, (lastLogIndex + 1) as LogIndex, run, vote.id);
   const same = vote && entryOn(voter, lastLogIndex, run, vote.id);

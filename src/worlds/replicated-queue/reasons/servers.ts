@@ -2,7 +2,7 @@ import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
 import type { Reason } from '../../../telling/why.ts';
 import { moment, span, them } from '../../../telling/wording.ts';
-import type { MessageOf } from '../protocol/index.ts';
+import type { RaftMessageOf } from '../protocol/index.ts';
 import { electionStarted, leaderElected } from './elections.ts';
 import {
   bodyAt,
@@ -73,7 +73,7 @@ function ofCandidate(election: TraceEntry, run: Chronicle, now: number): Reason 
   const votes = run.all('messageDelivered', (one) => {
     const message = messageOf(one);
     if (one.address !== address || one.id < election.id || one.id > now || message?.kind !== kind) return false;
-    const { granted, forTerm } = message as MessageOf<'requestVoteReply'>;
+    const { granted, forTerm } = message as RaftMessageOf<'requestVoteReply'>;
     return granted && forTerm === termOf(election);
   });
   const voters = new Set(votes.map((one) => one.data.from as Address));

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { describeStates } from '../../../../src/machines/machineProcess.ts';
-import { NEW_ASKER } from '../../../../src/worlds/replicated-queue/protocol/asking.ts';
 import { clientMachine } from '../../../../src/worlds/replicated-queue/protocol/client.machine.ts';
+import type { ClientRequest } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
+import { NEW_REQUESTER } from '../../../../src/worlds/replicated-queue/protocol/requester.ts';
 import { queueCounts } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
-import type { ClientRequest } from '../../../../src/worlds/replicated-queue/protocol/types.ts';
 import { FakeClusterRun, follows, leads } from '../../../support/fakeCluster.ts';
 
 const write = (atMs: number, value = 7) => ({ atMs, do: 'write', client: 'client-1', key: 'x', value });
@@ -438,6 +438,6 @@ describe('what the stage says of a client', () => {
     const run = new FakeClusterRun({ servers: {}, parameters: atLeast, script: [write(0), write(1), write(2)] });
     run.runUntil(50);
     expect(run.simulation.view.process('client-1')!.inspect()).toMatchObject({ waiting: 2, asker: { nextNumber: 2 } });
-    expect(NEW_ASKER.nextNumber).toBe(1);
+    expect(NEW_REQUESTER.nextNumber).toBe(1);
   });
 });

@@ -3,8 +3,8 @@ import { SmallMap } from '../../../../src/kernel/smallMap.ts';
 import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { advanceCommit } from '../../../../src/worlds/replicated-queue/protocol/commitment.ts';
-import { newProgress } from '../../../../src/worlds/replicated-queue/protocol/replication.ts';
-import { newOut } from '../../../../src/worlds/replicated-queue/protocol/step.ts';
+import { createOutput } from '../../../../src/worlds/replicated-queue/protocol/output.ts';
+import { createProgress } from '../../../../src/worlds/replicated-queue/protocol/replication.ts';
 import { logOf, raftServer, voters } from '../../../support/raftServer.ts';
 import { addressOf, raftTable } from '../../../support/raftTable.ts';
 
@@ -37,7 +37,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
     const [own, ...others] = matched;
     const progress = new SmallMap(
       others.map((_, k) => addressOf(k + 2)),
-      others.map((matchIndex) => ({ ...newProgress(0), matchIndex, nextIndex: matchIndex + 1 })),
+      others.map((matchIndex) => ({ ...createProgress(0), matchIndex, nextIndex: matchIndex + 1 })),
     );
     const leader = raftServer().lead();
     const parameters = { ...defaultsOf(replicatedQueue), servers: matched.length };
@@ -50,7 +50,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
       leadership: { ...leader.leadership!, durableIndex: own!, progress, firstIndexOfTerm: 99 },
     };
     const env = { address: 'server-1', nowMicros: 0, parameters, random: () => 0, fate: () => 0 } as never;
-    expect(advanceCommit(server, env, newOut()).commitIndex).toBe(committed);
+    expect(advanceCommit(server, env, createOutput()).commitIndex).toBe(committed);
   });
 });
 

@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import type { Effect } from '../../../../src/kernel/types.ts';
 import { Effects } from '../../../../src/worlds/replicated-queue/protocol/effects.ts';
+import type { ServerEffect } from '../../../../src/worlds/replicated-queue/protocol/server.ts';
 
-const some = (count: number, name: string): Effect[] =>
-  Array.from({ length: count }, (_, place) => ({ kind: 'cancelTimer', name: `${name}${place}` }));
+const some = (count: number, name: string): ServerEffect[] =>
+  Array.from({ length: count }, (_, place) => ({
+    kind: 'send',
+    to: name,
+    message: { kind: 'timeoutNow', term: place },
+  }));
 
-function collected(list: readonly Effect[]): Effects {
+function collected(list: readonly ServerEffect[]): Effects {
   const effects = new Effects();
   for (const effect of list) effects.push(effect);
   return effects;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   askSession,
+  MAX_SESSIONS,
   NO_SESSIONS,
   registerSession,
   rememberReply,
-  SESSIONS_MOST,
   type Sessions,
   type SessionUse,
   savedReply,
@@ -69,15 +69,15 @@ describe('a session', () => {
 
 describe('the bound on sessions', () => {
   it('forgets the one that was out of use for longest', () => {
-    const full = registerMany(SESSIONS_MOST);
+    const full = registerMany(MAX_SESSIONS);
     const over = registerSession(full, 'client-new', 1_000);
-    expect(over.size).toBe(SESSIONS_MOST);
+    expect(over.size).toBe(MAX_SESSIONS);
     expect(askSession(over, 1, 1)).toEqual({ is: 'expired' });
     expect(askSession(over, 2, 1)).toEqual({ is: 'new' });
   });
 
   it('counts a reply and a repetition as use', () => {
-    let full = registerMany(SESSIONS_MOST);
+    let full = registerMany(MAX_SESSIONS);
     full = rememberReply(full, use(1), { value: 1 }, 500);
     full = touchSession(full, use(1, { session: 2 }), 501);
     const over = registerSession(registerSession(full, 'client-new', 1_000), 'client-newer', 1_001);
@@ -85,7 +85,7 @@ describe('the bound on sessions', () => {
   });
 
   it('holds in a table of the leader alone too', () => {
-    const over = rememberReply(registerMany(SESSIONS_MOST), use(1, { session: 900 }), { value: 1 }, 901);
-    expect(over.size).toBe(SESSIONS_MOST);
+    const over = rememberReply(registerMany(MAX_SESSIONS), use(1, { session: 900 }), { value: 1 }, 901);
+    expect(over.size).toBe(MAX_SESSIONS);
   });
 });

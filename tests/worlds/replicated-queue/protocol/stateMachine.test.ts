@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClientCommand, Operation, Result } from '../../../../src/worlds/replicated-queue/protocol/operations.ts';
 import { earliestVisible } from '../../../../src/worlds/replicated-queue/protocol/replicatedQueue.ts';
-import { SESSIONS_MOST } from '../../../../src/worlds/replicated-queue/protocol/sessions.ts';
+import { MAX_SESSIONS } from '../../../../src/worlds/replicated-queue/protocol/sessions.ts';
 import {
   applyCommand,
   fromRows,
@@ -213,7 +213,7 @@ describe('a command with a session', () => {
   });
 
   it('keeps its session alive by asking again', () => {
-    const registrations = Array.from({ length: SESSIONS_MOST }, () => register);
+    const registrations = Array.from({ length: MAX_SESSIONS }, () => register);
     const repeated = command(submit(7), { session: 1, number: 4 });
     const later = command(submit(8), { session: 1, number: 5 });
     const { machine, results } = applyAll([

@@ -3,8 +3,8 @@ import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
+import type { RaftMessageOf } from '../../protocol/index.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';
-import type { MessageOf } from '../../protocol/types.ts';
 import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
@@ -19,7 +19,7 @@ function writesStop(run: RecordedRun): Fault | undefined {
   const copied = new Map<Address, TraceEntry>();
   for (const entry of all(run, 'messageDelivered')) {
     const from = entry.data.from as Address;
-    const reply = entry.data.message as MessageOf<'appendEntriesReply'>;
+    const reply = entry.data.message as RaftMessageOf<'appendEntriesReply'>;
     const hasIt = reply.kind === 'appendEntriesReply' && reply.success && reply.matchIndex >= index;
     if (hasIt && !copied.has(from)) copied.set(from, entry);
   }

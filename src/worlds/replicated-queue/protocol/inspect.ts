@@ -1,17 +1,17 @@
 import type { Json } from '../../../kernel/types.ts';
 import { entriesFrom } from './log.ts';
 import type { Configuration } from './membership.ts';
+import type { Entry, Leadership, Server } from './server.ts';
 import { machineJson } from './stateMachine.ts';
-import type { Entry, Leadership, Server } from './types.ts';
 
 /** How many entries of a log the inspector and the terminal show. */
-const ENTRIES_SHOWN = 20;
+const MAX_ENTRIES_SHOWN = 20;
 
 /** A server as the page, the terminal and the inspector show it: its own view, in the terms of Raft. */
 export function inspectServer(server: Server, state: string): Json {
   const { disk, commitIndex, lastApplied, configuration, leaderId, candidacy, leadership, incoming } = server;
   const { currentTerm, votedFor, log } = disk;
-  const from = Math.max(log.snapshotIndex, log.lastIndex - ENTRIES_SHOWN) + 1;
+  const from = Math.max(log.snapshotIndex, log.lastIndex - MAX_ENTRIES_SHOWN) + 1;
   return {
     role: state,
     currentTerm,
@@ -28,7 +28,7 @@ export function inspectServer(server: Server, state: string): Json {
     ...(candidacy === undefined ? {} : { votes: [...candidacy.granted], refusals: [...candidacy.refused] }),
     ...(leadership === undefined ? {} : { leadership: leadershipJson(leadership) }),
     ...(incoming === undefined ? {} : { snapshotChunksTaken: incoming.chunksTaken }),
-    log: entriesFrom(log, from, ENTRIES_SHOWN).map(entryInWords),
+    log: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map(entryInWords),
     state: machineJson(server.machine),
   };
 }

@@ -1,17 +1,39 @@
 import { vectorOf } from '../../../kernel/chunkedVector.ts';
-import { invariant } from '../../../kernel/invariant.ts';
+import { exhausted } from '../../../kernel/invariant.ts';
 import { dequeOf } from '../../../kernel/persistentDeque.ts';
 import { mapOf } from '../../../kernel/persistentMap.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Result } from './operations.ts';
 import { type DeadLetter, type DoneJob, earliestVisible, type JobInFlight, type QueuedJob } from './replicatedQueue.ts';
 import type { ClientSession, SavedReply } from './sessions.ts';
 import type { StateMachine } from './stateMachine.ts';
-import type { SnapshotRow } from './types.ts';
 
 /*
  * A state machine as plain rows, so that a snapshot can be sent in chunks (DISS 5). The first field is the kind of the row.
  * The sessions are included: without them, a command that is repeated after a snapshot would be carried out twice (DISS 5.1).
  */
+
+type JobFields = [position: number, jobId: number, receiveCount: number];
+
+/** A result's field names and values, alternating. */
+type ResultFields =
+  | ['session', number]
+  | ['position', number, 'isDuplicate', boolean]
+  | ['jobId', number, 'position', number, 'receipt', number, 'receiveCount', number]
+  | ['isEmpty', true]
+  | ['isAccepted', boolean]
+  | ['value', number | null]
+  | ['isSet', boolean, 'value', number | null];
+
+export type SnapshotRow =
+  | readonly ['waiting', ...JobFields]
+  | readonly ['inFlight', ...JobFields, receipt: number, holder: Address, visibleAtMicros: Micros]
+  | readonly ['done', ...JobFields, by: Address]
+  | readonly ['deadLetter', ...JobFields, reason: string]
+  | readonly ['idempotencyKey', key: string, position: number]
+  | readonly ['value', key: string, value: number]
+  | readonly ['session', session: number, client: Address, lastUsedIndex: number, firstOpenNumber: number]
+  | readonly ['reply', session: number, number: number, ...ResultFields];
 
 /** The whole state, row by row. Equal states give equal rows, however they came about. */
 export function toRows({ queue, values, sessions }: StateMachine): SnapshotRow[] {
@@ -34,7 +56,7 @@ export function toRows({ queue, values, sessions }: StateMachine): SnapshotRow[]
   });
   sessions.forEach(({ client, lastUsedIndex, firstOpenNumber, replies }, session) => {
     rows.push(['session', session, client, lastUsedIndex, firstOpenNumber]);
-    for (const { number, result } of replies) rows.push(['reply', session, number, ...Object.entries(result).flat()]);
+    for (const { number, result } of replies) rows.push(['reply', session, number, ...toResultFields(result)]);
   });
   return rows;
 }
@@ -51,44 +73,36 @@ export function fromRows(rows: readonly SnapshotRow[]): StateMachine {
   for (const row of rows) {
     switch (row[0]) {
       case 'waiting':
-        waiting.push(jobOf(row));
+        waiting.push(parseJob(row));
         break;
       case 'inFlight': {
-        const [, , , , receipt, holder, visibleAtMicros] = row as [
-          string,
-          number,
-          number,
-          number,
-          number,
-          string,
-          number,
-        ];
-        const job = { ...jobOf(row), receipt, holder, visibleAtMicros };
+        const [, , , , receipt, holder, visibleAtMicros] = row;
+        const job = { ...parseJob(row), receipt, holder, visibleAtMicros };
         inFlight.push([job.position, job]);
         break;
       }
       case 'done':
-        done.push({ ...jobOf(row), by: row[4] as string });
+        done.push({ ...parseJob(row), by: row[4] });
         break;
       case 'deadLetter':
-        deadLetters.push({ ...jobOf(row), reason: row[4] as string });
+        deadLetters.push({ ...parseJob(row), reason: row[4] });
         break;
       case 'idempotencyKey':
-        keys.push([row[1] as string, row[2] as number]);
+        keys.push([row[1], row[2]]);
         break;
       case 'value':
-        values.push([row[1] as string, row[2] as number]);
+        values.push([row[1], row[2]]);
         break;
       case 'session': {
-        const [, session, client, lastUsedIndex, firstOpenNumber] = row as [string, number, string, number, number];
+        const [, session, client, lastUsedIndex, firstOpenNumber] = row;
         sessions.set(session, { client, lastUsedIndex, firstOpenNumber, replies: [] });
         break;
       }
       case 'reply':
-        sessions.get(row[1] as number)!.replies.push({ number: row[2] as number, result: resultOf(row.slice(3)) });
+        sessions.get(row[1])!.replies.push({ number: row[2], result: parseResult(row) });
         break;
       default:
-        invariant(false, `a snapshot has a row of the unknown kind ${String(row[0])}`);
+        exhausted(row);
     }
   }
   const held = mapOf(inFlight);
@@ -106,14 +120,43 @@ export function fromRows(rows: readonly SnapshotRow[]): StateMachine {
   };
 }
 
-function jobOf(row: SnapshotRow): QueuedJob {
-  const [, position, jobId, receiveCount] = row as [string, number, number, number];
+function parseJob([, position, jobId, receiveCount]: readonly [
+  string,
+  ...JobFields,
+  ...(string | number)[],
+]): QueuedJob {
   return { position, jobId, receiveCount };
 }
 
-/** Names and values, alternating. */
-function resultOf(fields: SnapshotRow): Result {
-  const result: Record<string, unknown> = {};
-  for (let i = 0; i < fields.length; i += 2) result[fields[i] as string] = fields[i + 1];
-  return result as Result;
+function toResultFields(result: Result): ResultFields {
+  if ('session' in result) return ['session', result.session];
+  if ('isDuplicate' in result) return ['position', result.position, 'isDuplicate', result.isDuplicate];
+  if ('jobId' in result) {
+    const { jobId, position, receipt, receiveCount } = result;
+    return ['jobId', jobId, 'position', position, 'receipt', receipt, 'receiveCount', receiveCount];
+  }
+  if ('isEmpty' in result) return ['isEmpty', true];
+  if ('isAccepted' in result) return ['isAccepted', result.isAccepted];
+  return 'isSet' in result ? ['isSet', result.isSet, 'value', result.value] : ['value', result.value];
+}
+
+function parseResult(row: Extract<SnapshotRow, { 0: 'reply' }>): Result {
+  switch (row[3]) {
+    case 'session':
+      return { session: row[4] };
+    case 'position':
+      return { position: row[4], isDuplicate: row[6] };
+    case 'jobId':
+      return { jobId: row[4], position: row[6], receipt: row[8], receiveCount: row[10] };
+    case 'isEmpty':
+      return { isEmpty: true };
+    case 'isAccepted':
+      return { isAccepted: row[4] };
+    case 'value':
+      return { value: row[4] };
+    case 'isSet':
+      return { isSet: row[4], value: row[6] };
+    default:
+      return exhausted(row);
+  }
 }

@@ -1,9 +1,10 @@
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Env, Micros } from '../../../kernel/types.ts';
-import { appendOwn } from './appending.ts';
-import { type Change, type Configuration, changed, isVoter, withoutOutgoing } from './membership.ts';
-import { note, type Out } from './step.ts';
-import type { CatchUp, Leadership, Server } from './types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { appendEntry } from './append.ts';
+import { applyChange, type Change, type Configuration, isVoter, withoutOutgoing } from './membership.ts';
+import { note, type Output } from './output.ts';
+import type { CatchUp, Leadership, Server } from './server.ts';
 
 /*
  * The leader changes the members (DISS 4): one change at a time, and none before an entry of its own term is committed
@@ -11,31 +12,29 @@ import type { CatchUp, Leadership, Server } from './types.ts';
  */
 
 /** A learner that has not caught up after this many rounds is too slow for others to wait for it (DISS 4.2.1 proposes ten). */
-const CATCH_UP_ROUNDS_MOST = 10;
+const MAX_CATCH_UP_ROUNDS = 10;
 
 /** Why this change can't start now; undefined if it can. */
-function changeRefusal(server: Server, change: Change, env: Env): string | undefined {
+function getChangeRefusal(server: Server, change: Change, env: RaftEnv): string | undefined {
   const leadership = server.leadership!;
   if (leadership.transfer !== undefined) return 'the leadership is being handed over';
   if (server.configurationIndex > server.commitIndex) return 'another change is not committed yet';
   if (server.configuration.outgoing !== undefined) return 'another change is not complete yet';
   const awaited = leadership.catchUps.find((one) => one.isAwaited && one.server !== change.server);
   if (awaited !== undefined) return `${awaited.server} is still catching up`;
-  if (env.parameters.changesAfterOwnCommit === true && server.commitIndex < leadership.firstIndexOfTerm) {
+  if (env.parameters.changesAfterOwnCommit && server.commitIndex < leadership.firstIndexOfTerm) {
     return 'no entry of this term is committed yet';
   }
   return undefined;
 }
 
 /** Starts a change that someone has asked for, or refuses it with a reason. */
-export function requestChange(server: Server, change: Change, env: Env, out: Out): Server {
+export function proposeChange(server: Server, change: Change, env: RaftEnv, out: Output): Server {
   const { parameters } = env;
-  const mode = parameters.membershipMode as 'joint' | 'single';
-  const refusal = changeRefusal(server, change, env);
+  const mode = parameters.membershipMode;
+  const refusal = getChangeRefusal(server, change, env);
   const next =
-    refusal === undefined
-      ? changed(server.configuration, change, mode, parameters.learnersFirst === true)
-      : { refusal };
+    refusal === undefined ? applyChange(server.configuration, change, mode, parameters.learnersFirst) : { refusal };
   if ('refusal' in next) {
     note(out, { kind: 'changeRefused', because: next.refusal });
     return server;
@@ -44,15 +43,15 @@ export function requestChange(server: Server, change: Change, env: Env, out: Out
 }
 
 /** Appends a configuration. It is valid from this moment on (DISS 4.1). */
-function appendConfiguration(before: Server, configuration: Configuration, env: Env, out: Out): Server {
+function appendConfiguration(before: Server, configuration: Configuration, env: RaftEnv, out: Output): Server {
   const index = before.disk.log.lastIndex + 1;
   const { voters, learners, outgoing } = configuration;
   note(out, { kind: 'configurationChanged', index, voters, learners, outgoing });
-  return appendOwn(before, { kind: 'configuration', configuration }, env, out);
+  return appendEntry(before, { kind: 'configuration', configuration }, env, out);
 }
 
 /** The latest configuration is committed: now the old voters leave, or this leader steps down, or a learner gets its vote. */
-export function afterConfigurationCommitted(before: Server, env: Env, out: Out): Server {
+export function afterConfigurationCommitted(before: Server, env: RaftEnv, out: Output): Server {
   const { configuration, configurationIndex, commitIndex } = before;
   const leadership = before.leadership!;
   if (configurationIndex > commitIndex || commitIndex < leadership.firstIndexOfTerm) return before;
@@ -73,7 +72,12 @@ export function afterConfigurationCommitted(before: Server, env: Env, out: Out):
 
 const NEW_LEARNER = { round: 0, isAwaited: true };
 
-function nextRound(last: Pick<CatchUp, 'round' | 'isAwaited'>, learner: Address, { disk }: Server, env: Env): CatchUp {
+function nextRound(
+  last: Pick<CatchUp, 'round' | 'isAwaited'>,
+  learner: Address,
+  { disk }: Server,
+  env: RaftEnv,
+): CatchUp {
   const { round, isAwaited } = last;
   const targetIndex = disk.log.lastIndex;
   return { server: learner, round: round + 1, isAwaited, targetIndex, roundStartedMicros: env.elapsedMicros };
@@ -83,31 +87,37 @@ function nextRound(last: Pick<CatchUp, 'round' | 'isAwaited'>, learner: Address,
  * A learner has written entries. It catches up in rounds, and as soon as a round takes less than an election timeout it
  * gets its vote (DISS 4.2.1), or later if another change is under way. After ten slow rounds nobody waits for it any more.
  */
-export function followCatchUp(before: Server, peer: Address, env: Env, out: Out): Server {
+export function advanceCatchUp(before: Server, peer: Address, env: RaftEnv, out: Output): Server {
   const leadership = before.leadership!;
   const catchUp = leadership.catchUps.find(({ server }) => server === peer);
   if (catchUp === undefined || leadership.progress.get(peer)!.matchIndex < catchUp.targetIndex) return before;
   const withCatchUps = (catchUps: Leadership['catchUps']) => ({ ...before, leadership: { ...leadership, catchUps } });
   const withNext = (next: CatchUp) => withCatchUps(leadership.catchUps.map((one) => (one === catchUp ? next : one)));
   const next = nextRound(catchUp, peer, before, env);
-  if (env.elapsedMicros - catchUp.roundStartedMicros >= timeoutOf(env)) {
-    const isTooSlow = catchUp.isAwaited && catchUp.round >= CATCH_UP_ROUNDS_MOST;
+  if (env.elapsedMicros - catchUp.roundStartedMicros >= getMinElectionTimeoutMicros(env)) {
+    const isTooSlow = catchUp.isAwaited && catchUp.round >= MAX_CATCH_UP_ROUNDS;
     if (isTooSlow) note(out, { kind: 'learnerGivenUp', server: peer, because: 'tooSlow' });
     return withNext({ ...next, isAwaited: catchUp.isAwaited && !isTooSlow });
   }
   const promotion: Change = { do: 'promote', server: peer };
   // It is ready, but has to wait. Only slow rounds count.
-  if (changeRefusal(before, promotion, env) !== undefined) return withNext({ ...next, round: catchUp.round });
-  return requestChange(withCatchUps(leadership.catchUps.filter((one) => one !== catchUp)), promotion, env, out);
+  if (getChangeRefusal(before, promotion, env) !== undefined) return withNext({ ...next, round: catchUp.round });
+  return proposeChange(withCatchUps(leadership.catchUps.filter((one) => one !== catchUp)), promotion, env, out);
 }
 
 /**
  * Nobody waits any longer for a learner that has not answered for an election timeout (DISS 4.2.1). It stays a learner, and
  * still gets its vote if it comes back and catches up.
  */
-export function giveUpOnSilent({ catchUps, progress }: Leadership, env: Env, out: Out): readonly CatchUp[] {
+export function giveUpOnSilentLearners(
+  { catchUps, progress }: Leadership,
+  env: RaftEnv,
+  out: Output,
+): readonly CatchUp[] {
   const isSilent = ({ server, isAwaited, roundStartedMicros }: CatchUp) =>
-    isAwaited && progress.get(server)?.isActive === false && env.elapsedMicros - roundStartedMicros >= timeoutOf(env);
+    isAwaited &&
+    progress.get(server)?.isActive === false &&
+    env.elapsedMicros - roundStartedMicros >= getMinElectionTimeoutMicros(env);
   if (!catchUps.some(isSilent)) return catchUps;
   return catchUps.map((one) => {
     if (!isSilent(one)) return one;
@@ -116,6 +126,6 @@ export function giveUpOnSilent({ catchUps, progress }: Leadership, env: Env, out
   });
 }
 
-function timeoutOf(env: Env): Micros {
-  return microsOfMs(env.parameters.electionTimeoutMinMs as number);
+function getMinElectionTimeoutMicros(env: RaftEnv): Micros {
+  return microsOfMs(env.parameters.electionTimeoutMinMs);
 }

@@ -1,25 +1,25 @@
-import type { Env } from '../../../kernel/types.ts';
+import type { RaftEnv } from '../parameters.ts';
+import { ApplyCache } from './applyCache.ts';
 import { chunkFrom, compact, entryAt, termAt } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';
-import { Remembered } from './remembered.ts';
+import { note, type Output, send } from './output.ts';
+import { type Draft, type Entry, editDisk, editLeadership, type LogIndex, type Server } from './server.ts';
 import { rememberReply } from './sessions.ts';
 import { type Applied, applyCommand, type StateMachine } from './stateMachine.ts';
-import { freshDisk, freshLeadership, note, type Out, send } from './step.ts';
-import type { Draft, Entry, LogIndex, Server } from './types.ts';
 
 type CommandEntry = Extract<Entry, { kind: 'command' }>;
 
 /** Moves the commit index and applies the committed entries in order (DISS Figure 3.1: all servers, rule 1). */
-export function commitUpTo(before: Server, index: LogIndex, env: Env, out: Out): Server {
+export function commitTo(before: Server, index: LogIndex, env: RaftEnv, out: Output): Server {
   if (index <= before.commitIndex) return before;
   note(out, { kind: 'committed', from: before.commitIndex + 1, to: index, term: before.disk.currentTerm });
   const server: Draft = before;
   server.commitIndex = index;
   applyCommitted(server, env, out);
-  return compactIfDue(server, env, out);
+  return maybeCompact(server, env, out);
 }
 
-function applyCommitted(server: Draft, env: Env, out: Out): void {
+function applyCommitted(server: Draft, env: RaftEnv, out: Output): void {
   const { log } = server.disk;
   let { machine, lastApplied } = server;
   while (lastApplied < server.commitIndex) {
@@ -27,7 +27,7 @@ function applyCommitted(server: Draft, env: Env, out: Out): void {
     const isAwaited = leadership !== undefined && leadership.waiting.length > 0;
     const chunk = isAwaited ? undefined : chunkFrom(log, lastApplied + 1);
     if (chunk !== undefined && lastApplied + chunk.length <= server.commitIndex) {
-      machine = afterChunk(machine, chunk);
+      machine = applyChunk(machine, chunk);
       lastApplied += chunk.length;
       continue;
     }
@@ -35,11 +35,11 @@ function applyCommitted(server: Draft, env: Env, out: Out): void {
     if (entry === undefined) break;
     lastApplied = entry.index;
     if (entry.kind !== 'command') continue;
-    const applied = appliedOnce(machine, entry);
+    const applied = applyCached(machine, entry);
     machine = applied.machine;
     const waiting = leadership?.waiting.find((one) => one.index === entry.index);
     if (waiting === undefined || leadership === undefined) continue;
-    const noted = freshLeadership(server);
+    const noted = editLeadership(server);
     noted.waiting = leadership.waiting.filter((one) => one !== waiting);
     if (waiting.term !== entry.term) continue;
     const { result } = applied;
@@ -54,30 +54,26 @@ function applyCommitted(server: Draft, env: Env, out: Out): void {
 }
 
 /**
- * All servers apply the same entries to the same state, and a
- * restarted server applies them again, so they can all use the first result. It is used only for exactly that state: if a
- * broken rule has led to a different one, the command is applied again.
+ * All servers apply the same entries to the same state, and a restarted server applies them again, so they share the first
+ * result. If a broken rule has led to a different state, the cache misses and the command is applied again.
  */
-function appliedOnce(before: StateMachine, entry: CommandEntry): Applied {
-  const known = Remembered.of(entry);
+function applyCached(before: StateMachine, entry: CommandEntry): Applied {
+  const known = ApplyCache.get(entry);
   if (known?.before === before) return known.applied;
   const applied = applyCommand(before, entry.command, entry.index);
-  Remembered.keep(entry, { before, applied });
+  ApplyCache.set(entry, { before, applied });
   return applied;
 }
 
 /** The same for all entries of a chunk at once: a restarted server applies its whole log again. */
-const rememberedChunks = new WeakMap<
-  readonly Entry[],
-  { readonly before: StateMachine; readonly after: StateMachine }
->();
+const chunkCache = new WeakMap<readonly Entry[], { readonly before: StateMachine; readonly after: StateMachine }>();
 
-function afterChunk(before: StateMachine, chunk: readonly Entry[]): StateMachine {
-  const known = rememberedChunks.get(chunk);
+function applyChunk(before: StateMachine, chunk: readonly Entry[]): StateMachine {
+  const known = chunkCache.get(chunk);
   if (known?.before === before) return known.after;
   let after = before;
-  for (const entry of chunk) if (entry.kind === 'command') after = appliedOnce(after, entry).machine;
-  rememberedChunks.set(chunk, { before, after });
+  for (const entry of chunk) if (entry.kind === 'command') after = applyCached(after, entry).machine;
+  chunkCache.set(chunk, { before, after });
   return after;
 }
 
@@ -85,18 +81,18 @@ function afterChunk(before: StateMachine, chunk: readonly Entry[]): StateMachine
  * Takes a snapshot when enough entries have been applied since the last one, and deletes entries that it replaces (DISS 5.1).
  * The last ones may stay, for servers that are only a little behind.
  */
-function compactIfDue(server: Server, env: Env, out: Out): Server {
-  const every = env.parameters.snapshotEveryEntries as number;
+function maybeCompact(server: Server, env: RaftEnv, out: Output): Server {
+  const every = env.parameters.snapshotEveryEntries;
   const { log, snapshot } = server.disk;
   const { lastApplied } = server;
   if (every === 0 || lastApplied - (snapshot?.lastIndex ?? 0) < every) return server;
-  const kept = env.parameters.entriesKeptAfterSnapshot as number;
+  const kept = env.parameters.entriesKeptAfterSnapshot;
   const compacted = compact(log, Math.max(log.snapshotIndex, lastApplied - kept));
   const deletedTo = compacted.snapshotIndex;
   const initial = initialConfiguration(env.address, env.parameters);
   const { configuration } = configurationIn(log, snapshot, initial, lastApplied);
   note(out, { kind: 'snapshotTaken', lastIndex: lastApplied, ...(deletedTo !== lastApplied && { deletedTo }) });
-  const disk = freshDisk(server);
+  const disk = editDisk(server);
   disk.log = compacted;
   disk.snapshot = {
     lastIndex: lastApplied,

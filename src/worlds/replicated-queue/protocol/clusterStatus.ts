@@ -1,37 +1,38 @@
 import { areConnected } from '../../../kernel/network.ts';
 import type { Address, WorldView } from '../../../kernel/types.ts';
+import type { ReplicatedQueue } from '../types.ts';
 import { isVoter } from './membership.ts';
 import { isQuorum } from './quorum.ts';
-import type { Server } from './types.ts';
+import type { Server } from './server.ts';
 
-/** Who leads, who is followed, and who could decide: read from the servers and the network as they are now. */
+/* An outside view of the cluster for metrics and invariants: which servers lead, and which can reach a majority. */
 
-/** The servers among all addresses. The list of all stays the same object until someone comes or leaves. */
-const serversAmong = new WeakMap<readonly Address[], readonly Address[]>();
+/** Cached by the address list, which stays the same object until a process joins or leaves. */
+const serversCache = new WeakMap<readonly Address[], readonly Address[]>();
 
 /** The servers, in their order. */
-export function serversOf(view: WorldView): readonly Address[] {
+export function serversOf(view: WorldView<ReplicatedQueue>): readonly Address[] {
   const all = view.addresses();
-  let servers = serversAmong.get(all);
+  let servers = serversCache.get(all);
   if (servers === undefined) {
     servers = all.filter((address) => address.startsWith('server-'));
-    serversAmong.set(all, servers);
+    serversCache.set(all, servers);
   }
   return servers;
 }
 
-/** What a server that is up knows. At the very beginning of a run some have not started yet. */
-export function serverUp(address: Address, view: WorldView): Server | undefined {
+/** The data of a server that is up. At the very beginning of a run some have not started yet. */
+export function serverUp(address: Address, view: WorldView<ReplicatedQueue>): Server | undefined {
   const process = view.process(address);
-  return process?.kind === 'server' && process.status === 'up' ? (process.data as Server | undefined) : undefined;
+  return process?.kind === 'server' && process.status === 'up' ? process.data : undefined;
 }
 
-/** All that are up and believe that they lead. */
-export const leadersOf = (view: WorldView): readonly Address[] =>
+/** The servers that are up and believe that they lead. */
+export const leadersOf = (view: WorldView<ReplicatedQueue>): readonly Address[] =>
   serversOf(view).filter((address) => serverUp(address, view)?.leadership !== undefined);
 
 /** Whether a majority is up, hears this leader, can answer it, and knows no newer term. */
-export function isFollowed(view: WorldView, leader: Address): boolean {
+export function isFollowed(view: WorldView<ReplicatedQueue>, leader: Address): boolean {
   const { configuration, disk } = serverUp(leader, view)!;
   return isQuorum(configuration, (voter) => {
     if (voter === leader) return true;
@@ -42,12 +43,12 @@ export function isFollowed(view: WorldView, leader: Address): boolean {
   });
 }
 
-/** The servers that one can talk to now: they are up, and so is the link. A server counts itself. */
-export const reachedBy = (address: Address, view: WorldView): readonly Address[] =>
+/** The servers that this one can reach now: they are up, and so is the link. A server counts itself. */
+export const reachedBy = (address: Address, view: WorldView<ReplicatedQueue>): readonly Address[] =>
   serversOf(view).filter((other) => serverUp(other, view) !== undefined && areConnected(view.rules(), address, other));
 
 /** Whether a server has a vote and can collect a majority, in the configuration that it knows. */
-export function canDecide(address: Address, view: WorldView): boolean {
+export function canDecide(address: Address, view: WorldView<ReplicatedQueue>): boolean {
   const server = serverUp(address, view);
   if (server === undefined || !isVoter(server.configuration, address)) return false;
   const reached = reachedBy(address, view);

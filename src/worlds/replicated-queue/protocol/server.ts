@@ -1,10 +1,14 @@
 import type { Fresh } from '../../../kernel/fresh.ts';
 import type { SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Effect, Micros } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
+import type { ServerFact } from './facts.ts';
 import type { Log } from './log.ts';
 import type { Configuration } from './membership.ts';
-import type { ClientCommand, Operation, Result } from './operations.ts';
+import type { ClientReply, ClientRequest, PeerMessage, ServerCommand } from './messages.ts';
+import type { ClientCommand, Operation } from './operations.ts';
 import type { Sessions, SessionUse } from './sessions.ts';
+import type { SnapshotRow } from './snapshotRows.ts';
 import type { StateMachine } from './stateMachine.ts';
 
 /*
@@ -12,13 +16,30 @@ import type { StateMachine } from './stateMachine.ts';
  * section). The fields have the names of its Figure 3.1, written out.
  */
 
+export type ServerSpec = {
+  data: Server;
+  params: Params;
+  receives: PeerMessage | ClientRequest;
+  sends: ServerMessage;
+  facts: ServerFact;
+  commands: ServerCommand;
+  timers: ServerTimer;
+  disk: RaftDisk;
+};
+
+export type ServerMessage = PeerMessage | ClientReply;
+
+type ServerTimer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'disk';
+
+export type ServerEffect = Effect<RaftDisk, ServerMessage, ServerFact, ServerTimer>;
+
 /** Counts the attempts to have a leader. Every message has its sender's term, and a lower one is out of date (DISS 3.3). */
 export type Term = number;
 
 /** The place of an entry in the log. The first entry has index 1; 0 stands before all. */
 export type LogIndex = number;
 
-/** One line of the log. Entries are never changed, so two logs may share them. */
+/** A log entry. Entries are never changed, so two logs may share them. */
 export type Entry = { readonly index: LogIndex; readonly term: Term } & (
   | { readonly kind: 'noOp' }
   | { readonly kind: 'configuration'; readonly configuration: Configuration }
@@ -108,12 +129,14 @@ export type CatchUp = {
   readonly roundStartedMicros: Micros;
 };
 
+export type StepDownReason = 'quorumLost' | 'removed';
+
 /** The data that only a leader has. Each election starts with new data. */
 export type Leadership = {
   readonly progress: SmallMap<Progress>;
   /** Number of the last round of messages to all; it rises with each heartbeat and each read that needs one. */
   readonly round: number;
-  /** Everything up to here of the own log is on the own disk. */
+  /** The leader's own log is on its disk up to this index. */
   readonly durableIndex: LogIndex;
   readonly waiting: readonly Waiting[];
   readonly reads: readonly PendingRead[];
@@ -130,7 +153,7 @@ export type Leadership = {
   /** A table of answered requests that only this leader has. It is used only with the rule `replicatesSessions` switched off. */
   readonly ownSessions: Sessions;
   /** Why it must step down, if it has found that out by itself. The machine then leaves the state `leader` at once. */
-  readonly stepsDown: 'quorumLost' | 'removed' | undefined;
+  readonly stepsDown: StepDownReason | undefined;
 };
 
 /** The votes of one election or pre-vote (DISS 9.6). */
@@ -153,10 +176,7 @@ export type IncomingSnapshot = {
   readonly chunksTaken: number;
 };
 
-/** One line of a snapshot as it travels: plain data. */
-export type SnapshotRow = readonly (string | number | boolean | null)[];
-
-/** A write that is on its way to the disk: where the log ended when it was asked for. */
+/** A pending disk write: where the log ended when the write began. */
 export type WriteMark = { readonly lastIndex: LogIndex; readonly lastTerm: Term };
 
 /** The data of a server. Its role is the state of its machine: `follower`, `preCandidate`, `candidate`, `leader`. */
@@ -176,7 +196,7 @@ export type Server = {
   /** Writes under way, oldest first. */
   readonly writes: readonly WriteMark[];
   /** The writes that a hanging disk does not take; undefined while the disk works. */
-  readonly heldWrites: readonly Effect[] | undefined;
+  readonly heldWrites: readonly ServerEffect[] | undefined;
   readonly candidacy: Candidacy | undefined;
   readonly leadership: Leadership | undefined;
   readonly incoming: IncomingSnapshot | undefined;
@@ -185,12 +205,12 @@ export type Server = {
 };
 
 /**
- * The copy of a server that belongs to one event (`draftOf` makes it). Steps may write the server's own fields into it;
+ * The copy of a server that belongs to one event (see `createDraft`). Helpers may write the server's own fields into it;
  * everything below them (disk, log, leadership, configuration) is shared with earlier states and is replaced, never changed.
  */
 export type Draft = Fresh<Server>;
 
-export function draftOf(server: Server): Draft {
+export function createDraft(server: Server): Draft {
   return {
     disk: server.disk,
     commitIndex: server.commitIndex,
@@ -209,102 +229,30 @@ export function draftOf(server: Server): Draft {
   };
 }
 
-/** The messages between servers and clients. Every message between servers has the sender's term. */
-export type RaftMessage =
-  | {
-      /** `preVote` asks whether the sender would win an election (DISS 9.6). `term` is the term that the election would have. */
-      readonly kind: 'preVote' | 'requestVote';
-      readonly term: Term;
-      readonly lastLogIndex: LogIndex;
-      readonly lastLogTerm: Term;
-      readonly isTransfer: boolean;
-    }
-  | {
-      /** `term`: the voter's. `forTerm`: the one that was asked about. */
-      readonly kind: 'preVoteReply' | 'requestVoteReply';
-      readonly term: Term;
-      readonly forTerm: Term;
-      readonly granted: boolean;
-    }
-  | {
-      readonly kind: 'appendEntries';
-      readonly term: Term;
-      readonly prevLogIndex: LogIndex;
-      readonly prevLogTerm: Term;
-      /** Empty in a heartbeat. */
-      readonly entries: readonly Entry[];
-      readonly leaderCommit: LogIndex;
-      /** Comes back in the answer: which round it confirms, and when it was sent, by the leader's `elapsedMicros`. */
-      readonly round: number;
-      readonly sentMicros: Micros;
-    }
-  | {
-      readonly kind: 'appendEntriesReply';
-      readonly term: Term;
-      readonly success: boolean;
-      /** On success, up to where the follower's log is known to agree with the leader's. */
-      readonly matchIndex: LogIndex;
-      /** On refusal, the `prevLogIndex` that was refused, so that a late refusal is recognised. */
-      readonly refusedIndex: LogIndex;
-      /** On refusal, the last place where the logs may agree: an index of the follower's and its term there. */
-      readonly hintIndex: LogIndex;
-      readonly hintTerm: Term;
-      readonly round: number;
-      readonly sentMicros: Micros;
-    }
-  | {
-      readonly kind: 'installSnapshot';
-      readonly term: Term;
-      readonly lastIndex: LogIndex;
-      readonly lastTerm: Term;
-      readonly configuration: Configuration;
-      /** Number of this chunk from 0, and how many there are. */
-      readonly chunk: number;
-      readonly chunks: number;
-      readonly rows: readonly SnapshotRow[];
-      readonly round: number;
-      readonly sentMicros: Micros;
-    }
-  | {
-      readonly kind: 'installSnapshotReply';
-      readonly term: Term;
-      readonly lastIndex: LogIndex;
-      /** Chunks that the follower has, of so many; all of them once it has installed the snapshot. */
-      readonly chunksTaken: number;
-      readonly chunks: number;
-      readonly round: number;
-      readonly sentMicros: Micros;
-    }
-  | { readonly kind: 'timeoutNow'; readonly term: Term }
-  | ClientRequest
-  | ClientReply;
+/** Copy-on-write: replaces the draft's disk with a copy, and returns it for writing. */
+export function editDisk(server: Draft): Fresh<RaftDisk> {
+  const { currentTerm, votedFor, log, snapshot } = server.disk;
+  const disk = { currentTerm, votedFor, log, snapshot };
+  server.disk = disk;
+  return disk;
+}
 
-/** A message of a kind. */
-export type MessageOf<K extends RaftMessage['kind']> = OfKind<RaftMessage, K>;
-
-type OfKind<M, K> = M extends { readonly kind: infer Kinds } ? (K extends Kinds ? M : never) : never;
-
-/** From a client to the server that it believes is the leader. */
-export type ClientRequest = {
-  readonly kind: 'request';
-  /** The client's own number for this operation. If the client asks again, it uses the same number. */
-  readonly number: number;
-  /** The session, in exactly-once delivery. */
-  readonly session: number | undefined;
-  /** All requests with lower numbers have been answered, so the session may forget them (DISS 6.3). */
-  readonly firstOpenNumber: number;
-  readonly operation: Operation;
-};
-
-/**
- * From a server to a client. `ok`: the request was carried out. `refused`: this server is not the leader, and nothing
- * happened; `leader` may name the leader. `unknown`: the server lost the leadership in the meantime, and the request may
- * still be carried out or not. `sessionExpired`: the cluster does not know the session, and nothing happened.
- */
-export type ClientReply = {
-  readonly kind: 'reply';
-  readonly number: number;
-  readonly status: 'ok' | 'refused' | 'unknown' | 'sessionExpired';
-  readonly leader: Address | undefined;
-  readonly result: Result | undefined;
-};
+/** Copy-on-write: replaces the draft's leader state with a copy, and returns it for writing. */
+export function editLeadership(server: Draft): Fresh<Leadership> {
+  const known = server.leadership!;
+  const leadership = {
+    progress: known.progress,
+    round: known.round,
+    durableIndex: known.durableIndex,
+    waiting: known.waiting,
+    reads: known.reads,
+    transfer: known.transfer,
+    mayLease: known.mayLease,
+    catchUps: known.catchUps,
+    firstIndexOfTerm: known.firstIndexOfTerm,
+    ownSessions: known.ownSessions,
+    stepsDown: known.stepsDown,
+  };
+  server.leadership = leadership;
+  return leadership;
+}

@@ -5,6 +5,7 @@ import { gaugeAt } from '../src/panels/Stage/gauge.ts';
 import { stillOf } from '../src/panels/Stage/still.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
+import type { Scenario } from '../src/scenarios/types.ts';
 import type { Size } from '../src/stage/parts/box.ts';
 import { LEAST_PX, Pen } from '../src/stage/pen.ts';
 import type { Mark } from '../src/stage/picture.ts';
@@ -82,9 +83,9 @@ function Picture({ size: { width, height }, marks }: { readonly size: Size; read
   );
 }
 
-async function scenarios() {
+async function scenarios(selected: readonly Scenario[]) {
   const sections = [];
-  for (const scenario of catalogue.presets) {
+  for (const scenario of selected) {
     const { preset, title, opensAtMs = 0, untilMs } = scenario;
     const stage = await stageLoaders[scenario.world]!();
     const session = createSession({
@@ -143,16 +144,24 @@ const STYLE = `
   .number { font-family: var(--font-numbers); }
 `;
 
-export async function main(): Promise<void> {
+/** `ids`: draws only these library scenarios, and their figures. */
+export async function main(ids: readonly string[]): Promise<number> {
+  const unknown = ids.find((id) => !catalogue.presets.some(({ preset }) => preset === id));
+  if (unknown !== undefined) {
+    console.error(`The library has no scenario "${unknown}".`);
+    return 2;
+  }
+  const selected = catalogue.presets.filter(({ preset }) => ids.length === 0 || ids.includes(preset!));
   const tokens = readFileSync('src/ui/tokens.css', 'utf8').replaceAll(':root[', '[');
   const fonts = fontOf('Inter', 'inter/files/inter') + fontOf('JetBrains Mono', 'jetbrains-mono/files/jetbrains-mono');
   const head = `<meta charset="utf-8"><title>Gallery · Lockstep</title><style>${tokens}${fonts}${STYLE}</style>`;
   // The figures are known once all runs were drawn.
-  const runs = renderToStaticMarkup(await scenarios());
+  const runs = renderToStaticMarkup(await scenarios(selected));
   mkdirSync(FOLDER, { recursive: true });
   writeFileSync(
     `${FOLDER}/index.html`,
     `<!doctype html><html lang="en">${head}${renderToStaticMarkup(figures())}${runs}`,
   );
   console.log(`${count} pictures, each on light and on dark ground: ${FOLDER}/index.html`);
+  return 0;
 }

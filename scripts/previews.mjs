@@ -1,4 +1,5 @@
 // `npm run previews`: gives each library scenario of the built site a page that shows something where its link is shared.
+// `npm run previews -- naive herd` writes only the pages of these scenarios, for a quick look.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -25,6 +26,11 @@ if (!existsSync(join(SITE, 'index.html'))) refuse('There is no built site in dis
 const { module } = await runnerImport(join(ROOT, 'scripts/previews.ts'));
 const { shared, previewOf, pageOf, withPreviews, PICTURE, WIDTH, HEIGHT } =
   /** @type {typeof import('./previews.ts')} */ (module);
+
+const ids = process.argv.slice(2);
+const unknown = ids.find((id) => !shared.some(({ preset }) => preset === id));
+if (unknown !== undefined) refuse(`No scenario with a preview is called "${unknown}".`);
+const selected = shared.filter(({ preset = '' }) => ids.length === 0 || ids.includes(preset));
 
 // One page takes all pictures: it draws them, and nobody has to wait for a room.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-previews-'));
@@ -54,7 +60,7 @@ const browser = await chromium.launch(findBrowser());
 const page = await browser.newPage({ colorScheme: 'light' });
 await page.goto(`http://127.0.0.1:${port}/previewPage.html`);
 
-for (const scenario of shared) {
+for (const scenario of selected) {
   const one = previewOf(scenario);
   const picture = await page.evaluate(
     (moment) => /** @type {import('./previewPage.ts').PreviewPage} */ (globalThis).photograph(moment),
@@ -70,5 +76,6 @@ await server.close();
 rmSync(folder, { recursive: true });
 
 const index = join(SITE, 'index.html');
-writeFileSync(index, withPreviews(readFileSync(index, 'utf8'), siteUrl));
-console.log(`${shared.length} scenarios have a page in dist/s/, for links under ${siteUrl}`);
+// From then on, Share offers the page of every scenario, so all of them must exist.
+if (ids.length === 0) writeFileSync(index, withPreviews(readFileSync(index, 'utf8'), siteUrl));
+console.log(`${selected.length} of ${shared.length} scenarios have a page in dist/s/, for links under ${siteUrl}`);

@@ -1,0 +1,182 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, inject, test } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
+import { TempProject } from '../../support/tempProject.ts';
+
+/*
+ * Runs each script of package.json through npm, with a small input, in a temporary project. These tests are among the journeys because
+ * some scripts need Chromium or the built page. That page has already been built from the real sources, so the scripts that build one
+ * get a minimal page here.
+ */
+
+const SITE_URL = 'https://example.org/lockstep/';
+const UNFORMATTED = 'export const answer   =   42\n';
+
+const withMinimalPage = (project: TempProject) =>
+  project
+    .write(
+      'index.html',
+      '<html lang="en"><title>Minimal page</title><script type="module" src="./main.js"></script></html>',
+    )
+    .write('main.js', 'console.log(42);\n');
+
+function withBuiltPage(project: TempProject): TempProject {
+  cpSync(inject('pageFolder'), join(project.folder, 'dist'), { recursive: true });
+  return project;
+}
+
+/** Runs a script that must succeed, and returns its output. */
+async function run(project: TempProject, script: string, args: readonly string[] = [], env = {}): Promise<string> {
+  const { status, output } = await project.npm(['run', script, '--', ...args], env);
+  expect(status, output).toBe(0);
+  return output;
+}
+
+async function fetchText(url: string): Promise<string> {
+  const response = await fetch(url);
+  expect(response.status, url).toBe(200);
+  return response.text();
+}
+
+const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
+  async dev() {
+    const url = await new TempProject('src', 'public', 'docs/csharp', 'index.html', 'vite.config.ts').serve('dev');
+    const entry = /src="[./]*(src\/[^"]+)"/.exec(await fetchText(url))?.[1];
+    expect(await fetchText(`${url}${entry}`)).toContain('import ');
+  },
+
+  async build() {
+    const project = withMinimalPage(new TempProject());
+    await run(project, 'build');
+    expect(project.read('dist/index.html')).toMatch(/assets\/.+\.js/);
+  },
+
+  async preview() {
+    const project = withBuiltPage(new TempProject('src', 'vite.config.ts'));
+    expect(await fetchText(await project.serve('preview'))).toBe(project.read('dist/index.html'));
+  },
+
+  async live() {
+    const url = await withMinimalPage(new TempProject('src')).serve('live', '--host', '127.0.0.1');
+    expect(await fetchText(url)).toContain('Minimal page');
+  },
+
+  async watch() {
+    const url = await withMinimalPage(new TempProject('src')).write('logs/.keep', '').serve('watch', 'logs');
+    expect(await fetchText(url)).toContain('Minimal page');
+  },
+
+  async test() {
+    const projects = ['unit', 'components', 'alone', 'browser', 'journeys'].map((name) => ({
+      test: { name, include: [`${name}.test.js`], globals: true },
+    }));
+    const project = new TempProject()
+      .write('tsconfig.json', '{ "files": ["answer.ts"] }')
+      .write('biome.json', '{ "files": { "includes": ["answer.ts"] }, "formatter": { "enabled": false } }')
+      .write('answer.ts', 'export const answer = 42;\n')
+      .write('vitest.config.js', `export default ${JSON.stringify({ test: { projects } })};`)
+      .write('unit.test.js', "test('adds', () => expect(1 + 1).toBe(2));");
+    expect(await run(project, 'test', ['unit.test.js'])).toMatch(/^1 passed, 0 failed$/m);
+  },
+
+  async sim() {
+    const output = await run(new TempProject('src'), 'sim', ['run', 'naive', '--until-ms', '1000']);
+    expect(JSON.parse(output)).toMatchObject({ endedAtMs: 1_000 });
+  },
+
+  async exercise() {
+    expect(await run(new TempProject('src'), 'exercise', ['list'])).toContain('after-failure');
+  },
+
+  async bench() {
+    const project = new TempProject('src', 'bench', 'package-lock.json');
+    const settings = ['user.name=Test', 'user.email=test@example.org', 'commit.gpgsign=false', 'core.autocrlf=false'];
+    for (const command of [['init'], ['add', '.'], ['commit', '--no-verify', '--message=Baseline']])
+      execFileSync('git', [...settings.flatMap((setting) => ['-c', setting]), ...command], {
+        cwd: project.folder,
+        stdio: 'pipe',
+      });
+    // A new version alone must not make the baseline install its own packages.
+    project.write(
+      'package-lock.json',
+      project
+        .read('package-lock.json')
+        .replaceAll(
+          `"version": "${manifest.version}",\n      "license": "CC0`,
+          '"version": "99.0.0",\n      "license": "CC0',
+        ),
+    );
+    const output = await run(project, 'bench', ['against', 'HEAD', '--seeds', '1', '--only', 'naive']);
+    expect(output).toMatch(/1 runs of 1 scenarios.*all equal/s);
+  },
+
+  async paper() {
+    const project = new TempProject('src', 'tests/paper', 'tests/support');
+    // This word selects a scenario that has expectations, and its on-call round, which has none.
+    const output = await run(project, 'paper', ['square-2017']);
+    expect(output).toMatch(/^\| Scenario square-2017 makes its point.*yes \|$/m);
+    expect(output).toMatch(/^Not checked.*: on-call-square-2017\.$/m);
+    expect(await run(project, 'paper', ['your-queue'])).toMatch(/^Not checked.*: your-queue\.$/m);
+    expect(await project.npm(['run', 'paper', 'nothing-has-this-name'])).toMatchObject({ status: 2 });
+  },
+
+  async previews() {
+    const project = withBuiltPage(new TempProject('src'));
+    await run(project, 'previews', ['naive'], { SITE_URL });
+    const picture = /og:image" content="([^"]+)"/.exec(project.read('dist/s/naive/index.html'))![1]!;
+    expect(project.read(picture.replace(SITE_URL, 'dist/')).slice(1, 4)).toBe('PNG');
+  },
+
+  async 'one-file'() {
+    const project = withBuiltPage(new TempProject('src'));
+    expect(await run(project, 'one-file', [], { SITE_URL })).toContain('dist/lockstep.html');
+    expect(project.read('dist/lockstep.html')).toContain(SITE_URL);
+  },
+
+  async gallery() {
+    const project = new TempProject('src', 'tsconfig.json');
+    await run(project, 'gallery', ['naive']);
+    expect(project.read('gallery/index.html')).toMatch(/<svg.*naive/s);
+  },
+
+  async types() {
+    const project = new TempProject()
+      .write('tsconfig.json', '{ "files": ["answer.ts"] }')
+      .write('answer.ts', 'export const answer: string = 42;\n');
+    const { status, output } = await project.npm(['run', 'types']);
+    expect(output).toMatch(/answer\.ts.*TS2322/);
+    expect(status).not.toBe(0);
+  },
+
+  async check() {
+    const project = new TempProject('biome.json').write('answer.ts', UNFORMATTED);
+    expect(await project.npm(['run', 'check', 'answer.ts'])).toEqual({
+      status: 1,
+      output: expect.stringContaining('answer.ts format'),
+    });
+    expect(project.read('answer.ts')).toBe(UNFORMATTED);
+  },
+
+  async format() {
+    const project = new TempProject('biome.json').write('answer.ts', UNFORMATTED);
+    await run(project, 'format', ['answer.ts']);
+    expect(project.read('answer.ts')).toBe('export const answer = 42;\n');
+  },
+
+  async prepare() {
+    const project = withMinimalPage(new TempProject('src', 'docs/csharp'));
+    // The script only builds when npm packs the project.
+    const { status, output } = await project.npm(['pack', '--dry-run']);
+    expect(status, output).toBe(0);
+    for (const file of ['dist/index.html', manifest.bin.lockstep])
+      expect(existsSync(join(project.folder, file)), file).toBe(true);
+  },
+};
+
+test('every script in package.json has a smoke test', () => {
+  expect(Object.keys(SMOKE_TESTS).sort()).toEqual(Object.keys(manifest.scripts).sort());
+});
+
+test.each(Object.entries(SMOKE_TESTS))('npm run %s', (_, smokeTest) => smokeTest());

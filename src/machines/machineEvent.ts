@@ -20,7 +20,7 @@ export function machineEvent(event: ProcessEvent, env: Env, isMessageWhole: bool
       if (isMessageWhole) return { type: event.message.kind, from: event.from, env, message: event.message };
       return withFields(event.message.kind, event.message, event.from, env);
     case 'timer':
-      return { type: typeOfTimer(event.name), name: event.name, env };
+      return { type: getTimerEventType(event.name), name: event.name, env };
     case 'commanded':
       return { ...event.command, command: event.command, type: `command.${event.command.do}`, env };
     case 'parameterChanged':
@@ -33,7 +33,7 @@ export function machineEvent(event: ProcessEvent, env: Env, isMessageWhole: bool
 const timerTypes = new Map<string, string>();
 
 /** The event of a timer: `timer.answer` for `answer:12`, and what XState would raise for an `after`. Each is put together once. */
-function typeOfTimer(name: string): string {
+export function getTimerEventType(name: string): string {
   const isAfter = name.startsWith(AFTER);
   const end = isAfter ? -1 : name.indexOf(':');
   const kind = end < 0 ? name : name.slice(0, end);

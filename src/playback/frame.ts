@@ -13,6 +13,7 @@ import type { Frame, PromiseLamp } from './types.ts';
 export class MomentFrame implements Frame {
   readonly atMicros: Micros;
   readonly eventCount: number;
+  readonly entryCount: number;
   readonly view: WorldView;
   private readonly states: ReadonlyMap<string, unknown>;
   private knownFigures: ReadonlyMap<string, Figure> | undefined;
@@ -25,6 +26,7 @@ export class MomentFrame implements Frame {
   ) {
     this.atMicros = moment.nowMicros;
     this.eventCount = moment.eventCount;
+    this.entryCount = moment.entryCount;
     this.view = moment.view;
     this.states = new Map(foldIds.map((id) => [id, moment.foldState(id)]));
   }

@@ -1,5 +1,6 @@
 import { addressOf } from '../kernel/addresses.ts';
-import type { CastMember, Parameters } from '../kernel/types.ts';
+import type { CastMember, Parameters, Process } from '../kernel/types.ts';
+import { leavesOf } from '../machines/flatMachine.ts';
 import { describeStates, type MachineProcess } from '../machines/machineProcess.ts';
 import type { CastDescription } from './types.ts';
 
@@ -17,6 +18,24 @@ export const membersUnder =
       const length = count(countParameter) + count(spareParameter);
       return Array.from({ length }, (_, place) => ({ address: addressOf(kind, place + 1), ...member }));
     });
+
+export type CastMachine = MachineProcess<unknown>;
+
+const isMachine = (process: Process): process is CastMachine => 'machine' in process;
+
+/** The machine that runs a kind of process under these parameters. */
+export function getCastMachine(
+  cast: readonly CastDescription[],
+  kind: string,
+  parameters: Parameters,
+): CastMachine | undefined {
+  const part = cast.find((candidate) => candidate.kind === kind);
+  const process = part && ('processUnder' in part ? part.processUnder(parameters) : part.process);
+  return process && isMachine(process) ? process : undefined;
+}
+
+/** A machine with only one state besides `off` offers no chart. */
+export const hasStatechart = ({ machine }: CastMachine): boolean => leavesOf(machine.root).length > 2;
 
 /** What each state of a part of the cast means, in the words of its machine. */
 export function statesOf(cast: readonly CastDescription[], kind: string): ReadonlyMap<string, string> {

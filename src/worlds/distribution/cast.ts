@@ -5,6 +5,6 @@ import { clients, dispatcher, results, worker } from './protocol/index.ts';
 export const cast: readonly CastDescription[] = [
   { kind: 'clients', label: 'clients', process: clients },
   { kind: 'dispatcher', label: 'dispatcher', process: dispatcher },
-  { kind: 'worker', label: 'worker', countParameter: 'workers', process: worker },
+  { kind: 'worker', label: 'worker', isMain: true, countParameter: 'workers', process: worker },
   { kind: 'results', label: 'album', process: results },
 ];

@@ -30,6 +30,7 @@ export const cast: readonly CastDescription[] = [
   {
     kind: 'coordinator',
     label: 'coordinator',
+    isMain: true,
     countParameter: 'coordinators',
     states: OF_COORDINATORS,
     processUnder: ({ strategy }) => coordinatorUnder(strategy as StrategyId),

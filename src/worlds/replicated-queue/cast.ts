@@ -4,6 +4,13 @@ import { client, raftWorker, server } from './protocol/index.ts';
 /** Clients and workers, and the servers between them. Spare servers are up and belong to no cluster until added. */
 export const cast: readonly CastDescription[] = [
   { kind: 'client', label: 'client', countParameter: 'clients', process: client },
-  { kind: 'server', label: 'server', countParameter: 'servers', spareParameter: 'spareServers', process: server },
+  {
+    kind: 'server',
+    label: 'server',
+    isMain: true,
+    countParameter: 'servers',
+    spareParameter: 'spareServers',
+    process: server,
+  },
   { kind: 'worker', label: 'worker', countParameter: 'workers', process: raftWorker },
 ];

@@ -9,7 +9,7 @@ export const cast: readonly CastDescription[] = [
   { kind: 'producer', label: 'producer', countParameter: 'producers', process: producer },
   { kind: 'broker', label: 'queue', process: broker },
   { kind: 'dead-letter-queue', label: 'dead-letter queue', process: deadLetterQueue },
-  { kind: 'worker', label: 'worker', countParameter: 'workers', process: worker },
+  { kind: 'worker', label: 'worker', isMain: true, countParameter: 'workers', process: worker },
   {
     kind: 'photo-store',
     label: 'photo store',

@@ -1,0 +1,29 @@
+import type { Direction, LabelPlacement } from './layout.ts';
+
+/** The average width of a label's character in Inter, at 14 px in a row and 12 px in a column. */
+export const CHARACTER_WIDTH = { row: 7.2, column: 6.2 } satisfies Record<Direction, number>;
+
+const MAX_CAUSES = 2;
+
+/** Whether a text, wrapped at its spaces, fits into a label. */
+function fits(text: string, { maxLength, maxLines }: LabelPlacement, direction: Direction): boolean {
+  const perLine = maxLength / CHARACTER_WIDTH[direction];
+  let lines = 1;
+  let used = -1;
+  for (const { length } of text.split(' ')) {
+    if (used >= 0 && used + 1 + length > perLine) [lines, used] = [lines + 1, length];
+    else used += 1 + length;
+  }
+  return lines <= maxLines;
+}
+
+/** Names up to two causes, as far as there is room. "or …" stands for the others. `suffix` is what follows on the same line. */
+export function formatCauses(
+  causes: readonly string[],
+  placement: LabelPlacement,
+  direction: Direction,
+  suffix: string,
+): string {
+  const join = (count: number) => [...causes.slice(0, count), ...(causes.length > count ? ['…'] : [])].join(' or ');
+  return fits(`${join(MAX_CAUSES)} ${suffix}`.trim(), placement, direction) ? join(MAX_CAUSES) : join(1);
+}

@@ -1,0 +1,109 @@
+import { useMemo } from 'react';
+import { parseAddress } from '../../kernel/addresses.ts';
+import { getProcesses } from '../../kernel/processLookup.ts';
+import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
+import { type ChartArrow, type ChartState, createStatechart, listStates, OFF } from '../../machines/statechart.ts';
+import { type CastMachine, getCastMachine, hasStatechart } from '../../scenarios/cast.ts';
+import { spokenFirst } from '../../scenarios/names.ts';
+import type { World } from '../../scenarios/types.ts';
+import { capital } from '../../telling/wording.ts';
+import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { getInitials, getStateId } from './processState.ts';
+import { useTransitionLog } from './useTransitionLog.ts';
+
+const REFRESH_INTERVAL_MS = 100;
+
+/** A kind of process that has a chart and is in the run at this moment. */
+export type ChartKind = {
+  readonly kind: string;
+  readonly label: string;
+  readonly isMain: boolean;
+  readonly machine: CastMachine;
+  readonly processes: readonly ProcessView[];
+};
+
+export function listChartKinds({ cast }: World, view: WorldView): readonly ChartKind[] {
+  return cast.flatMap(({ kind, label, isMain = false }) => {
+    const machine = getCastMachine(cast, kind, view.parameters);
+    const processes = getProcesses(view, kind);
+    return machine && hasStatechart(machine) && processes.length > 0
+      ? [{ kind, label, isMain, machine, processes }]
+      : [];
+  });
+}
+
+/** The kind of the selected process; else the world's main kind. */
+export function useChartKinds(): { readonly kinds: readonly ChartKind[]; readonly shown: ChartKind | undefined } {
+  const world = useSession((state) => state.world);
+  const selected = useSelectedAddress();
+  const kinds = listChartKinds(world, useFrame(REFRESH_INTERVAL_MS).view);
+  const selectedKind = selected === undefined ? undefined : parseAddress(selected).kind;
+  return {
+    kinds,
+    shown: kinds.find(({ kind }) => kind === selectedKind) ?? kinds.find(({ isMain }) => isMain) ?? kinds[0],
+  };
+}
+
+const useSelectedAddress = () =>
+  useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
+
+/** The process that is furthest along the chart: the leader, or the one that is closest to becoming it. */
+function findFurthest(processes: readonly ProcessView[], states: readonly ChartState[]): ProcessView {
+  const getRank = (process: ProcessView) => states.findIndex(({ id }) => id === getStateId(process));
+  return processes.reduce((furthest, process) => (getRank(process) > getRank(furthest) ? process : furthest));
+}
+
+export type ChartModel = ReturnType<typeof useChartModel>;
+
+/** Everything that the chart and its details show of one kind of process at this moment. */
+export function useChartModel({ kind, label, isMain, machine, processes }: ChartKind) {
+  const session = useTheSession();
+  const world = useSession((state) => state.world);
+  const nowMicros = useSession((state) => state.viewMicros);
+  const selected = useSelectedAddress();
+  const { view, entryCount } = useFrame(REFRESH_INTERVAL_MS);
+  const { parameters } = view;
+  const { log, isCurrent } = useTransitionLog(kind);
+
+  const states = useMemo(() => listStates(machine.machine), [machine]);
+  const takenIds = log.getTakenIds().join(' ');
+  const chart = useMemo(
+    () => createStatechart(machine.machine, parameters, takenIds.split(' ')),
+    [machine, parameters, takenIds],
+  );
+
+  const followsLeader = isMain && world.roles.some(({ name }) => name === 'leader');
+  const focused =
+    processes.find(({ address }) => address === selected) ??
+    (followsLeader ? findFurthest(processes, states) : processes[0]!);
+  const getState = (id: string) => states.find((state) => state.id === id)!;
+
+  return {
+    world,
+    kind,
+    machine,
+    chart,
+    processes,
+    nowMicros,
+    entryCount,
+    log,
+    isCurrent,
+    /** The process that the user has selected, if any. */
+    selected,
+    /** The process whose details are shown: the selected one, or else a default. */
+    focused,
+    lastStep: isCurrent && getStateId(focused) !== OFF ? log.getLastStepOf(focused.address) : undefined,
+    getState,
+    getStateName: (id: string) => capital(getState(id).label),
+    getArrowName: ({ from, to }: ChartArrow) =>
+      from === to
+        ? `${capital(getState(from).label)} again`
+        : `${capital(getState(from).label)} to ${getState(to).label}`,
+    getName: (address: Address) => spokenFirst(world, address),
+    getInitials: (address: Address) => getInitials(address, label),
+    describeState: (process: ProcessView) =>
+      `${getState(getStateId(process)).label}${process.status === 'paused' ? ', paused' : ''}`,
+    select: (address: Address | undefined) =>
+      session.getState().select(address === undefined ? undefined : { kind: 'address', id: address }),
+  };
+}

@@ -15,7 +15,7 @@ const BEAT_LONGEST_MS = 400;
 /** What somebody did, or what ended: shown at once, or with the next picture (`stageFirst`). All else follows the time. */
 const ACTIONS = [
   ...(['world', 'opened', 'scenario', 'marks', 'untilMicros', 'playing', 'speed'] as const),
-  ...(['ghost', 'runA', 'selection', 'notice', 'edited'] as const),
+  ...(['ghost', 'runA', 'selection', 'stageView', 'notice', 'edited'] as const),
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Whether it follows the time: the run plays, or the view goes somewhere. */

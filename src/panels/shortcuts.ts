@@ -18,6 +18,7 @@ export type ShortcutId =
   | 'redo'
   | 'slower'
   | 'faster'
+  | 'nextView'
   | 'drawer'
   | 'fullscreen'
   | 'qr'
@@ -73,6 +74,7 @@ export const shortcuts: readonly Shortcut[] = [
   { id: 'undo', codes: ['KeyZ'], ctrl: true, keys: ['Ctrl', 'Z'], what: 'Undo the last change' },
   { id: 'redo', codes: ['KeyZ'], ctrl: true, shift: true, keys: ['Ctrl', 'Shift', 'Z'], what: 'Redo' },
   { id: 'redo', codes: ['KeyY'], ctrl: true, keys: ['Ctrl', 'Y'], what: 'Redo, as on Windows' },
+  { id: 'nextView', codes: ['KeyV'], keys: ['V'], what: 'Next view: Picture, Messages or States' },
   { id: 'drawer', codes: ['KeyD'], keys: ['D'], what: 'Switch between the open panel and the run' },
   { id: 'fullscreen', codes: ['KeyF'], keys: ['F'], what: 'Full screen' },
   { id: 'qr', codes: ['KeyQ'], keys: ['Q'], what: 'QR code of this scenario' },

@@ -53,6 +53,7 @@ export class Deck {
       ghost: [],
       runA: undefined,
       selection: undefined,
+      stageView: 'picture',
       notice: undefined,
       ...GOES_ON,
       ...opening,

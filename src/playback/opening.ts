@@ -73,6 +73,7 @@ export function openingOn(deck: Deck): Opening {
           ghost: [],
           runA: undefined,
           selection: undefined,
+          stageView: at?.stageView ?? 'picture',
           notice: undefined,
         },
       );

@@ -5,7 +5,7 @@ import { withSeed } from './compare.ts';
 import { ENGINE, isCorrected } from './engine.ts';
 import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
 import { asWritten, isTracker } from './sentLink.ts';
-
+import { STAGE_VIEWS, type StageView } from './stageView.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
 /** Characters of a link that are read at all. */
@@ -13,12 +13,13 @@ export const LINK_CHARACTERS_MOST = 20_000;
 
 export const THEMES = ['light', 'dark', 'projector'] as const;
 
-/** What only the view needs: the moment, what is selected, the open panel, the looks. */
+/** What only the view needs: the moment, what is selected, the stage's view, the open panel, the looks. */
 export type LinkView = {
   readonly viewMs?: number;
   readonly selection?:
     | { readonly kind: 'address'; readonly id: string }
     | { readonly kind: 'item'; readonly id: number };
+  readonly stageView?: StageView;
   readonly panel?: string;
   readonly theme?: (typeof THEMES)[number];
   readonly ui?: string;
@@ -44,7 +45,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const VIEW_KEYS = ['t', 'sel', 'p', 'theme', 'ui'] as const;
+const VIEW_KEYS = ['t', 'sel', 'view', 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
 /** The keys that `#/?…` may carry too. */
@@ -213,6 +214,12 @@ export function readView(
         else if (run !== undefined && isAddress(run.world, text)) view.selection = { kind: 'address', id: text };
         else return refused('an address such as worker-2, or the number of an item');
         break;
+      case 'view': {
+        const stageView = STAGE_VIEWS.find((candidate) => candidate === text);
+        if (stageView === undefined) return refused(oneOf(STAGE_VIEWS));
+        view.stageView = stageView;
+        break;
+      }
       case 'p':
         if (!ID.test(text)) return refused('the name of a panel');
         view.panel = text;

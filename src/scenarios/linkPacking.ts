@@ -111,6 +111,7 @@ function viewParts(view: LinkView): readonly Part[] {
   return [
     ['t', view.viewMs === undefined ? undefined : String(view.viewMs)],
     ['sel', view.selection === undefined ? undefined : String(view.selection.id)],
+    ['view', view.stageView === 'picture' ? undefined : view.stageView],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

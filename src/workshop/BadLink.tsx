@@ -1,3 +1,4 @@
+import type { LinkView } from '../scenarios/linkForm.ts';
 import { asSentence } from '../scenarios/sentences.ts';
 import type { Problem, Scenario } from '../scenarios/types.ts';
 import { LinkButton, Trouble } from '../ui/index.ts';
@@ -13,6 +14,7 @@ export default function BadLink({
   problem,
   lessonId,
   had,
+  hadView,
 }: {
   readonly text: string;
   readonly problem: Problem;
@@ -20,9 +22,10 @@ export default function BadLink({
   readonly lessonId?: string | undefined;
   /** The run that this page had before, which is still there. */
   readonly had?: Scenario | undefined;
+  readonly hadView?: LinkView | undefined;
 }) {
   const lesson = lessons.find(({ id }) => id === lessonId);
-  const back = had && linkOf(had);
+  const back = had && linkOf(had, hadView);
   const named = /[?&]s=([^&]*)/.exec(text)?.[1];
   const preset = library.find((candidate) => candidate.preset === named);
   return (

@@ -1,6 +1,7 @@
 import { memo, type ReactNode, useMemo, useState } from 'react';
 import { useSecondSide } from '../panels/useSecondSide.ts';
 import { useFrame, useSession, useTheSession } from '../panels/useSession.ts';
+import type { StageView } from '../scenarios/stageView.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { Button, FullScreenIcon, IconButton, lazyPart, MenuButton, MoreIcon, ShareIcon } from '../ui/index.ts';
 import styles from './Bar.module.css';
@@ -9,10 +10,9 @@ import { isRound } from './game/isRound.ts';
 import { gathered } from './gathered.ts';
 import { hasBegun } from './onStage/isShown.ts';
 import type { ScenarioMenuProps } from './ScenarioMenu.tsx';
-import type { View } from './ViewSwitch.tsx';
 
 const Signed = lazyPart('who wrote this', () => import('./write/Signed.tsx'), { silent: true });
-const ViewSwitch = lazyPart('the switch to all messages', () => import('./ViewSwitch.tsx'), { silent: true });
+const ViewSwitch = lazyPart('the switch between the views', () => import('./ViewSwitch.tsx'), { silent: true });
 const Common = lazyPart('what both runs have in common', () => import('./compare/Common.tsx'), { silent: true });
 
 const ScenarioMenu = lazyPart<ScenarioMenuProps>('the menu', () => import('./ScenarioMenu.tsx'), { silent: true });
@@ -25,8 +25,8 @@ export type BarProps = {
   readonly onShare: () => void;
   readonly onFullscreen: () => void;
   /** Undefined where there is nothing to choose. */
-  readonly view: View | undefined;
-  readonly onView: (view: View) => void;
+  readonly view: StageView | undefined;
+  readonly onView: (view: StageView) => void;
 };
 
 /** The one bar: the way to the rest of the site, the scenario, the one number in words, Share, full screen. It never wraps. */

@@ -12,6 +12,7 @@ import { useIsLed } from './gathered.ts';
 import { issueAddress } from './repository.ts';
 import { twinsOf } from './twins.ts';
 import { hasSingleKeys, keepSingleKeys } from './useKeys.ts';
+import { getViewKeys } from './viewLink.ts';
 import { addressToKeep } from './wholeAddress.ts';
 import { startWriting } from './write/writing.ts';
 
@@ -23,8 +24,8 @@ export type ScenarioMenuProps = {
 
 /** The link to the run and the moment that stand here; the page's own address where the run can't be written as one. */
 function addressHere(session: Session): string {
-  const { scenario, viewMicros } = session.getState();
-  const link = linkOf(scenario, { viewMs: Math.round(viewMicros) / 1000 });
+  const state = session.getState();
+  const link = linkOf(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
   return link === undefined ? location.href : addressToKeep(link);
 }
 

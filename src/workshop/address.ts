@@ -36,8 +36,8 @@ export function withLinkOf(
 }
 
 /** The link to a scenario, undefined where none would open again: the scenario is bad, or too large for a link. */
-export function readableLinkOf(scenario: Scenario): string | undefined {
-  const link = linkOf(scenario);
+export function readableLinkOf(scenario: Scenario, view: LinkView = {}): string | undefined {
+  const link = linkOf(scenario, view);
   return link !== undefined && openLink(link).ok ? link : undefined;
 }
 

@@ -1,13 +1,14 @@
 import { msOfMicros } from '../kernel/time.ts';
 import type { Session } from '../playback/session.ts';
 import type { SessionState } from '../playback/types.ts';
-import type { LinkView } from '../scenarios/linkForm.ts';
+import { LINK_CHARACTERS_MOST, type LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { inLesson, linkOf, missingForLinks, withLinkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';
 import { keepPlace, savedMomentMs } from './entries.ts';
 import type { OpenLesson } from './lessonOf.ts';
 import { keepSteps } from './steps.ts';
+import { getViewKeys } from './viewLink.ts';
 
 /** Where the run on the stage stands, and what stands in the address beside it. */
 export type Surroundings = {
@@ -25,7 +26,7 @@ export const NOT_KEPT =
   'Your change could not be saved in this browser, because its storage is full or switched off. The address of this page still contains it.';
 
 /**
- * Keeps what a visit leaves behind: the page's address says the run, the browser's history the moment, and what was
+ * Keeps what a visit leaves behind: the page's address says the run and its view, the browser's history the moment, and what was
  * changed is a draft. All three follow within half a second, playing or not, and at once when the page is hidden or
  * left. Answers how to stop.
  */
@@ -33,6 +34,8 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
   let timer: ReturnType<typeof setTimeout> | undefined;
   // Somebody may have done something before this was here.
   let written = session.getState().opened;
+  let isViewStale =
+    session.getState().stageView !== (new URLSearchParams(location.hash.split('?')[1]).get('view') ?? 'picture');
   let isRefusalSaid = false;
   /** By the scenario that was opened: each has a draft of its own, also on return from its twin. */
   const draftKeys = new WeakMap<Scenario, string>();
@@ -40,7 +43,7 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
   const keep = (state: SessionState) => {
     if (!state.edited) return;
     const { opened, scenario } = state;
-    const link = linkOf(scenario, { ...around().looks, ...momentOf(state) });
+    const link = linkOf(scenario, { ...around().looks, ...getViewKeys(state), ...momentOf(state) });
     if (link === undefined) return;
     const key = draftKeys.get(opened) ?? newDraftKey();
     draftKeys.set(opened, key);
@@ -58,11 +61,19 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     const { scenario } = state;
     const { entry, looks, lesson } = around();
     const viewMs = placeMsOf(state);
-    if (scenario === written) return keepPlace(entry, { viewMs });
+    const linkView = { ...looks, ...getViewKeys(state) };
+    if (scenario === written) {
+      const link = isViewStale ? linkOf(scenario, linkView) : undefined;
+      if (link !== undefined) isViewStale = false;
+      // A run that is too long for a link keeps the URL that it came with.
+      const fits = link !== undefined && link.length <= LINK_CHARACTERS_MOST;
+      return keepPlace(entry, { viewMs, fragment: fits ? inLesson(link, lesson?.id, lesson?.stage) : undefined });
+    }
+    isViewStale = false;
     // While a part that links need is missing, each write tries again with the latest moment.
     if (missingForLinks(scenario.world) === undefined) written = scenario;
     keepSteps(session);
-    withLinkOf(scenario, looks, (link) => {
+    withLinkOf(scenario, linkView, (link) => {
       written = scenario;
       keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
       keep(state);
@@ -81,13 +92,16 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
   const stop = session.subscribe((state, before) => {
     // Its entry is told only afterwards that another run stands here (`Playground.tsx`).
     if (state.opened !== before.opened) save(before);
-    const hasLinkNow = state.world !== before.world && state.scenario !== written;
-    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasLinkNow)
+    const hasNewView = isViewChanged(state, before);
+    isViewStale ||= hasNewView;
+    const hasLinkNow = state.world !== before.world && (state.scenario !== written || isViewStale);
+    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasLinkNow || hasNewView)
       timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
   });
   const now = session.getState();
   const hasMoved = placeMsOf(now) !== (savedMomentMs() ?? now.scenario.opensAtMs ?? 0);
-  if (now.scenario !== written || hasMoved) timer = setTimeout(() => write(session.getState()), SETTLED_MS);
+  if (now.scenario !== written || hasMoved || isViewStale)
+    timer = setTimeout(() => write(session.getState()), SETTLED_MS);
   window.addEventListener('pagehide', leave);
   document.addEventListener('visibilitychange', onVisibility);
   return () => {
@@ -97,6 +111,10 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     leave();
   };
 }
+
+/** Whether a link would name another view. The picture's link names no selection. */
+const isViewChanged = (state: SessionState, before: SessionState): boolean =>
+  state.stageView !== before.stageView || (state.stageView !== 'picture' && state.selection !== before.selection);
 
 /** Where the view stands or is going, in milliseconds. */
 function placeMsOf({ viewMicros, goingMicros }: SessionState): number {

@@ -12,6 +12,7 @@ export type RoomActions = {
   readonly qr: () => void;
   readonly drawer: () => void;
   readonly fullscreen: () => void;
+  readonly nextView: () => void;
   /** A round is being played: nobody stops its clock. */
   readonly isTimed: boolean;
   /** A round is offered, played or scored: whoever plays it only picks workers. */
@@ -45,5 +46,5 @@ export function hearKey(event: KeyboardEvent, session: Session, room: RoomAction
     return;
   }
   if (performTransport(session, id)) return;
-  if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen') room[id]();
+  if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') room[id]();
 }

@@ -31,12 +31,17 @@ const view: fc.Arbitrary<LinkView> = fc.record(
   {
     viewMs: fc.integer({ min: 0, max: 5_000_000 }).map((micros) => micros / 1000),
     selection: fc.constantFrom<LinkView['selection']>({ kind: 'address', id: 'bell-2' }, { kind: 'item', id: 12 }),
+    stageView: fc.constantFrom('messages', 'states'),
     panel: fc.constantFrom('log', 'queue'),
     theme: fc.constantFrom('light', 'dark', 'projector'),
     ui: fc.constant('room'),
   },
   { requiredKeys: [] },
 );
+
+test('the picture is the default view, so its link names none', () => {
+  expect(write(eveningWith({}), { stageView: 'picture' })).toBe(write(eveningWith({})));
+});
 
 test('a link with words that version 1.0.0 does not know asks it for an update, and no other does', () => {
   const stop = { when: { atMs: 5 }, why: 'Now.' };
@@ -185,6 +190,7 @@ describe('a bad link gets one sentence', () => {
     ['#/play?s=evening&e=0', 'the link\'s e (engine) is "0": expected a whole number from 1'],
     ['#/play?s=evening&t=20001', 'the link\'s t is "20001": expected milliseconds from 0 to 20000, the end of the run'],
     ['#/play?s=evening&sel=bell-201', 'the link\'s sel is "bell-201": expected an address such as worker-2'],
+    ['#/play?s=evening&view=chart', 'the link\'s view is "chart": expected picture, messages or states'],
     ['#/play?s=evening&theme=darc', 'the link\'s theme is "darc": expected light, dark or projector'],
     ['#/play?s=evening&p=a.b', 'the link\'s p is "a.b": expected the name of a panel'],
     ['#/play?s=evening&until=x', 'the link\'s until is "x": expected milliseconds'],
@@ -253,7 +259,8 @@ describe('a link whose run may differ from what was sent says so', () => {
     );
     for (const change of ['r=7', 'until=19000', 'set=bells:5', 'do=heal@9500', 'vs=morning'])
       expect(noticeOf(`#/play?s=evening&${change}`), change).toContain(cutOff);
-    for (const view of ['t=50', 'sel=bell-2', 'theme=dark']) expect(noticeOf(`#/play?s=evening&${view}`)).toBe('none');
+    for (const view of ['t=50', 'sel=bell-2', 'view=states', 'view=picture', 'theme=dark'])
+      expect(noticeOf(`#/play?s=evening&${view}`)).toBe('none');
   });
 
   test('where something else than a known tracker stands behind its end; before the end it is refused', () => {

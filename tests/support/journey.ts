@@ -143,6 +143,12 @@ export const action = (page: Page, name: string) =>
 
 export const menuItem = (page: Page, name: RegExp) => page.getByRole('menuitem', { name }).first();
 
+/** Chooses a view from the menu in a phone's bar. */
+export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'States'): Promise<void> {
+  await button(page, 'The stage shows').tap();
+  await page.getByRole('menuitemradio', { name }).tap();
+}
+
 /** The stage, with nobody on it as long as it is on its way. */
 export const stageOf = (page: Page) => page.getByRole('region', { name: 'Who is doing what?' });
 

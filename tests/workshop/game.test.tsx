@@ -61,7 +61,7 @@ it('has the same score when it is watched, when it is run without a page, and wh
 
 it('is not begun or disturbed by the key that kills or slows a worker elsewhere', () => {
   const session = sessionOf(round());
-  const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, isTimed: false };
+  const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false };
   const press = (isGame: boolean) =>
     hearKey(new KeyboardEvent('keydown', { code: 'KeyK', key: 'k' }), session, { ...room, isGame }, true);
   press(true);

@@ -41,6 +41,40 @@ function hide() {
   document.dispatchEvent(new Event('visibilitychange'));
 }
 
+describe('the view', () => {
+  const urlAfter = (change: () => void) => {
+    change();
+    vi.advanceTimersByTime(500);
+    return location.hash;
+  };
+
+  it('is written to the URL with the selected process, and leaves no draft', () => {
+    const { select, setStageView } = visit().getState();
+    expect(urlAfter(() => select({ kind: 'address', id: 'worker-2' }))).toBe('#/play?s=naive');
+    expect(urlAfter(() => setStageView('states'))).toBe('#/play?s=naive&r=3&sel=worker-2&view=states&e=2');
+    expect(urlAfter(() => select({ kind: 'address', id: 'producer' }))).toContain('&sel=producer&view=states&');
+    expect(urlAfter(() => select({ kind: 'item', id: 1 }))).toBe('#/play?s=naive&r=3&view=states&e=2');
+    expect(urlAfter(() => setStageView('picture'))).toBe('#/play?s=naive&r=3&e=2');
+    expect(readDrafts()).toEqual([]);
+  });
+
+  it('stays in the URL after an action', () => {
+    const { perform, setStageView } = visit().getState();
+    urlAfter(() => setStageView('messages'));
+    expect(urlAfter(() => perform(CRASH))).toBe(ADDRESS.replace('&e=', '&view=messages&e='));
+  });
+
+  it('is written also if it was switched before URL syncing began', () => {
+    const session = sessionOf('naive');
+    const entry = entryHere();
+    session.getState().setStageView('states');
+    const start = () => {
+      stop = followVisit(session, () => ({ entry, looks: {}, lesson: undefined }));
+    };
+    expect(urlAfter(start)).toContain('&view=states&');
+  });
+});
+
 describe('an action while the run plays', () => {
   it('is in the address and among the drafts within half a second, though it goes on', () => {
     const session = visit();

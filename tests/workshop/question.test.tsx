@@ -142,7 +142,7 @@ it('numbers its answers as people hold up fingers, and the keys 1 to 3 press the
     '1Not long.',
     '2For ever.',
   ]);
-  const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, isTimed: false, isGame: false };
+  const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false, isGame: false };
   act(() => hearKey(new KeyboardEvent('keydown', { code: 'Digit2', key: '2' }), session, room, true));
   button('How long? You bet “For ever”');
   expect(session.getState().playing).toBe(true);

@@ -81,8 +81,9 @@ function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world:
 
   useEffect(() => sheet?.answer(steps, askedId), [sheet, steps, askedId]);
 
-  // Opened by a press, its keys work at once. Opened by a key, the focus stays where it is.
+  // Opened by a press, its keys work at once. Opened by a key, the focus stays where it is. An embed never takes it from its host.
   useEffect(() => {
+    if (window.parent !== window.self && !document.hasFocus()) return;
     if (!document.activeElement?.matches(':focus-visible')) box.current!.focus({ preventScroll: true });
   }, []);
 

@@ -44,19 +44,21 @@ export function useGestures(
     const element = box.current;
     if (element === null || sheet === undefined) return;
     const onWheel = (event: WheelEvent) => {
+      // In an embed the wheel scrolls the host page; Ctrl or a pinch still zooms.
+      if (window.parent !== window.self && !event.ctrlKey) return;
       event.preventDefault();
       if (sheet.lanes() === undefined) return;
       const { left, top } = element.getBoundingClientRect();
       const isWide = sheet.lanes()!.axis === 'x';
       const along = isWide ? event.clientX - left : event.clientY - top;
-      const window = sheet.window();
+      const shown = sheet.window();
       const isAside = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
       if (isAside) {
         const by = event.shiftKey ? event.deltaY + event.deltaX : event.deltaX;
-        sheet.show(moved(window, sheet.microsAt(along + by) - sheet.microsAt(along), session.getState().untilMicros));
+        sheet.show(moved(shown, sheet.microsAt(along + by) - sheet.microsAt(along), session.getState().untilMicros));
       } else {
         const factor = ZOOM_PER_PX ** (event.deltaY * (event.ctrlKey ? 6 : event.deltaMode === 1 ? 16 : 1));
-        sheet.show(zoomed(window, factor, sheet.microsAt(along), session.getState().untilMicros));
+        sheet.show(zoomed(shown, factor, sheet.microsAt(along), session.getState().untilMicros));
       }
     };
     element.addEventListener('wheel', onWheel, { passive: false });

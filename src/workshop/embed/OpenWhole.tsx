@@ -4,6 +4,7 @@ import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { linkOf, missingForLinks } from '../address.ts';
 import { sayNotLoaded } from '../notLoaded.ts';
 import { packing } from '../packing.ts';
+import { getViewKeys } from '../viewLink.ts';
 import styles from './StageRoom.module.css';
 
 /** The way to the whole page: there stands this run, at this moment, with all that was done to it. */
@@ -14,9 +15,10 @@ export function OpenWhole() {
     packing.load().catch(() => {});
   }, []);
   const lead = (event: MouseEvent<HTMLAnchorElement>) => {
-    const { scenario, opened, viewMicros } = session.getState();
+    const state = session.getState();
+    const { scenario, opened, viewMicros } = state;
     const viewMs = msOfMicros(viewMicros);
-    const there = linkOf(scenario, viewMs === (scenario.opensAtMs ?? 0) ? {} : { viewMs });
+    const there = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
     if (there !== undefined) event.currentTarget.href = there;
     else if (scenario !== opened && missingForLinks(scenario.world)) {
       // The old link would open the run without the changes. We can't wait for the new one: browsers block a tab that opens late.

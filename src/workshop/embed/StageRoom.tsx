@@ -2,7 +2,7 @@ import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'r
 import { useAsked } from '../../panels/asked.ts';
 import { AnswersContext } from '../../panels/opening.ts';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
-import { type Show, Stage } from '../../panels/Stage/index.ts';
+import type { Show } from '../../panels/Stage/index.ts';
 import { Transport } from '../../panels/Transport/index.ts';
 import { useSecondSide } from '../../panels/useSecondSide.ts';
 import { useSession } from '../../panels/useSession.ts';
@@ -19,6 +19,7 @@ import { hasBegun } from '../onStage/isShown.ts';
 import { Why } from '../onStage/OnStage.tsx';
 import type { RoomProps } from '../Room.tsx';
 import { useUnit } from '../size.ts';
+import { STAGE_COMPONENTS } from '../stageViews.ts';
 import { useKeys } from '../useKeys.ts';
 import { OpenWhole } from './OpenWhole.tsx';
 import styles from './StageRoom.module.css';
@@ -35,6 +36,7 @@ const ELSEWHERE = {
   qr: () => {},
   drawer: () => {},
   fullscreen: () => {},
+  nextView: () => {},
   isTimed: false,
   isGame: false,
 };
@@ -51,6 +53,9 @@ export function StageRoom({ session, link }: RoomProps) {
   const comparison = comparisonOf(session);
   const second = useSecondSide(session);
   const [chosen, setChosen] = useState<SideName>('first');
+  // An embed has no switch: its author chose the view.
+  const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
+  const Shown = STAGE_COMPONENTS[stageView];
   // What tells a run is fetched when there is something to tell.
   const isTold = useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
   const [show, setShow] = useState<Pick<Show, 'quietPlace'>>();
@@ -67,16 +72,16 @@ export function StageRoom({ session, link }: RoomProps) {
     (scenario: Scenario, viewMicros?: number) =>
       withLinkOf(
         scenario,
-        { theme, ui },
+        { theme, ui, stageView },
         (there) => {
-          session.getState().open(scenario, viewMicros === undefined ? {} : { viewMicros });
+          session.getState().open(scenario, { viewMicros, stageView });
           session.getState().play();
           // *Back* belongs to the page around it.
           history.replaceState(history.state, '', there);
         },
         () => sayNotLoaded(session),
       ),
-    [session, theme, ui],
+    [session, theme, ui, stageView],
   );
   const insets = useMemo(() => ({ top: isLow ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isLow, unit]);
 
@@ -86,13 +91,15 @@ export function StageRoom({ session, link }: RoomProps) {
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
             {second === undefined ? (
-              <Stage insets={insets} onShow={setShow} />
+              <Shown insets={insets} onShow={setShow} />
             ) : (
               <Sides second={second} isPhone={isSmall} chosen={chosen} onChoose={setChosen} />
             )}
           </PanelBoundary>
           <div className={styles.layer}>
-            <div className={styles.caption}>{isTold && <Caption link={link} />}</div>
+            <div className={styles.caption}>
+              {isTold && <Caption link={link} hasPicture={stageView === 'picture'} />}
+            </div>
             {asked && <Why asked={asked} show={show} isSheet={isSmall} onOpen={onOpen} />}
           </div>
         </div>

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { Lesson, Stage, StageId } from '../../lessons/lesson.ts';
 import { useSession } from '../../panels/useSession.ts';
+import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, lazyPart } from '../../ui/index.ts';
 import { lessonAbout, lessons } from '../../worlds/lessons.ts';
@@ -26,7 +27,7 @@ export type LessonColumnProps = {
   /** Sets a scenario up on the stage. */
   readonly onOpen: LessonRoomValue['onOpen'];
   /** Hears which run the card on the projector is about, where it is another one. */
-  readonly onCard: (scenario: Scenario) => void;
+  readonly onCard: (scenario: Scenario, stageView?: StageView) => void;
   /** Hears which stage is read, so that the address can say so. */
   readonly onStage: (lesson: string, stage: StageId) => void;
 };
@@ -56,9 +57,9 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
     () => ({
       notes: false,
       // What one opens from a card of somebody's own lesson stays beside it.
-      onOpen(scenario, viewMicros) {
+      onOpen(scenario, viewMicros, stageView) {
         const place = placeHere();
-        onOpen(scenario, viewMicros);
+        onOpen(scenario, viewMicros, stageView);
         if (place) setPlaceHere(place);
       },
     }),

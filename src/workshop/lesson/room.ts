@@ -2,6 +2,7 @@ import { type ComponentType, createContext, type ReactNode, useContext } from 'r
 import type { Micros } from '../../kernel/types.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
 import type { CardAsk, CardRun, LessonWords } from '../../lessons/lesson.ts';
+import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 
 export type TextFieldProps = { readonly id: string; readonly children?: ReactNode };
@@ -30,7 +31,7 @@ export type LessonRoomValue = {
   /** Whether whoever leads reads here: notes and misconceptions are for nobody else. */
   readonly notes: boolean;
   /** At a moment it plays from there. */
-  readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => void;
 };
 
 export const LessonRoom = createContext<LessonRoomValue>({ notes: false, onOpen: () => {} });

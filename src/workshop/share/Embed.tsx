@@ -1,17 +1,19 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
+import { getViewKeys } from '../viewLink.ts';
 import { addressToKeep, isPassing } from '../wholeAddress.ts';
 import { embedHtml, forbidsFrames } from './embedHtml.ts';
 import { Way } from './Way.tsx';
 import type { WayProps } from './Ways.tsx';
 
 /** The run as a part of somebody else's page: HTML to paste there. */
-export function Embed({ seen: { scenario }, picture, say }: WayProps) {
+export function Embed({ seen, picture, say }: WayProps) {
+  const { scenario } = seen;
   // Where the browser copies nothing, one can do that by hand.
   const [byHand, setByHand] = useState(false);
   const forbidding = useForbidding();
-  const link = linkOf(scenario);
+  const link = linkOf(scenario, getViewKeys(seen));
   if (link === undefined) return null;
   const html = embedHtml(scenario.title, addressToKeep(link));
   const byKeys = () => {

@@ -21,6 +21,7 @@ import { formatCounted } from '../../words/format.ts';
 import { linkOf, missingForLinks } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
 import { isShown } from '../onStage/isShown.ts';
+import { getViewKeys } from '../viewLink.ts';
 import { addressForNow, addressToKeep, isPassing } from '../wholeAddress.ts';
 import { authorOf } from '../write/authorOf.ts';
 import { Code, Meter } from './Code.tsx';
@@ -88,10 +89,10 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
   const [, lookAgain] = useReducer((count: number) => count + 1, 0);
   const missing = missingForLinks(scenario.world);
   const { link, page } = useMemo(() => {
-    const shared = withMoment ? { viewMs: Math.round(viewMicros) / 1000 } : {};
+    const shared = { ...getViewKeys(seen), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
     const link = linkOf(scenario, shared);
     return { link, page: link && scenarioPage(scenario, link, shared) };
-  }, [scenario, viewMicros, withMoment, missing]);
+  }, [seen, scenario, viewMicros, withMoment, missing]);
   if (link === undefined)
     return missing ? <missing.Waiting onHere={lookAgain} /> : <Trouble title="There is no link to this run." />;
   // Who scans a code sees no preview, and is there sooner without the page that has one.

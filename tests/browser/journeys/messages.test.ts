@@ -1,4 +1,4 @@
-import { button, expect, LAPTOP, microsOf, PHONE, ready, test } from '../../support/journey.ts';
+import { expect, LAPTOP, microsOf, PHONE, ready, tapView, test } from '../../support/journey.ts';
 
 const QUESTION = 'Who said what to whom, and when?';
 
@@ -31,8 +31,8 @@ test('all messages can be walked by keys, and a press on one is answered', async
 test('a phone shows them, too', async ({ open }) => {
   const { page } = await open('#/play?s=worker-dies&t=9000', PHONE);
   await ready(page);
-  await button(page, 'Messages').tap();
+  await tapView(page, 'Messages');
   await page.getByRole('region', { name: QUESTION }).waitFor();
-  await button(page, 'Messages').tap();
+  await tapView(page, 'Picture');
   await page.locator('[data-address]').first().waitFor();
 });

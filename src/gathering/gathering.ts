@@ -68,7 +68,7 @@ export class Gathering {
   ) {}
 
   /** The wall says where its run is. False where another wall was opened later: that one leads. */
-  lead({ sinceMs, ask, run, place, clock, isOpen, deed, votes, notes, done }: Led): boolean {
+  lead({ sinceMs, ask, run, place, view, clock, isOpen, deed, votes, notes, done }: Led): boolean {
     if (sinceMs < this.leadSinceMs) return false;
     this.leadSinceMs = sinceMs;
     if (ask !== undefined && ask !== this.ask) {
@@ -77,6 +77,7 @@ export class Gathering {
     }
     if (run !== undefined) this.set('run', run);
     if (place !== undefined) this.set('place', place);
+    if (view !== undefined) this.set('view', view);
     if (clock !== undefined) this.set('clock', clock);
     if (isOpen !== undefined && isOpen !== this.isOpen) {
       this.isOpen = isOpen;

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { STAGE_VIEWS } from '../scenarios/stageView.ts';
 import { CAPS } from './caps.ts';
 
 /*
@@ -42,6 +43,12 @@ const place = v.strictObject({
   own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link, card: whole })),
 });
 
+/** The view of the wall's stage, and the address of the process that is selected there. */
+const view = v.strictObject({
+  stageView: v.picklist(STAGE_VIEWS),
+  selected: v.optional(v.pipe(v.string(), v.maxLength(100))),
+});
+
 /**
  * People answer for the servers of a cluster: who for which one, by their names. `asked`: the server that is asked now, the number of
  * this question in the run, and the question itself, which the pages alone understand.
@@ -56,6 +63,7 @@ const led = v.strictObject({
   sinceMs: finite,
   run: v.optional(run),
   place: v.optional(place),
+  view: v.optional(view),
   clock: v.optional(clock),
   ask: v.optional(ask),
   /** Whether phones may act on the wall's run at present. */
@@ -102,6 +110,7 @@ const press = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
 
 export type RunOnWall = v.InferOutput<typeof run>;
 export type PlaceOnWall = v.InferOutput<typeof place>;
+export type ViewOnWall = v.InferOutput<typeof view>;
 export type ClockOnWall = v.InferOutput<typeof clock>;
 export type VotesOnWall = v.InferOutput<typeof votes>;
 export type Led = v.InferOutput<typeof led>;
@@ -130,6 +139,7 @@ export type News = {
   readonly heard: string;
   readonly run?: RunOnWall;
   readonly place?: PlaceOnWall;
+  readonly view?: ViewOnWall;
   readonly clock?: ClockOnWall;
   readonly isOpen?: boolean;
   readonly deed?: string;

@@ -23,6 +23,24 @@ describe('a gathering', () => {
     expect(late.news).toEqual([{ heard: 'first.6', run, clock: clockAt(3) }]);
   });
 
+  test('sends a late joiner the latest view of the wall', () => {
+    const here = gathering();
+    const view = { stageView: 'states', selected: 'worker-2' } as const;
+    here.lead({ sinceMs: 1, run, view: { stageView: 'messages' } });
+    here.lead({ sinceMs: 1, view });
+    here.lead({ sinceMs: 1, clock: clockAt(1) });
+    const late = ear();
+    here.listen(late, 'a', 0);
+    expect(late.news).toMatchObject([{ run, view }]);
+  });
+
+  test('accepts a message with a known view or none, and refuses an unknown view', () => {
+    const withView = (view?: object) => readLed(JSON.stringify({ sinceMs: 1, run, view }));
+    expect(withView()).toEqual({ sinceMs: 1, run });
+    expect(withView({ stageView: 'states' })?.view).toEqual({ stageView: 'states' });
+    expect(withView({ stageView: 'chart' })).toBeUndefined();
+  });
+
   test('tells whoever comes back only what is new, and everything after the server was started anew', () => {
     const here = gathering();
     here.lead({ sinceMs: 1, run, clock: clockAt(1) });

@@ -1,4 +1,12 @@
-import type { ClockOnWall, News, PlaceOnWall, RunOnWall, Said, VotesOnWall } from '../../gathering/messages.ts';
+import type {
+  ClockOnWall,
+  News,
+  PlaceOnWall,
+  RunOnWall,
+  Said,
+  ViewOnWall,
+  VotesOnWall,
+} from '../../gathering/messages.ts';
 import type { Command, Json } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { followWall } from '../../playback/led.ts';
@@ -98,6 +106,9 @@ export function followLead(
   let run: RunOnWall | undefined;
   let place: PlaceOnWall | undefined;
   let clock: ClockOnWall | undefined;
+  let view: ViewOnWall | undefined;
+  /** The wall's view as last applied here. Until the wall changes it, the phone's owner may look at another one. */
+  let appliedView: ViewOnWall | undefined;
   /** Which card of somebody's own lesson was last. */
   let followed = '';
   let stopFollowing = () => {};
@@ -155,7 +166,15 @@ export function followLead(
     if (place !== undefined) bet(first, place);
   }
 
-  /** Brings this page to the wall's run and moment. */
+  function applyView(session: Session): void {
+    if (isAlone() || view === undefined) return;
+    appliedView = view;
+    const { setStageView, select } = session.getState();
+    select(view.selected === undefined ? undefined : { kind: 'address', id: view.selected });
+    setStageView(view.stageView);
+  }
+
+  /** Brings this page to the wall's run, view and moment. */
   function goOn(): void {
     if (isAlone() || run === undefined) return;
     const first = scenarioOf(run.opened);
@@ -163,6 +182,7 @@ export function followLead(
     // Until all that the run needs is here, this page stays as it is.
     if (first === 'coming' || now === 'coming') return;
     if (room !== undefined && first !== undefined) openThere(room.session, first);
+    if (room !== undefined && appliedView !== view) applyView(room.session);
     if (clock?.speed && first !== undefined)
       chronicle.note(first, { opened: linkOf(first) ?? run.opened, now: run.now });
     const here = inLesson(run.opened, place?.lesson || undefined, place?.stage);
@@ -251,6 +271,7 @@ export function followLead(
     say();
     run = news.run ?? run;
     place = news.place ?? place;
+    view = news.view ?? view;
     clock = news.clock ?? clock;
     if (news.deed !== undefined) phone.set({ deed: news.deed });
     if (news.votes !== undefined) phone.set({ votes: news.votes });
@@ -278,6 +299,7 @@ export function followLead(
     beAlone,
     beWithWall() {
       fragment = undefined;
+      appliedView = undefined;
       phone.set({ isAlone: false });
       goOn();
     },
@@ -320,7 +342,10 @@ export function followLead(
       drive();
       const here = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
       room = here;
-      const stops = [phone.subscribe(drive), writeDigest(session)];
+      appliedView = undefined;
+      // Opening a run resets the view, also where the wall's has not changed.
+      const unsubscribe = session.subscribe((state, before) => state.opened !== before.opened && applyView(session));
+      const stops = [phone.subscribe(drive), writeDigest(session), unsubscribe];
       goOn();
       return () => {
         if (room === here) room = undefined;

@@ -7,6 +7,7 @@ import type {
   Pressed,
   RunOnWall,
   Sentences,
+  ViewOnWall,
 } from '../../gathering/messages.ts';
 import type { Command as KernelCommand } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
@@ -104,6 +105,7 @@ export function leadPhones(
   let saidClock: ClockOnWall | undefined;
   let saidRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
   let saidPlace: PlaceOnWall | undefined;
+  let sentView: ViewOnWall | undefined;
   let links: RunOnWall | undefined;
   let canFollow = true;
   let saidOpen: boolean | undefined;
@@ -166,10 +168,19 @@ export function leadPhones(
       waiting = { ...waiting, isOpen };
     }
     tellVotes(session);
+    sendView(state);
     const clock = clockOf(session);
     if (saidClock !== undefined && !isNews(clock, saidClock)) return;
     saidClock = clock;
     waiting = { ...waiting, clock };
+    send();
+  }
+
+  function sendView({ stageView, selection }: SessionState): void {
+    const selected = selection?.kind === 'address' ? selection.id : undefined;
+    if (sentView?.stageView === stageView && sentView.selected === selected) return;
+    sentView = { stageView, selected };
+    waiting = { ...waiting, view: sentView };
     send();
   }
 
@@ -220,6 +231,7 @@ export function leadPhones(
   function sayAll(): void {
     saidRun = undefined;
     saidPlace = undefined;
+    sentView = undefined;
     saidClock = undefined;
     saidOpen = undefined;
     saidNotes = undefined;

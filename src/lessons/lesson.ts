@@ -1,4 +1,5 @@
 import type { JsonObject } from '../scenarios/json.ts';
+import type { StageView } from '../scenarios/stageView.ts';
 import type { Parameters } from '../scenarios/types.ts';
 import type { Challenge } from './challenge.ts';
 
@@ -29,6 +30,8 @@ export type CardRun = {
   readonly seed?: number;
   /** The rule that people decide in this run, question by question. */
   readonly rule?: string;
+  /** The view in which it opens; without it, the picture. */
+  readonly view?: StageView;
   /** What its button says; without it, the scenario's title. */
   readonly label?: string;
 };

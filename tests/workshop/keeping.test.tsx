@@ -52,7 +52,7 @@ describe('the view', () => {
     const { select, setStageView } = visit().getState();
     expect(urlAfter(() => select({ kind: 'address', id: 'worker-2' }))).toBe('#/play?s=naive');
     expect(urlAfter(() => setStageView('states'))).toBe('#/play?s=naive&r=3&sel=worker-2&view=states&e=2');
-    expect(urlAfter(() => select({ kind: 'address', id: 'producer' }))).toContain('&sel=producer&view=states&');
+    expect(urlAfter(() => select({ kind: 'address', id: 'producer-1' }))).toContain('&sel=producer-1&view=states&');
     expect(urlAfter(() => select({ kind: 'item', id: 1 }))).toBe('#/play?s=naive&r=3&view=states&e=2');
     expect(urlAfter(() => setStageView('picture'))).toBe('#/play?s=naive&r=3&e=2');
     expect(readDrafts()).toEqual([]);

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import type { Card } from '../../../lessons/lesson.ts';
-import type { Scenario } from '../../../scenarios/types.ts';
 import { lessonParts } from '../lessonParts.ts';
 import { Projected } from '../projected/Projected.tsx';
 import { placeNow, setPlace, turnTo } from '../projected/place.ts';
@@ -49,7 +48,7 @@ function Led({ kept, words: { stages, placeOf } }: { readonly kept: KeptLesson; 
     <Projected
       lesson={lesson}
       stage={lesson.stages[0]!}
-      onCard={(scenario: Scenario, next: Card) => openRun(scenario, { key: kept.key, card: placeOf.get(next) })}
+      onCard={(scenario, stageView, next) => openRun(scenario, { key: kept.key, card: placeOf.get(next) }, stageView)}
       onTurn={(next: Card) => setPlaceHere({ key: kept.key, card: placeOf.get(next)! })}
       onStage={() => {}}
     />

@@ -3,6 +3,7 @@ import { plainWords, readMarkup } from '../../../lessons/markup.ts';
 import type { JsonObject } from '../../../scenarios/json.ts';
 import type { OwnCard, OwnLesson } from '../../../scenarios/ownLesson.ts';
 import { diffFromPreset } from '../../../scenarios/scenario.ts';
+import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { pieces } from '../../../worlds/pieces.prepared.ts';
 import { worldOfPreset } from '../../../worlds/worldIndex.ts';
@@ -110,13 +111,13 @@ export async function openCard(
   if (opening !== openings || address !== location.hash) return undefined;
   if (checked === undefined) setPlaceHere(place);
   else if (!checked.ok) return checked.problem.sentence;
-  else openRun(checked.value, { ...place, isRead: beside.of !== place.card });
+  else openRun(checked.value, { ...place, isRead: beside.of !== place.card }, beside.run.view);
   return undefined;
 }
 
 /** Puts a run on the stage as a card of this lesson. */
-export function openRun(scenario: Scenario, place: LessonPlace): void {
-  const link = readableLinkOf(scenario);
+export function openRun(scenario: Scenario, place: LessonPlace, stageView?: StageView): void {
+  const link = readableLinkOf(scenario, { stageView });
   if (link === undefined) longRuns.open(scenario);
   else location.hash = link;
   setPlaceHere(place);

@@ -50,7 +50,7 @@ export function asOwnCards({ words, piece }: FoundPiece): readonly OwnCard[] | u
   const runs = cards.flatMap((card) => card.runs ?? []);
   const isMore = ({ part, exercise, attack, guess, guessAgain, more }: Card) =>
     part ?? exercise ?? attack ?? guess ?? guessAgain ?? more;
-  if (cards.length === 0 || cards.some(isMore)) return undefined;
+  if (cards.length === 0 || cards.some(isMore) || runs.some(({ view }) => view !== undefined)) return undefined;
   const notes = cards
     .flatMap((card) => card.notes ?? [])
     .map((text) => plainMarkup(text, runs[0]?.preset))

@@ -3,6 +3,7 @@ import type { Card, CardRun, Lesson, Stage, StageId } from '../../../lessons/les
 import { useSession, useTheSession } from '../../../panels/useSession.ts';
 import { isSameScenario } from '../../../scenarios/scenario.ts';
 import { asSentence } from '../../../scenarios/sentences.ts';
+import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, lazyPart, MenuButton } from '../../../ui/index.ts';
 import { sayNotLoaded } from '../../notLoaded.ts';
@@ -28,7 +29,7 @@ export type ProjectedProps = {
   readonly lesson: Lesson;
   readonly stage: Stage;
   /** Sets up the run that a card is about, and leaves it to *Play*. */
-  readonly onCard: (scenario: Scenario, card: Card) => void;
+  readonly onCard: (scenario: Scenario, stageView: StageView | undefined, card: Card) => void;
   readonly onStage: (stage: StageId) => void;
   /** Hears which card *Next* and *Back* show, where the run stays. Then a run that is opened otherwise turns no card. */
   readonly onTurn?: (card: Card) => void;
@@ -92,7 +93,8 @@ function Deck({
   }, [preset, ofPreset]);
   // What stands on the stage already needs no button.
   const { runs = [] } = card;
-  const isOnStage = runs.length === 1 && runs[0]!.preset === preset && Object.keys(card).length > 1;
+  const hasView = useSession(({ stageView }) => runs.every(({ view = stageView }) => view === stageView));
+  const isOnStage = runs.length === 1 && runs[0]!.preset === preset && hasView && Object.keys(card).length > 1;
   const heading = headingAt(cards, at);
   const step = (by: number) => {
     const isInside = cards[at + by] !== undefined;
@@ -117,7 +119,7 @@ function Deck({
         onStep: (by) => latest.current.step(by),
         onOpen: (what) => {
           loadRun(what).then(
-            (checked) => checked.ok && latest.current.onOpen(checked.value),
+            (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
             () => sayNotLoaded(session),
           );
         },
@@ -227,7 +229,7 @@ const SHORT_WORDS = 45;
 const isShort = ({ say = '', part, exercise, attack, question }: Card): boolean =>
   !(part || exercise || attack || question) && say.split(/\s+/).length <= SHORT_WORDS;
 
-/** Sets up the run of a card, as soon as it is here. What was done to that run stays. */
+/** Sets up the run of a card, as soon as it is here. What was done to that run stays, unless the card replays it in another view. */
 function useRunOfCard(
   onCard: ProjectedProps['onCard'],
   onTurn: ProjectedProps['onTurn'],
@@ -240,8 +242,14 @@ function useRunOfCard(
     showRun(undefined);
     if (!checked.ok)
       session.setState({ notice: `The run of this card can’t be opened: ${asSentence(checked.problem.sentence)}` });
-    if (checked.ok && !isSameScenario(session.getState().opened, checked.value)) onCard(checked.value, shown.card);
-    else onTurn?.(shown.card);
+    const { opened, setStageView } = session.getState();
+    const { view } = shown.run;
+    if (checked.ok && (view !== undefined || !isSameScenario(opened, checked.value)))
+      onCard(checked.value, view, shown.card);
+    else {
+      setStageView('picture');
+      onTurn?.(shown.card);
+    }
   }, [session, shown, checked, onCard, onTurn]);
   return showRun;
 }

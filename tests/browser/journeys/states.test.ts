@@ -1,0 +1,173 @@
+import type { Page } from 'playwright';
+import {
+  action,
+  button,
+  excessWidth,
+  expect,
+  LAPTOP,
+  linkOf,
+  menuItem,
+  microsOf,
+  node,
+  PHONE,
+  PHONE_ON_ITS_SIDE,
+  PROJECTOR,
+  playable,
+  ready,
+  stageOf,
+  tapView,
+  test,
+} from '../../support/journey.ts';
+import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
+
+const chart = (page: Page) => page.getByRole('region', { name: 'States', exact: true });
+const state = (page: Page, name: string) => chart(page).getByRole('group', { name, exact: true });
+const token = (page: Page, name: string | RegExp) => chart(page).getByRole('button', { name });
+const clickView = (page: Page, name: string) => page.getByRole('radiogroup').getByText(name, { exact: true }).click();
+
+/** Records the name of each token whenever it changes, so that a short-lived state is not missed between two polls. */
+async function recordTokens(page: Page): Promise<() => Promise<readonly string[]>> {
+  const names = await chart(page).evaluateHandle((section) => {
+    const seen: string[] = [];
+    const record = () => {
+      for (const element of section.querySelectorAll('button, [role="button"]')) {
+        const name = element.getAttribute('aria-label') ?? element.textContent;
+        if (!seen.includes(name)) seen.push(name);
+      }
+    };
+    record();
+    new MutationObserver(record).observe(section, { subtree: true, childList: true, attributes: true });
+    return seen;
+  });
+  return () => names.jsonValue();
+}
+
+/** Kills the leader, and expects one of its followers to become candidate and then leader. */
+async function expectElection(page: Page, kill: () => Promise<void>): Promise<void> {
+  await token(page, 'Server 1: leader').waitFor();
+  const recorded = await recordTokens(page);
+  await kill();
+  await token(page, /^Server [2-5]: leader/).waitFor();
+  const names = await recorded();
+  const winner = names.find((name) => /^Server [2-5]: leader/.test(name))?.split(':')[0];
+  const roles = names.flatMap((name) => new RegExp(`^${winner}: (follower|candidate|leader)`).exec(name)?.[1] ?? []);
+  expect([...new Set(roles)]).toEqual(['follower', 'candidate', 'leader']);
+}
+
+test('on a laptop, K in the States view turns a follower into a candidate and a leader', async ({ open }) => {
+  const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
+  await ready(page);
+  await clickView(page, 'States');
+  await expectElection(page, () => page.keyboard.press('k'));
+});
+
+test('on a phone, a tap on Kill does the same', async ({ open }) => {
+  const { page } = await open('#/play?s=kill-the-leader', PHONE);
+  await ready(page);
+  await tapView(page, 'States');
+  await expectElection(page, () => action(page, 'Kill').tap());
+});
+
+test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
+  const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
+  await ready(page);
+  await clickView(page, 'States');
+  await chart(page).waitFor();
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(() => microsOf(page)).toBeGreaterThan(600_000);
+  expect(await page.getByRole('radio', { name: 'States' }).isChecked()).toBe(true);
+  await page.keyboard.press('Space');
+  await button(page, 'Pause').waitFor();
+
+  await button(page, 'Share').focus();
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  await stageOf(page).waitFor();
+});
+
+test('“Show its states” opens the chart of that process, and so do its link, a reload and an embed', async ({
+  open,
+}) => {
+  const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
+  await ready(page);
+  await node(page, 'client-1').click();
+  await menuItem(page, /^Show its states/).click();
+  await token(page, /^Client 1:/).waitFor();
+  const link = await linkOf(page);
+  expect(link).toMatch(/sel=client-1&view=states/);
+
+  await expect.poll(() => page.url()).toContain('view=states');
+  await page.reload();
+  await token(page, /^Client 1:/).waitFor();
+
+  const { page: phone } = await open(`#/play?s=kill-the-leader&${link.slice(link.indexOf('t=600'))}`, PHONE);
+  await token(phone, /^Client 1:/).waitFor();
+
+  const { page: embed } = await open('#/play?ui=stage&s=kill-the-leader&sel=client-1&view=states', LAPTOP);
+  await token(embed, /^Client 1:/).waitFor();
+});
+
+test.for([
+  ['an embed', '#/play?ui=stage&s=kill-the-leader'],
+  ['a comparison', '#/play?s=herd&vs=herd-with-jitter&t=500&e=2'],
+] as const)('%s has no view switch, so a menu offers no states', async ([, link], { open }) => {
+  const { page } = await open(link, LAPTOP);
+  await page.locator('[data-address^="server"], [data-address^="worker"]').first().press('Enter');
+  await menuItem(page, /^Inspect/).waitFor();
+  expect(await menuItem(page, /^Show its states/).count()).toBe(0);
+});
+
+test('the bar stays on one line at every width, with touch-sized targets on phones', async ({ open }) => {
+  const { page } = await open('#/learn/04-consensus?stage=context&t=600', PHONE);
+  const bar = page.locator('header', { has: page.getByRole('button', { name: 'Share' }) });
+  await button(page, 'The stage shows').waitFor();
+  const sizes = [{ width: 320, height: 640 }, PHONE.viewport, PHONE_ON_ITS_SIDE.viewport];
+  for (const size of [...sizes, { width: 740, height: 900 }, PROJECTOR.viewport]) {
+    await page.setViewportSize(size);
+    const control = sizes.includes(size) ? button(page, 'The stage shows') : bar.getByRole('radiogroup');
+    const box = await control.boundingBox();
+    expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
+    expect(await bar.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    expect(await excessWidth(page)).toBe(0);
+  }
+});
+
+liveTest(
+  'phones follow the wall into States, also late and after a restart, until they play alone',
+  async ({ room }) => {
+    const wall = await room.openWall();
+    await wall.getByRole('dialog').waitFor();
+    await wall.keyboard.press('Escape');
+    await wall.evaluate(() => location.assign('#/play?s=kill-the-leader&t=600'));
+    await playable(wall);
+    const phone = await room.openPhone();
+    await expectSameRun(wall, [phone]);
+
+    await node(wall, 'client-1').click();
+    await menuItem(wall, /^Show its states/).click();
+    await token(phone, /^Client 1:/).waitFor();
+    const late = await room.openPhone();
+    await token(late, /^Client 1:/).waitFor();
+
+    await room.killServer();
+    await room.startServer();
+    const afterRestart = await room.openPhone();
+    await token(afterRestart, /^Client 1:/).waitFor();
+
+    await button(phone, 'On my own').tap();
+    await clickView(wall, 'Picture');
+    await stageOf(late).waitFor();
+    expect(await chart(phone).isVisible()).toBe(true);
+    await button(phone, 'With the wall').tap();
+    await stageOf(phone).waitFor();
+
+    // Opening a run resets a phone's view, although the wall's is the same before and after.
+    await clickView(wall, 'States');
+    await chart(phone).waitFor();
+    await wall.evaluate(() => location.assign('#/play?s=split-vote&view=states'));
+    await expect.poll(() => phone.url()).toContain('split-vote');
+    await expectSameRun(wall, [phone]);
+    await state(phone, 'Candidate').waitFor();
+  },
+);

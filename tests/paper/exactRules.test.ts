@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { wantedWorkers } from '../../src/worlds/distribution/protocol/autoscaler.ts';
-import { afterAnswer, type Breaker, CLOSED, letsThrough } from '../../src/worlds/distribution/protocol/breaker.ts';
+import { getDesiredWorkers } from '../../src/worlds/distribution/protocol/autoscaler.ts';
+import { allowsRequest, type Breaker, CLOSED, recordOutcome } from '../../src/worlds/distribution/protocol/breaker.ts';
 import { backoffDelayMs } from '../../src/worlds/work-queue/protocol/retries/exponential.ts';
 import { DistributionRun, set, uploads } from '../support/distribution.ts';
 import { NO_DELAY, WorkQueueRun } from '../support/workQueue.ts';
@@ -140,13 +140,13 @@ describe('the autoscaler of Kubernetes (horizontal-pod-autoscale.md)', () => {
     ['and so does 10% below', 10, 18, 10],
     ['a little more does', 10, 23, 12],
   ])('%s', (_, workers, unfinished, wanted) => {
-    expect(wantedWorkers(unfinished, { ...parameters, workers })).toBe(wanted);
+    expect(getDesiredWorkers(unfinished, { ...parameters, workers })).toBe(wanted);
   });
 });
 
 describe('circuit breakers', () => {
   const afterAnswers = (breaker: Breaker, answers: string) =>
-    [...answers].reduce((now, answer) => afterAnswer(now, 1, answer === '+', { breakerFailures: 5 }), breaker);
+    [...answers].reduce((now, answer) => recordOutcome(now, 1, answer === '+', { breakerFailures: 5 }), breaker);
 
   it('five failures in a row, and no success between them (Envoy, consecutive_5xx)', () => {
     expect(afterAnswers(CLOSED, '----').is).toBe('closed');
@@ -155,9 +155,9 @@ describe('circuit breakers', () => {
   });
 
   it('half open, one test decides: a success closes it, a failure opens it again (Polly)', () => {
-    expect(letsThrough({ is: 'halfOpen' })).toBe(true);
+    expect(allowsRequest({ is: 'halfOpen' })).toBe(true);
     const tested: Breaker = { is: 'halfOpen', test: 1 };
-    expect(letsThrough(tested)).toBe(false);
+    expect(allowsRequest(tested)).toBe(false);
     expect(afterAnswers(tested, '+')).toEqual(CLOSED);
     expect(afterAnswers(tested, '-').is).toBe('open');
   });

@@ -8,9 +8,9 @@ import { capital, jobs, span, them } from '../../telling/wording.ts';
 import {
   CLIENTS,
   type ClientsData,
-  copyIn,
   DISPATCHER,
   type DispatcherData,
+  getCopyId,
   type WorkerData,
 } from './protocol/index.ts';
 
@@ -72,7 +72,7 @@ const clientOf = (itemId: number, { view }: LiveStory) =>
 /** Whether the client had left this attempt before: it has asked again, or has given up. */
 const hungUp = (entry: TraceEntry, story: Story): TraceEntry | undefined =>
   story.last(['clientGaveUp', 'retryPlanned'], (one) => {
-    const isLater = one.kind === 'clientGaveUp' || copyIn(one.data) >= copyIn(entry.data);
+    const isLater = one.kind === 'clientGaveUp' || getCopyId(one.data) >= getCopyId(entry.data);
     return itemOf(one) === itemOf(entry) && isLater && msOf(one) < msOf(entry);
   });
 

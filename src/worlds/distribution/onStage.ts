@@ -8,7 +8,7 @@ import { distributionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
 import { distributionMeasure } from './measures/index.ts';
 import { distributionParameters } from './parameters.ts';
-import { jobsToPickFor } from './protocol/index.ts';
+import { getUnassignedJobs } from './protocol/index.ts';
 
 const commands: readonly CommandDescription[] = [
   {
@@ -46,7 +46,7 @@ export const onStage: WorldOnStage = {
   pressed(address, view) {
     const isByHand = view.parameters.dispatchPolicy === 'byHand' && view.process(address)?.kind === 'worker';
     if (!isByHand) return undefined;
-    return jobsToPickFor(view).length === 0 ? [] : [{ do: 'assign', target: address }];
+    return getUnassignedJobs(view).length === 0 ? [] : [{ do: 'assign', target: address }];
   },
   kernel: distributionKernelWorld,
   measures: [distributionMeasure, troubles],

@@ -1,17 +1,24 @@
 import { arrivalParameters } from '../../jobs/arrivalParameters.ts';
-import { choice, count, factor, group, ms, numbers, on, probability } from '../../scenarios/parameterBuilder.ts';
+import {
+  choice,
+  choicesOf,
+  count,
+  factor,
+  group,
+  ms,
+  numbers,
+  on,
+  type ParamsOf,
+  probability,
+} from '../../scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
-import { policies } from './protocol/index.ts';
+import { policies } from './protocol/policies/index.ts';
 
-/** The parameters of shared work, in the order of the page. */
-export const distributionParameters: readonly ParameterDescription[] = [
+const definitions = [
   ...group('Sharing', {
-    dispatchPolicy: choice(
-      'Policy',
-      'How the dispatcher picks a worker.',
-      Object.fromEntries(policies.map(({ id, label, sentence }) => [id, [label, sentence]])),
-      { hearers: ['dispatcher', 'worker'] },
-    ),
+    dispatchPolicy: choice('Policy', 'How the dispatcher picks a worker.', choicesOf(policies), {
+      hearers: ['dispatcher', 'worker'],
+    }),
     workers: count(
       'Workers',
       'How many workers there are. If you lower this, surplus workers finish their jobs, then stop.',
@@ -155,3 +162,13 @@ export const distributionParameters: readonly ParameterDescription[] = [
     }),
   }),
 ];
+
+/** The parameters of shared work, in the order of the page. */
+export const distributionParameters: readonly ParameterDescription[] = definitions;
+
+/** The parameters' values, as the processes see them. */
+export type Params = ParamsOf<typeof definitions>;
+
+/** Finds a parameter's description by its checked name. */
+export const getParameter = (name: keyof Params): ParameterDescription =>
+  distributionParameters.find((parameter) => parameter.name === name)!;

@@ -5,7 +5,7 @@ import { hindrance, isOut } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
 import { capital, jobs, moment, span, them } from '../../telling/wording.ts';
-import { type ClientsData, DISPATCHER, policyOf, type ResultsData } from './protocol/index.ts';
+import { type ClientsData, DISPATCHER, getPolicy, type ResultsData } from './protocol/index.ts';
 import { ADMIT, CHOOSE_WORKER } from './protocol/rules.ts';
 import { type Has, standing } from './standing.ts';
 
@@ -77,7 +77,7 @@ function overload(run: Chronicle): Because | undefined {
 type Helps = (other: Chronicle, words: string) => string | undefined;
 
 const policyIf = (id: string, helps: Helps): Remedy => {
-  const { label } = policyOf(id);
+  const { label } = getPolicy(id);
   return { set: { dispatchPolicy: id }, label, proves: (other) => helps(other, `With ${label.toLowerCase()}`) };
 };
 

@@ -4,7 +4,7 @@ import type { Sentence } from '../../scenarios/types.ts';
 import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
 import { distributionParameters } from './parameters.ts';
-import { policyOf } from './protocol/index.ts';
+import { getPolicy } from './protocol/index.ts';
 import { CHOOSE_WORKER } from './protocol/rules.ts';
 
 type Data = { readonly [field: string]: unknown };
@@ -134,6 +134,6 @@ function reason({ policy, to, had, looked }: Data): string {
     case 'workStealing':
       return `it is the turn of ${name(to)}`;
     default:
-      return policyOf(policy).label;
+      return getPolicy(policy).label;
   }
 }

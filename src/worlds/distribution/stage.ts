@@ -14,9 +14,9 @@ import {
   type ClientsData,
   DISPATCHER,
   type DispatcherData,
+  getIncomingJobs,
+  getUnassignedJobs,
   type Job,
-  jobsToPickFor,
-  promisedTo,
   RESULTS,
   type WorkerData,
 } from './protocol/index.ts';
@@ -116,7 +116,7 @@ export const stage: StageWorld = {
       const said = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
       // By hand, it pulses when it is given a job.
       const had = (process.data as Partial<WorkerData> | undefined)?.done ?? 0;
-      const given = had + waiting + (working ? 1 : 0) + promisedTo(address, view).length;
+      const given = had + waiting + (working ? 1 : 0) + getIncomingJobs(address, view).length;
       return view.parameters.dispatchPolicy === 'byHand' ? { ...said, role: String(given) } : said;
     }
     if (address === DISPATCHER) {
@@ -160,7 +160,7 @@ const jobLooks = (view: WorldView) => {
 };
 
 function deskLooks(view: WorldView): DeskLooks {
-  const [next, ...then] = jobsToPickFor(view);
+  const [next, ...then] = getUnassignedJobs(view);
   const { flight } = next ?? {};
   const most = Number(view.parameters.itemCount);
   return {
@@ -174,7 +174,7 @@ function deskLooks(view: WorldView): DeskLooks {
 /** What was given to a worker stands in its lane at once, so that nobody gives it twice. */
 function handLooks(address: Address, { view }: StageMoment): LaneWorkerLooks {
   const looks = workerLooks(view.process(address)!, view);
-  const coming = promisedTo(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
+  const coming = getIncomingJobs(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
   return { ...looks, queue: [...looks.queue, ...coming] };
 }
 

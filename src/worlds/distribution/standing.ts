@@ -1,7 +1,7 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address, Message, TraceEntry } from '../../kernel/types.ts';
 import type { Chronicle } from '../../telling/chronicle.ts';
-import { copyIn, DISPATCHER, jobOfCopy } from './protocol/index.ts';
+import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
 
 /** What one worker has at a moment. */
 export type Has = {
@@ -27,7 +27,7 @@ export function standing(run: Chronicle, isBefore: (entry: TraceEntry) => boolea
   for (const entry of run.run.entries) {
     if (entry.atMicros > run.untilMicros || !isBefore(entry)) break;
     const { kind, address, data } = entry;
-    const copy = copyIn(data);
+    const copy = getCopyId(data);
     if (kind === 'jobDispatched') {
       move(holder, copy, data.to as Address);
       open.set(copy, data.to as Address);
@@ -42,14 +42,14 @@ export function standing(run: Chronicle, isBefore: (entry: TraceEntry) => boolea
     if (kind === 'crashed') open.clear();
     if (kind !== 'messageDelivered') continue;
     const message = data.message as Message;
-    if (message.kind === 'finished') open.delete(copyIn(message));
+    if (message.kind === 'finished') open.delete(getCopyId(message));
     if (message.kind === 'moved')
       for (const id of message.itemIds as readonly number[]) if (open.has(id)) open.set(id, data.from as Address);
   }
   return Array.from({ length: count }, (_, place) => {
     const worker = addressOf('worker', place + 1);
     const of = (jobs: ReadonlyMap<number, Address>) =>
-      [...jobs].flatMap(([copy, at]) => (at === worker ? [jobOfCopy(copy)] : []));
+      [...jobs].flatMap(([copy, at]) => (at === worker ? [toJobId(copy)] : []));
     return { worker, counted: of(open).length, working: working.get(worker), waiting: of(holder) };
   });
 }

@@ -1,6 +1,6 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import type { Comparison, Scenario, Side } from '../../../scenarios/types.ts';
-import { policyOf } from '../protocol/index.ts';
+import { getPolicy } from '../protocol/index.ts';
 
 /** House values: questions are answered by then, and jobs keep coming. */
 export const SETTLED_MS = 20_000;
@@ -14,7 +14,7 @@ export function distributionScenario(id: string, preset: Preset): Scenario {
 }
 
 const side = (dispatchPolicy: string): Side => ({
-  label: policyOf(dispatchPolicy).label,
+  label: getPolicy(dispatchPolicy).label,
   parameters: { dispatchPolicy },
 });
 

@@ -1,6 +1,6 @@
 import type { Address, WorldView } from '../../../kernel/types.ts';
 import { inOnePlace, JOBS_LISTED, type JobPlace, type JobThere, kept, lostJobs } from '../../../measures/jobPlaces.ts';
-import { CLIENTS, type ClientsData, jobOfCopy, RESULTS, type ResultsData } from '../protocol/index.ts';
+import { CLIENTS, type ClientsData, RESULTS, type ResultsData, toJobId } from '../protocol/index.ts';
 import type { DistributionLedger } from './ledger.ts';
 
 /** Where the jobs are: on their way or waiting, in work, lost, done. The copies of a job are one job. */
@@ -10,7 +10,7 @@ export function jobPlacesOfDistribution(view: WorldView, { tracker }: Distributi
     rank,
     jobs: copies
       .toSorted(([a], [b]) => a - b)
-      .map(([copy, who]): JobThere => ({ id: jobOfCopy(copy), ...(who !== undefined && { who }) })),
+      .map(([copy, who]): JobThere => ({ id: toJobId(copy), ...(who !== undefined && { who }) })),
   });
   const waiting = [...tracker.waiting].map(([copy, { at }]) => [copy, at] as const);
   const [atNobody, atWorkers] = [waiting.filter(([, at]) => at === undefined), waiting.filter(([, at]) => at)];

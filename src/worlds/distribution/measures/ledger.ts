@@ -3,7 +3,7 @@ import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.t
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Fold, Micros, TraceEntry } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
-import { copyIn, type WorkTracker, workTracker } from '../protocol/index.ts';
+import { getCopyId, type WorkTracker, workTracker } from '../protocol/index.ts';
 
 export type Totals = {
   readonly arrivals: number;
@@ -163,7 +163,7 @@ function step(ledger: DistributionLedger, { kind, address, atMicros, data }: Tra
     case 'jobRefused':
       return count(ledger, 'refused');
     case 'workStarted': {
-      const waitMicros = atMicros - (ledger.tracker.waiting.get(copyIn(data))?.sinceMicros ?? atMicros);
+      const waitMicros = atMicros - (ledger.tracker.waiting.get(getCopyId(data))?.sinceMicros ?? atMicros);
       const started = changed(ledger, {
         waits: addDuration(ledger.waits, atMicros, waitMicros),
         sumMicros: ledger.sumMicros + waitMicros,

@@ -3,7 +3,7 @@ import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Address, Micros, WorldView } from '../../../kernel/types.ts';
 import type { Watcher } from '../../../promises/promise.ts';
-import { DISPATCHER, type DispatcherData, isBarred, type WorkerData } from '../protocol/index.ts';
+import { DISPATCHER, type DispatcherData, isEjected, type WorkerData } from '../protocol/index.ts';
 
 /** Idle and queued beside one another for this long is no passing moment. */
 const MOST_MICROS = microsOfMs(3_000);
@@ -80,7 +80,7 @@ function isLeftOut(address: Address, view: WorldView): boolean {
   const worker = parseAddress(address).number!;
   if (dispatcher === undefined) return false;
   return (
-    (dispatcher.starting.includes(worker) && view.process(address)!.state !== 'idle') || isBarred(dispatcher, worker)
+    (dispatcher.starting.includes(worker) && view.process(address)!.state !== 'idle') || isEjected(dispatcher, worker)
   );
 }
 

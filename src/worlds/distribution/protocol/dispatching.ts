@@ -1,199 +1,139 @@
-import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Effect, Env } from '../../../kernel/types.ts';
-import type { Handled, Handler } from '../../../machines/machineProcess.ts';
+import { addressOf } from '../../../kernel/addresses.ts';
 import { ruled } from '../../../machines/ruled.ts';
-import type { Advice } from './autoscaler.ts';
-import { type Breaker, letsThrough, retest } from './breaker.ts';
-import type { Health } from './health.ts';
-import { copyOf, type Job } from './job.ts';
-import { policyOf } from './policies/index.ts';
+import { getWorkerNumber } from './addresses.ts';
+import { allowsRequest, halfOpenTimer } from './breaker.ts';
+import type { DispatcherData, DispatcherEffect, DispatcherEnv, DispatcherResult } from './dispatcher.ts';
+import { type Job, toCopyId } from './job.ts';
+import { getPolicy } from './policies/index.ts';
 import type { Choice } from './policies/policy.ts';
-import { CHOOSE_WORKER, nameOfChosen } from './rules.ts';
+import { CHOOSE_WORKER } from './rules.ts';
 
-/**
- * Accepts every job and picks a worker. It sees how many jobs each worker has not finished, and nothing else. A learner's rule
- * also sees how many of its last jobs failed.
+/*
+ * Admitting jobs and choosing their workers: what the dispatcher's actions have in common.
  */
-export type DispatcherData = {
-  /** By worker, from 1: one more for each job sent, one less for each answer. */
-  readonly unfinished: readonly number[];
-  /** Accepted jobs that have no worker yet, oldest first. */
-  readonly waiting: PersistentDeque<Job>;
-  /** Jobs that may not come in yet, in the order of their uploads. */
-  readonly outside: PersistentDeque<Job>;
-  /** Copies that were accepted and not answered, with their worker; 0 where none has it. After a crash it knows of none. */
-  readonly open: PersistentMap<number, number>;
-  /** The worker that was chosen last, from 1. */
-  readonly last: number;
-  /** Workers that a person picked before the job was here. */
-  readonly picked: readonly number[];
-  /** By worker. One that was never heard to fail has none. */
-  readonly breakers: PersistentMap<number, Breaker>;
-  readonly health: PersistentMap<number, Health>;
-  /** Health checks without an answer so far, with their worker. */
-  readonly checks: PersistentMap<number, number>;
-  /** How many checks there were, and the worker that was asked last. */
-  readonly checked: { readonly count: number; readonly last: number };
-  /** How many workers there are as far as it knows, and which of them the autoscaler has ordered and are not ready. */
-  readonly staff: number;
-  readonly starting: readonly number[];
-  readonly advice: readonly Advice[];
-  /** By worker, from 1: which of its last ten jobs failed, where workers say so. */
-  readonly failed?: readonly (readonly boolean[])[];
-};
 
-export const NEW_DISPATCHER: DispatcherData = {
-  unfinished: [],
-  waiting: emptyDeque<Job>(),
-  outside: emptyDeque<Job>(),
-  open: emptyMap<number, number>(),
-  last: 0,
-  picked: [],
-  breakers: emptyMap<number, Breaker>(),
-  health: emptyMap<number, Health>(),
-  checks: emptyMap<number, number>(),
-  checked: { count: 0, last: 0 },
-  staff: 0,
-  starting: [],
-  advice: [],
-};
-
-export type Act = Handler<DispatcherData>;
-
-/** The workers that there should be now; those with higher numbers are leaving and get no more jobs. */
-function present(unfinished: readonly number[], env: Env): readonly number[] {
-  const count = env.parameters.workers as number;
-  if (unfinished.length === count) return unfinished;
-  return Array.from({ length: count }, (_, place) => unfinished[place] ?? 0);
+/** The unfinished jobs of each current worker. Workers with higher numbers are draining and get no more jobs. */
+function getLoads({ unfinished }: DispatcherData, { parameters }: DispatcherEnv): readonly number[] {
+  if (unfinished.length === parameters.workers) return unfinished;
+  return Array.from({ length: parameters.workers }, (_, index) => unfinished[index] ?? 0);
 }
 
-/** Whether a worker was taken out by its health checks, or has an open breaker. */
-export const isBarred = ({ health, breakers }: DispatcherData, worker: number): boolean =>
-  health.get(worker)?.isOut === true || !letsThrough(breakers.get(worker));
+/** Whether health checks or its circuit breaker keep jobs from a worker. */
+export const isEjected = ({ health, breakers }: DispatcherData, worker: number): boolean =>
+  health.get(worker)?.isOut === true || !allowsRequest(breakers.get(worker));
 
-/** The numbers of the workers that may get jobs; undefined where all may. */
-function usable(data: DispatcherData, count: number): readonly number[] | undefined {
+/** The numbers of the workers that may get jobs; undefined if all may. */
+function getAvailableWorkers(data: DispatcherData, count: number): readonly number[] | undefined {
   if (data.starting.length === 0 && data.health.size === 0 && data.breakers.size === 0) return undefined;
-  return Array.from({ length: count }, (_, place) => place + 1).filter(
-    (worker) => !data.starting.includes(worker) && !isBarred(data, worker),
+  return Array.from({ length: count }, (_, index) => index + 1).filter(
+    (worker) => !data.starting.includes(worker) && !isEjected(data, worker),
   );
 }
 
-/** What the policy decides. It sees the usable workers alone, numbered from 1. */
-function choose(data: DispatcherData, env: Env): Choice | undefined {
-  const { chooseWorker } = policyOf(env.parameters.dispatchPolicy);
-  const unfinished = present(data.unfinished, env);
+/** The policy sees only the available workers, renumbered from 1. */
+function chooseByPolicy(data: DispatcherData, env: DispatcherEnv): Choice | undefined {
+  const { chooseWorker } = getPolicy(env.parameters.dispatchPolicy);
+  const unfinished = getLoads(data, env);
   const { last } = data;
-  const numbers = usable(data, unfinished.length);
-  if (numbers === undefined) return chooseWorker({ unfinished, last, env });
+  const available = getAvailableWorkers(data, unfinished.length);
+  if (available === undefined) return chooseWorker({ unfinished, last, env });
   const choice = chooseWorker({
-    unfinished: numbers.map((worker) => unfinished[worker - 1]!),
-    last: numbers.filter((worker) => worker <= last).length,
+    unfinished: available.map((worker) => unfinished[worker - 1]!),
+    last: available.filter((worker) => worker <= last).length,
     env,
   });
   if (choice === undefined) return undefined;
-  const { worker, looked } = choice;
-  return { worker: numbers[worker - 1]!, ...(looked && { looked: looked.map((place) => numbers[place - 1]!) }) };
+  return { worker: available[choice.worker - 1]!, looked: choice.looked?.map((number) => available[number - 1]!) };
 }
 
-/** The list with so many more for a worker; it is as long as the highest number that was ever counted. */
-export function counted(unfinished: readonly number[], worker: number, by: number): readonly number[] {
-  const next = unfinished.slice();
-  while (next.length < worker) next.push(0);
-  next[worker - 1]! += by;
-  return next;
-}
-
-export const isFull = ({ open }: DispatcherData, { parameters }: Env): boolean =>
-  (parameters.openJobsLimit as number) > 0 && open.size >= (parameters.openJobsLimit as number);
-
-/** What the run's own rule decides; undefined in a run without one. */
-function ruledChoice(data: DispatcherData, job: Job, env: Env): Choice | undefined {
+/** Undefined in a run without a learner's rule. */
+function chooseByRule(data: DispatcherData, job: Job, env: DispatcherEnv): Choice | undefined {
   const { failed = [] } = data;
-  const unfinished = present(data.unfinished, env);
-  const numbers = usable(data, unfinished.length) ?? unfinished.map((_, place) => place + 1);
-  if (numbers.length === 0) return undefined;
+  const unfinished = getLoads(data, env);
+  const available = getAvailableWorkers(data, unfinished.length) ?? unfinished.map((_, index) => index + 1);
+  if (available.length === 0) return undefined;
   const chosen = ruled(env, CHOOSE_WORKER, () => ({
     job: { number: job.id, random: env.random('dispatching') },
-    workers: numbers.map((worker) => ({
+    workers: available.map((worker) => ({
       name: addressOf('worker', worker),
       waiting: unfinished[worker - 1]!,
       failed: failed[worker - 1]?.filter((isFailed) => isFailed).length ?? 0,
     })),
   }));
-  return chosen === undefined ? undefined : { worker: numberOf(nameOfChosen(chosen)) };
+  if (chosen === undefined) return undefined;
+  return { worker: getWorkerNumber(typeof chosen === 'string' ? chosen : chosen.name) };
 }
 
-/** Sends waiting jobs to workers, oldest first, until a job has to wait. */
-export function sendWaiting(before: DispatcherData, env: Env): Handled<DispatcherData> {
-  const policy = policyOf(env.parameters.dispatchPolicy);
-  const effects: Effect[] = [];
+/** Changes one worker's count of unfinished jobs, and extends the list if necessary. */
+export function addLoad(unfinished: readonly number[], worker: number, delta: number): readonly number[] {
+  const next = unfinished.slice();
+  while (next.length < worker) next.push(0);
+  next[worker - 1]! += delta;
+  return next;
+}
+
+/** Sends waiting jobs to workers, oldest first, until a job gets no worker. */
+export function dispatchWaiting(before: DispatcherData, env: DispatcherEnv): DispatcherResult {
+  const effects: DispatcherEffect[] = [];
   let data = before;
   for (let next = data.waiting.popFront(); next !== undefined; next = data.waiting.popFront()) {
     const [job, waiting] = next;
-    const [picked, ...later] = data.picked;
-    const byRule = ruledChoice(data, job, env);
-    const choice: Choice | undefined = byRule ?? (picked === undefined ? choose(data, env) : { worker: picked });
+    const [picked, ...laterPicks] = data.picked;
+    const byRule = chooseByRule(data, job, env);
+    const choice: Choice | undefined =
+      byRule ?? (picked === undefined ? chooseByPolicy(data, env) : { worker: picked });
     if (choice === undefined) break;
-    const { worker, looked } = choice;
+    const { worker } = choice;
     const to = addressOf('worker', worker);
-    const about = looked?.map((number) => ({ worker: number, unfinished: data.unfinished[number - 1] ?? 0 }));
+    const looked = choice.looked?.map((number) => ({ worker: number, unfinished: data.unfinished[number - 1] ?? 0 }));
     const had = data.unfinished[worker - 1] ?? 0;
-    const copy = copyOf(job.id, job.attempt);
+    const copyId = toCopyId(job.id, job.attempt);
     const isTest = data.breakers.get(worker)?.is === 'halfOpen';
     data = {
       ...data,
       waiting,
-      unfinished: counted(data.unfinished, worker, 1),
-      open: data.open.set(copy, worker),
+      unfinished: addLoad(data.unfinished, worker, 1),
+      open: data.open.set(copyId, worker),
       last: worker,
-      picked: later,
-      ...(isTest && { breakers: data.breakers.set(worker, { is: 'halfOpen', test: copy }) }),
+      picked: laterPicks,
+      breakers: isTest ? data.breakers.set(worker, { is: 'halfOpen', test: copyId }) : data.breakers,
     };
-    const by = byRule === undefined ? policy.id : CHOOSE_WORKER.name;
+    const policy = byRule === undefined ? env.parameters.dispatchPolicy : CHOOSE_WORKER.name;
     effects.push(
-      {
-        kind: 'note',
-        fact: { kind: 'jobDispatched', itemId: job.id, attempt: job.attempt, to, policy: by, had, looked: about },
-      },
-      { kind: 'send', to, message: { kind: 'job', key: String(copy), job } },
-      // A test without an answer is no answer: after the same time, another job is sent.
-      ...(isTest
-        ? [{ kind: 'note', fact: { kind: 'breakerTested', worker: to, itemId: job.id } } as const, retest(worker, env)]
-        : []),
+      { kind: 'note', fact: { kind: 'jobDispatched', itemId: job.id, attempt: job.attempt, to, policy, had, looked } },
+      { kind: 'send', to, message: { kind: 'job', key: String(copyId), job } },
     );
+    // If the test job gets no answer, the timer allows another one.
+    if (isTest)
+      effects.push(
+        { kind: 'note', fact: { kind: 'breakerTested', worker: to, itemId: job.id } },
+        halfOpenTimer(worker, env.parameters),
+      );
   }
   return { next: data, effects };
 }
 
-export const accept = <D extends DispatcherData>(data: D, job: Job): D => ({
+export const isFull = ({ open }: DispatcherData, { parameters }: DispatcherEnv): boolean =>
+  parameters.openJobsLimit > 0 && open.size >= parameters.openJobsLimit;
+
+export const admit = (data: DispatcherData, job: Job): DispatcherData => ({
   ...data,
   waiting: data.waiting.pushBack(job),
-  open: data.open.set(copyOf(job.id, job.attempt), 0),
+  open: data.open.set(toCopyId(job.id, job.attempt), 0),
 });
 
-/** Lets jobs in while there is room, and sends on what can be sent. */
-export function goOn(before: DispatcherData, env: Env): Handled<DispatcherData> {
+/** Admits held-back jobs while there is room, then dispatches. */
+export function admitAndDispatch(before: DispatcherData, env: DispatcherEnv): DispatcherResult {
   let data = before;
   while (!isFull(data, env)) {
     const next = data.outside.popFront();
     if (next === undefined) break;
-    data = accept({ ...data, outside: next[1] }, next[0]);
+    data = admit({ ...data, outside: next[1] }, next[0]);
   }
-  return sendWaiting(data, env);
+  return dispatchWaiting(data, env);
 }
 
-export const after = (
-  first: readonly Effect[],
-  { effects = [], ...rest }: Handled<DispatcherData>,
-): Handled<DispatcherData> => ({
-  ...rest,
-  effects: [...first, ...effects],
-});
-
-export const numberIn = ({ name }: { readonly [field: string]: unknown }): number =>
-  Number((name as string).split(':')[1]);
-
-export const numberOf = (address: unknown): number => parseAddress(address as Address).number!;
+export const prependEffects = (
+  first: readonly DispatcherEffect[],
+  { effects = [], ...rest }: DispatcherResult,
+): DispatcherResult => ({ ...rest, effects: [...first, ...effects] });

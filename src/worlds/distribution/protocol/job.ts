@@ -1,33 +1,35 @@
 import { nameOfPhoto, sizeOf } from '../../../jobs/workItem.ts';
 import type { Env } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 
 /** A photo or a video that someone uploaded. (`IWorkItem` in the workshop's C# series.) */
 export type Job = {
   readonly id: number;
   readonly name: string;
-  /** How much work it is, as a multiple of an ordinary photo. */
+  /** The amount of work, as a multiple of an ordinary photo. */
   readonly size: number;
   readonly isVideo: boolean;
-  /** From 2 on: its client has asked for it again. Each attempt is a copy of its own, and nobody takes the old ones back. */
+  /** Absent in the first attempt. Each retry is a separate copy of the job, and earlier copies are not cancelled. */
   readonly attempt?: number;
 };
 
-/** Makes job `id`: the same under every policy, because only the seed and its number decide. */
-export function makeJob(id: number, env: Env): Job {
+/** The fields by which messages and facts refer to one copy of a job. */
+export type JobCopy = { readonly itemId: number; readonly attempt?: number };
+
+/** Depends only on the seed and the id, so every policy gets the same jobs. */
+export function createJob(id: number, env: Env<Params>): Job {
   const { bigJobEvery, bigJobFactor, itemSize } = env.parameters;
-  const isVideo = (bigJobEvery as number) > 0 && id % (bigJobEvery as number) === 0;
-  const photo = sizeOf(id, itemSize as string, env);
-  return { id, name: nameOfPhoto(id), size: isVideo ? photo * (bigJobFactor as number) : photo, isVideo };
+  const isVideo = bigJobEvery > 0 && id % bigJobEvery === 0;
+  const photoSize = sizeOf(id, itemSize, env);
+  return { id, name: nameOfPhoto(id), size: isVideo ? photoSize * bigJobFactor : photoSize, isVideo };
 }
 
-/** Numbers of jobs are below this. */
-const COPIES = 1_000_000_000;
+/** Greater than every job id. */
+const COPY_ID_STRIDE = 1_000_000_000;
 
-/** The number of one copy of a job. For the first attempt it is the job's own. */
-export const copyOf = (id: number, attempt = 1): number => id + (attempt - 1) * COPIES;
+/** Identifies one attempt of a job. For the first attempt it equals the job's id. */
+export const toCopyId = (jobId: number, attempt = 1): number => jobId + (attempt - 1) * COPY_ID_STRIDE;
 
-export const jobOfCopy = (copy: number): number => copy % COPIES;
+export const toJobId = (copyId: number): number => copyId % COPY_ID_STRIDE;
 
-/** The copy that a fact or a message speaks of. */
-export const copyIn = ({ itemId, attempt }: { readonly [field: string]: unknown }): number =>
-  copyOf(itemId as number, attempt as number | undefined);
+export const getCopyId = ({ itemId, attempt }: JobCopy): number => toCopyId(itemId, attempt);

@@ -1,26 +1,28 @@
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Env, Micros } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 
-const LONGEST_PAUSE_MS = 60_000;
-/** So many retries can be saved up; a run starts with them. */
-export const RETRIES_SAVED_MOST = 2;
+const MAX_BACKOFF_MS = 60_000;
 
-export type Retry =
+/** The retry budget is a token bucket of this size. It starts full. */
+export const MAX_RETRY_TOKENS = 2;
+
+export type RetryDecision =
   | { readonly do: 'retry'; readonly afterMicros: Micros }
   | { readonly do: 'giveUp'; readonly isOverBudget?: true };
 
-/** What a client does after attempt `attempt` of a job had no result. `saved`: the retries that the budget allows now. */
-export function afterAttempt(itemId: number, attempt: number, saved: number, env: Env): Retry {
+/** What a client does after an attempt without a result. */
+export function decideRetry(itemId: number, attempt: number, retryTokens: number, env: Env<Params>): RetryDecision {
   const { maxAttempts, retryBudget, jitter } = env.parameters;
-  if (attempt >= (maxAttempts as number)) return { do: 'giveUp' };
-  if ((retryBudget as number) > 0 && saved < 1) return { do: 'giveUp', isOverBudget: true };
+  if (attempt >= maxAttempts) return { do: 'giveUp' };
+  if (retryBudget > 0 && retryTokens < 1) return { do: 'giveUp', isOverBudget: true };
   const share = jitter === 'full' ? env.fate(`retry:${itemId}:${attempt}`) : 1;
-  return { do: 'retry', afterMicros: microsOfMs(share * longestPauseMs(attempt, env)) };
+  return { do: 'retry', afterMicros: microsOfMs(share * getBackoffMs(attempt, env.parameters)) };
 }
 
-/** base · factorⁿ, as in the work queue: by multiplication, so that it is the same in every browser. */
-function longestPauseMs(attempt: number, { parameters }: Env): number {
-  let ms = parameters.backoffBaseMs as number;
-  for (let step = 0; step < attempt; step++) ms *= parameters.backoffFactor as number;
-  return Math.min(LONGEST_PAUSE_MS, ms);
+/** base · factorⁿ. It multiplies in a loop, because `Math.pow` may differ between browsers. */
+function getBackoffMs(attempt: number, { backoffBaseMs, backoffFactor }: Params): number {
+  let ms = backoffBaseMs;
+  for (let step = 0; step < attempt; step++) ms *= backoffFactor;
+  return Math.min(MAX_BACKOFF_MS, ms);
 }

@@ -1,4 +1,4 @@
-import type { Address } from '../../../kernel/types.ts';
+import type { Address, Json } from '../../../kernel/types.ts';
 import { type RulePlace, yesOrNo } from '../../../machines/ruled.ts';
 
 /*
@@ -30,14 +30,14 @@ export type CountedWorker = {
 /** One of the workers. Its name is enough. */
 export type ChosenWorker = Address | Pick<CountedWorker, 'name'>;
 
-/** What is written down of the answer; anything that is no worker stays what it is. */
-export const nameOfChosen = (chosen: ChosenWorker): Address =>
-  (chosen as Partial<CountedWorker> | null)?.name ?? (chosen as Address);
+/** A recorded run keeps only the name of the chosen worker. An answer without a name is returned unchanged. */
+export const toWorkerName = (answer: Json): Json =>
+  typeof answer === 'object' && answer !== null && 'name' in answer ? (answer.name ?? answer) : answer;
 
-export const CHOOSE_WORKER: RulePlace<ChosenWorker> = {
+export const CHOOSE_WORKER: RulePlace<ChosenWorker> & { readonly name: 'chooseWorker' } = {
   name: 'chooseWorker',
   refuse(decision) {
-    const name = nameOfChosen(decision as ChosenWorker);
+    const name = toWorkerName(decision);
     return typeof name === 'string' && /^worker-[1-9]\d{0,2}$/.test(name) ? undefined : 'one of the workers';
   },
 };

@@ -1,17 +1,19 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Fold, Message, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address, Fold, Micros } from '../../../kernel/types.ts';
+import type { AnyEntry, Distribution, Entry, View } from '../types.ts';
 import { CLIENTS, DISPATCHER } from './addresses.ts';
-import type { ClientsData } from './clients.machine.ts';
-import { copyIn, copyOf, type Job, jobOfCopy } from './job.ts';
+import { getCopyId, type JobCopy, toCopyId, toJobId } from './job.ts';
+import type { DistributionMessage } from './messages.ts';
 
-/** A copy that nobody has started on: since its upload, and with whom it waits. */
+/** A copy that no worker has started: when it was uploaded, and at which worker it waits. */
 export type Waiting = { readonly sinceMicros: Micros; readonly at: Address | undefined };
 
 export type Lost = {
   readonly itemId: number;
   readonly atMicros: Micros;
   readonly entryId: number;
-  /** The last one that had it. */
+  /** The last process that had the job. */
   readonly by: Address;
   readonly because: string;
 };
@@ -21,50 +23,58 @@ export type WorkTracker = {
   readonly waiting: PersistentMap<number, Waiting>;
   /** Copies in work, with their worker. */
   readonly working: PersistentMap<number, Address>;
-  /** Jobs of which a copy failed or was turned away. Where clients retry, another copy may go on. */
+  /** Jobs of which a copy failed or was refused. If clients retry, another copy may still succeed. */
   readonly ended: PersistentMap<number, 'failed' | 'refused'>;
   /** Jobs whose result is on its way to the album, with the worker that sent it. */
   readonly sent: PersistentMap<number, Address>;
   /** Jobs whose result never arrived there. */
   readonly missing: PersistentMap<number, Address>;
-  /** Jobs with a result, where clients retry. A crash of the results undoes none. */
+  /** Jobs with a result; tracked only if clients retry. They stay done if the album crashes. */
   readonly done: PersistentMap<number, true>;
-  /** The first hundred. */
+  /** The first `MAX_LOSSES`. */
   readonly losses: readonly Lost[];
   readonly lostCount: number;
 };
 
-const LOSSES_KEPT = 100;
+const MAX_LOSSES = 100;
 
-export const workTracker: Fold<WorkTracker> = {
-  id: 'distribution-tracker',
-  hears: [
-    ...[
-      'itemCreated',
-      'jobRetried',
-      'jobDispatched',
-      'jobStolen',
-      'jobRefused',
-      'workStarted',
-      'workFinished',
-      'workFailed',
-    ],
-    ...['effectApplied', 'clientAnswered', 'crashed', 'messageDropped'],
-  ],
-  start: {
-    waiting: emptyMap(),
-    working: emptyMap(),
-    ended: emptyMap(),
-    sent: emptyMap(),
-    missing: emptyMap(),
-    done: emptyMap(),
-    losses: [],
-    lostCount: 0,
-  },
-  step,
+const TRACKED_KINDS = [
+  'itemCreated',
+  'jobRetried',
+  'jobDispatched',
+  'jobStolen',
+  'jobRefused',
+  'workStarted',
+  'workFinished',
+  'workFailed',
+  'effectApplied',
+  'clientAnswered',
+  'crashed',
+  'messageDropped',
+] as const;
+
+export type TrackedKind = (typeof TRACKED_KINDS)[number];
+
+const EMPTY_TRACKER: WorkTracker = {
+  waiting: emptyMap(),
+  working: emptyMap(),
+  ended: emptyMap(),
+  sent: emptyMap(),
+  missing: emptyMap(),
+  done: emptyMap(),
+  losses: [],
+  lostCount: 0,
 };
 
-function changed(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracker {
+export const workTracker = {
+  id: 'distribution-tracker',
+  hears: TRACKED_KINDS,
+  start: EMPTY_TRACKER,
+  step,
+} satisfies Fold<WorkTracker, Distribution, TrackedKind>;
+
+/** Like a spread, but faster: every tracker has the same object shape. */
+function update(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracker {
   const next: WorkTracker = {
     waiting: tracker.waiting,
     working: tracker.working,
@@ -78,119 +88,131 @@ function changed(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracke
   return Object.assign(next, change);
 }
 
-function step(tracker: WorkTracker, entry: TraceEntry, view: WorldView): WorkTracker {
+/** Returns the same tracker for an entry of a kind that isn't tracked. */
+function step(tracker: WorkTracker, entry: AnyEntry, view: View): WorkTracker {
   const { kind, address, atMicros, data } = entry;
-  const copy = copyIn(data);
-  const { waiting, working } = tracker;
-  const moveTo = (at: Address): WorkTracker => {
-    const there = waiting.get(copy);
-    return there === undefined ? tracker : changed(tracker, { waiting: waiting.set(copy, { ...there, at }) });
-  };
+  const { waiting, working, ended, sent } = tracker;
   switch (kind) {
     case 'itemCreated':
     case 'jobRetried':
-      return changed(tracker, { waiting: waiting.set(copy, { sinceMicros: atMicros, at: undefined }) });
+      return update(tracker, { waiting: waiting.set(getCopyId(data), { sinceMicros: atMicros, at: undefined }) });
     case 'jobDispatched':
-      return moveTo(data.to as Address);
+      return moveCopy(tracker, data, data.to);
     case 'jobStolen':
-      return moveTo(address);
+      return moveCopy(tracker, data, address);
     case 'jobRefused':
-      return changed(tracker, { waiting: waiting.delete(copy), ended: tracker.ended.set(jobOfCopy(copy), 'refused') });
-    case 'workStarted':
-      return changed(tracker, { waiting: waiting.delete(copy), working: working.set(copy, address) });
+      return update(tracker, { waiting: waiting.delete(getCopyId(data)), ended: ended.set(data.itemId, 'refused') });
+    case 'workStarted': {
+      const copyId = getCopyId(data);
+      return update(tracker, { waiting: waiting.delete(copyId), working: working.set(copyId, address) });
+    }
     case 'workFinished':
-      return changed(tracker, { working: working.delete(copy), sent: tracker.sent.set(jobOfCopy(copy), address) });
+      return update(tracker, { working: working.delete(getCopyId(data)), sent: sent.set(data.itemId, address) });
     case 'workFailed':
-      return changed(tracker, { working: working.delete(copy), ended: tracker.ended.set(jobOfCopy(copy), 'failed') });
+      return update(tracker, { working: working.delete(getCopyId(data)), ended: ended.set(data.itemId, 'failed') });
     case 'effectApplied': {
-      const stored = changed(tracker, { sent: tracker.sent.delete(copy) });
-      return view.parameters.maxAttempts === 1 ? stored : changed(stored, { done: tracker.done.set(copy, true) });
+      const done = view.parameters.maxAttempts === 1 ? tracker.done : tracker.done.set(data.itemId, true);
+      return update(tracker, { sent: sent.delete(data.itemId), done });
     }
     case 'clientAnswered':
-      return data.isDone === true ? loseResult(tracker, data.itemId as number, entry, view) : tracker;
-    case 'crashed': {
-      // A job that was sent to nobody yet is with the dispatcher. What is still on its way is with nobody.
-      const coming = new Set(view.inFlight().flatMap(({ message }) => copiesIn(message)));
-      const had = (at: Address | undefined, copy: number) => (at ?? DISPATCHER) === address && !coming.has(copy);
-      const gone = [
-        ...[...waiting].flatMap(([copy, { at }]) => (had(at, copy) ? [copy] : [])),
-        ...[...working].flatMap(([copy, at]) => (at === address ? [copy] : [])),
-      ].toSorted((a, b) => a - b);
-      return lose(tracker, gone, entry, `${address} crashed and had it`, view);
-    }
-    default: {
-      if ((data.message as Message).kind === 'result') {
-        const itemId = (data.message as Message).itemId as number;
-        const by = tracker.sent.get(itemId);
-        if (by === undefined) return tracker;
-        const missing = tracker.missing.set(itemId, by);
-        const isAwaited = (view.process(CLIENTS)?.data as ClientsData | undefined)?.waiting.has(itemId) === true;
-        const left = changed(tracker, { sent: tracker.sent.delete(itemId), missing });
-        return isAwaited && view.parameters.maxAttempts !== 1 ? left : loseResult(left, itemId, entry, view);
-      }
-      const because = `it was on its way to ${address} and never arrived`;
-      return lose(tracker, copiesIn(data.message as Message), entry, because, view);
-    }
+      return data.isDone ? loseResult(tracker, data.itemId, entry, view) : tracker;
+    case 'crashed':
+      return handleCrash(tracker, entry, view);
+    case 'messageDropped':
+      return handleDrop(tracker, entry, view);
+    default:
+      return tracker;
   }
 }
 
+function moveCopy(tracker: WorkTracker, copy: JobCopy, at: Address): WorkTracker {
+  const copyId = getCopyId(copy);
+  const before = tracker.waiting.get(copyId);
+  return before === undefined ? tracker : update(tracker, { waiting: tracker.waiting.set(copyId, { ...before, at }) });
+}
+
+/** A job without a worker is lost with the dispatcher. A job in flight survives every crash. */
+function handleCrash(tracker: WorkTracker, entry: Entry<'crashed'>, view: View): WorkTracker {
+  const { address } = entry;
+  const inFlight = new Set(view.inFlight().flatMap(({ message }) => getCarriedCopyIds(message)));
+  const wasHere = (at: Address | undefined, copyId: number) => (at ?? DISPATCHER) === address && !inFlight.has(copyId);
+  const copyIds = [
+    ...[...tracker.waiting].flatMap(([copyId, { at }]) => (wasHere(at, copyId) ? [copyId] : [])),
+    ...[...tracker.working].flatMap(([copyId, at]) => (at === address ? [copyId] : [])),
+  ].toSorted((a, b) => a - b);
+  return loseCopies(tracker, copyIds, entry, `${address} crashed and had it`, view);
+}
+
+function handleDrop(tracker: WorkTracker, entry: Entry<'messageDropped'>, view: View): WorkTracker {
+  const { message } = entry.data;
+  if (message.kind !== 'result') {
+    const because = `it was on its way to ${entry.address} and never arrived`;
+    return loseCopies(tracker, getCarriedCopyIds(message), entry, because, view);
+  }
+  const { itemId } = message;
+  const by = tracker.sent.get(itemId);
+  if (by === undefined) return tracker;
+  const isAwaited = getProcess(view, CLIENTS)?.data?.waiting.has(itemId) === true;
+  const next = update(tracker, { sent: tracker.sent.delete(itemId), missing: tracker.missing.set(itemId, by) });
+  return isAwaited && view.parameters.maxAttempts !== 1 ? next : loseResult(next, itemId, entry, view);
+}
+
 /**
- * A result never arrived, and its client was told that the job is done: nobody will ask for it again. Where clients retry, another
- * copy may still bring a result.
+ * A result never arrived, but its client was told that the job is done and won't retry. The job is lost, unless another
+ * copy can still bring a result.
  */
-function loseResult(tracker: WorkTracker, itemId: number, entry: TraceEntry, view: WorldView): WorkTracker {
+function loseResult(tracker: WorkTracker, itemId: number, entry: AnyEntry, view: View): WorkTracker {
   const by = tracker.missing.get(itemId);
   if (by === undefined) return tracker;
-  const left = changed(tracker, { missing: tracker.missing.delete(itemId) });
-  const copies = Array.from({ length: view.parameters.maxAttempts as number }, (_, place) => copyOf(itemId, place + 1));
-  const isComing = copies.some((one) => left.waiting.has(one) || left.working.has(one)) || left.sent.has(itemId);
-  if (isComing || left.done.has(itemId)) return left;
+  const next = update(tracker, { missing: tracker.missing.delete(itemId) });
+  if (hasLiveCopy(next, itemId, view.parameters.maxAttempts) || next.sent.has(itemId) || next.done.has(itemId))
+    return next;
   const because = 'its result was on its way to the album and never arrived';
   const { atMicros, id: entryId } = entry;
-  const losses = [...left.losses, { itemId, atMicros, entryId, by, because }].slice(0, LOSSES_KEPT);
-  return changed(left, { losses, lostCount: left.lostCount + 1 });
+  const losses = [...next.losses, { itemId, atMicros, entryId, by, because }].slice(0, MAX_LOSSES);
+  return update(next, { losses, lostCount: next.lostCount + 1 });
 }
 
-/** The copies that a message carries; an answer or a result carries none. */
-function copiesIn(message: Message): readonly number[] {
-  const jobs = message.job === undefined ? message.jobs : [message.job];
-  return ((jobs as readonly Job[] | undefined) ?? []).map(({ id, attempt }) => copyOf(id, attempt));
+/** Whether one of a job's first `attempts` copies is waiting or in work. */
+function hasLiveCopy({ waiting, working }: WorkTracker, jobId: number, attempts: number): boolean {
+  const copyIds = Array.from({ length: attempts }, (_, index) => toCopyId(jobId, index + 1));
+  return copyIds.some((copyId) => waiting.has(copyId) || working.has(copyId));
 }
 
-/**
- * Whether a job is gone with one of its copies. Where clients retry it is not as long as another copy is with a worker or done, or
- * its client will ask again.
- */
-function isLastHope({ waiting, working, ended, sent, done }: WorkTracker, copy: number, view: WorldView): boolean {
+function getCarriedCopyIds(message: DistributionMessage): readonly number[] {
+  if (message.kind === 'upload' || message.kind === 'job') return [toCopyId(message.job.id, message.job.attempt)];
+  return message.kind === 'take' ? message.jobs.map(({ id, attempt }) => toCopyId(id, attempt)) : [];
+}
+
+/** Whether losing this copy loses the job: no other copy is alive or done, and its client won't retry. */
+function isLastCopy(tracker: WorkTracker, copyId: number, view: View): boolean {
   const { maxAttempts, clientTimeoutMs } = view.parameters;
   if (maxAttempts === 1) return true;
-  const id = jobOfCopy(copy);
-  const job = (view.process(CLIENTS)?.data as ClientsData | undefined)?.waiting.get(id);
+  const id = toJobId(copyId);
+  const job = getProcess(view, CLIENTS)?.data?.waiting.get(id);
   // A client that no longer waits was answered, or it gave up.
-  if (job === undefined && (ended.has(id) || sent.has(id))) return false;
-  const { attempt = 1 } = job ?? { attempt: maxAttempts as number };
-  const asksAgain = copyOf(id, attempt) !== copy || (clientTimeoutMs !== 0 && attempt < (maxAttempts as number));
-  if (job !== undefined && asksAgain) return false;
-  const copies = Array.from({ length: attempt }, (_, place) => copyOf(id, place + 1));
-  return !done.has(id) && !copies.some((one) => waiting.has(one) || working.has(one));
+  if (job === undefined && (tracker.ended.has(id) || tracker.sent.has(id))) return false;
+  const attempt = job === undefined ? maxAttempts : (job.attempt ?? 1);
+  const willRetry = toCopyId(id, attempt) !== copyId || (clientTimeoutMs !== 0 && attempt < maxAttempts);
+  if (job !== undefined && willRetry) return false;
+  return !tracker.done.has(id) && !hasLiveCopy(tracker, id, attempt);
 }
 
-/** Nobody has these copies any more. */
-function lose(
+function loseCopies(
   tracker: WorkTracker,
-  copies: readonly number[],
-  { atMicros, id: entryId, address: by }: TraceEntry,
+  copyIds: readonly number[],
+  { atMicros, id: entryId, address: by }: AnyEntry,
   because: string,
-  view: WorldView,
+  view: View,
 ): WorkTracker {
-  if (copies.length === 0) return tracker;
+  if (copyIds.length === 0) return tracker;
   let { waiting, working } = tracker;
-  for (const copy of copies) {
-    waiting = waiting.delete(copy);
-    working = working.delete(copy);
+  for (const copyId of copyIds) {
+    waiting = waiting.delete(copyId);
+    working = working.delete(copyId);
   }
-  const left = changed(tracker, { waiting, working });
-  const lost = copies.filter((copy) => isLastHope(left, copy, view)).map(jobOfCopy);
+  const next = update(tracker, { waiting, working });
+  const lost = copyIds.filter((copyId) => isLastCopy(next, copyId, view)).map(toJobId);
   const losses = [...tracker.losses, ...lost.map((itemId): Lost => ({ itemId, atMicros, entryId, by, because }))];
-  return changed(left, { losses: losses.slice(0, LOSSES_KEPT), lostCount: tracker.lostCount + lost.length });
+  return update(next, { losses: losses.slice(0, MAX_LOSSES), lostCount: tracker.lostCount + lost.length });
 }

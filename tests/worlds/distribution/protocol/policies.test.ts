@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Env } from '../../../../src/kernel/types.ts';
-import { type Choice, policies, policyOf } from '../../../../src/worlds/distribution/protocol/index.ts';
+import { type Choice, getPolicy, type PolicyId, policies } from '../../../../src/worlds/distribution/protocol/index.ts';
 
 /** What a policy chooses; it draws these numbers, one after the other. */
 function choose(
-  id: string,
+  id: PolicyId,
   unfinished: readonly number[],
   last = 0,
   draws: readonly number[] = [],
 ): Choice | undefined {
   const left = [...draws];
   const env = { random: () => left.shift() ?? Number.NaN } as unknown as Env;
-  return policyOf(id).chooseWorker({ unfinished, last, env });
+  return getPolicy(id).chooseWorker({ unfinished, last, env });
 }
 
 /** Up to eight workers with their unfinished jobs, and the one that was chosen last. */

@@ -6,7 +6,7 @@ import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { capital, span } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
-import { CHOOSE_WORKER, nameOfChosen } from '../../protocol/rules.ts';
+import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';
 import { standing } from '../../standing.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
@@ -55,7 +55,7 @@ export const chooseWorker: Exercise = {
   workshop: 2,
   rule: CHOOSE_WORKER.name,
   refuse: CHOOSE_WORKER.refuse,
-  written: nameOfChosen,
+  written: toWorkerName,
   words: [
     { word: 'worker.waiting', means: 'jobs in its own queue, with the one that it works on' },
     { word: 'worker.failed', means: 'how many of its last ten jobs failed' },

@@ -1,6 +1,6 @@
 import { byHand } from './byHand.ts';
 import { leastBusy } from './leastBusy.ts';
-import type { DispatchPolicy } from './policy.ts';
+import type { DispatchPolicy, PolicyId } from './policy.ts';
 import { random } from './random.ts';
 import { roundRobin } from './roundRobin.ts';
 import { sharedQueue } from './sharedQueue.ts';
@@ -20,4 +20,4 @@ export const policies: readonly DispatchPolicy[] = [
 
 const byId = new Map(policies.map((policy) => [policy.id, policy]));
 
-export const policyOf = (id: unknown): DispatchPolicy => byId.get(id as string)!;
+export const getPolicy = (id: PolicyId): DispatchPolicy => byId.get(id)!;

@@ -1,7 +1,7 @@
 import type { DispatchPolicy } from './policy.ts';
 import { roundRobin } from './roundRobin.ts';
 
-/** Round robin; a worker that has nothing to do takes waiting jobs from another one (`worker.machine.ts`). */
+/** Round robin; a worker that has nothing to do takes waiting jobs from another one (`worker.actions.ts`). */
 export const workStealing: DispatchPolicy = {
   id: 'workStealing',
   label: 'Work stealing',

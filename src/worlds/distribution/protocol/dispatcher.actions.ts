@@ -1,0 +1,236 @@
+import { addressOf } from '../../../kernel/addresses.ts';
+import { microsOfMs } from '../../../kernel/time.ts';
+import { ruled } from '../../../machines/ruled.ts';
+import type { EventOf } from '../../../machines/typedMachine.ts';
+import { CLIENTS, getWorkerNumber } from './addresses.ts';
+import { getDesiredWorkers, needsWarmUp, stabilize, usesAutoscaler } from './autoscaler.ts';
+import { updateBreakers } from './breaker.ts';
+import {
+  type DispatcherData,
+  type DispatcherSpec,
+  type DispatcherEffect as Effect,
+  type DispatcherEnv as Env,
+  type DispatcherEvent as Event,
+  NEW_DISPATCHER,
+  type DispatcherResult as Result,
+} from './dispatcher.ts';
+import { addLoad, admit, admitAndDispatch, dispatchWaiting, isFull, prependEffects } from './dispatching.ts';
+import { recordCheck } from './health.ts';
+import { getCopyId, toCopyId } from './job.ts';
+import { ADMIT } from './rules.ts';
+import { parseTimerId } from './timers.ts';
+
+/** How many of each worker's latest outcomes a learner's rule sees. */
+const MAX_OUTCOMES = 10;
+
+// ————— settings —————
+
+export function boot(_: DispatcherData, { env }: Event): Result {
+  return {
+    data: { ...NEW_DISPATCHER, staff: env.parameters.workers },
+    effects: [...firstHealthCheckTimer(env), ...autoscalerTimer(env)],
+  };
+}
+
+/** Drops the user's picks that no longer apply, and the state of breakers and health checks that were switched off. */
+export function applySettings(
+  data: DispatcherData,
+  { name, env }: EventOf<DispatcherSpec, 'parameterChanged'>,
+): Result {
+  const { dispatchPolicy, workers, breakerFailures, healthCheckMs } = env.parameters;
+  const resized = resizePool(data, env);
+  const { breakers } = breakerFailures === 0 ? NEW_DISPATCHER : resized;
+  const { health, checks } = healthCheckMs === 0 ? NEW_DISPATCHER : resized;
+  const picked = dispatchPolicy === 'byHand' ? data.picked.filter((worker) => worker <= workers) : [];
+  const timers =
+    name === 'healthCheckMs' ? firstHealthCheckTimer(env) : name === 'scaleEveryMs' ? autoscalerTimer(env) : [];
+  return prependEffects(timers, admitAndDispatch({ ...resized, picked, breakers, health, checks }, env));
+}
+
+/** Marks new workers as starting if they need a warm-up, and forgets the workers that leave. */
+function resizePool(data: DispatcherData, { parameters }: Env): DispatcherData {
+  const staff = parameters.workers;
+  if (staff === data.staff) return data;
+  const ordered = needsWarmUp(parameters)
+    ? Array.from({ length: Math.max(0, staff - data.staff) }, (_, index) => data.staff + index + 1)
+    : [];
+  let { health, breakers } = data;
+  for (let worker = staff + 1; worker <= data.staff; worker++) {
+    health = health.delete(worker);
+    breakers = breakers.delete(worker);
+  }
+  const starting = [...data.starting.filter((worker) => worker <= staff), ...ordered];
+  return { ...data, staff, health, breakers, starting };
+}
+
+// ————— jobs —————
+
+/** A learner's rule replaces the limit. Undefined in a run without one. */
+function admitByRule({ unfinished, waiting }: DispatcherData, env: Env): boolean | undefined {
+  const { clientTimeoutMs, processingMs, workers } = env.parameters;
+  return ruled(env, ADMIT, () => ({
+    job: { customerWaits: clientTimeoutMs },
+    queue: {
+      // One of each worker's jobs is in work, not waiting.
+      waiting: unfinished.reduce((sum, count) => sum + Math.max(0, count - 1), waiting.size),
+      workers,
+      jobTakes: processingMs,
+    },
+  }));
+}
+
+export function handleUpload(data: DispatcherData, { message, env }: EventOf<DispatcherSpec, 'upload'>): Result {
+  const { job } = message;
+  if (admitByRule(data, env) ?? (!isFull(data, env) && data.outside.size === 0))
+    return dispatchWaiting(admit(data, job), env);
+  const { id: itemId, attempt } = job;
+  const { openJobsLimit: limit, whenFull } = env.parameters;
+  const open = data.open.size;
+  if (whenFull === 'wait')
+    return {
+      data: { outside: data.outside.pushBack(job) },
+      effects: [{ kind: 'note', fact: { kind: 'jobHeldBack', itemId, attempt, open, limit } }],
+    };
+  const key = String(toCopyId(itemId, attempt));
+  return {
+    effects: [
+      { kind: 'note', fact: { kind: 'jobRefused', itemId, attempt, open, limit } },
+      { kind: 'send', to: CLIENTS, message: { kind: 'refused', key, itemId, attempt } },
+    ],
+  };
+}
+
+/** The worker may now get another job, and there may be room for a job that was held back. */
+export function handleFinished(data: DispatcherData, { message, env }: EventOf<DispatcherSpec, 'finished'>): Result {
+  const { isDone } = message;
+  const copyId = getCopyId(message);
+  const worker = data.open.get(copyId);
+  if (worker === undefined) return {};
+  const next = { ...data, unfinished: addLoad(data.unfinished, worker, -1), open: data.open.delete(copyId) };
+  if (isDone === undefined) return admitAndDispatch(next, env);
+  const failed = appendOutcome(data.failed, worker, !isDone);
+  const { breakers, effects } = updateBreakers(data.breakers, worker, copyId, isDone, env.parameters);
+  return prependEffects(effects, admitAndDispatch({ ...next, failed, breakers }, env));
+}
+
+function appendOutcome(
+  failed: DispatcherData['failed'] = [],
+  worker: number,
+  isFailed: boolean,
+): DispatcherData['failed'] {
+  const next = failed.slice();
+  while (next.length < worker) next.push([]);
+  next[worker - 1] = [...next[worker - 1]!, isFailed].slice(-MAX_OUTCOMES);
+  return next;
+}
+
+/** Counts stolen jobs for the thief, unless their `finished` has overtaken this message. */
+export function reassignStolenJobs(data: DispatcherData, { message, from }: EventOf<DispatcherSpec, 'moved'>): Result {
+  const thief = getWorkerNumber(from);
+  let { unfinished, open } = data;
+  for (const copyId of message.itemIds) {
+    const victim = open.get(copyId);
+    if (victim === undefined) continue;
+    unfinished = addLoad(addLoad(unfinished, victim, -1), thief, 1);
+    open = open.set(copyId, thief);
+  }
+  return { data: { unfinished, open } };
+}
+
+/** A user picks the worker for the oldest job that has none, even if that job is still on its way. */
+export function assignJob(data: DispatcherData, { command, env }: EventOf<DispatcherSpec, 'command.assign'>): Result {
+  return dispatchWaiting({ ...data, picked: [...data.picked, getWorkerNumber(command.target)] }, env);
+}
+
+// ————— circuit breakers —————
+
+export function halfOpenBreaker(data: DispatcherData, { name, env }: EventOf<DispatcherSpec, 'timer.breaker'>): Result {
+  const worker = parseTimerId(name);
+  if (!data.breakers.has(worker)) return {};
+  return admitAndDispatch({ ...data, breakers: data.breakers.set(worker, { is: 'halfOpen' }) }, env);
+}
+
+// ————— health checks —————
+
+function firstHealthCheckTimer({ parameters }: Env): readonly Effect[] {
+  return parameters.healthCheckMs === 0 ? [] : [{ kind: 'startTimer', name: 'check', afterMicros: 0 }];
+}
+
+/** Checks the next worker. The checks of all workers are spread evenly over the interval. */
+export function sendHealthCheck(data: DispatcherData, { env }: Event): Result {
+  const { healthCheckMs, healthTimeoutMs, workers } = env.parameters;
+  if (healthCheckMs === 0) return {};
+  const worker = (data.checked.last % workers) + 1;
+  const check = data.checked.count + 1;
+  const nextCheckTimer: Effect = {
+    kind: 'startTimer',
+    name: 'check',
+    afterMicros: Math.max(1, Math.round(microsOfMs(healthCheckMs) / workers)),
+  };
+  const checked = { count: check, last: worker };
+  if (data.starting.includes(worker)) return { data: { checked }, effects: [nextCheckTimer] };
+  return {
+    data: { checked, checks: data.checks.set(check, worker) },
+    effects: [
+      nextCheckTimer,
+      { kind: 'startTimer', name: `late:${check}`, afterMicros: microsOfMs(healthTimeoutMs) },
+      { kind: 'send', to: addressOf('worker', worker), message: { kind: 'checkHealth', key: String(check), check } },
+    ],
+  };
+}
+
+export function passHealthCheck(data: DispatcherData, { message, env }: EventOf<DispatcherSpec, 'well'>): Result {
+  return endHealthCheck(data, message.check, true, env);
+}
+
+export function failHealthCheck(data: DispatcherData, { name, env }: EventOf<DispatcherSpec, 'timer.late'>): Result {
+  return endHealthCheck(data, parseTimerId(name), false, env);
+}
+
+/** A reply that comes after the timeout is ignored. */
+function endHealthCheck(data: DispatcherData, check: number, isPassed: boolean, env: Env): Result {
+  const worker = data.checks.get(check);
+  if (worker === undefined) return {};
+  const before = data.health.get(worker);
+  const health = recordCheck(before, isPassed, env.parameters);
+  const next = { ...data, checks: data.checks.delete(check), health: data.health.set(worker, health) };
+  const address = addressOf('worker', worker);
+  const effect: Effect = isPassed
+    ? { kind: 'cancelTimer', name: `late:${check}` }
+    : { kind: 'note', fact: { kind: 'checkFailed', worker: address, inARow: health.failed } };
+  if (health.isOut === (before?.isOut ?? false)) return { next, effects: [effect] };
+  const kind = health.isOut ? 'workerTakenOut' : 'workerTakenBack';
+  return prependEffects([effect, { kind: 'note', fact: { kind, worker: address } }], admitAndDispatch(next, env));
+}
+
+// ————— autoscaling —————
+
+function autoscalerTimer({ parameters }: Env): readonly Effect[] {
+  return usesAutoscaler(parameters)
+    ? [{ kind: 'startTimer', name: 'scale', afterMicros: microsOfMs(parameters.scaleEveryMs) }]
+    : [];
+}
+
+/** Sets the parameter `workers` from the number of unfinished jobs. */
+export function autoscale(data: DispatcherData, { env }: Event): Result {
+  const { parameters, elapsedMicros: atMicros } = env;
+  const unfinished = data.open.size;
+  const now = { atMicros, workers: getDesiredWorkers(unfinished, parameters) };
+  const { recommendations: advice, workers } = stabilize(data.advice, now, data.starting.length > 0, parameters);
+  if (workers === parameters.workers) return { data: { advice }, effects: autoscalerTimer(env) };
+  return {
+    data: { advice },
+    effects: [
+      ...autoscalerTimer(env),
+      { kind: 'note', fact: { kind: 'scaled', from: parameters.workers, to: workers, unfinished } },
+      { kind: 'set', parameter: 'workers', value: workers },
+    ],
+  };
+}
+
+export function markWorkerReady(data: DispatcherData, { from, env }: EventOf<DispatcherSpec, 'ready'>): Result {
+  const worker = getWorkerNumber(from);
+  return data.starting.includes(worker)
+    ? admitAndDispatch({ ...data, starting: data.starting.filter((other) => other !== worker) }, env)
+    : {};
+}

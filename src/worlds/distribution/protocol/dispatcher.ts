@@ -1,0 +1,79 @@
+import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
+import type { BaseEvent, EffectOf, ResultOf } from '../../../machines/typedMachine.ts';
+import type { Params } from '../parameters.ts';
+import type { Recommendation } from './autoscaler.ts';
+import type { Breakers } from './breaker.ts';
+import type { DispatcherFact } from './facts.ts';
+import type { Health } from './health.ts';
+import type { Job } from './job.ts';
+import type {
+  AssignCommand,
+  ClientToDispatcher,
+  DispatcherToClient,
+  DispatcherToWorker,
+  WorkerToDispatcher,
+} from './messages.ts';
+
+export type DispatcherSpec = {
+  data: DispatcherData;
+  params: Params;
+  receives: ClientToDispatcher | WorkerToDispatcher;
+  sends: DispatcherToClient | DispatcherToWorker;
+  facts: DispatcherFact;
+  commands: AssignCommand;
+  /** `check` is the interval of health checks, `late` the timeout of one. */
+  timers: 'check' | 'late' | 'breaker' | 'scale';
+  disk: never;
+};
+
+export type DispatcherEvent = BaseEvent<DispatcherSpec>;
+export type DispatcherEnv = DispatcherEvent['env'];
+export type DispatcherEffect = EffectOf<DispatcherSpec>;
+export type DispatcherResult = ResultOf<DispatcherSpec>;
+
+/** Workers are identified by their numbers, from 1. In the lists by worker, index 0 is worker 1. */
+export type DispatcherData = {
+  /** By worker: the jobs sent to it, minus those that it reported as finished. */
+  readonly unfinished: readonly number[];
+  /** Admitted jobs that have no worker yet, oldest first. */
+  readonly waiting: PersistentDeque<Job>;
+  /** Jobs that wait for admission, oldest first. */
+  readonly outside: PersistentDeque<Job>;
+  /** The worker of each admitted, unfinished job, by copy id; 0 if it has none yet. A crash clears it. */
+  readonly open: PersistentMap<number, number>;
+  /** The worker that was chosen last. */
+  readonly last: number;
+  /** Workers that a user picked for jobs that have not arrived yet. */
+  readonly picked: readonly number[];
+  readonly breakers: Breakers;
+  readonly health: PersistentMap<number, Health>;
+  /** The worker of each pending health check, by the check's number. */
+  readonly checks: PersistentMap<number, number>;
+  /** The number of health checks so far, and the worker that was checked last. */
+  readonly checked: { readonly count: number; readonly last: number };
+  /** The number of workers, as far as the dispatcher knows. */
+  readonly staff: number;
+  /** Workers that the autoscaler has ordered and that are not ready yet. */
+  readonly starting: readonly number[];
+  /** The autoscaler's recommendations within its stabilization window. */
+  readonly advice: readonly Recommendation[];
+  /** By worker: which of its last ten jobs failed. Absent until a worker reports an outcome. */
+  readonly failed?: readonly (readonly boolean[])[];
+};
+
+export const NEW_DISPATCHER: DispatcherData = {
+  unfinished: [],
+  waiting: emptyDeque(),
+  outside: emptyDeque(),
+  open: emptyMap(),
+  last: 0,
+  picked: [],
+  breakers: emptyMap(),
+  health: emptyMap(),
+  checks: emptyMap(),
+  checked: { count: 0, last: 0 },
+  staff: 0,
+  starting: [],
+  advice: [],
+};

@@ -1,0 +1,57 @@
+import type { Address, Micros } from '../../../kernel/types.ts';
+import type { JobCopy } from './job.ts';
+import type { PolicyId } from './policies/policy.ts';
+import type { CHOOSE_WORKER } from './rules.ts';
+
+/*
+ * The facts of this world. Kinds and field names are part of the trace: don't rename them.
+ */
+
+/** How a client's attempt ended. */
+export type AttemptOutcome = 'clientAnswered' | 'clientRefused' | 'clientGaveUp';
+
+export type ClientFact = Readonly<
+  | { kind: 'itemCreated'; itemId: number; name: string; size: number; isVideo: boolean }
+  /** `attempt` is the attempt that has just ended. */
+  | { kind: 'retryPlanned'; itemId: number; attempt: number; after: AttemptOutcome; afterMicros: Micros }
+  | ({ kind: 'jobRetried' } & JobCopy)
+  /** The client's last attempt has ended. Only `clientAnswered` has `isDone`. */
+  | { kind: AttemptOutcome; itemId: number; isDone?: boolean; isOverBudget?: true }
+>;
+
+/** A worker that the policy compared, by its number. */
+export type Candidate = Readonly<{ worker: number; unfinished: number }>;
+
+export type DispatcherFact = Readonly<
+  /** `had`: the worker's unfinished jobs before this one. Only `twoChoices` has `looked`. */
+  | ({
+      kind: 'jobDispatched';
+      to: Address;
+      policy: PolicyId | typeof CHOOSE_WORKER.name;
+      had: number;
+      looked?: readonly Candidate[];
+    } & JobCopy)
+  | ({ kind: 'jobRefused'; open: number; limit: number } & JobCopy)
+  | ({ kind: 'jobHeldBack'; open: number; limit: number } & JobCopy)
+  /** `isAgain`: the test job of a half-open breaker failed. */
+  | { kind: 'breakerOpened'; worker: Address; isAgain: boolean }
+  | { kind: 'breakerTested'; worker: Address; itemId: number }
+  | { kind: 'breakerClosed'; worker: Address }
+  | { kind: 'checkFailed'; worker: Address; inARow: number }
+  | { kind: 'workerTakenOut'; worker: Address }
+  | { kind: 'workerTakenBack'; worker: Address }
+  | { kind: 'scaled'; from: number; to: number; unfinished: number }
+>;
+
+export type WorkerFact = Readonly<
+  | ({ kind: 'workStarted'; size: number } & JobCopy)
+  | ({ kind: 'workFinished' } & JobCopy)
+  | ({ kind: 'workFailed' } & JobCopy)
+  | ({ kind: 'jobStolen'; from: Address } & JobCopy)
+  | { kind: 'workerReady' }
+>;
+
+/** `times`: how many results of this job have arrived, including this one. */
+export type ResultsFact = Readonly<{ kind: 'effectApplied'; itemId: number; by: Address; times: number }>;
+
+export type DistributionFact = ClientFact | DispatcherFact | WorkerFact | ResultsFact;

@@ -1,0 +1,221 @@
+import { addressOf } from '../../../kernel/addresses.ts';
+import { microsOfMs } from '../../../kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
+import { type Job, toCopyId } from './job.ts';
+import { getPolicy } from './policies/index.ts';
+import { CHOOSE_WORKER } from './rules.ts';
+import { NEW_WORKER, type WorkerData, type WorkerSpec } from './worker.ts';
+
+type Event = BaseEvent<WorkerSpec>;
+type Env = Event['env'];
+type Effect = EffectOf<WorkerSpec>;
+type Result = ResultOf<WorkerSpec>;
+
+/** The pause after a round of work stealing that found nothing. */
+const STEAL_INTERVAL_MS = 400;
+
+/** The timeout of a steal request, and the time for draining, as a multiple of the link delay. */
+const TIMEOUT_LINK_DELAYS = 3;
+
+// ————— starting —————
+
+export function boot(): Result {
+  return { data: NEW_WORKER };
+}
+
+export function trackLinkDelay({ slowestLinkMs }: WorkerData, { env }: Event): Result {
+  return { data: { slowestLinkMs: Math.max(slowestLinkMs, env.parameters.linkMs) } };
+}
+
+export function startWarmUp(_: WorkerData, { env }: Event): Result {
+  const afterMicros = microsOfMs(env.parameters.workerStartMs);
+  return { effects: [{ kind: 'startTimer', name: 'start', afterMicros, work: true }] };
+}
+
+export function reportReady(worker: WorkerData, { env }: Event): Result {
+  const effects: readonly Effect[] = [
+    { kind: 'note', fact: { kind: 'workerReady' } },
+    { kind: 'send', to: DISPATCHER, message: { kind: 'ready' } },
+  ];
+  return continueAfter(effects, worker, env);
+}
+
+// ————— jobs —————
+
+export function enqueueJob({ queue }: WorkerData, { message }: EventOf<WorkerSpec, 'job'>): Result {
+  return { data: { queue: queue.pushBack(message.job) } };
+}
+
+export function acceptJob(worker: WorkerData, { message, env }: EventOf<WorkerSpec, 'job'>): Result {
+  const queue = worker.queue.pushBack(message.job);
+  return worker.working === undefined ? startOldestJob({ ...worker, queue }, env) : { data: { queue } };
+}
+
+export function startNextJob(worker: WorkerData, { env }: Event): Result {
+  return startOldestJob(worker, env);
+}
+
+/** The job's duration is fixed now: later changes of parameters don't affect it. */
+function startOldestJob(worker: WorkerData, env: Env): Result {
+  const popped = worker.queue.popFront();
+  if (popped === undefined) return { next: { ...worker, working: undefined } };
+  const [job, queue] = popped;
+  const { processingMs, failAfterMs, brokenWorkers } = env.parameters;
+  const isBroken = brokenWorkers.includes(getWorkerNumber(env.address));
+  const ms = isBroken ? failAfterMs : processingMs * job.size;
+  return {
+    next: { ...worker, queue, working: job, toAsk: [] },
+    effects: [
+      { kind: 'cancelTimer', name: 'ask' },
+      { kind: 'note', fact: { kind: 'workStarted', itemId: job.id, attempt: job.attempt, size: job.size } },
+      { kind: 'startTimer', name: isBroken ? 'fail' : 'finish', afterMicros: microsOfMs(ms), work: true },
+    ],
+  };
+}
+
+/** After the given effects, answers the pending health checks and starts the next job. */
+function continueAfter(effects: readonly Effect[], worker: WorkerData, env: Env): Result {
+  const started = startOldestJob(worker.checks.length === 0 ? worker : { ...worker, checks: [] }, env);
+  return { next: started.next, effects: [...effects, ...worker.checks.map(healthReply), ...(started.effects ?? [])] };
+}
+
+export function completeJob(worker: WorkerData, { env }: Event): Result {
+  const job = worker.working!;
+  const { id: itemId, attempt } = job;
+  const effects: readonly Effect[] = [
+    { kind: 'note', fact: { kind: 'workFinished', itemId, attempt } },
+    { kind: 'send', to: RESULTS, message: { kind: 'result', key: String(toCopyId(itemId, attempt)), itemId, attempt } },
+    ...replyEffects(job, true, env),
+  ];
+  return continueAfter(effects, { ...worker, done: worker.done + 1 }, env);
+}
+
+export function failJob(worker: WorkerData, { env }: Event): Result {
+  const job = worker.working!;
+  const effects: readonly Effect[] = [
+    { kind: 'note', fact: { kind: 'workFailed', itemId: job.id, attempt: job.attempt } },
+    ...replyEffects(job, false, env),
+  ];
+  return continueAfter(effects, worker, env);
+}
+
+/** Answers the client and notifies the dispatcher, which learns the outcome only for a circuit breaker or a learner's rule. */
+function replyEffects({ id: itemId, attempt }: Job, isDone: boolean, { decider, parameters }: Env): readonly Effect[] {
+  const key = String(toCopyId(itemId, attempt));
+  const reportsOutcome = decider?.rule === CHOOSE_WORKER.name || parameters.breakerFailures !== 0;
+  return [
+    { kind: 'send', to: CLIENTS, message: { kind: 'answered', key, itemId, attempt, isDone } },
+    {
+      kind: 'send',
+      to: DISPATCHER,
+      message: reportsOutcome
+        ? { kind: 'finished', key, itemId, attempt, isDone }
+        : { kind: 'finished', key, itemId, attempt },
+    },
+  ];
+}
+
+// ————— health checks —————
+
+function healthReply(check: number): Effect {
+  return { kind: 'send', to: DISPATCHER, message: { kind: 'well', key: String(check), check } };
+}
+
+/** The worker is single-threaded: while it is busy, the reply has to wait. */
+export function handleHealthCheck(worker: WorkerData, { message }: EventOf<WorkerSpec, 'checkHealth'>): Result {
+  return worker.working === undefined
+    ? { effects: [healthReply(message.check)] }
+    : { data: { checks: [...worker.checks, message.check] } };
+}
+
+// ————— work stealing —————
+
+/** The numbers of all other workers, in random order (Fisher–Yates). */
+function shuffleVictims(env: Env): readonly number[] {
+  const own = getWorkerNumber(env.address);
+  const victims = Array.from({ length: env.parameters.workers }, (_, n) => n + 1).filter((n) => n !== own);
+  for (let last = victims.length - 1; last > 0; last--) {
+    const index = Math.floor(env.random('stealing') * (last + 1));
+    [victims[last], victims[index]] = [victims[index]!, victims[last]!];
+  }
+  return victims;
+}
+
+/** Sends a steal request to the first of the victims. If none is left, pauses until the next round. */
+function requestSteal(worker: WorkerData, victims: readonly number[], env: Env): Result {
+  const [victim] = victims;
+  if (victim === undefined)
+    return {
+      data: { toAsk: [] },
+      effects: [
+        { kind: 'cancelTimer', name: 'ask' },
+        { kind: 'startTimer', name: 'rest', afterMicros: microsOfMs(STEAL_INTERVAL_MS) },
+      ],
+    };
+  return {
+    data: { toAsk: victims },
+    effects: [
+      { kind: 'send', to: addressOf('worker', victim), message: { kind: 'mayITake', key: `${worker.done}:${victim}` } },
+      { kind: 'startTimer', name: 'ask', afterMicros: microsOfMs(TIMEOUT_LINK_DELAYS * env.parameters.linkMs) },
+    ],
+  };
+}
+
+export function startStealing(worker: WorkerData, { env }: Event): Result {
+  const canStart = worker.working === undefined && worker.toAsk.length === 0;
+  return canStart && getPolicy(env.parameters.dispatchPolicy).steals
+    ? requestSteal(worker, shuffleVictims(env), env)
+    : {};
+}
+
+export function tryNextVictim(worker: WorkerData, { env }: Event): Result {
+  return worker.working === undefined ? requestSteal(worker, worker.toAsk.slice(1), env) : {};
+}
+
+/** Gives away the older half of the queue, rounded up. The current job is never stolen. */
+export function handleStealRequest(worker: WorkerData, { message, from }: EventOf<WorkerSpec, 'mayITake'>): Result {
+  const jobs: Job[] = [];
+  let { queue } = worker;
+  for (let left = Math.ceil(queue.size / 2); left > 0; left--) {
+    const [job, rest] = queue.popFront()!;
+    jobs.push(job);
+    queue = rest;
+  }
+  return { data: { queue }, effects: [{ kind: 'send', to: from, message: { kind: 'take', key: message.key, jobs } }] };
+}
+
+export function handleStealReply(worker: WorkerData, event: EventOf<WorkerSpec, 'take'>): Result {
+  const { message, from, env } = event;
+  const { key, jobs } = message;
+  // An empty reply that comes after its timeout is ignored: the worker has already asked the next victim.
+  if (jobs.length === 0) return getWorkerNumber(from) === worker.toAsk[0] ? tryNextVictim(worker, event) : {};
+  let { queue } = worker;
+  for (const job of jobs) queue = queue.pushBack(job);
+  const itemIds = jobs.map(({ id, attempt }) => toCopyId(id, attempt));
+  const effects: readonly Effect[] = [
+    ...jobs.map(
+      ({ id, attempt }): Effect => ({ kind: 'note', fact: { kind: 'jobStolen', itemId: id, attempt, from } }),
+    ),
+    { kind: 'send', to: DISPATCHER, message: { kind: 'moved', key, itemIds } },
+  ];
+  return worker.working === undefined
+    ? continueAfter(effects, { ...worker, queue }, env)
+    : { data: { queue }, effects };
+}
+
+// ————— leaving —————
+
+/** The dispatcher stops sending at the same moment, so the last job arrives within one link delay, or two if it is stolen. */
+export function startDraining({ slowestLinkMs }: WorkerData): Result {
+  const afterMicros = microsOfMs(TIMEOUT_LINK_DELAYS * slowestLinkMs);
+  return { effects: [{ kind: 'startTimer', name: 'leave', afterMicros }] };
+}
+
+export function allowShutdown(): Result {
+  return { data: { mayLeave: true } };
+}
+
+export function shutDown(): Result {
+  return { effects: [{ kind: 'leave' }] };
+}

@@ -1,7 +1,7 @@
 import type { StageAction } from './types.ts';
 
 /** An action of every world whose processes must agree over a network. */
-export const messagesLost: StageAction = {
+export const messagesLost = {
   id: 'messages-lost',
   kind: 'parameter',
   label: 'Messages lost',
@@ -9,4 +9,4 @@ export const messagesLost: StageAction = {
   icon: 'lose',
   sentence: 'How likely a message is lost on its way.',
   parameter: 'messageLossProbability',
-};
+} as const satisfies StageAction;

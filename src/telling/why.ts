@@ -139,8 +139,14 @@ function reasonOf(about: Thing, atMicros: Micros, run: Chronicle, reasons: Reaso
 }
 
 /** Why something happened: the world's reason, or else what led there. */
-export const whyEntry = (entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | undefined =>
-  ofEntry(entry, run, reasons) ?? told(entry, run);
+export function whyEntry<W extends WorldTypes>(
+  entry: TraceEntry<W>,
+  run: Chronicle<W>,
+  reasons: Reasons<W>,
+): Reason<W> | undefined;
+export function whyEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | undefined {
+  return ofEntry(entry, run, reasons) ?? told(entry, run);
+}
 
 /** A promise breaks where a message arrives; what its process noted then says more. Else the next cause that has a reason. */
 function ofEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | undefined {

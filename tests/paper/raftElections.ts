@@ -4,6 +4,7 @@ import { defaultsOf } from '../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import { leaderWithin } from '../../src/worlds/replicated-queue/promises/liveness.ts';
 import type { RaftMessage } from '../../src/worlds/replicated-queue/protocol/index.ts';
+import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 
 /**
  * The set-up of Figure 16 of the Raft paper (Ongaro and Ousterhout, ATC 2014; the same in Ongaro's dissertation, 9.3):
@@ -150,5 +151,7 @@ export function leadsInTimeUnderLoss(messageLossProbability: number, seed: numbe
   });
   simulation.runUntil(microsOfMs(untilMs));
   const state = simulation.foldState(leaderWithin.id) as typeof leaderWithin.start;
-  return leaderWithin.verdict(state, { atMicros: simulation.nowMicros, view: simulation.view }).kind !== 'broken';
+  return (
+    leaderWithin.verdict(state, { atMicros: simulation.nowMicros, view: simulation.view as RaftView }).kind !== 'broken'
+  );
 }

@@ -1,8 +1,9 @@
-import type { ProcessView, TraceEntry, WorldView } from '../../src/kernel/types.ts';
+import type { ProcessView, TraceEntry } from '../../src/kernel/types.ts';
 import { clusterWatchers } from '../../src/worlds/replicated-queue/promises/cluster.ts';
 import { NO_HISTORY, type RaftHistory } from '../../src/worlds/replicated-queue/promises/history.ts';
 import { watchRaft } from '../../src/worlds/replicated-queue/promises/watch.ts';
 import type { RaftDisk, RaftMessage, Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
+import type { RaftProcess, RaftTraceEntry, RaftView } from '../../src/worlds/replicated-queue/types.ts';
 import { raftServer } from './raftServer.ts';
 
 /*
@@ -44,7 +45,7 @@ export class RaftWatching {
 
   hears(kind: string, who: string, fields: TraceEntry['data'] = {}): this {
     const entry: TraceEntry = { id: ++this.id, atMicros: this.id, kind, address: who, causeId: 0, data: fields };
-    this.history = watchRaft(this.history, entry, this.view());
+    this.history = watchRaft(this.history, entry as RaftTraceEntry, this.view());
     return this;
   }
 
@@ -56,12 +57,12 @@ export class RaftWatching {
       .sort();
   }
 
-  private view(): WorldView {
+  private view(): RaftView {
     return {
       nowMicros: this.id,
       parameters: { delivery: 'exactlyOnce', ...this.parameters } as never,
       addresses: () => [...this.shown.keys()],
-      process: (asked) => this.shown.get(asked) as ProcessView | undefined,
+      process: (asked) => this.shown.get(asked) as RaftProcess | undefined,
       inFlight: () => [],
       rules: () => [],
     };

@@ -8,6 +8,7 @@ import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stage as replicatedQueueStage } from '../../src/worlds/replicated-queue/stage.ts';
+import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 
 /* Moments off the prepared path in which it is easy to say something false. `tests/laws/claims` looks for others. */
 
@@ -37,7 +38,7 @@ describe('a side of a split network', () => {
     const say = (...servers: number[]) =>
       replicatedQueueStage.sideWords!(
         servers.map((one) => `server-${one}`),
-        { view, fold: () => undefined as never },
+        { view: view as RaftView, fold: () => undefined as never },
       );
     expect(say(1, 2, 3)).toMatchObject({ words: ['2 of 3 are up: can’t decide', 'can’t decide'], isAble: false });
     expect(say(4, 5)).toMatchObject({ words: ['2 of 5: can’t decide', 'can’t decide'], isAble: false });

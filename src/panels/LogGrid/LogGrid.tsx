@@ -9,6 +9,7 @@ import {
   planLogGrid,
 } from '../../worlds/replicated-queue/logGrid.ts';
 import { type Discard, recentDiscards } from '../../worlds/replicated-queue/measures/discards.ts';
+import { getRaftView } from '../../worlds/replicated-queue/view.ts';
 import { useRoom } from '../parts/useRoom.ts';
 import { useFrame, useSession } from '../useSession.ts';
 import { LogLegend } from './Legend.tsx';
@@ -36,7 +37,7 @@ export function LogGrid() {
     atMicros: frame.atMicros,
     forMicros: Math.min(STRUCK_MOST_MICROS, Math.max(STRUCK_LEAST_MICROS, speed * STRUCK_WALL_MICROS)),
   };
-  const plan = planLogGrid(frame.view, struck);
+  const plan = planLogGrid(getRaftView(world, frame.view), struck);
   const isEmpty = plan.lastIndex < plan.firstIndex && !plan.hasSnapshot;
   const why =
     plan.servers.length === 0

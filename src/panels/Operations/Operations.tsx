@@ -18,6 +18,7 @@ import {
   type TimeWindow,
   windowAround,
 } from '../../worlds/replicated-queue/operationBars.ts';
+import { getRaftView } from '../../worlds/replicated-queue/view.ts';
 import { Legend, LegendItem } from '../parts/Legend.tsx';
 import { useJump } from '../parts/useJump.ts';
 import { useRoom } from '../parts/useRoom.ts';
@@ -58,7 +59,7 @@ export function Operations() {
   const viewMicros = frame.atMicros;
   const plotPx = width || WIDTH_GUESSED_PX;
   const window = windowAround(viewMicros, microsOfMs(Number(span)));
-  const timeoutMicros = microsOfMs((frame.view.parameters.clientTimeoutMs as number | undefined) ?? 0);
+  const timeoutMicros = microsOfMs(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
   const lanes = operationLanes(operations, clients, { window, widthPx: plotPx, viewMicros, timeoutMicros });
   const drawn = lanes.flatMap(({ bars }) => bars);
   const judged = judgedAt(frame);

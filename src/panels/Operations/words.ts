@@ -1,6 +1,6 @@
 import type { Micros } from '../../kernel/types.ts';
 import { formatDuration, formatTime } from '../../ui/index.ts';
-import type { OperationSeen } from '../../worlds/replicated-queue/measures/operations.ts';
+import type { OperationEnd, OperationSeen } from '../../worlds/replicated-queue/measures/operations.ts';
 import type { OperationLook } from '../../worlds/replicated-queue/operationBars.ts';
 import { inWords, resultInWords } from '../../worlds/replicated-queue/words.ts';
 
@@ -15,7 +15,7 @@ export const LOOKS: readonly { readonly look: OperationLook; readonly words: str
   { look: 'open', words: 'no answer yet' },
 ];
 
-const UNKNOWN: { readonly [because: string]: string } = {
+const UNKNOWN: Readonly<Record<NonNullable<OperationEnd['because']>, string>> = {
   noAnswer: 'no answer came',
   leadershipLost: 'there was a new leader in the meantime',
   sessionExpired: 'the cluster had forgotten its session',
@@ -34,7 +34,7 @@ export function operationInWords(seen: OperationSeen, look: OperationLook, who: 
   const after = formatDuration(end.atMicros - invokedMicros);
   if (look === 'ok') return `${begin}done after ${after}${resultInWords(end.result)}.`;
   if (look === 'refused') return `${begin}refused after ${after}: it did not happen.`;
-  return `${begin}given up after ${after}: ${UNKNOWN[end.because ?? ''] ?? end.because}. It may have happened.`;
+  return `${begin}given up after ${after}: ${end.because && UNKNOWN[end.because]}. It may have happened.`;
 }
 
 /** As short as a bar: "write x = 4", "read x → 4". */

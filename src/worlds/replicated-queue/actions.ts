@@ -1,37 +1,30 @@
-import type { Address, WorldView } from '../../kernel/types.ts';
+import { getProcesses } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
 import { cutOffInTurn, cutOffRange } from '../../scenarios/cutOffInTurn.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import { pressToSet } from '../../scenarios/pressToSet.ts';
 import type { StageAction } from '../../scenarios/types.ts';
-import type { Client } from './protocol/client.ts';
-import type { Server } from './protocol/index.ts';
 import { resolveRoleOfReplicatedQueue } from './roles.ts';
+import type { RaftView, ReplicatedQueue } from './types.ts';
 
-const leaderOf = (view: WorldView): Address | undefined => resolveRoleOfReplicatedQueue('leader', view, () => 0);
+const leaderOf = (view: RaftView): Address | undefined => resolveRoleOfReplicatedQueue('leader', view, () => 0);
 
-const allOf = (view: WorldView, kind: string) =>
-  view
-    .addresses()
-    .map((address) => view.process(address)!)
-    .filter((process) => process.kind === kind);
-
-const serversOf = (view: WorldView): readonly Address[] => allOf(view, 'server').map(({ address }) => address);
+const serversOf = (view: RaftView): readonly Address[] => getProcesses(view, 'server').map(({ address }) => address);
 
 const KEY = 'x';
 
 /** Higher than any value that a server has or a client wants to write, so that a read shows which write it saw. */
-function nextValue(view: WorldView): number {
-  const written = allOf(view, 'server').map(({ data }) => (data as Server | undefined)?.machine.values.get(KEY) ?? 0);
-  const wanted = allOf(view, 'client').flatMap(({ data }) => {
-    const client = data as Client | undefined;
-    const open = client?.asker.open.map(({ operation }) => operation) ?? [];
+function nextValue(view: RaftView): number {
+  const written = getProcesses(view, 'server').map(({ data }) => data?.machine.values.get(KEY) ?? 0);
+  const wanted = getProcesses(view, 'client').flatMap(({ data }) => {
+    const open = data?.asker.open.map(({ operation }) => operation) ?? [];
     return open.map((operation) => (operation.op === 'write' && operation.key === KEY ? operation.value : 0));
   });
   return Math.max(0, ...written, ...wanted) + 1;
 }
 
 /** What you can do on the stage of the cluster. */
-export const replicatedQueueActions: readonly StageAction[] = [
+export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   {
     id: 'kill-leader',
     kind: 'press',
@@ -65,7 +58,7 @@ export const replicatedQueueActions: readonly StageAction[] = [
     icon: 'write',
     sentence: 'A client writes a new value of x.',
     command(view) {
-      const client = allOf(view, 'client').find(({ status }) => status === 'up')?.address;
+      const client = getProcesses(view, 'client').find(({ status }) => status === 'up')?.address;
       return client === undefined ? undefined : { do: 'write', client, key: KEY, value: nextValue(view) };
     },
   },

@@ -1,77 +1,96 @@
-import type { Address, Json, TraceEntry } from '../../kernel/types.ts';
-import { type Line, line } from '../../telling/commentator.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
+import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
+import { msOf } from '../../telling/story.ts';
 import { capital, listed, span, them } from '../../telling/wording.ts';
 import {
   canDecide,
   leadersOf,
   majorityOf,
+  type Operation,
   reachedBy,
-  type Server,
   serversOf,
   serverUp,
   termAt,
 } from './protocol/index.ts';
 import { IS_COMMITTED } from './protocol/rules.ts';
-import { asked, invocationOf, newerThan, type Operation, operationOf } from './requests.ts';
+import { asked, getKey, getReturnedValue, invocationOf, newerThan, operationOf } from './requests.ts';
+import type { RaftLiveStory, RaftStory, RaftTraceEntry, ReplicatedQueue, RequestTraceEntry } from './types.ts';
 
-const leaderOf = (story: Story): TraceEntry | undefined => story.last('leaderElected');
-const termOf = ({ data }: TraceEntry): number => data.term as number;
-const who = (entries: readonly TraceEntry[]): Address[] => [...new Set(entries.map(({ address }) => address))];
+const line = createLineBuilder<ReplicatedQueue>();
+
+const leaderOf = (story: RaftStory): RaftTraceEntry<'leaderElected'> | undefined => story.last('leaderElected');
+const termOf = ({ data }: { readonly data: { readonly term: number } }): number => data.term;
+const who = (entries: readonly RaftTraceEntry[]): Address[] => [...new Set(entries.map(({ address }) => address))];
 
 /** When a leader's time in office was over, before another entry. */
-const endOf = (elected: TraceEntry, story: Story, beforeId = Number.POSITIVE_INFINITY): TraceEntry | undefined =>
+const endOf = (
+  elected: RaftTraceEntry,
+  story: RaftStory,
+  beforeId = Number.POSITIVE_INFINITY,
+): RaftTraceEntry | undefined =>
   story.last(
     ['crashed', 'steppedDown'],
     ({ address, id }) => address === elected.address && id > elected.id && id < beforeId,
   );
 
 /** Whether it led when it crashed or was paused. */
-const wasLeader = (address: Address, story: Story): boolean => {
+const wasLeader = (address: Address, story: RaftStory): boolean => {
   const stopped = story.last(['crashed', 'paused'], (one) => one.address === address);
   const elected = stopped && story.last('leaderElected', ({ id }) => id < stopped.id);
-  const isSince = (one: TraceEntry) => one.address === address && one.id > elected!.id && one.id < stopped!.id;
+  const isSince = (one: RaftTraceEntry) => one.address === address && one.id > elected!.id && one.id < stopped!.id;
   return elected?.address === address && story.last(['steppedDown', 'restarted'], isSince) === undefined;
 };
 
 /** Those who lead or think so, and are up. */
-const leading = ({ view }: LiveStory): readonly Address[] => leadersOf(view);
+const leading = ({ view }: RaftLiveStory): readonly Address[] => leadersOf(view);
 
-const diskHangs = (address: Address, { view }: LiveStory): boolean =>
-  (view.process(address)?.data as Server | undefined)?.heldWrites !== undefined;
+const diskHangs = (address: Address, { view }: RaftLiveStory): boolean =>
+  getProcess(view, 'server', address)?.data?.heldWrites !== undefined;
 
 /** Whether a server that leads now can be heard by one. */
-const hearsLeader = (address: Address, story: LiveStory): boolean =>
+const hearsLeader = (address: Address, story: RaftLiveStory): boolean =>
   leading(story).some((leader) => leader !== address && story.isConnected(leader, address));
 
-const othersReachedBy = (address: Address, { view }: LiveStory): readonly Address[] =>
+const othersReachedBy = (address: Address, { view }: RaftLiveStory): readonly Address[] =>
   reachedBy(address, view).filter((one) => one !== address);
 
 /** Whether a client reaches a server that can decide anything. */
-const isServed = (client: Address, { view }: LiveStory): boolean =>
+const isServed = (client: Address, { view }: RaftLiveStory): boolean =>
   reachedBy(client, view).some((server) => canDecide(server, view));
 
-const waitMs = (returned: TraceEntry, story: Story): number => {
+const waitMs = (returned: RequestTraceEntry, story: RaftStory): number => {
   const invoked = invocationOf(returned, story);
   return invoked === undefined ? 0 : msOf(returned) - msOf(invoked);
 };
 /** Whether somebody had to ask again, because no answer came. */
-const hasWaited = (returned: TraceEntry, story: Story): boolean =>
-  (returned.data.tries as number) > 1 && waitMs(returned, story) > (story.parameters.clientTimeoutMs as number);
+const hasWaited = (returned: RaftTraceEntry<'operationReturned'>, story: RaftStory): boolean =>
+  returned.data.tries > 1 && waitMs(returned, story) > story.parameters.clientTimeoutMs;
+
+/** The message, with its sender, that made a process note this entry. */
+function getTriggerMessage(
+  entry: RaftTraceEntry,
+  story: RaftStory,
+): RaftTraceEntry<'messageDelivered'>['data'] | undefined {
+  const trigger = story.trigger(entry);
+  return trigger?.kind === 'messageDelivered' ? trigger.data : undefined;
+}
 
 /** What a client's command asks for, from the message that made a leader write it down. */
-const commandOf = (appended: TraceEntry, story: Story): Operation | undefined =>
-  (story.trigger(appended)?.data.message as { operation?: Operation } | undefined)?.operation;
+const commandOf = (appended: RaftTraceEntry, story: RaftStory): Operation | undefined => {
+  const message = getTriggerMessage(appended, story)?.message;
+  return message?.kind === 'request' ? message.operation : undefined;
+};
 
-function gapBefore(entry: TraceEntry, story: Story): number | undefined {
+function gapBefore(entry: RaftTraceEntry, story: RaftStory): number | undefined {
   const before = story.last('leaderElected', ({ id }) => id < entry.id);
   const end = before && endOf(before, story, entry.id);
   return end && msOf(entry) - msOf(end);
 }
 
 /** The last fault or change since watching began. */
-const lastTrouble = (story: Story): TraceEntry | undefined =>
+const lastTrouble = (story: RaftStory): RaftTraceEntry | undefined =>
   story.last(
     ['crashed', 'partitioned', 'healed', 'restarted', 'leaderElected'],
     (entry) => msOf(entry) > (story.scenario.opensAtMs ?? 0),
@@ -130,13 +149,13 @@ export const lines: readonly Line[] = [
       const before = term - 1;
       const claim = (why: Asking) => ({ who: all, term, why, reached, leader: last?.address ?? '' });
       if (story.body(address) !== 'up') return undefined;
-      if (data.isTransfer === true) return claim('asTold');
-      const members = story.last('configurationChanged')?.data.voters as readonly Address[] | undefined;
+      if (data.isTransfer) return claim('asTold');
+      const members = story.last('configurationChanged')?.data.voters;
       if (members?.includes(address) === false) return claim('removed');
       if (all.length > 1) return told === 0 || story.scenario.headline === 'terms' ? claim('together') : undefined;
       if (!canDecide(address, story.view)) return told < 2 ? claim('cutOff') : undefined;
       const since = last === undefined ? 0 : (endOf(last, story)?.id ?? Number.POSITIVE_INFINITY);
-      const isBefore = (one: TraceEntry): boolean =>
+      const isBefore = (one: RaftTraceEntry<'electionStarted'>): boolean =>
         termOf(one) === before && one.data.isPreVote !== true && one.id > since && one.id < id;
       if (told > 0 && story.last('electionStarted', isBefore) !== undefined) return claim('afterNobodyWon');
       if (last === undefined) return claim('firstTimer');
@@ -221,11 +240,12 @@ export const lines: readonly Line[] = [
     figures: ['leaders', 'terms'],
     claim([entry], story) {
       const { address, data } = entry!;
-      const heard = (story.trigger(entry!)?.data.message as { term?: number } | undefined)?.term;
+      const message = getTriggerMessage(entry!, story)?.message;
+      const heard = message !== undefined && 'term' in message ? message.term : undefined;
       const waitsForDisk = story.parameters.duringDiskWrites === 'nothing' && diskHangs(address, story);
       return {
         who: address,
-        because: String(data.because),
+        because: data.because,
         newTerm: Math.max(termOf(entry!) + 1, heard ?? 0),
         waitsForDisk,
       };
@@ -246,22 +266,22 @@ export const lines: readonly Line[] = [
     gatherMs: 150,
     figures: ['reads', 'operations'],
     claim(entries, story) {
-      const { from, to } = entries[0]!.data as { from: number; to: number };
+      const { from, to } = entries[0]!.data;
       const committed = entries.find((entry) => {
-        const index = entry.data.from as number;
+        const index = entry.data.from;
         const before = story.last(
           'committed',
-          ({ data, id }) => id < entry.id && (data.from as number) <= index && (data.to as number) >= index,
+          ({ data, id }) => id < entry.id && data.from <= index && data.to >= index,
         );
         return before && story.last('leaderElected', ({ id }) => id > before.id && id < entry.id);
       });
       if (committed !== undefined)
-        return { who: [committed.address], from: committed.data.from as number, to, isCommitted: true, command: null };
-      const term = termOf(leaderOf(story) ?? entries[0]!);
+        return { who: [committed.address], from: committed.data.from, to, isCommitted: true, command: null };
+      const term = leaderOf(story)?.data.term ?? 0;
       const commands = story
         .all('entryAppended', ({ data }) => {
-          const index = data.index as number;
-          return data.what === 'command' && index >= from && index <= to && (data.term as number) < term;
+          const index = data.index;
+          return data.what === 'command' && index >= from && index <= to && data.term < term;
         })
         .map((one) => commandOf(one, story));
       const [command] = commands;
@@ -289,8 +309,8 @@ export const lines: readonly Line[] = [
       const { address, data } = entry!;
       if (story.body(address) !== 'up' || canDecide(address, story.view)) return undefined;
       const command = commandOf(entry!, story);
-      const what = command === undefined ? `entry ${String(data.index)}` : asked(command);
-      return { who: address, index: data.index as number, what, near: othersReachedBy(address, story) };
+      const what = command === undefined ? `entry ${data.index}` : asked(command);
+      return { who: address, index: data.index, what, near: othersReachedBy(address, story) };
     },
     say: ({ who, what, near }, name) =>
       `${capital(name(who))} writes down ${what}. ${near.length === 0 ? 'Nobody else' : `Only ${them(near, name)}`} can copy it: no majority.`,
@@ -307,7 +327,7 @@ export const lines: readonly Line[] = [
         : 0,
     claim(entries, story) {
       const { address, data } = entries.at(-1)!;
-      const index = data.to as number;
+      const index = data.to;
       if (story.scenario.rule?.name === IS_COMMITTED.name) return { index, isByRule: true };
       const leader = serverUp(address, story.view);
       const holders = serversOf(story.view).filter((one) => {
@@ -336,7 +356,7 @@ export const lines: readonly Line[] = [
         ['operationReturned', 'operationUnknown'],
         (one) => one.address === address && one.data.number === data.number,
       );
-      return isOver ? undefined : { who: address, number: data.number as number };
+      return isOver ? undefined : { who: address, number: data.number };
     },
     say: ({ who }, name) => `${capital(name(who))} gets no answer, and asks again.`,
   }),
@@ -375,13 +395,13 @@ export const lines: readonly Line[] = [
         : 0,
     claim(entries, story) {
       const entry = entries.at(-1)!;
-      const value = (entry.data.result as { value?: Json } | undefined)?.value ?? 'nothing';
+      const value = getReturnedValue(entry) ?? 'nothing';
       const newer = newerThan(entry, story);
-      const key = String(operationOf(entry, story)?.key);
+      const key = getKey(operationOf(entry, story));
       return { who: entry.address, key, value, ...(newer !== undefined && { newer }) };
     },
     say: ({ who, key, value, newer }, name) =>
-      `${capital(name(who))} reads ${key} = ${String(value)}.${newer === undefined ? '' : ` But ${key} = ${String(newer)} is already confirmed.`}`,
+      `${capital(name(who))} reads ${key} = ${value}.${newer === undefined ? '' : ` But ${key} = ${newer} is already confirmed.`}`,
   }),
   // A write that succeeds is news after something had broken, and where its time is what one watches.
   line({
@@ -426,7 +446,7 @@ export const lines: readonly Line[] = [
     figures: ['available', 'jobs'],
     weight(entry, story) {
       const op = operationOf(entry, story)?.op ?? 'register';
-      const isWork = !['register', 'read', 'receive', 'write'].includes(op);
+      const isWork = op !== 'register' && op !== 'read' && op !== 'receive' && op !== 'write';
       return hasWaited(entry, story) && entry.data.status === 'ok' && isWork ? 3 : 0;
     },
     claim: ([entry], story) => ({ who: entry!.address, afterMs: waitMs(entry!, story) }),
@@ -439,7 +459,7 @@ export const lines: readonly Line[] = [
     figures: ['reads'],
     weight: ({ data }) => (data.status === 'ok' ? 0 : 4),
     claim([entry], story) {
-      const from = story.trigger(entry!)?.data.from as Address | undefined;
+      const from = getTriggerMessage(entry!, story)?.from;
       const isRead = operationOf(entry!, story)?.op === 'read';
       const isByLease = isRead && story.parameters.readMode === 'lease';
       return { who: entry!.address, isByLease, ...(from !== undefined && { from }) };
@@ -470,7 +490,7 @@ export const lines: readonly Line[] = [
     id: 'transfer',
     hears: ['transferStarted'],
     weight: () => 5,
-    claim: ([entry]) => ({ from: entry!.address, to: entry!.data.to as Address }),
+    claim: ([entry]) => ({ from: entry!.address, to: entry!.data.to }),
     say: ({ from, to }, name) => `${capital(name(from))} hands over to ${name(to)}.`,
   }),
   line({
@@ -489,7 +509,7 @@ export const lines: readonly Line[] = [
     id: 'snapshot',
     hears: ['snapshotInstalled'],
     weight: () => 4,
-    claim: ([entry]) => ({ who: entry!.address, from: entry!.data.from as Address }),
+    claim: ([entry]) => ({ who: entry!.address, from: entry!.data.from }),
     say: ({ who, from }, name) => `${capital(name(who))} missed too much. It gets the whole state from ${name(from)}.`,
   }),
   line({
@@ -500,7 +520,7 @@ export const lines: readonly Line[] = [
     gatherMs: 300,
     claim(entries) {
       const { lastIndex, deletedTo = lastIndex } = entries.at(-1)!.data;
-      return { who: who(entries), lastIndex: lastIndex as number, deletedTo: deletedTo as number };
+      return { who: who(entries), lastIndex, deletedTo };
     },
     say({ who, deletedTo }, name) {
       const [one, s] = who.length === 1 ? [capital(name(who[0])), 's'] : ['The servers', ''];
@@ -515,11 +535,7 @@ export const lines: readonly Line[] = [
     gatherMs: 300,
     weight: ({ address }, story) => (leaderOf(story)?.address === address ? 4 : 0),
     claim(entries) {
-      const { voters, learners, outgoing } = entries.at(-1)!.data as {
-        voters: Address[];
-        learners: Address[];
-        outgoing?: Address[];
-      };
+      const { voters, learners, outgoing } = entries.at(-1)!.data;
       return { voters, learners, ...(outgoing !== undefined && { outgoing }) };
     },
     say({ voters, learners, outgoing }, name) {
@@ -538,7 +554,7 @@ export const lines: readonly Line[] = [
     figures: ['jobs'],
     weight: ({ data }, story) =>
       story.all('workSucceeded', (one) => one.data.jobId === data.jobId).length === 1 ? 4 : 0,
-    claim: ([entry]) => ({ who: entry!.address, job: entry!.data.jobId as number }),
+    claim: ([entry]) => ({ who: entry!.address, job: entry!.data.jobId }),
     say: ({ who, job }, name) => `${capital(name(who))} starts on job ${job}, although it was done before.`,
   }),
 ];

@@ -1,8 +1,9 @@
 import type { CastDescription } from '../../scenarios/types.ts';
 import { client, raftWorker, server } from './protocol/index.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 /** Clients and workers, and the servers between them. Spare servers are up and belong to no cluster until added. */
-export const cast: readonly CastDescription[] = [
+export const cast: readonly CastDescription<ReplicatedQueue>[] = [
   { kind: 'client', label: 'client', countParameter: 'clients', process: client },
   {
     kind: 'server',

@@ -1,5 +1,6 @@
 import { parseAddress } from '../../kernel/addresses.ts';
-import type { Address, Parameters } from '../../kernel/types.ts';
+import type { Address } from '../../kernel/types.ts';
+import type { Params } from './parameters.ts';
 
 type Continent = 'europe' | 'america' | 'asia';
 
@@ -22,9 +23,9 @@ export function continentOf(address: Address): Continent {
 }
 
 /** The shortest time that a message takes from one process to the other, in milliseconds. */
-export function distanceMs(from: Address, to: Address, parameters: Parameters): number {
+export function distanceMs(from: Address, to: Address, parameters: Params): number {
   const here = continentOf(from);
   const there = continentOf(to);
-  if (parameters.geography !== 'threeContinents' || here === there) return parameters.linkMs as number;
+  if (parameters.geography !== 'threeContinents' || here === there) return parameters.linkMs;
   return APART_MS[here < there ? `${here} ${there}` : `${there} ${here}`]!;
 }

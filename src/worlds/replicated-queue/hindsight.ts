@@ -1,11 +1,12 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import { ruleParameters } from './parameters.ts';
 import { isFollowed, leadersOf } from './protocol/index.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 const rules = ruleParameters.map(({ name }) => name);
 
 /** What could have saved a run of the replicated queue. */
-export const hindsight: Hindsight = {
+export const hindsight: Hindsight<ReplicatedQueue> = {
   rules,
   choices: [
     ...rules.map((setting) => ({ setting })),
@@ -33,5 +34,5 @@ export const hindsight: Hindsight = {
   prices: ['operationLatencyMeanMs', 'leaderlessMs'],
   breakCounts: { eachJobTakesEffectOnce: 'jobsDoneTwice' },
   exposed: ['server', 'worker'],
-  waitMs: ({ electionTimeoutMaxMs }) => electionTimeoutMaxMs as number,
+  waitMs: ({ electionTimeoutMaxMs }) => electionTimeoutMaxMs,
 };

@@ -1,17 +1,19 @@
 import { microsOfMs } from '../../kernel/time.ts';
-import type { Address, KernelWorld, LinkConditions, Parameters } from '../../kernel/types.ts';
+import type { Address, KernelWorld, LinkConditions } from '../../kernel/types.ts';
 import { membersUnder } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
 import { distanceMs } from './geography.ts';
+import type { Params } from './parameters.ts';
 import { replicatedQueueParameters } from './parameters.ts';
 import { performInReplicatedQueue } from './perform.ts';
 import { resolveRoleOfReplicatedQueue } from './roles.ts';
 import { startDisksOfReplicatedQueue } from './start.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 const hearers = new Map(replicatedQueueParameters.map(({ name, hearers: told }) => [name, told ?? []]));
 
 /** What the kernel needs to know of the replicated-queue world. */
-export const replicatedQueueKernelWorld: KernelWorld = {
+export const replicatedQueueKernelWorld: KernelWorld<ReplicatedQueue> = {
   id: 'replicated-queue',
   cast: membersUnder(cast),
   link,
@@ -22,22 +24,22 @@ export const replicatedQueueKernelWorld: KernelWorld = {
   perform: performInReplicatedQueue,
 };
 
-function link(from: Address, to: Address, parameters: Parameters): LinkConditions {
+function link(from: Address, to: Address, parameters: Params): LinkConditions {
   const minMicros = microsOfMs(distanceMs(from, to, parameters));
-  const jitterMicros = microsOfMs(parameters.linkJitterMs as number);
+  const jitterMicros = microsOfMs(parameters.linkJitterMs);
   return {
     latency:
       jitterMicros === 0
         ? { kind: 'constant', micros: minMicros }
         : { kind: 'uniform', minMicros, maxMicros: minMicros + jitterMicros },
-    lossProbability: parameters.messageLossProbability as number,
-    duplicationProbability: parameters.messageDuplicationProbability as number,
+    lossProbability: parameters.messageLossProbability,
+    duplicationProbability: parameters.messageDuplicationProbability,
   };
 }
 
 /** Only the servers' disks take time. Clients and workers write at once, because this world is not about their disks. */
-function diskSyncMicros(address: Address, parameters: Parameters, random: () => number): number {
+function diskSyncMicros(address: Address, parameters: Params, random: () => number): number {
   if (!address.startsWith('server')) return 0;
-  const jitterMs = parameters.diskSyncJitterMs as number;
-  return microsOfMs((parameters.diskSyncMs as number) + (jitterMs === 0 ? 0 : random() * jitterMs));
+  const jitterMs = parameters.diskSyncJitterMs;
+  return microsOfMs(parameters.diskSyncMs + (jitterMs === 0 ? 0 : random() * jitterMs));
 }

@@ -1,14 +1,14 @@
 import { initialOf, shortName } from '../../jobs/lanes.ts';
 import { hueOfTerm } from '../../stage/parts/hue.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
-import type { Server } from './protocol/index.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 /** What stands on the lanes, where all messages are drawn. */
-export const lanes: LaneDescription = {
+export const lanes: LaneDescription<ReplicatedQueue> = {
   shortName: (address) => initialOf('server', address) ?? shortName(address),
   standing({ kind, state, data }) {
     if (kind !== 'server') return undefined;
-    const term = (data as Server).disk.currentTerm;
+    const term = data!.disk.currentTerm;
     if (state === 'leader') return { says: [`leads term ${term}`, `term ${term}`], hue: hueOfTerm(term) };
     if (state === 'preCandidate') return { says: ['asks “could I win?”', '“could I win?”'], tone: 'suspect' };
     if (state !== 'candidate') return undefined;

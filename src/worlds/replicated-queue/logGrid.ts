@@ -1,4 +1,5 @@
-import type { Address, Micros, ProcessStatus, ProcessView, WorldView } from '../../kernel/types.ts';
+import { getProcesses } from '../../kernel/processLookup.ts';
+import type { Address, Micros, ProcessStatus } from '../../kernel/types.ts';
 import type { Discard } from './measures/discards.ts';
 import {
   contentInWords,
@@ -12,6 +13,7 @@ import {
   type Term,
   termAt,
 } from './protocol/index.ts';
+import type { RaftProcess, RaftView } from './types.ts';
 
 /**
  * How far an entry has come on one server, as that server knows it. `kept`: it stands on the disk of a server that is
@@ -79,21 +81,21 @@ export type Columns = { readonly from: LogIndex; readonly to: LogIndex };
 
 export type Struck = { readonly discards: readonly Discard[]; readonly atMicros: Micros; readonly forMicros: Micros };
 
-type Sighted = {
-  readonly process: ProcessView;
+type ServerView = {
+  readonly process: RaftProcess<'server'>;
   readonly server: Server | undefined;
   readonly durable: RaftDisk | undefined;
 };
 
 /** The part of an answer that does not depend on which columns are drawn. */
-export type LogPlan = Omit<LogGrid, 'rows'> & { readonly hasSnapshot: boolean; readonly servers: readonly Sighted[] };
+export type LogPlan = Omit<LogGrid, 'rows'> & {
+  readonly hasSnapshot: boolean;
+  readonly servers: readonly ServerView[];
+};
 
 /** Which columns there are: from the first entry that any server still holds to the last that any server has. */
-export function planLogGrid(view: WorldView, { discards, atMicros, forMicros }: Struck): LogPlan {
-  const servers = view.addresses().flatMap((address) => {
-    const process = view.process(address);
-    return process?.kind === 'server' ? [sighted(process)] : [];
-  });
+export function planLogGrid(view: RaftView | undefined, { discards, atMicros, forMicros }: Struck): LogPlan {
+  const servers = view === undefined ? [] : getProcesses(view, 'server').map(toServerView);
   const logs = servers.flatMap((one) => shownLog(one) ?? []);
   const gone = discards.filter((one) => isFresh(one, atMicros, forMicros)).map(({ to }) => to);
   const firstIndex = logs.length === 0 ? 1 : Math.min(...logs.map(({ snapshotIndex }) => snapshotIndex)) + 1;
@@ -134,17 +136,16 @@ export function logGrid(plan: LogPlan, columns: Columns, struck: Struck): LogGri
   return { firstIndex, lastIndex, leader, rows };
 }
 
-/** Of a server that is down, memory is gone (it has no data) and what its disk keeps is shown. */
-function sighted(process: ProcessView): Sighted {
-  const server = process.data as Server | undefined;
-  return { process, server, durable: process.disk as RaftDisk | undefined };
+/** A crashed server has no data, so the grid shows its disk. */
+function toServerView(process: RaftProcess<'server'>): ServerView {
+  return { process, server: process.data, durable: process.disk };
 }
 
-function shownLog({ server, durable }: Sighted): Log | undefined {
+function shownLog({ server, durable }: ServerView): Log | undefined {
   return (server?.disk ?? durable)?.log;
 }
 
-function leaderOf(servers: readonly Sighted[]): Address | undefined {
+function leaderOf(servers: readonly ServerView[]): Address | undefined {
   let leader: Address | undefined;
   let highest = -1;
   for (const { process, server } of servers) {
@@ -161,7 +162,7 @@ function marksOf(progress: FollowerMarks | undefined): FollowerMarks | undefined
   return { nextIndex, matchIndex, mode };
 }
 
-function cellsOf(log: Log, { server, durable }: Sighted, { from, to }: Columns): readonly LogCell[] {
+function cellsOf(log: Log, { server, durable }: ServerView, { from, to }: Columns): readonly LogCell[] {
   const first = Math.max(from, log.snapshotIndex + 1);
   return entriesFrom(log, first, Math.max(0, to - first + 1)).map((entry) => ({
     index: entry.index,

@@ -1,4 +1,5 @@
 import type { MayBreak } from '../../scenarios/mayBreak.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 /** If the others don't hear from a leader in time, they replace it, again and again (Raft paper, 5.6: broadcast time ≪ election timeout). */
 const TOO_TIGHT = ['leaderWithin', 'leaderUndisturbed'];
@@ -16,7 +17,7 @@ const TWO_TRUTHS = [
 ];
 
 /** The promises that a parameter of this world can break. All others hold at any value. */
-export const MAY_BREAK: MayBreak = {
+export const MAY_BREAK: MayBreak<ReplicatedQueue> = {
   // A lease lasts as long as the timeout that holds now. The votes may have been given under a shorter one.
   electionTimeoutMinMs: [...TOO_TIGHT, 'linearizable'],
   electionTimeoutMaxMs: TOO_TIGHT,

@@ -1,9 +1,8 @@
-import type { RaftMessage } from './protocol/index.ts';
-import { inWords, type OperationInWords, resultInWords } from './words.ts';
+import type { ClientReply, RaftMessage } from './protocol/index.ts';
+import { inWords, resultInWords } from './words.ts';
 
 /** A message of a cluster in a few words: "Entries 4 to 6, in term 3". */
-export function titleOfRaftMessage(given: unknown): string {
-  const message = given as RaftMessage;
+export function titleOfRaftMessage(message: RaftMessage): string {
   switch (message.kind) {
     case 'preVote':
       return `Would you vote for me in term ${message.term}?`;
@@ -33,17 +32,15 @@ export function titleOfRaftMessage(given: unknown): string {
     case 'timeoutNow':
       return `Take over from term ${message.term}`;
     case 'request':
-      return `Request ${message.number}: ${inWords(message.operation as OperationInWords)}`;
+      return `Request ${message.number}: ${inWords(message.operation)}`;
     case 'reply':
-      return `Reply to request ${message.number}: ${REPLIES[message.status] ?? message.status}${
+      return `Reply to request ${message.number}: ${REPLIES[message.status]}${
         message.status === 'ok' ? resultInWords(message.result) : ''
       }`;
-    default:
-      return 'A message';
   }
 }
 
-const REPLIES: { readonly [status: string]: string } = {
+const REPLIES: Readonly<Record<ClientReply['status'], string>> = {
   ok: 'done',
   refused: 'I am not the leader',
   unknown: 'I am no longer the leader, and the outcome is unknown',

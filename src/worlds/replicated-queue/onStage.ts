@@ -15,9 +15,10 @@ import { replicatedQueueParameters } from './parameters.ts';
 import { randomFaultsOfReplicatedQueue } from './randomFaults.ts';
 import { replicatedQueueRoles } from './roles.ts';
 import { checkStartOfReplicatedQueue } from './start.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 /** What runs and is drawn: the page has it before the library, which brings what is promised and told (`index.ts`). */
-export const onStage: WorldOnStage = {
+export const onStage: WorldOnStage<ReplicatedQueue> = {
   id: 'replicated-queue',
   title: 'Replicated queue (Raft)',
   teaches: 'Leader election, replicated logs, majorities, exactly-once, consistent reads, partitions.',

@@ -1,30 +1,31 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import { draw } from '../../kernel/random.ts';
-import type { Json, Parameters } from '../../kernel/types.ts';
+import type { CommandOf } from '../../kernel/types.ts';
 import { faultTimes } from '../../scenarios/faultTimes.ts';
-import type { ScenarioEntry } from '../../scenarios/types.ts';
+import type { Params } from './parameters.ts';
+import type { RaftScriptEntry, ReplicatedQueue } from './types.ts';
 
 /**
  * Random faults, as a script (after Jepsen's nemeses: kill, pause, clock, partition, one-way link failure, slow disk,
  * membership). The seed and two parameters decide what happens when, so it is part of the run like any other script:
  * `faultIntervalMs` (mean time between faults; 0: none) and `faultsUntilMs` (from then on everything works again).
  */
-export function randomFaultsOfReplicatedQueue(parameters: Parameters, seed: number): readonly ScenarioEntry[] {
-  const meanMs = parameters.faultIntervalMs as number;
-  const untilMs = parameters.faultsUntilMs as number;
+export function randomFaultsOfReplicatedQueue(parameters: Params, seed: number): readonly RaftScriptEntry[] {
+  const meanMs = parameters.faultIntervalMs;
+  const untilMs = parameters.faultsUntilMs;
   if (meanMs === 0) return [];
   let counter = 0;
   const chance = (): number => draw(seed, 'unrest', counter++);
-  const servers = (parameters.servers as number) + (parameters.spareServers as number);
+  const servers = parameters.servers + parameters.spareServers;
   const anyServer = (): string => addressOf('server', 1 + Math.floor(chance() * servers));
   const victim = (): string => (chance() < 0.4 ? 'leader' : anyServer());
-  const entries: ScenarioEntry[] = [];
-  const add = (atMs: number, entry: { readonly do: string; readonly [field: string]: Json | undefined }): void => {
+  const entries: RaftScriptEntry[] = [];
+  const add = (atMs: number, entry: CommandOf<ReplicatedQueue>): void => {
     if (atMs < untilMs) entries.push({ ...entry, atMs });
   };
   let jobs = 0;
   for (const atMs of faultTimes(meanMs, FIRST_FAULT_MS, untilMs, chance)) {
-    const lastsMs = Math.round(SHORTEST_MS + chance() * (LONGEST_MS - SHORTEST_MS));
+    const lastsMs = Math.round(MIN_FAULT_MS + chance() * (MAX_FAULT_MS - MIN_FAULT_MS));
     const id = `unrest-${entries.length}`;
     const kind = chance();
     if (kind < 0.22) {
@@ -36,8 +37,13 @@ export function randomFaultsOfReplicatedQueue(parameters: Parameters, seed: numb
     else if (kind < 0.38) add(atMs, { do: 'restart', target: anyServer() });
     else if (kind < 0.46) add(atMs, { do: 'pause', target: victim(), forMs: lastsMs });
     else if (kind < 0.54) {
-      const ratePpm = Math.round(SLOWEST_PPM + chance() * (FASTEST_PPM - SLOWEST_PPM));
-      add(atMs, { do: 'skew', target: victim(), ratePpm, offsetMs: Math.round((chance() - 0.5) * OFFSET_MOST_MS) });
+      const ratePpm = Math.round(MIN_CLOCK_RATE_PPM + chance() * (MAX_CLOCK_RATE_PPM - MIN_CLOCK_RATE_PPM));
+      add(atMs, {
+        do: 'skew',
+        target: victim(),
+        ratePpm,
+        offsetMs: Math.round((chance() - 0.5) * MAX_CLOCK_OFFSET_MS),
+      });
     } else if (kind < 0.66) {
       const alone = chance() < 0.4;
       const side = alone ? [victim()] : [...new Set([anyServer(), anyServer(), 'client-1'])];
@@ -51,28 +57,28 @@ export function randomFaultsOfReplicatedQueue(parameters: Parameters, seed: numb
       add(atMs, { do: 'cut', from, to, bothWays });
       add(atMs + lastsMs, { do: 'mend', from, to, bothWays });
     } else if (kind < 0.84) {
-      add(atMs, { do: 'slow', target: victim(), factor: 1 + Math.round(chance() * SLOW_MOST), forMs: lastsMs });
+      add(atMs, { do: 'slow', target: victim(), factor: 1 + Math.round(chance() * MAX_SLOWDOWN), forMs: lastsMs });
     } else if (kind < 0.89) add(atMs, { do: 'transfer', target: anyServer() });
     else if (kind < 0.95) add(atMs, { do: chance() < 0.5 ? 'addServer' : 'removeServer', target: anyServer() });
     else if (kind < 0.98) add(atMs, { do: 'elect', target: anyServer() });
     else add(atMs, { do: 'submit', item: FIRST_JOB + jobs++ });
   }
-  return [...sorted(entries), ...quiet(servers, untilMs)];
+  return [...sorted(entries), ...endAllFaults(servers, untilMs)];
 }
 
 const FIRST_FAULT_MS = 300;
-/** Far away from the numbers of the workload's jobs, and from those of jobs that a person submits. */
+/** Far away from the numbers of the workload's jobs, and from those of jobs that a user submits. */
 const FIRST_JOB = 7_001;
-const SHORTEST_MS = 20;
-const LONGEST_MS = 900;
+const MIN_FAULT_MS = 20;
+const MAX_FAULT_MS = 900;
 /** Clocks between 0.7 and 1.3 times as fast as they should be. */
-const SLOWEST_PPM = 700_000;
-const FASTEST_PPM = 1_300_000;
-const OFFSET_MOST_MS = 2_000;
-const SLOW_MOST = 20;
+const MIN_CLOCK_RATE_PPM = 700_000;
+const MAX_CLOCK_RATE_PPM = 1_300_000;
+const MAX_CLOCK_OFFSET_MS = 2_000;
+const MAX_SLOWDOWN = 20;
 
 /** Entries at the same time keep their order. */
-function sorted(entries: readonly ScenarioEntry[]): readonly ScenarioEntry[] {
+function sorted(entries: readonly RaftScriptEntry[]): readonly RaftScriptEntry[] {
   return entries
     .map((entry, k) => ({ entry, k }))
     .sort((a, b) => a.entry.atMs - b.entry.atMs || a.k - b.k)
@@ -80,8 +86,8 @@ function sorted(entries: readonly ScenarioEntry[]): readonly ScenarioEntry[] {
 }
 
 /** Ends every fault: partitions, broken links, crashes, pauses, wrong clocks. */
-function quiet(servers: number, atMs: number): readonly ScenarioEntry[] {
-  const entries: ScenarioEntry[] = [{ atMs, do: 'heal' }];
+function endAllFaults(servers: number, atMs: number): readonly RaftScriptEntry[] {
+  const entries: RaftScriptEntry[] = [{ atMs, do: 'heal' }];
   for (let n = 1; n <= servers; n++) {
     const target = addressOf('server', n);
     entries.push({ atMs, do: 'resume', target }, { atMs, do: 'restart', target });

@@ -6,14 +6,25 @@ import { committed, entriesDiscarded, messageDropped, messageSent, voteGranted }
 import { promise } from './reasons/promises.ts';
 import { ofAsker, operationRetried, operationReturned, operationUnknown } from './reasons/requests.ts';
 import { ofServer } from './reasons/servers.ts';
+import type { ReplicatedQueue } from './types.ts';
 
 /** What a Raft cluster can explain. */
-export const reasons: Reasons = {
+export const reasons: Reasons<ReplicatedQueue> = {
   entry: {
-    ...{ electionStarted, voteGranted, leaderElected, steppedDown },
-    ...{ committed, entriesDiscarded, messageSent, messageDropped },
-    ...{ operationRetried, operationReturned, operationUnknown },
-    ...{ workStarted, workSucceeded, workFailed },
+    electionStarted,
+    voteGranted,
+    leaderElected,
+    steppedDown,
+    committed,
+    entriesDiscarded,
+    messageSent,
+    messageDropped,
+    operationRetried,
+    operationReturned,
+    operationUnknown,
+    workStarted,
+    workSucceeded,
+    workFailed,
   },
   job(jobId, run) {
     const entry = lastOf(jobId, run);

@@ -1,34 +1,46 @@
-import type { Json, TraceEntry } from '../../kernel/types.ts';
-import type { Story } from '../../telling/story.ts';
-import { inWords, type OperationInWords } from './words.ts';
-
-export type Operation = OperationInWords & { readonly value?: Json };
+import type { Operation } from './protocol/index.ts';
+import type { RaftStory, RaftTraceEntry, RequestTraceEntry } from './types.ts';
+import { inWords } from './words.ts';
 
 /** What a request is about, in short: "x = 1", "job 3". */
 export const asked = (operation: Operation): string => {
-  if (operation.op === 'write' || operation.op === 'compareAndSet')
-    return `${operation.key} = ${String(operation.value)}`;
-  return operation.op === 'submit' ? `job ${String(operation.jobId)}` : inWords(operation);
+  if (operation.op === 'write' || operation.op === 'compareAndSet') return `${operation.key} = ${operation.value}`;
+  return operation.op === 'submit' ? `job ${operation.jobId}` : inWords(operation);
 };
 
-export const invocationOf = (entry: TraceEntry, story: Story): TraceEntry | undefined =>
+export const invocationOf = (
+  entry: RequestTraceEntry,
+  story: RaftStory,
+): RaftTraceEntry<'operationInvoked'> | undefined =>
   story.last('operationInvoked', ({ address, data }) => address === entry.address && data.number === entry.data.number);
-export const operationOf = (entry: TraceEntry, story: Story): Operation | undefined =>
-  invocationOf(entry, story)?.data.operation as Operation | undefined;
+export const operationOf = (entry: RequestTraceEntry, story: RaftStory): Operation | undefined =>
+  invocationOf(entry, story)?.data.operation;
+
+export const getKey = (operation: Operation | undefined): string | undefined =>
+  operation !== undefined && 'key' in operation ? operation.key : undefined;
+
+export const getWrittenValue = (operation: Operation | undefined): number | undefined =>
+  operation !== undefined && 'value' in operation ? operation.value : undefined;
+
+/** Null if the key has no value; undefined if the answer is not about a key. */
+export const getReturnedValue = ({
+  data: { result },
+}: RaftTraceEntry<'operationReturned'>): number | null | undefined =>
+  result !== undefined && 'value' in result ? result.value : undefined;
 
 /** The value that a finished write had set before this read was asked for, if the read does not show it. */
-export function newerThan(entry: TraceEntry, story: Story): Json | undefined {
-  const key = operationOf(entry, story)?.key;
-  const value = (entry.data.result as { value?: Json } | undefined)?.value;
-  const began = (one: TraceEntry) => invocationOf(one, story)?.id ?? 0;
+export function newerThan(entry: RaftTraceEntry<'operationReturned'>, story: RaftStory): number | undefined {
+  const key = getKey(operationOf(entry, story));
+  const value = getReturnedValue(entry);
+  const began = (one: RequestTraceEntry) => invocationOf(one, story)?.id ?? 0;
   const writes = story.all('operationReturned', (one) => {
     const operation = operationOf(one, story);
     return one.data.status === 'ok' && operation?.op === 'write' && operation.key === key;
   });
   const newest = writes.findLast(({ id }) => id < began(entry));
-  const read = writes.find((one) => operationOf(one, story)?.value === value);
+  const read = writes.find((one) => getWrittenValue(operationOf(one, story)) === value);
   if (newest === undefined || newest === read) return undefined;
   // Writes at the same time may stand in either order: only what was over before the newer one began is older for certain.
   const isOlder = read === undefined ? value === undefined || value === null : read.id < began(newest);
-  return isOlder ? operationOf(newest, story)?.value : undefined;
+  return isOlder ? getWrittenValue(operationOf(newest, story)) : undefined;
 }

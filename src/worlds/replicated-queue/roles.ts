@@ -1,5 +1,5 @@
-import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
-import type { Server } from './protocol/index.ts';
+import type { Address } from '../../kernel/types.ts';
+import type { RaftProcess, RaftView } from './types.ts';
 
 /** The roles of the replicated queue. */
 export const replicatedQueueRoles = [
@@ -18,7 +18,7 @@ export const replicatedQueueRoles = [
 const ANY = 'any-';
 
 /** The address that a role means now. If several fit equally well, the first in natural order. */
-export function resolveRoleOfReplicatedQueue(role: string, view: WorldView, random: () => number): Address | undefined {
+export function resolveRoleOfReplicatedQueue(role: string, view: RaftView, random: () => number): Address | undefined {
   const up = view
     .addresses()
     .map((address) => view.process(address)!)
@@ -44,16 +44,17 @@ export function resolveRoleOfReplicatedQueue(role: string, view: WorldView, rand
   }
 }
 
-function anyOf(candidates: readonly ProcessView[], random: () => number): Address | undefined {
+function anyOf(candidates: readonly RaftProcess[], random: () => number): Address | undefined {
   return candidates.length === 0 ? undefined : candidates[Math.floor(random() * candidates.length)]!.address;
 }
 
-const serverOf = (process: ProcessView): Server | undefined => process.data as Server | undefined;
-const termOf = (process: ProcessView): number => serverOf(process)?.disk.currentTerm ?? 0;
+type ServerProcess = RaftProcess<'server'>;
+
+const termOf = ({ data }: ServerProcess): number => data?.disk.currentTerm ?? 0;
 
 /** Of all servers that believe they lead, the one in the highest term. */
-export function leaderOf(up: readonly ProcessView[]): ProcessView | undefined {
-  let leader: ProcessView | undefined;
+export function leaderOf(up: readonly RaftProcess[]): ServerProcess | undefined {
+  let leader: ServerProcess | undefined;
   for (const process of up) {
     if (process.kind !== 'server' || process.state !== 'leader') continue;
     if (leader === undefined || termOf(process) > termOf(leader)) leader = process;
@@ -61,19 +62,19 @@ export function leaderOf(up: readonly ProcessView[]): ProcessView | undefined {
   return leader;
 }
 
-function oldLeaderOf(up: readonly ProcessView[]): ProcessView | undefined {
+function oldLeaderOf(up: readonly RaftProcess[]): ServerProcess | undefined {
   const leader = leaderOf(up);
-  let old: ProcessView | undefined;
+  let old: ServerProcess | undefined;
   for (const process of up) {
-    if (process.kind !== 'server' || process === leader || (serverOf(process)?.lastLedTerm ?? 0) === 0) continue;
+    if (process.kind !== 'server' || process === leader || (process.data?.lastLedTerm ?? 0) === 0) continue;
     if (old === undefined || isOlderLeader(process, old)) old = process;
   }
   return old;
 }
 
 /** A server that still leads comes before one that used to lead. Then the later term comes first. */
-function isOlderLeader(process: ProcessView, other: ProcessView): boolean {
+function isOlderLeader(process: ServerProcess, other: ServerProcess): boolean {
   const leads = process.state === 'leader';
   if (leads !== (other.state === 'leader')) return leads;
-  return serverOf(process)!.lastLedTerm > serverOf(other)!.lastLedTerm;
+  return process.data!.lastLedTerm > other.data!.lastLedTerm;
 }

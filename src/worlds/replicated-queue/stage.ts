@@ -1,7 +1,8 @@
 import { bodyWords, membersOf, nameOf, sideInWords } from '../../jobs/readings.ts';
 import { parseAddress, spokenAddress } from '../../kernel/addresses.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
 import { microsOfMs } from '../../kernel/time.ts';
-import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
+import type { Address } from '../../kernel/types.ts';
 import { type ChevronLooks, client } from '../../stage/figures/chevron.ts';
 import { type DiscLooks, disc } from '../../stage/figures/disc.ts';
 import { type LogRow, type LogsLooks, logs } from '../../stage/figures/logs.ts';
@@ -10,19 +11,15 @@ import type { Face } from '../../stage/picture.ts';
 import { group, type Spoken, type StageMoment, type StageWorld } from '../../stage/stageWorld.ts';
 import { formatCounted } from '../../words/format.ts';
 import { titleOfRaftMessage } from './messageWords.ts';
-import type { Client } from './protocol/client.ts';
-import {
-  type Configuration,
-  canDecide,
-  majorityOf,
-  type RaftDisk,
-  type RaftMessage,
-  type Server,
-} from './protocol/index.ts';
+import { type Configuration, canDecide, majorityOf, type RaftDisk, type Server } from './protocol/index.ts';
 import { EMPTY_LOG, entriesFrom } from './protocol/log.ts';
+import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';
+
+type Moment = StageMoment<ReplicatedQueue>;
+type ServerProcess = RaftProcess<'server'>;
 
 /** A cluster: its servers in a ring, and their logs beside it. */
-export const stage: StageWorld = {
+export const stage: StageWorld<ReplicatedQueue> = {
   id: 'replicated-queue',
   lostMicros: 30_000,
 
@@ -39,7 +36,7 @@ export const stage: StageWorld = {
           },
         ],
       },
-      { goes: 1, groups: [group(logs, servers, (_, { view }) => logsLooks(view), 'one')] },
+      { goes: 1, groups: [group(logs, servers, (_, { view }: Moment) => logsLooks(view), 'one')] },
     ];
   },
 
@@ -50,8 +47,7 @@ export const stage: StageWorld = {
       ['client', 'worker'].flatMap((kind) => membersOf(view, kind).map((one) => [one, server] as const)),
     ),
 
-  faceOf(given): Face | undefined {
-    const message = given as unknown as RaftMessage;
+  faceOf(message): Face | undefined {
     switch (message.kind) {
       case 'preVote':
         return { form: 'diamond', isHollow: true, isCourtesy: true };
@@ -94,7 +90,7 @@ export const stage: StageWorld = {
 
   spoken(address, moment) {
     const process = moment.view.process(address)!;
-    if (process.kind !== 'server') return { name: nameOf(address), ...askedBy(process) };
+    if (process.kind !== 'server') return { name: nameOf(address), ...describeRequests(process) };
     const term = diskOf(process).currentTerm;
     const says = wordsOf(process, moment);
     const { log } = diskOf(process);
@@ -108,81 +104,82 @@ export const stage: StageWorld = {
 };
 
 /** The open requests of a client or a worker. */
-function askedBy(process: ProcessView): Omit<Spoken, 'name'> {
-  const open = process.status === 'crashed' ? [] : ((process.data as Client | undefined)?.asker.open ?? []);
+function describeRequests(process: RaftProcess<'client' | 'worker'>): Omit<Spoken, 'name'> {
+  const open = process.status === 'crashed' ? [] : (process.data?.asker.open ?? []);
   const state = open.length === 0 ? 'idle' : `waits for ${spokenAddress(open[0]!.to)}`;
   return { state: bodyWords(process, state), holds: open.map(({ number }) => `request ${number}`).join(', ') };
 }
 
-const serversOf = (view: WorldView): Address[] => membersOf(view, 'server');
-const clientLooks = (address: Address, { view }: StageMoment): ChevronLooks => ({
+const serversOf = (view: RaftView): Address[] => membersOf(view, 'server');
+const getServer = (view: RaftView, address: Address): ServerProcess => getProcess(view, 'server', address)!;
+const clientLooks = (address: Address, { view }: Moment): ChevronLooks => ({
   name: spokenAddress(address),
   isDead: view.process(address)?.status === 'crashed',
 });
 
-const shortOf = (address: Address): string => `S${parseAddress(address).number}`;
+const getShortName = (address: Address): string => `S${parseAddress(address).number}`;
 
-function sidesOf(view: WorldView): Address[][] {
+function sidesOf(view: RaftView): Address[][] {
   const servers = serversOf(view);
   const rule = view.rules().find((one) => one.kind === 'partition');
   return rule === undefined ? [servers] : rule.sides.map((side) => servers.filter((one) => side.includes(one)));
 }
 
 /** A server that crashed before it wrote anything has no disk. */
-function diskOf({ data, disk }: ProcessView): Pick<RaftDisk, 'currentTerm' | 'log'> {
-  return (data as Server | undefined)?.disk ?? (disk as RaftDisk | undefined) ?? { currentTerm: 0, log: EMPTY_LOG };
+function diskOf({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 'log'> {
+  return data?.disk ?? disk ?? { currentTerm: 0, log: EMPTY_LOG };
 }
 
 /** The stage shows at most this many entries of a log. */
-const ENTRIES_MOST = 14;
+const MAX_ENTRIES_SHOWN = 14;
 
-function logsLooks(view: WorldView): LogsLooks {
-  const lastIndex = Math.max(...serversOf(view).map((address) => diskOf(view.process(address)!).log.lastIndex));
-  const firstIndex = Math.max(1, lastIndex - ENTRIES_MOST + 1);
+function logsLooks(view: RaftView): LogsLooks {
+  const lastIndex = Math.max(...serversOf(view).map((address) => diskOf(getServer(view, address)).log.lastIndex));
+  const firstIndex = Math.max(1, lastIndex - MAX_ENTRIES_SHOWN + 1);
   return {
     title: 'The log of each server',
     // A follower learns later than the leader that an entry is committed.
     legend: ['Filled: this server knows that it is committed.', 'Filled: known to be committed.', 'Filled: committed.'],
     firstIndex,
     lastIndex,
-    sides: sidesOf(view).map((side) => side.map((address) => rowOf(view.process(address)!, firstIndex))),
+    sides: sidesOf(view).map((side) => side.map((address) => rowOf(getServer(view, address), firstIndex))),
   };
 }
 
-function rowOf(process: ProcessView, firstIndex: number): LogRow {
+function rowOf(process: ServerProcess, firstIndex: number): LogRow {
   const { log } = diskOf(process);
   const isDead = process.status === 'crashed';
   // The log no longer has the entries that its snapshot replaces.
   const from = Math.max(firstIndex, log.shift + 1);
   return {
-    name: shortOf(process.address),
+    name: getShortName(process.address),
     isDead,
     firstIndex: from,
-    terms: entriesFrom(log, from, ENTRIES_MOST).map(({ term }) => term),
-    safeIndex: isDead ? 0 : ((process.data as Server | undefined)?.commitIndex ?? 0),
+    terms: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map(({ term }) => term),
+    safeIndex: isDead ? 0 : (process.data?.commitIndex ?? 0),
   };
 }
 
 /** The newest term that has a leader. A higher term alone replaces no leader: a server that is cut off can count up for ever. */
-const newestReign = (view: WorldView): number =>
+const getNewestLedTerm = (view: RaftView): number =>
   Math.max(
     ...serversOf(view)
-      .map((address) => view.process(address)!)
+      .map((address) => getServer(view, address))
       .filter(({ status, state }) => status !== 'crashed' && state === 'leader')
       .map((process) => diskOf(process).currentTerm),
   );
 
 const NEW_CLUSTER: Configuration = { voters: [], learners: [], outgoing: undefined };
-const configurations = new WeakMap<StageMoment, Configuration>();
+const configurations = new WeakMap<Moment, Configuration>();
 
 /** The configuration, as the server in the highest term knows it. Each server of a picture asks for it. */
-function configurationOf(moment: StageMoment): Configuration {
+function configurationOf(moment: Moment): Configuration {
   const found = configurations.get(moment);
   if (found !== undefined) return found;
   const known = serversOf(moment.view)
-    .map((address) => moment.view.process(address)!)
-    .filter(({ status, data }) => status !== 'crashed' && (data as Server | undefined)?.configuration.voters.length)
-    .map(({ data }) => data as Server);
+    .map((address) => getServer(moment.view, address))
+    .filter(({ status, data }) => status !== 'crashed' && data?.configuration.voters.length)
+    .map(({ data }) => data!);
   const rank = ({ disk, leadership }: Server): number => disk.currentTerm + (leadership === undefined ? 0 : 0.5);
   const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? NEW_CLUSTER;
   configurations.set(moment, configuration);
@@ -190,7 +187,7 @@ function configurationOf(moment: StageMoment): Configuration {
 }
 
 /** The place of a server in the cluster, if it is not simply a member. */
-function membershipOf(address: Address, moment: StageMoment): string | readonly string[] | undefined {
+function membershipOf(address: Address, moment: Moment): string | readonly string[] | undefined {
   const { voters, learners, outgoing } = configurationOf(moment);
   if (voters.length === 0) return undefined;
   if (learners.includes(address)) return 'catching up';
@@ -201,23 +198,22 @@ function membershipOf(address: Address, moment: StageMoment): string | readonly 
 }
 
 /** The votes that a candidate has, and how many make a majority. */
-function votesOf({ status, state, data }: ProcessView): DiscLooks['votes'] {
-  const { candidacy, configuration } = (data as Server | undefined) ?? {};
+function votesOf({ status, state, data }: ServerProcess): DiscLooks['votes'] {
+  const { candidacy, configuration } = data ?? {};
   if (status === 'crashed' || state !== 'candidate' || candidacy === undefined) return undefined;
   return { has: candidacy.granted.length, needs: majorityOf(configuration!.voters.length) };
 }
 
-const diskHangs = ({ status, data }: ProcessView): boolean =>
-  status !== 'crashed' && (data as Server | undefined)?.heldWrites !== undefined;
+const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;
 
-function wordsOf(process: ProcessView, moment: StageMoment): string | readonly string[] {
+function wordsOf(process: ServerProcess, moment: Moment): string | readonly string[] {
   const { view } = moment;
   const { status, state, data } = process;
   if (status === 'crashed') return state === 'leader' ? 'was leader' : 'crashed';
   if (status === 'paused') return 'paused';
   if (diskHangs(process)) return 'disk hangs';
   if (state === 'leader')
-    return diskOf(process).currentTerm < newestReign(view) ? ['thinks it leads', 'leads?'] : 'leads';
+    return diskOf(process).currentTerm < getNewestLedTerm(view) ? ['thinks it leads', 'leads?'] : 'leads';
   if (state === 'candidate') {
     const { has, needs } = votesOf(process) ?? { has: 1, needs: 1 };
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
@@ -225,24 +221,26 @@ function wordsOf(process: ProcessView, moment: StageMoment): string | readonly s
   if (state === 'preCandidate') return 'pre-vote';
   const guest = membershipOf(process.address, moment);
   if (guest !== undefined) return guest;
-  const { leaderId } = (data as Server | undefined) ?? {};
+  const { leaderId } = data ?? {};
   const leader = leaderId === undefined ? undefined : view.process(leaderId);
   // It may still believe in a leader that has crashed or stepped down. That can even be itself.
-  return leader?.state === 'leader' && leader.status !== 'crashed' ? `follows ${shortOf(leader.address)}` : 'waits';
+  return leader?.state === 'leader' && leader.status !== 'crashed'
+    ? `follows ${getShortName(leader.address)}`
+    : 'waits';
 }
 
-function discLooks(address: Address, moment: StageMoment): DiscLooks {
+function discLooks(address: Address, moment: Moment): DiscLooks {
   const { view } = moment;
-  const process = view.process(address)!;
+  const process = getServer(view, address);
   const { status, state, timers } = process;
   const term = diskOf(process).currentTerm;
   const isDead = status === 'crashed';
   const isLeader = !isDead && state === 'leader';
   const isAsking = !isDead && (state === 'candidate' || state === 'preCandidate');
   const timer = isDead ? undefined : timers.find(({ name }) => name === 'election');
-  const longest = microsOfMs(view.parameters.electionTimeoutMaxMs as number);
+  const longest = microsOfMs(view.parameters.electionTimeoutMaxMs);
   return {
-    name: shortOf(address),
+    name: getShortName(address),
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',

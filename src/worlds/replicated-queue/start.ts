@@ -1,6 +1,7 @@
 import { addressOf } from '../../kernel/addresses.ts';
-import type { Address, Json, Parameters } from '../../kernel/types.ts';
+import type { Address, Json } from '../../kernel/types.ts';
 import { show } from '../../scenarios/sentences.ts';
+import type { Params } from './parameters.ts';
 import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';
 
@@ -18,40 +19,44 @@ type Start = {
 };
 
 const KEYS = ['logs', 'terms', 'votedFor'];
-const TERM_MOST = 1_000_000;
-const ENTRIES_MOST = 1_000;
+const MAX_TERM = 1_000_000;
+const MAX_ENTRIES = 1_000;
 
 /** The disks of a given state, one for each server that the cluster begins with. */
-export function startDisksOfReplicatedQueue(start: Json, parameters: Parameters): ReadonlyMap<Address, RaftDisk> {
-  const given = start as unknown as Start;
-  return new Map(serversOf(parameters).map((server) => [server, diskOf(given, server)]));
+export function startDisksOfReplicatedQueue(start: Json, parameters: Params): ReadonlyMap<Address, RaftDisk> {
+  // `checkStartOfReplicatedQueue` has validated it.
+  const given = start as Start;
+  return new Map(getServers(parameters).map((server) => [server, createDisk(given, server)]));
 }
 
-function diskOf(start: Start, server: Address): RaftDisk {
-  const log = logOf(start.logs?.[server] ?? '');
+function createDisk(start: Start, server: Address): RaftDisk {
+  const log = parseLog(start.logs?.[server] ?? '');
   const given = typeof start.terms === 'number' ? start.terms : start.terms?.[server];
   return { currentTerm: given ?? log.lastTerm, votedFor: start.votedFor?.[server], log, snapshot: undefined };
 }
 
-function logOf(terms: string): Log {
-  return termsOf(terms).reduce((log, term) => append(log, { index: log.lastIndex + 1, term, kind: 'noOp' }), EMPTY_LOG);
+function parseLog(terms: string): Log {
+  return parseTerms(terms).reduce(
+    (log, term) => append(log, { index: log.lastIndex + 1, term, kind: 'noOp' }),
+    EMPTY_LOG,
+  );
 }
 
-function termsOf(text: string): readonly Term[] {
+function parseTerms(text: string): readonly Term[] {
   return text === '' ? [] : text.split(' ').map(Number);
 }
 
-function serversOf(parameters: Parameters): readonly Address[] {
-  return Array.from({ length: parameters.servers as number }, (_, k) => addressOf('server', k + 1));
+function getServers(parameters: Params): readonly Address[] {
+  return Array.from({ length: parameters.servers }, (_, k) => addressOf('server', k + 1));
 }
 
 /** One sentence if this is not a valid start for the replicated queue, undefined if it is one. */
-export function checkStartOfReplicatedQueue(start: Json, parameters: Parameters): string | undefined {
+export function checkStartOfReplicatedQueue(start: Json, parameters: Params): string | undefined {
   if (!isObject(start)) return `start is ${show(start)}: expected logs, terms or votedFor, each by server`;
   for (const key of Object.keys(start)) {
     if (!KEYS.includes(key)) return `start has the unknown key ${show(key)}: expected ${KEYS.join(', ')}`;
   }
-  const servers = serversOf(parameters);
+  const servers = getServers(parameters);
   const { logs, terms, votedFor } = start;
   const ofLogs = checkEach(logs, 'logs', servers, (log, where) =>
     typeof log === 'string' && isLog(log)
@@ -59,18 +64,20 @@ export function checkStartOfReplicatedQueue(start: Json, parameters: Parameters)
       : `${where} is ${show(log)}: expected the terms of its entries, never falling, such as "1 1 4"`,
   );
   if (ofLogs !== undefined) return ofLogs;
+  const getLastTerm = (server: Address): Term => {
+    const log = isObject(logs) ? logs[server] : undefined;
+    return typeof log === 'string' ? (parseTerms(log).at(-1) ?? 0) : 0;
+  };
   if (typeof terms === 'number') {
-    const lastTerms = Object.values((logs ?? {}) as { readonly [server: Address]: string }).map(lastTermOf);
-    if (!isTerm(terms, Math.max(0, ...lastTerms))) return wrongTerm('start.terms', terms);
+    if (!isTerm(terms, Math.max(0, ...servers.map(getLastTerm)))) return wrongTerm('start.terms', terms);
   } else {
-    const ofTerms = checkEach(terms, 'terms', servers, (term, where, server) => {
-      const log = (logs as { readonly [server: Address]: string } | undefined)?.[server] ?? '';
-      return isTerm(term, lastTermOf(log)) ? undefined : wrongTerm(where, term);
-    });
+    const ofTerms = checkEach(terms, 'terms', servers, (term, where, server) =>
+      isTerm(term, getLastTerm(server)) ? undefined : wrongTerm(where, term),
+    );
     if (ofTerms !== undefined) return ofTerms;
   }
   return checkEach(votedFor, 'votedFor', servers, (vote, where) =>
-    servers.includes(vote as Address) ? undefined : `${where} is ${show(vote)}: expected one of the servers`,
+    servers.some((server) => server === vote) ? undefined : `${where} is ${show(vote)}: expected one of the servers`,
   );
 }
 
@@ -98,16 +105,12 @@ function isObject(value: Json | undefined): value is { readonly [key: string]: J
 
 function isLog(text: string): boolean {
   if (!/^(?:[1-9][0-9]{0,5}(?: [1-9][0-9]{0,5})*)?$/.test(text)) return false;
-  const terms = termsOf(text);
-  return terms.length <= ENTRIES_MOST && terms.every((term, k) => k === 0 || term >= terms[k - 1]!);
+  const terms = parseTerms(text);
+  return terms.length <= MAX_ENTRIES && terms.every((term, k) => k === 0 || term >= terms[k - 1]!);
 }
 
-function lastTermOf(log: string): Term {
-  return termsOf(log).at(-1) ?? 0;
-}
-
-function isTerm(value: Json | undefined, least: Term): boolean {
-  return typeof value === 'number' && Number.isInteger(value) && value >= least && value <= TERM_MOST;
+function isTerm(value: Json | undefined, min: Term): boolean {
+  return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= MAX_TERM;
 }
 
 function wrongTerm(where: string, value: Json | undefined): string {

@@ -1,7 +1,13 @@
-import type { DefineWorld } from '../../kernel/types.ts';
+import type { DefineWorld, EntryKind, EntryOf, ProcessKind, ProcessOf, WorldView } from '../../kernel/types.ts';
+import type { Preset } from '../../scenarios/preset.ts';
+import type { ScenarioEntry } from '../../scenarios/types.ts';
+import type { Chronicle, RecordedRun } from '../../telling/chronicle.ts';
+import type { OpenedFact } from '../../telling/commentator.ts';
+import type { LiveStory, Story } from '../../telling/story.ts';
+import type { Reason, Remedy } from '../../telling/why.ts';
 import type { Params } from './parameters.ts';
 import type { ClientSpec } from './protocol/client.ts';
-import type { RaftFact } from './protocol/facts.ts';
+import type { RaftFact, RequestFact } from './protocol/facts.ts';
 import type { RaftCommand, RaftMessage } from './protocol/messages.ts';
 import type { ServerSpec } from './protocol/server.ts';
 import type { WorkerSpec } from './protocol/worker.ts';
@@ -9,7 +15,29 @@ import type { WorkerSpec } from './protocol/worker.ts';
 export type ReplicatedQueue = DefineWorld<{
   params: Params;
   messages: RaftMessage;
-  facts: RaftFact;
+  facts: RaftFact | OpenedFact;
   commands: RaftCommand;
   processes: { server: ServerSpec; client: ClientSpec; worker: WorkerSpec };
 }>;
+
+export type RaftEntryKind = EntryKind<ReplicatedQueue>;
+
+/** An entry of the trace, of the given kinds. An entry of a server's log is an `Entry`. */
+export type RaftTraceEntry<Kind extends RaftEntryKind = RaftEntryKind> = EntryOf<ReplicatedQueue, Kind>;
+
+/** The trace entries about one request of a client or worker. */
+export type RequestTraceEntry = RaftTraceEntry<RequestFact['kind']>;
+
+export type RaftProcess<Kind extends ProcessKind<ReplicatedQueue> = ProcessKind<ReplicatedQueue>> = Kind extends unknown
+  ? ProcessOf<ReplicatedQueue, Kind>
+  : never;
+
+export type RaftView = WorldView<ReplicatedQueue>;
+export type RaftPreset = Preset<ReplicatedQueue>;
+export type RaftScriptEntry = ScenarioEntry<ReplicatedQueue>;
+export type RaftRun = RecordedRun<ReplicatedQueue>;
+export type RaftChronicle = Chronicle<ReplicatedQueue>;
+export type RaftStory = Story<ReplicatedQueue>;
+export type RaftLiveStory = LiveStory<ReplicatedQueue>;
+export type RaftReason = Reason<ReplicatedQueue>;
+export type RaftRemedy = Remedy<ReplicatedQueue>;

@@ -1,19 +1,12 @@
-/** An operation as it stands in an entry of the trace or in a message. */
-export type OperationInWords = {
-  readonly op: string;
-  readonly jobId?: number;
-  readonly key?: string;
-  readonly value?: number;
-  readonly expected?: number | null;
-};
+import type { Operation, RaftMessage, Result } from './protocol/index.ts';
 
 /** The request of a client or a worker, in words: "write x = 2". */
-export function inWords({ op, jobId, key, value, expected }: OperationInWords): string {
-  switch (op) {
+export function inWords(operation: Operation): string {
+  switch (operation.op) {
     case 'register':
       return 'open a session';
     case 'submit':
-      return `submit job ${String(jobId)}`;
+      return `submit job ${operation.jobId}`;
     case 'receive':
       return 'get a job';
     case 'complete':
@@ -21,31 +14,28 @@ export function inWords({ op, jobId, key, value, expected }: OperationInWords): 
     case 'fail':
       return 'report a failed attempt';
     case 'write':
-      return `write ${key} = ${value}`;
+      return `write ${operation.key} = ${operation.value}`;
     case 'compareAndSet':
-      return `write ${key} = ${value} if it is ${expected === null ? 'not set' : expected}`;
+      return `write ${operation.key} = ${operation.value} if it is ${operation.expected ?? 'not set'}`;
     case 'read':
-      return `read ${key}`;
-    default:
-      return op;
+      return `read ${operation.key}`;
   }
 }
 
 /** The result, as the end of a sentence; empty if "done" is enough. */
-export function resultInWords(result: unknown): string {
-  if (typeof result !== 'object' || result === null) return '';
-  if ('isSet' in result) return result.isSet === true ? '' : ', but the old value was a different one';
-  if ('value' in result)
-    return result.value === null ? ', there is no value yet' : `, the value is ${String(result.value)}`;
+export function resultInWords(result: Result | undefined): string {
+  if (result === undefined) return '';
+  if ('isSet' in result) return result.isSet ? '' : ', but the old value was a different one';
+  if ('value' in result) return result.value === null ? ', there is no value yet' : `, the value is ${result.value}`;
   if ('isEmpty' in result) return ', there is no job';
-  if ('jobId' in result) return `, job ${String(result.jobId)}`;
-  if ('isDuplicate' in result && result.isDuplicate === true) return ', the job was in the queue already';
-  if ('isAccepted' in result && result.isAccepted !== true) return ', but it came too late';
+  if ('jobId' in result) return `, job ${result.jobId}`;
+  if ('isDuplicate' in result && result.isDuplicate) return ', the job was in the queue already';
+  if ('isAccepted' in result && !result.isAccepted) return ', but it came too late';
   return '';
 }
 
 /** What people call the messages. */
-export const MESSAGE_WORDS: { readonly [kind: string]: string } = {
+export const MESSAGE_WORDS: Readonly<Record<RaftMessage['kind'], string>> = {
   preVote: 'pre-vote request',
   preVoteReply: 'pre-vote',
   requestVote: 'request for a vote',

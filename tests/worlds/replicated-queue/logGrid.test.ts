@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { WorldView } from '../../../src/kernel/types.ts';
 import { figure7 } from '../../../src/worlds/replicated-queue/library/figure7.ts';
 import {
   type LogGrid,
@@ -9,6 +8,7 @@ import {
   type Struck,
 } from '../../../src/worlds/replicated-queue/logGrid.ts';
 import type { RaftDisk, Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
+import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 import { RaftRun } from './support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
@@ -83,7 +83,7 @@ describe('standings', () => {
   it('tell committed from applied where a server lags with applying', () => {
     const run = new RaftRun({}, [LEADS]).to(600);
     const { view } = run;
-    const lagging: WorldView = Object.create(view, {
+    const lagging: RaftView = Object.create(view, {
       process: {
         value: (address: string) => {
           const process = view.process(address)!;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { world } from '../../../src/worlds/replicated-queue/index.ts';
 import { library as replicatedQueueLibrary } from '../../../src/worlds/replicated-queue/library/index.ts';
+import type { RaftTraceEntry } from '../../../src/worlds/replicated-queue/types.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 /** Everything that servers, clients and workers note, as the protocol's modules name it. */
@@ -18,7 +19,7 @@ test('every fact of the library’s runs is told in a whole sentence, without a 
     const entries = runs.flatMap((run) => run.entries(kind));
     expect(entries.length, kind).toBeGreaterThan(0);
     for (const entry of entries) {
-      const { text } = world.tell(entry)!;
+      const { text } = world.tell(entry as RaftTraceEntry)!;
       expect(text).toMatch(/^[A-Z].*\.$/);
       expect(text).not.toMatch(/undefined|null|NaN|object|[a-z]-[0-9]|[a-z][A-Z]/);
     }
@@ -27,7 +28,7 @@ test('every fact of the library’s runs is told in a whole sentence, without a 
 
 test('elections, leaders and what is lost stand out from what happens all the time', () => {
   const levelOf = (kind: string) =>
-    new Set(runs.flatMap((run) => run.entries(kind).map((entry) => world.tell(entry)!.level)));
+    new Set(runs.flatMap((run) => run.entries(kind).map((entry) => world.tell(entry as RaftTraceEntry)!.level)));
   expect([...levelOf('leaderElected'), ...levelOf('steppedDown'), ...levelOf('entriesDiscarded')]).toEqual([
     'milestone',
     'trouble',

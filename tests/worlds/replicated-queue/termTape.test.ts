@@ -10,6 +10,7 @@ import { timelineBands } from '../../../src/stage/charts/timelineBands.ts';
 import { world as replicatedQueue } from '../../../src/worlds/replicated-queue/index.ts';
 import { reignOf } from '../../../src/worlds/replicated-queue/measures/reign.ts';
 import { termTape } from '../../../src/worlds/replicated-queue/measures/tape.ts';
+import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 
 function taped(seed: number, script: readonly (readonly [number, Command])[]) {
   const entries: TraceEntry[] = [];
@@ -41,7 +42,7 @@ describe('the tape of terms', () => {
         const { simulation, tape } = taped(seed, actions);
         for (let ms = 0; ms <= 1_600; ms += 25) {
           simulation.runUntil(microsOfMs(ms));
-          const { leader, term } = reignOf(simulation.view);
+          const { leader, term } = reignOf(simulation.view as RaftView);
           expect(tape().spells.last).toMatchObject({ leader, term });
         }
       }),

@@ -8,11 +8,13 @@ import { continentOf, distanceMs } from '../../../src/worlds/replicated-queue/ge
 import { world } from '../../../src/worlds/replicated-queue/index.ts';
 import { figure7 } from '../../../src/worlds/replicated-queue/library/figure7.ts';
 import { partition32 } from '../../../src/worlds/replicated-queue/library/partition32.ts';
+import type { Params } from '../../../src/worlds/replicated-queue/parameters.ts';
 import type { RaftDisk } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import { termAt } from '../../../src/worlds/replicated-queue/protocol/index.ts';
+import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-const defaults = defaultsOf(world);
+const defaults = defaultsOf(world) as Params;
 const bare = { ...partition32, parameters: {}, script: [], start: undefined };
 
 describe('a given state', () => {
@@ -81,7 +83,8 @@ describe('who there is', () => {
   });
 
   const run = new WatchedRun(partition32).runUntil(1_200);
-  const resolve = (role: string, draw = 0) => world.kernel.resolveRole(role, run.simulation.view, () => draw);
+  const resolve = (role: string, draw = 0) =>
+    world.kernel.resolveRole(role, run.simulation.view as RaftView, () => draw);
 
   it('tells the leader of the newest term from one who does not know that it was replaced', () => {
     expect(resolve('old-leader')).toBe('server-1');
@@ -92,7 +95,7 @@ describe('who there is', () => {
     const target = ['server-2', 'server-4'].find((server) => server !== resolve('leader'))!;
     const transfer = { atMs: 1_150, do: 'transfer', target };
     const script = [...partition32.script.filter(({ atMs }) => atMs < 1_150), transfer];
-    const later = new WatchedRun({ ...partition32, script }).runUntil(1_400).simulation.view;
+    const later = new WatchedRun({ ...partition32, script }).runUntil(1_400).simulation.view as RaftView;
     expect(world.kernel.resolveRole('leader', later, () => 0)).toBe(target);
     expect(world.kernel.resolveRole('old-leader', later, () => 0)).toBe('server-1');
   });
@@ -130,7 +133,7 @@ describe('commands that find nothing to act on', () => {
 });
 
 describe('distances', () => {
-  const far = { ...defaults, geography: 'threeContinents' };
+  const far: Params = { ...defaults, geography: 'threeContinents' };
 
   it('are the same both ways, and the link delay within a continent', () => {
     const places = ['server-1', 'server-2', 'server-3', 'server-5', 'client-1', 'client-2', 'worker-3'];

@@ -1,26 +1,26 @@
 import { spokenAddress } from '../../../kernel/addresses.ts';
-import type { RecordedRun } from '../../../telling/chronicle.ts';
 import type { Fault } from '../../../telling/entries.ts';
 import { all, at } from '../../../telling/entries.ts';
 import { capital } from '../../../telling/wording.ts';
 import type { Exercise } from '../../exercise.ts';
+import type { RaftRun, ReplicatedQueue } from '../types.ts';
 
 /** The first committed entry that a server deleted because a leader did not have it. */
-export function committedEntryLost(run: RecordedRun): Fault | undefined {
+export function committedEntryLost(run: RaftRun): Fault | undefined {
   const broken = run.broken.find(({ id }) => id === 'committedNeverRewritten');
   if (broken === undefined) return undefined;
   // A server deletes entries only when a leader's message tells it to.
-  const told = run.entries.find(({ id }) => id === broken.entryId)!;
+  const told = all(run, 'messageDelivered').find(({ id }) => id === broken.entryId)!;
   const deleted = all(run, 'entriesDiscarded').find(({ causeId }) => causeId === told.id)!;
-  const index = deleted.data.from as number;
-  const committed = all(run, 'committed').find(({ data }) => (data.to as number) >= index)!;
-  const [leader, server] = [told.data.from as string, told.address].map(spokenAddress);
+  const index = deleted.data.from;
+  const committed = all(run, 'committed').find(({ data }) => data.to >= index)!;
+  const [leader, server] = [told.data.from, told.address].map(spokenAddress);
   const because = `Entry ${index} was committed ${at(committed)}. ${capital(leader!)} was elected without it, and ${server} deleted it ${at(deleted)}.`;
   return { atMicros: broken.atMicros, because };
 }
 
 /** A cluster with a fault every 100 ms, in which committed entries must stay. */
-export const manyFaults = (judge: (run: RecordedRun) => Fault | undefined): Exercise['randomFaults'] => ({
+export const manyFaults = (judge: (run: RaftRun) => Fault | undefined): Exercise<ReplicatedQueue>['randomFaults'] => ({
   situation: {
     id: 'random-faults',
     label: 'Random faults',

@@ -1,4 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 import { FAR_APART, STANDS_AFTER_MS, smallSide } from './partition32.ts';
 
@@ -14,9 +15,9 @@ const parameters = {
   clientTimeoutMs: 100,
   delivery: 'atMostOnce',
   readMode: 'readIndex',
-} as const;
+} satisfies Partial<Params>;
 
-const shared: Pick<Preset, 'script' | 'headline' | 'panels' | 'stops' | 'untilMs'> = {
+const shared: Pick<RaftPreset, 'script' | 'headline' | 'panels' | 'stops' | 'untilMs'> = {
   script: [
     { atMs: cutAtMs, do: 'partition', sides: [smallSide, ['rest']] },
     { atMs: cutAtMs + STANDS_AFTER_MS, do: 'elect', target: 'server-2' },

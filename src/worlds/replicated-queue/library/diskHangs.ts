@@ -1,3 +1,4 @@
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const hangsAtMs = 700;
@@ -6,12 +7,12 @@ const worksAtMs = 1_350;
 const shared = {
   panels: ['log-grid', 'operations', 'log'],
   shownWhen: { after: 'hangDisk', figure: 'sinceCommitMs', min: 300 },
-} as const;
+} satisfies Partial<RaftPreset>;
 
-const script = [
+const script: readonly RaftScriptEntry[] = [
   { atMs: hangsAtMs, do: 'hangDisk', target: 'leader' },
   { atMs: worksAtMs, do: 'freeDisk', target: 'server-1' },
-] as const;
+];
 
 export const diskHangs = replicatedQueueScenario('disk-hangs', {
   ...shared,

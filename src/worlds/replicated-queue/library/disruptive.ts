@@ -1,10 +1,11 @@
-import type { Preset } from '../../../scenarios/preset.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const awayAtMs = 300;
 const backAtMs = 1_150;
 
-const shared: Pick<Preset, 'script' | 'opensAtMs' | 'untilMs' | 'stops' | 'headline' | 'panels'> = {
+const shared: Pick<RaftPreset, 'script' | 'opensAtMs' | 'untilMs' | 'stops' | 'headline' | 'panels'> = {
   script: [
     { atMs: awayAtMs, do: 'partition', sides: [['server-5'], ['rest']] },
     { atMs: backAtMs, do: 'heal' },
@@ -16,7 +17,7 @@ const shared: Pick<Preset, 'script' | 'opensAtMs' | 'untilMs' | 'stops' | 'headl
   panels: ['log', 'log-grid', 'promises'],
 };
 
-const parameters = { leaderStickiness: false } as const;
+const parameters = { leaderStickiness: false } satisfies Partial<Params>;
 
 export const disruptive = replicatedQueueScenario('disruptive', {
   ...shared,

@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { bareScenario } from './define.ts';
 
 /** The election timeouts are very long, so the script starts every election. There is one entry per message, as in the figure. */
@@ -15,13 +15,13 @@ const parameters = {
   workload: 'nothing',
   delivery: 'atMostOnce',
   clientTimeoutMs: 5_000,
-} as const;
+} satisfies Partial<Params>;
 
-const links = (verb: 'cut' | 'mend', atMs: number, from: string, ...tos: readonly string[]) =>
+const links = (verb: 'cut' | 'mend', atMs: number, from: string, ...tos: readonly string[]): RaftScriptEntry[] =>
   tos.map((to) => ({ atMs, do: verb, from, to }));
 
 /** Figure 8 of the Raft paper (DISS Figure 3.7), steps a to d1. A is x = 1, B is x = 2. */
-const script: Scenario['script'] = [
+const script: readonly RaftScriptEntry[] = [
   { atMs: 0, do: 'elect', target: 'server-1' },
   // a: server 1 leads term 2; A reaches only server 2.
   ...links('cut', 60, 'server-1', 'server-3', 'server-4', 'server-5'),
@@ -47,7 +47,7 @@ const script: Scenario['script'] = [
   { atMs: 530, do: 'elect', target: 'server-5' },
 ];
 
-const shared: Omit<Preset, 'title' | 'watch' | 'answers' | 'question' | 'parameters' | 'shownWhen'> = {
+const shared: Omit<RaftPreset, 'title' | 'watch' | 'answers' | 'question' | 'parameters' | 'shownWhen'> = {
   start: { logs: Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`server-${n}`, '1'])) },
   script,
   speed: 0.03,

@@ -1,4 +1,5 @@
 import { momentOf } from '../../../scenarios/scenario.ts';
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 /** This holds for a crash at any moment, with one seed (`replicatedQueueLibrary.test.ts`). */
@@ -18,7 +19,7 @@ const shared = {
   panels: ['log-grid', 'operations', 'promises', 'log'],
   answers,
   shownWhen: { after: 'crash', figure: 'leadersNow', min: 1 },
-} as const;
+} satisfies Partial<RaftPreset>;
 
 /** There is a leader, and the learner crashes it. */
 export const killTheLeader = replicatedQueueScenario('kill-the-leader', {
@@ -36,10 +37,10 @@ export const killTheLeader = replicatedQueueScenario('kill-the-leader', {
   ],
 });
 
-const script = [
+const script: readonly RaftScriptEntry[] = [
   { atMs: 700, do: 'crash', target: 'leader' },
   { atMs: 1_300, do: 'restart', target: 'server-1' },
-] as const;
+];
 const crashAtMs = momentOf(script, 'crash');
 
 /** The same with a crash at a fixed time, for lessons, the terminal and tests. */

@@ -1,12 +1,13 @@
-import type { Preset } from '../../../scenarios/preset.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const timeoutMs = 200;
 const job = 2;
 
-const parameters = { workload: 'nothing', clientTimeoutMs: timeoutMs, workers: 1 } as const;
+const parameters = { workload: 'nothing', clientTimeoutMs: timeoutMs, workers: 1 } satisfies Partial<Params>;
 
-const shared: Pick<Preset, 'script' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
+const shared: Pick<RaftPreset, 'script' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
   script: [
     { atMs: 300, do: 'submit', client: 'client-1', item: 1 },
     { atMs: 650, do: 'drop', kind: 'reply', from: 'leader', to: 'client-1' },

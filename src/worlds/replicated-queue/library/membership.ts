@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { bareScenario } from './define.ts';
 
 /** The script starts every election. Members change one at a time, in one step, and new servers vote at once. */
@@ -17,13 +17,13 @@ const parameters = {
   workload: 'nothing',
   delivery: 'atMostOnce',
   clientTimeoutMs: 5_000,
-} as const;
+} satisfies Partial<Params>;
 
 /** The steps are those of the message that reported the bug (D. Ongaro, raft-dev mailing list, 10 July 2015). */
-const script: Scenario['script'] = [
+const script: readonly RaftScriptEntry[] = [
   { atMs: 0, do: 'elect', target: 'server-1' },
   // Server 1 adds server 5; the entry reaches only server 5.
-  ...['server-2', 'server-3', 'server-4'].map((to) => ({ atMs: 80, do: 'cut', from: 'server-1', to })),
+  ...['server-2', 'server-3', 'server-4'].map((to): RaftScriptEntry => ({ atMs: 80, do: 'cut', from: 'server-1', to })),
   { atMs: 90, do: 'addServer', target: 'server-5' },
   // Server 2 leads term 2, elected by 2, 3 and 4; from then on it reaches only server 3.
   { atMs: 150, do: 'elect', target: 'server-2' },
@@ -31,13 +31,15 @@ const script: Scenario['script'] = [
   { atMs: 190, do: 'removeServer', target: 'server-1' },
   { atMs: 210, do: 'write', client: 'client-2', key: 'x', value: 2 },
   { atMs: 300, do: 'crash', target: 'server-2' },
-  ...['server-2', 'server-3', 'server-4'].map((to) => ({ atMs: 300, do: 'mend', from: 'server-1', to })),
+  ...['server-2', 'server-3', 'server-4'].map(
+    (to): RaftScriptEntry => ({ atMs: 300, do: 'mend', from: 'server-1', to }),
+  ),
   { atMs: 300, do: 'mend', from: 'server-2', to: 'server-4' },
   // By now server 1 knows of term 2. It asks for votes in term 3.
   { atMs: 400, do: 'elect', target: 'server-1' },
 ];
 
-const shared: Pick<Preset, 'script' | 'speed' | 'opensAtMs' | 'untilMs' | 'stops' | 'panels'> = {
+const shared: Pick<RaftPreset, 'script' | 'speed' | 'opensAtMs' | 'untilMs' | 'stops' | 'panels'> = {
   script,
   speed: 0.03,
   opensAtMs: 60,

@@ -1,3 +1,4 @@
+import type { Params } from '../parameters.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 /** Two neighbours on the ring and a client. On the other side are three servers and the other client, which asks server 2 first. */
@@ -7,7 +8,7 @@ export const smallSide = ['server-1', 'server-5', 'client-1'] as const;
 export const STANDS_AFTER_MS = 155;
 
 /** The timeouts are so far apart that another server hardly ever starts an election at the same time, with any seed. */
-export const FAR_APART = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 1_500 } as const;
+export const FAR_APART = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 1_500 } satisfies Partial<Params>;
 
 const healAtMs = 1_250;
 

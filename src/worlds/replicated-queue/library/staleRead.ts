@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 import { FAR_APART, STANDS_AFTER_MS, smallSide } from './partition32.ts';
 
@@ -15,9 +15,9 @@ const parameters = {
   delivery: 'atMostOnce',
   clientTimeoutMs: 1_000,
   checkQuorum: false,
-} as const;
+} satisfies Partial<Params>;
 
-const script: readonly ScenarioEntry[] = [
+const script: readonly RaftScriptEntry[] = [
   { atMs: 300, do: 'write', client: 'client-1', key: 'x', value: 1 },
   { atMs: partitionAtMs, do: 'partition', sides: [smallSide, ['rest']] },
   { atMs: partitionAtMs + STANDS_AFTER_MS, do: 'elect', target: 'server-2' },
@@ -26,9 +26,9 @@ const script: readonly ScenarioEntry[] = [
 ];
 
 /** The clock of the old leader is slow: it runs at a tenth of the true speed. */
-const slowClock: ScenarioEntry = { atMs: partitionAtMs, do: 'skew', target: 'server-1', ratePpm: 100_000 };
+const slowClock: RaftScriptEntry = { atMs: partitionAtMs, do: 'skew', target: 'server-1', ratePpm: 100_000 };
 
-const shared: Pick<Preset, 'headline' | 'panels' | 'stops' | 'untilMs'> = {
+const shared: Pick<RaftPreset, 'headline' | 'panels' | 'stops' | 'untilMs'> = {
   untilMs,
   stops: [
     {

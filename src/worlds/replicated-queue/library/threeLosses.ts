@@ -1,6 +1,6 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
 import { capital, inWords } from '../../../words/inWords.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const jobs = 6;
@@ -13,10 +13,10 @@ const lostRequests: readonly number[] = [2, 5];
 const lostReplies: readonly number[] = [3];
 const lost = lostRequests.length + lostReplies.length;
 
-const script = Array.from({ length: jobs }, (_, k): readonly ScenarioEntry[] => {
+const script = Array.from({ length: jobs }, (_, k): readonly RaftScriptEntry[] => {
   const item = k + 1;
   const atMs = beginsAtMs + k * everyMs;
-  const entries: ScenarioEntry[] = [];
+  const entries: RaftScriptEntry[] = [];
   if (lostRequests.includes(item)) entries.push({ atMs, do: 'drop', kind: 'request', from: 'client-1' });
   if (lostReplies.includes(item)) entries.push({ atMs, do: 'drop', kind: 'reply', from: 'leader', to: 'client-1' });
   return [...entries, { atMs, do: 'submit', client: 'client-1', item }];
@@ -27,11 +27,16 @@ const atMost = jobs - lostRequests.length;
 const atLeast = jobs + lostReplies.length;
 
 // The client timeout is not a multiple of the interval, so that no repeated request is sent together with a new one.
-const parameters = { workload: 'nothing', clientTimeoutMs: 230, operationsOpenMost: jobs, workers: 2 } as const;
+const parameters = {
+  workload: 'nothing',
+  clientTimeoutMs: 230,
+  operationsOpenMost: jobs,
+  workers: 2,
+} satisfies Partial<Params>;
 
 const lossesInWords = `${capital(inWords(lostRequests.length))} of ${inWords(jobs)} requests are lost, and ${inWords(lostReplies.length)} reply.`;
 
-const shared: Pick<Preset, 'script' | 'untilMs' | 'headline' | 'panels' | 'stops'> = {
+const shared: Pick<RaftPreset, 'script' | 'untilMs' | 'headline' | 'panels' | 'stops'> = {
   script,
   untilMs,
   stops: [

@@ -1,3 +1,4 @@
+import type { Params } from '../parameters.ts';
 import { bareScenario } from './define.ts';
 
 const missing = 'server-5';
@@ -11,7 +12,7 @@ const parameters = {
   checkQuorum: false,
   clients: 1,
   workload: 'nothing',
-} as const;
+} satisfies Partial<Params>;
 
 export const twoElections = bareScenario('two-elections', {
   title: 'Two elections',

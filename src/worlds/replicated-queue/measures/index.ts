@@ -3,6 +3,7 @@ import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
 import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { ReplicatedQueue } from '../types.ts';
 import { jobPlacesOfReplicatedQueue } from './jobPlaces.ts';
 import {
   BUCKET_MICROS,
@@ -19,31 +20,31 @@ import type { Side } from './sides.ts';
 /** Buckets in the sliding window. */
 const WINDOW_BUCKETS = WINDOW_MICROS / BUCKET_MICROS;
 
-const LABELS: { readonly [name in keyof Totals]: string } = {
-  commits: 'Committed',
-  termsStarted: 'Terms started',
-  termsLed: 'Terms with a leader',
-  elections: 'Elections started',
-  preVotes: 'Pre-votes started',
-  leaderChanges: 'Changes of leader',
-  stepDowns: 'Leaders that stepped down',
-  discardedEntries: 'Entries deleted',
-  snapshotsTaken: 'Snapshots taken',
-  snapshotsInstalled: 'Snapshots received',
-  memberChanges: 'Membership changes',
-};
+const LABELS: readonly (readonly [keyof Totals, string])[] = [
+  ['commits', 'Committed'],
+  ['termsStarted', 'Terms started'],
+  ['termsLed', 'Terms with a leader'],
+  ['elections', 'Elections started'],
+  ['preVotes', 'Pre-votes started'],
+  ['leaderChanges', 'Changes of leader'],
+  ['stepDowns', 'Leaders that stepped down'],
+  ['discardedEntries', 'Entries deleted'],
+  ['snapshotsTaken', 'Snapshots taken'],
+  ['snapshotsInstalled', 'Snapshots received'],
+  ['memberChanges', 'Membership changes'],
+];
 
-const MESSAGE_LABELS: { readonly [name in keyof Messages]: string } = {
-  elections: 'Messages for elections',
-  log: 'Messages for the log',
-  snapshots: 'Messages for snapshots',
-  requests: 'Messages to and from clients',
-};
+const MESSAGE_LABELS: readonly (readonly [keyof Messages, string])[] = [
+  ['elections', 'Messages for elections'],
+  ['log', 'Messages for the log'],
+  ['snapshots', 'Messages for snapshots'],
+  ['requests', 'Messages to and from clients'],
+];
 
 type Add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window?: Figure['window']) => void;
 
-/** All figures and charts of the replicated queue. */
-export const replicatedQueueMeasure: Measure<ReplicatedQueueLedger> = {
+/** All metrics and charts of the replicated queue. */
+export const replicatedQueueMeasure: Measure<ReplicatedQueueLedger, ReplicatedQueue> = {
   ...replicatedQueueLedger,
   figures,
   series: (ledger) => seriesOfReplicatedQueue(ledger.buckets),
@@ -67,18 +68,18 @@ function addCounts(add: Add, { books, messages, buckets }: ReplicatedQueueLedger
     ended <= 0 ? undefined : (buckets.get(ended - 1) ?? { totals: books.totals, messages });
   const windowSeconds = (nowMicros - Math.max(0, ended) * BUCKET_MICROS) / MICROS_PER_SECOND;
   const rate = (now: number, before: number) => (windowSeconds > 0 ? (now - before) / windowSeconds : undefined);
-  for (const name of Object.keys(LABELS) as (keyof Totals)[]) {
-    add(name, LABELS[name], 'count', books.totals[name]);
+  for (const [name, label] of LABELS) {
+    add(name, label, 'count', books.totals[name]);
     const perSecond = rate(books.totals[name], earlier?.totals[name] ?? 0);
-    add(`${name}PerSecond`, `${LABELS[name]} per second`, 'perSecond', perSecond, 'sliding');
+    add(`${name}PerSecond`, `${label} per second`, 'perSecond', perSecond, 'sliding');
   }
   const { termsStarted, termsLed } = books.totals;
   add('termsWithoutLeader', 'Terms without a leader', 'count', Math.max(0, termsStarted - termsLed));
-  for (const name of Object.keys(MESSAGE_LABELS) as (keyof Messages)[]) {
+  for (const [name, label] of MESSAGE_LABELS) {
     const id = `${name}Messages`;
-    add(id, MESSAGE_LABELS[name], 'count', messages[name]);
+    add(id, label, 'count', messages[name]);
     const perSecond = rate(messages[name], earlier?.messages[name] ?? 0);
-    add(`${id}PerSecond`, `${MESSAGE_LABELS[name]} per second`, 'perSecond', perSecond, 'sliding');
+    add(`${id}PerSecond`, `${label} per second`, 'perSecond', perSecond, 'sliding');
   }
 }
 

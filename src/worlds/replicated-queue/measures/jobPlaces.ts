@@ -1,13 +1,11 @@
-import type { WorldView } from '../../../kernel/types.ts';
+import { getProcesses } from '../../../kernel/processLookup.ts';
 import { inOnePlace, JOBS_LISTED, type JobPlace, times } from '../../../measures/jobPlaces.ts';
 import type { Server } from '../protocol/index.ts';
+import type { RaftView } from '../types.ts';
 
 /** Where the jobs are, according to the server that has applied most of the log. */
-export function jobPlacesOfReplicatedQueue(view: WorldView): readonly JobPlace[] {
-  const servers = view.addresses().flatMap((address) => {
-    const process = view.process(address);
-    return process?.kind === 'server' && process.data !== undefined ? [process.data as Server] : [];
-  });
+export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] {
+  const servers = getProcesses(view, 'server').flatMap(({ data }) => data ?? []);
   const furthest = servers.reduce<Server | undefined>(
     (best, server) => (best === undefined || server.lastApplied > best.lastApplied ? server : best),
     undefined,

@@ -1,6 +1,7 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
 import { entryAt, queueCounts, type Server } from '../protocol/index.ts';
+import type { RaftTraceEntry, RaftView } from '../types.ts';
 
 /** What the replicated queue has done, according to the server that has applied most of the log. */
 export type Jobs = {
@@ -30,11 +31,11 @@ export const NO_JOBS: Jobs = {
 /** After `committed` at a server. */
 export function followJobs(
   before: Jobs,
-  entry: TraceEntry,
-  view: WorldView,
+  entry: RaftTraceEntry<'committed'>,
+  view: RaftView,
   acknowledged: PersistentMap<number, number>,
 ): Jobs {
-  const server = view.process(entry.address)?.data as Server | undefined;
+  const server = getProcess(view, 'server', entry.address)?.data;
   if (server === undefined) return before;
   const checked = acknowledged.size === 0 ? before : withLost(before, entry, server, acknowledged);
   if (server.lastApplied <= checked.appliedIndex) return checked;
@@ -61,12 +62,12 @@ export function followJobs(
 /** Checks whether another entry was committed at the place of a confirmed job. It does not look into snapshots. */
 function withLost(
   before: Jobs,
-  { data }: TraceEntry,
+  { data }: RaftTraceEntry<'committed'>,
   server: Server,
   acknowledged: PersistentMap<number, number>,
 ): Jobs {
   let { lost } = before;
-  for (let index = data.from as number; index <= (data.to as number); index++) {
+  for (let index = data.from; index <= data.to; index++) {
     const jobId = acknowledged.get(index);
     const entry = jobId === undefined ? undefined : entryAt(server.disk.log, index);
     if (entry === undefined) continue;

@@ -1,9 +1,10 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address, Fold, Micros } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
 import type { LogIndex, Term } from '../protocol/index.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { followJobs, type Jobs, NO_JOBS } from './jobs.ts';
 import { countMessage, MESSAGE_KINDS, type Messages, NO_MESSAGES } from './messages.ts';
 import { countDiffering, mayEndReign, NO_REIGN, REIGN_KINDS, type Reign, reignOf } from './reign.ts';
@@ -63,7 +64,7 @@ export type Bucket = {
   readonly effects: number;
 };
 
-/** The collected numbers of the replicated queue. All figures and charts are made from them. */
+/** The collected numbers of the replicated queue. All metrics and charts are made from them. */
 export type ReplicatedQueueLedger = {
   readonly messages: Messages;
   readonly buckets: ChunkedVector<Bucket>;
@@ -127,22 +128,28 @@ const NO_BOOKS: Books = {
 };
 
 /** These can change whose log differs from the leader's. */
-const LOG_KINDS = ['stateEntered', 'committed', 'entriesDiscarded', 'snapshotInstalled'];
+const LOG_KINDS: readonly RaftEntryKind[] = ['stateEntered', 'committed', 'entriesDiscarded', 'snapshotInstalled'];
 
-const OTHER_KINDS = ['entryAppended', 'snapshotTaken', 'transferStarted', 'transferEnded', 'parameterChanged'];
+const OTHER_KINDS: readonly RaftEntryKind[] = [
+  'entryAppended',
+  'snapshotTaken',
+  'transferStarted',
+  'transferEnded',
+  'parameterChanged',
+];
 
-export const replicatedQueueLedger: Fold<ReplicatedQueueLedger> = {
+export const replicatedQueueLedger: Fold<ReplicatedQueueLedger, ReplicatedQueue> = {
   id: 'replicatedQueueLedger',
   hears: [...MESSAGE_KINDS, ...REQUEST_KINDS, ...REIGN_KINDS, ...LOG_KINDS, ...OTHER_KINDS],
   start: { messages: NO_MESSAGES, buckets: emptyVector(), books: NO_BOOKS },
   step,
 };
 
-function step(before: ReplicatedQueueLedger, entry: TraceEntry, view: WorldView): ReplicatedQueueLedger {
+function step(before: ReplicatedQueueLedger, entry: RaftTraceEntry, view: RaftView): ReplicatedQueueLedger {
   const ledger = closeBuckets(before, entry.atMicros);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
-  const books = keepBooks(ledger.books, entry, view);
+  const books = updateBooks(ledger.books, entry, view);
   return books === ledger.books ? ledger : { messages, buckets, books };
 }
 
@@ -151,13 +158,13 @@ function closeBuckets(ledger: ReplicatedQueueLedger, atMicros: Micros): Replicat
   let { buckets, books } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    books = changed(books, { commitLatency: slide(books.commitLatency, end) });
-    buckets = buckets.append(bucketOf(books, messages));
+    books = withChanges(books, { commitLatency: slide(books.commitLatency, end) });
+    buckets = buckets.append(createBucket(books, messages));
   }
   return buckets === ledger.buckets ? ledger : { messages, buckets, books };
 }
 
-function bucketOf({ totals, reign, commitLatency, requests, jobs }: Books, messages: Messages): Bucket {
+function createBucket({ totals, reign, commitLatency, requests, jobs }: Books, messages: Messages): Bucket {
   return {
     totals,
     messages,
@@ -170,7 +177,7 @@ function bucketOf({ totals, reign, commitLatency, requests, jobs }: Books, messa
   };
 }
 
-function changed(books: Books, change: Partial<Books>): Books {
+function withChanges(books: Books, change: Partial<Books>): Books {
   const next: Books = {
     totals: books.totals,
     elections: books.elections,
@@ -188,35 +195,35 @@ function changed(books: Books, change: Partial<Books>): Books {
   return Object.assign(next, change);
 }
 
-function keepBooks(before: Books, entry: TraceEntry, view: WorldView): Books {
-  const { kind, data, atMicros } = entry;
+function updateBooks(before: Books, entry: RaftTraceEntry, view: RaftView): Books {
+  const { kind, atMicros } = entry;
   let books = before;
-  switch (kind) {
+  switch (entry.kind) {
     case 'started':
     case 'parameterChanged':
-      books = changed(books, { timeoutMicros: microsOfMs(view.parameters.clientTimeoutMs as number) });
+      books = withChanges(books, { timeoutMicros: microsOfMs(view.parameters.clientTimeoutMs) });
       break;
     case 'operationInvoked':
     case 'operationReturned':
     case 'operationUnknown':
     case 'operationRetried':
-      return changed(books, { requests: followRequests(books.requests, entry, books.timeoutMicros) });
+      return withChanges(books, { requests: followRequests(books.requests, entry, books.timeoutMicros) });
     case 'entryAppended':
       return withPending(books, entry);
     case 'committed':
       books = withCommitted(books, entry, view);
       break;
     case 'partitioned':
-      books = changed(books, {
-        sides: sidesOf(data.sides as readonly (readonly Address[])[], unavailableUntil(books, atMicros)),
+      books = withChanges(books, {
+        sides: sidesOf(entry.data.sides, unavailableUntil(books, atMicros)),
       });
       break;
     case 'transferStarted':
-      return withElections(books, { transfer: { to: data.to as Address, startedMicros: atMicros } });
+      return withElections(books, { transfer: { to: entry.data.to, startedMicros: atMicros } });
     case 'transferEnded':
-      return data.succeeded === true ? books : withElections(books, { transfer: undefined });
+      return entry.data.succeeded ? books : withElections(books, { transfer: undefined });
     default:
-      books = count(books, entry);
+      books = countEntry(books, entry);
   }
   if (mayEndReign(entry, books.reign.leaders > 0) || kind === 'stateEntered')
     return withReign(books, reignOf(view), atMicros);
@@ -233,10 +240,10 @@ function unavailableUntil({ requests, timeoutMicros }: Books, atMicros: Micros) 
 }
 
 function withElections(books: Books, change: Partial<Elections>): Books {
-  return changed(books, { elections: { ...books.elections, ...change } });
+  return withChanges(books, { elections: { ...books.elections, ...change } });
 }
 
-function plus(books: Books, name: keyof Totals, by = 1): Books {
+function increment(books: Books, name: keyof Totals, by = 1): Books {
   const known = books.totals;
   const totals = {
     commits: known.commits,
@@ -252,40 +259,40 @@ function plus(books: Books, name: keyof Totals, by = 1): Books {
     memberChanges: known.memberChanges,
   };
   totals[name] += by;
-  return changed(books, { totals });
+  return withChanges(books, { totals });
 }
 
-function count(books: Books, entry: TraceEntry): Books {
+function countEntry(books: Books, entry: RaftTraceEntry): Books {
   const { kind, data } = entry;
   switch (kind) {
     case 'electionStarted': {
-      if (data.isPreVote === true) return plus(books, 'preVotes');
-      const counted = { ...plus(books, 'elections'), lastElectionMicros: entry.atMicros };
-      const term = data.term as Term;
+      if (data.isPreVote) return increment(books, 'preVotes');
+      const counted = { ...increment(books, 'elections'), lastElectionMicros: entry.atMicros };
+      const { term } = data;
       if (term <= books.elections.highestTerm) return counted;
-      return plus(withElections(counted, { highestTerm: term }), 'termsStarted');
+      return increment(withElections(counted, { highestTerm: term }), 'termsStarted');
     }
     case 'leaderElected':
       return withElected(books, entry);
     case 'steppedDown':
-      return plus(books, 'stepDowns');
+      return increment(books, 'stepDowns');
     case 'entriesDiscarded':
-      return plus(books, 'discardedEntries', (data.to as number) - (data.from as number) + 1);
+      return increment(books, 'discardedEntries', data.to - data.from + 1);
     case 'snapshotTaken':
-      return plus(books, 'snapshotsTaken');
+      return increment(books, 'snapshotsTaken');
     case 'snapshotInstalled':
-      return plus(books, 'snapshotsInstalled');
+      return increment(books, 'snapshotsInstalled');
     case 'configurationChanged':
-      return plus(books, 'memberChanges');
+      return increment(books, 'memberChanges');
     default:
       return books;
   }
 }
 
-function withElected(before: Books, { address, atMicros }: TraceEntry): Books {
+function withElected(before: Books, { address, atMicros }: RaftTraceEntry): Books {
   const { lastLeader, transfer } = before.elections;
-  let books = plus(before, 'termsLed');
-  if (lastLeader !== undefined && lastLeader !== address) books = plus(books, 'leaderChanges');
+  let books = increment(before, 'termsLed');
+  if (lastLeader !== undefined && lastLeader !== address) books = increment(books, 'leaderChanges');
   const hasHandedOver = transfer?.to === address;
   return withElections(books, {
     lastLeader: address,
@@ -295,18 +302,19 @@ function withElected(before: Books, { address, atMicros }: TraceEntry): Books {
 }
 
 /** A leader that was replaced without knowing it may still add entries. They must not hide those of the newer leader. */
-function withPending(books: Books, { data, atMicros }: TraceEntry): Books {
-  const index = data.index as LogIndex;
-  const term = data.term as Term;
+function withPending(books: Books, { data, atMicros }: RaftTraceEntry<'entryAppended'>): Books {
+  const { index, term } = data;
   if ((books.pending.get(index)?.term ?? 0) > term) return books;
-  return changed(books, { pending: books.pending.set(index, { term, atMicros, isCommand: data.what === 'command' }) });
+  return withChanges(books, {
+    pending: books.pending.set(index, { term, atMicros, isCommand: data.what === 'command' }),
+  });
 }
 
-function withCommitted(before: Books, entry: TraceEntry, view: WorldView): Books {
+function withCommitted(before: Books, entry: RaftTraceEntry<'committed'>, view: RaftView): Books {
   const { data, atMicros } = entry;
   const jobs = followJobs(before.jobs, entry, view, before.requests.acknowledged);
-  let books = jobs === before.jobs ? before : changed(before, { jobs });
-  const to = data.to as LogIndex;
+  let books = jobs === before.jobs ? before : withChanges(before, { jobs });
+  const { to } = data;
   const { commits } = books.totals;
   if (to <= commits) return books;
   let { pending, commitLatencyLastMicros } = books;
@@ -319,8 +327,8 @@ function withCommitted(before: Books, entry: TraceEntry, view: WorldView): Books
     commitLatencyLastMicros = atMicros - taken.atMicros;
     commitLatency = addDuration(commitLatency, atMicros, commitLatencyLastMicros);
   }
-  books = changed(books, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
-  return plus(books, 'commits', to - commits);
+  books = withChanges(books, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
+  return increment(books, 'commits', to - commits);
 }
 
 function withReign(before: Books, reign: Reign, atMicros: Micros): Books {
@@ -332,23 +340,23 @@ function withReign(before: Books, reign: Reign, atMicros: Micros): Books {
     known.disputedTerm === reign.disputedTerm &&
     known.logsDiffering === reign.logsDiffering;
   if (isSame) return before;
-  const books = changed(before, { reign });
+  const books = withChanges(before, { reign });
   const { leaderless } = books.elections;
   const { sinceMicros } = leaderless;
   const isLeaderless = reign.leader === undefined;
   if (isLeaderless === (sinceMicros !== undefined)) return books;
   if (sinceMicros === undefined) return withElections(books, { leaderless: { ...leaderless, sinceMicros: atMicros } });
-  return withElections(books, { leaderless: endSpell(leaderless, sinceMicros, atMicros) });
+  return withElections(books, { leaderless: endLeaderlessPeriod(leaderless, sinceMicros, atMicros) });
 }
 
 /** The time before the first leader counts only in the total, not as a period of its own. */
-function endSpell(leaderless: Leaderless, sinceMicros: Micros, atMicros: Micros): Leaderless {
-  const spell = atMicros - sinceMicros;
+function endLeaderlessPeriod(leaderless: Leaderless, sinceMicros: Micros, atMicros: Micros): Leaderless {
+  const periodMicros = atMicros - sinceMicros;
   const isFirst = sinceMicros === 0 && leaderless.totalMicros === 0;
   return {
     sinceMicros: undefined,
-    totalMicros: leaderless.totalMicros + spell,
-    longestMicros: isFirst ? 0 : Math.max(leaderless.longestMicros, spell),
-    lastMicros: isFirst ? undefined : spell,
+    totalMicros: leaderless.totalMicros + periodMicros,
+    longestMicros: isFirst ? 0 : Math.max(leaderless.longestMicros, periodMicros),
+    lastMicros: isFirst ? undefined : periodMicros,
   };
 }

@@ -1,4 +1,4 @@
-import type { Message, TraceEntry } from '../../../kernel/types.ts';
+import type { RaftEntryKind, RaftTraceEntry } from '../types.ts';
 
 /** How many messages were sent, by purpose. */
 export type Messages = {
@@ -13,12 +13,12 @@ export type Messages = {
 
 export const NO_MESSAGES: Messages = { elections: 0, log: 0, snapshots: 0, requests: 0 };
 
-export const MESSAGE_KINDS = ['messageSent'];
+export const MESSAGE_KINDS: readonly RaftEntryKind[] = ['messageSent'];
 
 /** Counts one more message under the purpose of its kind. */
-export function countMessage(messages: Messages, { data }: TraceEntry): Messages {
+export function countMessage(messages: Messages, { data }: RaftTraceEntry<'messageSent'>): Messages {
   const { elections, log, snapshots, requests } = messages;
-  switch ((data.message as Message).kind) {
+  switch (data.message.kind) {
     case 'appendEntries':
     case 'appendEntriesReply':
       return { elections, log: log + 1, snapshots, requests };
@@ -34,7 +34,5 @@ export function countMessage(messages: Messages, { data }: TraceEntry): Messages
     case 'request':
     case 'reply':
       return { elections, log, snapshots, requests: requests + 1 };
-    default:
-      return messages;
   }
 }

@@ -1,16 +1,17 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Measure } from '../../../measures/measure.ts';
-import type { Operation, Result } from '../protocol/index.ts';
+import type { Operation, RequestFact, Result, UnknownReason } from '../protocol/index.ts';
+import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 
 /** How an operation ended for its client. `unknown`: it will never hear whether it took effect. */
 export type OperationEnd = {
   readonly kind: 'ok' | 'refused' | 'unknown';
   readonly atMicros: Micros;
-  /** Only of `ok`. */
+  /** Only for `ok`. */
   readonly result: Result | undefined;
-  /** Only of `unknown`: `noAnswer`, `leadershipLost`, `sessionExpired`, or `clientCrashed`. */
-  readonly because: string | undefined;
+  /** Only for `unknown`. */
+  readonly because: UnknownReason | 'clientCrashed' | undefined;
 };
 
 /** One operation as its client saw it, from the call to the end. */
@@ -38,14 +39,16 @@ export type OperationsSeen = {
   readonly open: PersistentMap<string, number>;
 };
 
+type Kind = RequestFact['kind'] | 'crashed' | 'left';
+
 /** Keyframes have a copy of them, so their number is limited. */
 export const OPERATIONS_KEPT = 200;
 
 /**
  * The last 200 operations of the clients, with their answers. Workers are left out, because they ask for work all the time.
- * It has no figures; those are in the ledger.
+ * It has no metrics; those are in the ledger.
  */
-export const operationsSeen: Measure<OperationsSeen> = {
+export const operationsSeen: Measure<OperationsSeen, ReplicatedQueue, Kind> = {
   id: 'operationsSeen',
   hears: ['operationInvoked', 'operationReturned', 'operationUnknown', 'operationRetried', 'crashed', 'left'],
   start: { nextSerial: 0, bySerial: emptyMap(), open: emptyMap() },
@@ -58,46 +61,47 @@ export function operationsInOrder({ bySerial }: OperationsSeen): readonly Operat
   return [...bySerial.values()].sort((a, b) => a.serial - b.serial);
 }
 
-function step(seen: OperationsSeen, entry: TraceEntry): OperationsSeen {
-  const { kind, address, atMicros, data } = entry;
+function step(seen: OperationsSeen, entry: RaftTraceEntry<Kind>): OperationsSeen {
+  const { address, atMicros } = entry;
   if (!address.startsWith('client')) return seen;
-  const key = keyOf(address, data.number as number);
-  switch (kind) {
+  if (entry.kind === 'crashed' || entry.kind === 'left') {
+    // A client that crashes or leaves never gets the answers to its open requests.
+    const lost: OperationEnd = { kind: 'unknown', atMicros, result: undefined, because: 'clientCrashed' };
+    const keys = [...seen.open.keys()].filter((one) => one.startsWith(`${address}:`));
+    return keys.reduce((rest, one) => end(rest, one, lost), seen);
+  }
+  const key = toKey(address, entry.data.number);
+  switch (entry.kind) {
     case 'operationInvoked':
       return begin(seen, entry);
     case 'operationRetried': {
-      const retry = { atMicros, to: data.to as Address };
+      const retry = { atMicros, to: entry.data.to };
       return change(seen, key, (one) => ({ ...one, retries: [...one.retries, retry] }));
     }
     case 'operationReturned': {
-      const isOk = data.status === 'ok';
-      const result = isOk ? (data.result as Result) : undefined;
-      return end(seen, key, { kind: isOk ? 'ok' : 'refused', atMicros, result, because: undefined });
+      const { status, result } = entry.data;
+      return end(seen, key, { kind: status, atMicros, result, because: undefined });
     }
     case 'operationUnknown':
-      return end(seen, key, { kind: 'unknown', atMicros, result: undefined, because: data.because as string });
-    default: {
-      // A client that crashes or leaves never gets the answers to its open requests.
-      const lost: OperationEnd = { kind: 'unknown', atMicros, result: undefined, because: 'clientCrashed' };
-      const keys = [...seen.open.keys()].filter((one) => one.startsWith(`${address}:`));
-      return keys.reduce((rest, one) => end(rest, one, lost), seen);
-    }
+      return end(seen, key, { kind: 'unknown', atMicros, result: undefined, because: entry.data.because });
   }
 }
 
-function keyOf(client: Address, number: number): string {
+function toKey(client: Address, number: number): string {
   return `${client}:${number}`;
 }
 
-function begin(seen: OperationsSeen, { id, address, atMicros, data }: TraceEntry): OperationsSeen {
+function begin(
+  seen: OperationsSeen,
+  { id, address, atMicros, data }: RaftTraceEntry<'operationInvoked'>,
+): OperationsSeen {
   const serial = seen.nextSerial;
-  const number = data.number as number;
-  const operation = data.operation as unknown as Operation;
+  const { number, operation } = data;
   const begun: OperationSeen = {
     ...{ serial, client: address, number, entryId: id, operation },
     ...{ invokedMicros: atMicros, retries: [], end: undefined },
   };
-  const open = seen.open.set(keyOf(address, number), serial);
+  const open = seen.open.set(toKey(address, number), serial);
   return withoutOldest({ nextSerial: serial + 1, bySerial: seen.bySerial.set(serial, begun), open });
 }
 
@@ -105,7 +109,7 @@ function withoutOldest(seen: OperationsSeen): OperationsSeen {
   const serial = seen.nextSerial - 1 - OPERATIONS_KEPT;
   const oldest = seen.bySerial.get(serial);
   if (oldest === undefined) return seen;
-  const key = keyOf(oldest.client, oldest.number);
+  const key = toKey(oldest.client, oldest.number);
   const open = seen.open.get(key) === serial ? seen.open.delete(key) : seen.open;
   return { ...seen, bySerial: seen.bySerial.delete(serial), open };
 }

@@ -1,5 +1,6 @@
-import type { Address, Message, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
 import { isFollowed, leadersOf, serversOf, serverUp, type Term } from '../protocol/index.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 
 /** The leader at one moment. */
 export type Reign = {
@@ -18,10 +19,22 @@ export type Reign = {
 export const NO_REIGN: Reign = { leader: undefined, term: 0, leaders: 0, disputedTerm: 0, logsDiffering: 0 };
 
 /** The kinds of entry that can change which leader a majority can follow. */
-export const REIGN_KINDS = [
-  ...['started', 'restarted', 'crashed', 'paused', 'resumed', 'left'],
-  ...['partitioned', 'healed', 'linkCut', 'linkMended'],
-  ...['voteGranted', 'electionStarted', 'leaderElected', 'steppedDown', 'configurationChanged'],
+export const REIGN_KINDS: readonly RaftEntryKind[] = [
+  'started',
+  'restarted',
+  'crashed',
+  'paused',
+  'resumed',
+  'left',
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'voteGranted',
+  'electionStarted',
+  'leaderElected',
+  'steppedDown',
+  'configurationChanged',
   'messageDelivered',
 ];
 
@@ -31,15 +44,15 @@ const kinds = new Set(REIGN_KINDS);
  * Whether an entry can do so. A server that refuses its vote has heard of the newer term all the same; but where nobody leads,
  * a request for a vote changes nothing, and a large cluster sends thousands.
  */
-export const mayEndReign = ({ kind, data }: TraceEntry, hasLeader: boolean): boolean =>
-  kind === 'messageDelivered' ? hasLeader && (data.message as Message).kind === 'requestVote' : kinds.has(kind);
+export const mayEndReign = ({ kind, data }: RaftTraceEntry, hasLeader: boolean): boolean =>
+  kind === 'messageDelivered' ? hasLeader && data.message.kind === 'requestVote' : kinds.has(kind);
 
 /**
  * The current leader. A leader counts if it is up, and if a quorum of its configuration (including itself, if it has a vote)
  * is up, can be reached in both directions, and knows no newer term. So a leader no longer counts when it is cut off from the
  * majority or has been replaced, even if it does not know that yet. From that moment on, the cluster has no leader.
  */
-export function reignOf(view: WorldView): Reign {
+export function reignOf(view: RaftView): Reign {
   const leaders = leadersOf(view);
   const termOf = (server: Address): Term => serverUp(server, view)!.disk.currentTerm;
   const followed = leaders.filter((one) => isFollowed(view, one));
@@ -58,7 +71,7 @@ export function reignOf(view: WorldView): Reign {
 }
 
 /** By Log Matching, two logs that end with the same index and term are the same. */
-export function countDiffering(leader: Address | undefined, view: WorldView): number {
+export function countDiffering(leader: Address | undefined, view: RaftView): number {
   const end = leader === undefined ? undefined : serverUp(leader, view)!.disk.log;
   let differing = 0;
   for (const server of serversOf(view)) {

@@ -1,7 +1,8 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
 import type { Operation, Result } from '../protocol/index.ts';
+import type { RaftEntryKind, RequestTraceEntry } from '../types.ts';
 
 /** A request that nobody has answered yet. */
 type OpenRequest = { readonly operation: Operation; readonly invokedMicros: Micros };
@@ -57,15 +58,20 @@ export const NO_REQUESTS: Requests = {
 
 const NEVER_ASKED: Waiting = { open: 0, sinceMicros: undefined, endedMicros: 0, totalMicros: 0, longestMicros: 0 };
 
-export const REQUEST_KINDS = ['operationInvoked', 'operationReturned', 'operationUnknown', 'operationRetried'];
+export const REQUEST_KINDS: readonly RaftEntryKind[] = [
+  'operationInvoked',
+  'operationReturned',
+  'operationUnknown',
+  'operationRetried',
+];
 
 /** Follows the entries of clients and ignores all others. `timeoutMicros`: a period without an answer counts if it is longer. */
-export function followRequests(before: Requests, entry: TraceEntry, timeoutMicros: Micros): Requests {
+export function followRequests(before: Requests, entry: RequestTraceEntry, timeoutMicros: Micros): Requests {
   const { address, atMicros, data } = entry;
   if (!address.startsWith('client')) return before;
-  const id = `${address}:${String(data.number)}`;
+  const id = `${address}:${data.number}`;
   if (entry.kind === 'operationInvoked') {
-    const operation = data.operation as unknown as Operation;
+    const { operation } = entry.data;
     if (operation.op === 'register') return before;
     return {
       ...before,
@@ -77,7 +83,7 @@ export function followRequests(before: Requests, entry: TraceEntry, timeoutMicro
   const request = before.open.get(id);
   if (request === undefined) return before;
   if (entry.kind === 'operationRetried') return { ...before, retried: before.retried + 1 };
-  const isOk = entry.kind === 'operationReturned' && data.status === 'ok';
+  const isOk = entry.kind === 'operationReturned' && entry.data.status === 'ok';
   const after: Requests = {
     ...before,
     open: before.open.delete(id),
@@ -88,7 +94,7 @@ export function followRequests(before: Requests, entry: TraceEntry, timeoutMicro
       ? { ...after, unknown: before.unknown + 1 }
       : { ...after, failed: before.failed + 1 };
   }
-  return answered(after, request, data.result as unknown as Result, atMicros);
+  return answered(after, request, entry.data.result!, atMicros);
 }
 
 function answered(before: Requests, request: OpenRequest, result: Result, atMicros: Micros): Requests {
@@ -125,8 +131,8 @@ function end(
   const known = waiting.get(client) ?? NEVER_ASKED;
   const open = Math.max(0, known.open - 1);
   if (!isOk) return waiting.set(client, { ...known, open, endedMicros: atMicros });
-  const spell = atMicros - (known.sinceMicros ?? atMicros);
-  const counted = spell > timeoutMicros ? spell : 0;
+  const periodMicros = atMicros - (known.sinceMicros ?? atMicros);
+  const counted = periodMicros > timeoutMicros ? periodMicros : 0;
   return waiting.set(client, {
     open,
     sinceMicros: open > 0 ? atMicros : undefined,
@@ -144,7 +150,7 @@ export function unavailability(
 ): { readonly totalMicros: Micros; readonly longestMicros: Micros } {
   const { open, sinceMicros, endedMicros, totalMicros, longestMicros } = waiting;
   const until = open > 0 ? nowMicros : endedMicros;
-  const spell = sinceMicros === undefined ? 0 : until - sinceMicros;
-  const counted = spell > timeoutMicros ? spell : 0;
+  const periodMicros = sinceMicros === undefined ? 0 : until - sinceMicros;
+  const counted = periodMicros > timeoutMicros ? periodMicros : 0;
   return { totalMicros: totalMicros + counted, longestMicros: Math.max(longestMicros, counted) };
 }

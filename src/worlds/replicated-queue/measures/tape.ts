@@ -1,10 +1,11 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
-import type { Address, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address } from '../../../kernel/types.ts';
 import type { Band, Measure } from '../../../measures/measure.ts';
 import { addMoment, EMPTY_TAPE, type MomentKind, type Spell, type Tape } from '../../../measures/tape.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { mayEndReign, REIGN_KINDS, reignOf } from './reign.ts';
 
-const MOMENTS: { readonly [kind: string]: MomentKind } = {
+const MOMENTS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
   electionStarted: 'election',
   leaderElected: 'leader',
   steppedDown: 'stepDown',
@@ -16,7 +17,7 @@ const MOMENTS: { readonly [kind: string]: MomentKind } = {
 };
 
 /** What the timeline shows: the terms and leaders over time, and the marked moments. */
-export const termTape: Measure<Tape> = {
+export const termTape: Measure<Tape, ReplicatedQueue> = {
   id: 'termTape',
   hears: [...REIGN_KINDS, 'messageDropped', 'committed'],
   start: EMPTY_TAPE,
@@ -35,7 +36,7 @@ export const termTape: Measure<Tape> = {
   },
 };
 
-function step(before: Tape, entry: TraceEntry, view: WorldView): Tape {
+function step(before: Tape, entry: RaftTraceEntry, view: RaftView): Tape {
   const tape = withMoment(before, entry);
   const last = tape.spells.last;
   if (!mayEndReign(entry, last?.leader !== undefined)) return tape;
@@ -48,7 +49,7 @@ function step(before: Tape, entry: TraceEntry, view: WorldView): Tape {
   return { ...tape, spells: isAtOnce ? tape.spells.setLast(spell) : tape.spells.append(spell) };
 }
 
-const BEGINNINGS: { readonly [kind: string]: string } = {
+const BEGINNINGS: { readonly [Kind in RaftEntryKind]?: string } = {
   leaderElected: 'a majority voted for it',
   healed: 'it reaches a majority again',
   linkMended: 'it reaches a majority again',
@@ -57,7 +58,7 @@ const BEGINNINGS: { readonly [kind: string]: string } = {
 };
 
 /** Why a majority can no longer follow this leader. */
-function endOf(leader: Address | undefined, { kind, address }: TraceEntry): string | undefined {
+function endOf(leader: Address | undefined, { kind, address }: RaftTraceEntry): string | undefined {
   if (leader === undefined) return 'nobody has been elected yet';
   switch (kind) {
     case 'crashed':
@@ -79,10 +80,10 @@ function endOf(leader: Address | undefined, { kind, address }: TraceEntry): stri
   }
 }
 
-function withMoment(tape: Tape, { kind, atMicros, data }: TraceEntry): Tape {
+function withMoment(tape: Tape, { kind, atMicros, data }: RaftTraceEntry): Tape {
   if (kind === 'committed') {
     // Every server learns of a commit. Only the first report is marked.
-    const to = data.to as number;
+    const { to } = data;
     if (to <= tape.commitIndex) return tape;
     return addMoment({ ...tape, commitIndex: to }, { atMicros, kind: 'commit' });
   }

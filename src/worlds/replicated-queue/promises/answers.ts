@@ -1,12 +1,13 @@
+import { getProcess } from '../../../kernel/processLookup.ts';
 import { emptySmallMap } from '../../../kernel/smallMap.ts';
-import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { matches, peersOf, type RaftDisk, type RaftMessage, type Server, termAt } from '../protocol/index.ts';
+import { matches, peersOf, type Server, termAt } from '../protocol/index.ts';
+import type { RaftTraceEntry, RaftView } from '../types.ts';
 import {
   type Acknowledged,
-  breaks,
-  type Look,
   type Matched,
+  type Observation,
   type RaftHistory,
+  recordViolation,
   sentence,
   withField,
 } from './history.ts';
@@ -14,15 +15,15 @@ import {
 const NOTHING: Acknowledged = { term: 0, vote: undefined, index: 0, indexTerm: 0 };
 
 /** A server has sent a message. What the message says must agree with the server's term, its votes and its disk. */
-export function checkSent(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHistory {
+export function checkSent(before: RaftHistory, entry: RaftTraceEntry<'messageSent'>, view: RaftView): RaftHistory {
   const self = entry.address;
-  const message = entry.data.message as RaftMessage;
+  const message = entry.data.message;
   switch (message.kind) {
     case 'requestVote':
       return checkVote(checkOwnTerm(before, entry, view, message.term), entry, view, message.term, self);
     case 'requestVoteReply': {
       const history = checkOwnTerm(before, entry, view, message.term);
-      return message.granted ? checkVote(history, entry, view, message.forTerm, entry.data.to as string) : history;
+      return message.granted ? checkVote(history, entry, view, message.forTerm, entry.data.to) : history;
     }
     case 'appendEntriesReply':
       if (!message.success) return before;
@@ -36,18 +37,18 @@ export function checkSent(before: RaftHistory, entry: TraceEntry, view: WorldVie
   }
 }
 
-function checkOwnTerm(history: RaftHistory, entry: TraceEntry, view: WorldView, term: number): RaftHistory {
-  const server = view.process(entry.address)?.data as Server | undefined;
+function checkOwnTerm(history: RaftHistory, entry: RaftTraceEntry, view: RaftView, term: number): RaftHistory {
+  const server = getProcess(view, 'server', entry.address)?.data;
   if (server === undefined || term <= server.disk.currentTerm) return history;
   const because = `${sentence(entry.address)} has sent a message with term ${term}, but is only in term ${server.disk.currentTerm}.`;
-  return breaks(history, 'messagesCarryOwnTerm', entry, because);
+  return recordViolation(history, 'messagesCarryOwnTerm', entry, because);
 }
 
 /** One vote in a term, even after a crash (DISS Figure 3.1: RequestVote, rule 2), and it is on the disk. */
 function checkVote(
   before: RaftHistory,
-  entry: TraceEntry,
-  view: WorldView,
+  entry: RaftTraceEntry,
+  view: RaftView,
   term: number,
   candidate: string,
 ): RaftHistory {
@@ -58,14 +59,14 @@ function checkVote(
   if (known === undefined) history = withField(history, 'votes', history.votes.set(key, candidate));
   else if (known !== candidate) {
     const because = `${sentence(self)} has voted twice in term ${term}: for ${known.replace('-', ' ')} and for ${candidate.replace('-', ' ')}.`;
-    history = breaks(history, 'oneVotePerTerm', entry, because);
+    history = recordViolation(history, 'oneVotePerTerm', entry, because);
   }
-  const disk = view.process(self)?.disk as RaftDisk | undefined;
+  const disk = getProcess(view, 'server', self)?.disk;
   const isWritten =
     disk !== undefined && (disk.currentTerm > term || (disk.currentTerm === term && disk.votedFor === candidate));
   if (!isWritten) {
     const because = `${sentence(self)} has sent its vote in term ${term} before the vote was on its disk.`;
-    history = breaks(history, 'diskReturnsWhatWasAcknowledged', entry, because);
+    history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
   const old = history.acknowledged.get(self) ?? NOTHING;
   if (old.term > term || (old.term === term && old.vote === candidate)) return history;
@@ -76,8 +77,8 @@ function checkVote(
 /** A follower says how much of the leader's log it has. That much must be on its disk. */
 function checkWritten(
   before: RaftHistory,
-  entry: TraceEntry,
-  view: WorldView,
+  entry: RaftTraceEntry,
+  view: RaftView,
   term: number,
   index: number,
 ): RaftHistory {
@@ -85,9 +86,9 @@ function checkWritten(
   const old = before.acknowledged.get(self) ?? NOTHING;
   // The answer to a heartbeat confirms nothing new.
   if (old.term >= term && old.index >= index) return before;
-  const process = view.process(self);
-  const disk = process?.disk as RaftDisk | undefined;
-  const server = process?.data as Server | undefined;
+  const process = getProcess(view, 'server', self);
+  const disk = process?.disk;
+  const server = process?.data;
   if (server === undefined) return before;
   const own = termAt(server.disk.log, index);
   // The entry was overwritten in the meantime: the answer was written before that, and is sent only now.
@@ -103,7 +104,7 @@ function checkWritten(
       (index <= disk.log.snapshotIndex || matches(disk.log, index, own)));
   if (!isWritten) {
     const because = `${sentence(self)} has confirmed entry ${index} before the entry was on its disk.`;
-    history = breaks(history, 'diskReturnsWhatWasAcknowledged', entry, because);
+    history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
   const isLonger = index > old.index;
   const next: Acknowledged = {
@@ -116,8 +117,8 @@ function checkWritten(
 }
 
 /** A server has restarted. It must still know everything that it had confirmed (DISS 3.8). */
-export function checkBooted(before: RaftHistory, look: Look): RaftHistory {
-  const { self, server, entry } = look;
+export function checkBooted(before: RaftHistory, observation: Observation): RaftHistory {
+  const { self, server, entry } = observation;
   const said = before.acknowledged.get(self);
   if (said === undefined) return before;
   const { currentTerm, votedFor, log } = server.disk;
@@ -129,7 +130,7 @@ export function checkBooted(before: RaftHistory, look: Look): RaftHistory {
     lost = `entry ${said.index}, which it had confirmed`;
   }
   if (lost === undefined) return before;
-  return breaks(
+  return recordViolation(
     before,
     'diskReturnsWhatWasAcknowledged',
     entry,
@@ -138,7 +139,7 @@ export function checkBooted(before: RaftHistory, look: Look): RaftHistory {
 }
 
 /** If a server leaves the cluster and joins again, the leader starts from zero with it. */
-export function forgetMatches(before: RaftHistory, { self, server, before: seen }: Look): RaftHistory {
+export function forgetMatches(before: RaftHistory, { self, server, before: seen }: Observation): RaftHistory {
   const { leadership, configurationIndex } = server;
   if (leadership === undefined || seen === undefined || seen.configurationIndex === configurationIndex) return before;
   let { matched } = before;
@@ -150,9 +151,14 @@ export function forgetMatches(before: RaftHistory, { self, server, before: seen 
 }
 
 /** The leader believes that a follower has its log up to `matchIndex`. That must be true, and never go back (I18, I23). */
-export function checkMatch(before: RaftHistory, server: Server, entry: TraceEntry, view: WorldView): RaftHistory {
+export function checkMatch(
+  before: RaftHistory,
+  server: Server,
+  entry: RaftTraceEntry<'messageDelivered'>,
+  view: RaftView,
+): RaftHistory {
   const self = entry.address;
-  const follower = entry.data.from as string;
+  const follower = entry.data.from;
   const progress = server.leadership!.progress.get(follower);
   if (progress === undefined) return before;
   const { matchIndex, nextIndex } = progress;
@@ -164,20 +170,18 @@ export function checkMatch(before: RaftHistory, server: Server, entry: TraceEntr
   if (hasFallen || nextIndex <= matchIndex) {
     const was = old === undefined ? '' : `, and before that up to entry ${old.index}`;
     const because = `${sentence(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}${was}. It would send entry ${nextIndex} next.`;
-    history = breaks(history, 'matchIndexNeverFalls', entry, because);
+    history = recordViolation(history, 'matchIndexNeverFalls', entry, because);
   }
   if (old?.term !== currentTerm || old.index !== matchIndex) {
     const matched: Matched = known ?? emptySmallMap();
     const next = matched.set(follower, { term: currentTerm, index: matchIndex });
     history = withField(history, 'matched', history.matched.set(self, next));
   }
-  const process = view.process(follower);
-  const theirs = (process?.status === 'crashed' ? process.disk : (process?.data as Server | undefined)?.disk) as
-    | RaftDisk
-    | undefined;
+  const process = getProcess(view, 'server', follower);
+  const theirs = process?.status === 'crashed' ? process.disk : process?.data?.disk;
   const term = termAt(log, matchIndex);
   if (theirs === undefined || theirs.currentTerm !== currentTerm || term === undefined) return history;
   if (matchIndex <= theirs.log.snapshotIndex || matches(theirs.log, matchIndex, term)) return history;
   const because = `${sentence(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}, but that is wrong.`;
-  return breaks(history, 'matchIndexIsTrue', entry, because);
+  return recordViolation(history, 'matchIndexIsTrue', entry, because);
 }

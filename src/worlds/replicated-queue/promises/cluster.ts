@@ -1,14 +1,15 @@
 import type { Watcher } from '../../../promises/promise.ts';
+import type { ReplicatedQueue } from '../types.ts';
 import { NO_HISTORY, type RaftHistory } from './history.ts';
-import { HEARD, watchRaft } from './watch.ts';
+import { CHECKED_KINDS, watchRaft } from './watch.ts';
 
-/** A promise of the cluster. All share one fold, which is stepped once for all of them. */
-function promise(id: string, title: string, sentence: string): Watcher<RaftHistory> {
+/** An invariant of the cluster. All share one fold, which is stepped once for all of them. */
+function createChecker(id: string, title: string, sentence: string): Watcher<RaftHistory, ReplicatedQueue> {
   return {
     id,
     title,
     sentence,
-    hears: HEARD,
+    hears: CHECKED_KINDS,
     start: NO_HISTORY,
     step: watchRaft,
     verdict: (history) => {
@@ -18,104 +19,108 @@ function promise(id: string, title: string, sentence: string): Watcher<RaftHisto
   };
 }
 
-/** The safety promises of a Raft cluster (Raft paper, figure 3, and what the proofs in the dissertation rely on). */
-export const clusterWatchers: readonly Watcher<RaftHistory>[] = [
-  promise('electionSafety', 'One leader per term', 'In each term, at most one server is elected.'),
-  promise(
+/** The safety invariants of a Raft cluster (Raft paper, figure 3, and what the proofs in the dissertation rely on). */
+export const clusterWatchers: readonly Watcher<RaftHistory, ReplicatedQueue>[] = [
+  createChecker('electionSafety', 'One leader per term', 'In each term, at most one server is elected.'),
+  createChecker(
     'leaderCompleteness',
     'Leaders have every committed entry',
     'A new leader has every entry that was committed in earlier terms.',
   ),
-  promise(
+  createChecker(
     'stateMachineSafety',
     'All servers apply the same entries',
     'If one server has applied an entry, no server ever applies a different one at the same place in the log.',
   ),
-  promise('committedNeverRewritten', 'Committed entries stay', 'A committed entry is never deleted from a log.'),
-  promise(
+  createChecker('committedNeverRewritten', 'Committed entries stay', 'A committed entry is never deleted from a log.'),
+  createChecker(
     'logMatching',
     'Logs match',
     'If two logs have an entry with the same index and term, they are the same up to that entry.',
   ),
-  promise('leaderAppendOnly', 'Leaders only append', 'A leader never changes or deletes an entry in its own log.'),
-  promise(
+  createChecker(
+    'leaderAppendOnly',
+    'Leaders only append',
+    'A leader never changes or deletes an entry in its own log.',
+  ),
+  createChecker(
     'leaderOwnsItsTerm',
     'Only the leader adds entries',
     'Every entry was first written by the leader of its term.',
   ),
-  promise(
+  createChecker(
     'leaderCommitsOwnTermOnly',
     'Leaders count copies only for their own term',
     'A leader never commits an older entry by counting copies. Older entries are committed together with one of its own term.',
   ),
-  promise(
+  createChecker(
     'committedIsOnAQuorum',
     'Committed means on a majority',
     'When a leader commits an entry, a majority of the servers has it on disk.',
   ),
-  promise(
+  createChecker(
     'oneVotePerTerm',
     'One vote per term',
     'A server votes at most once in a term, even if it crashes and restarts.',
   ),
-  promise(
+  createChecker(
     'diskReturnsWhatWasAcknowledged',
     'Confirmed means on disk',
     'When a server confirms something, it has it on disk, and still has it after a restart.',
   ),
-  promise(
+  createChecker(
     'matchIndexIsTrue',
     'The leader knows its followers’ logs',
     'A follower has every entry that the leader believes it has.',
   ),
-  promise(
+  createChecker(
     'matchIndexNeverFalls',
     'Progress never goes back',
     'While a leader leads, its count of what a follower has never goes back, and the next entry to send comes after it.',
   ),
-  promise('termsNeverFall', 'Terms never go back', 'A running server never returns to an older term.'),
-  promise(
+  createChecker('termsNeverFall', 'Terms never go back', 'A running server never returns to an older term.'),
+  createChecker(
     'termsInLogRise',
     'Terms in a log are in order',
     'No entry has an older term than the entry before it, or a newer one than its server.',
   ),
-  promise(
+  createChecker(
     'candidateTermIsNew',
     'Each election has a new term',
     'When a server is elected, no log has an entry of its term yet.',
   ),
-  promise(
+  createChecker(
     'commitNeverFalls',
     'Commits are never taken back',
     'A running server never takes back that an entry is committed.',
   ),
-  promise(
+  createChecker(
     'appliedInOrder',
     'Entries are applied in order',
     'A server applies only committed entries from its log, one after another.',
   ),
-  promise(
+  createChecker(
     'messagesCarryOwnTerm',
     'Messages have the right term',
     'A server never sends a message with a term that it has not reached.',
   ),
-  promise(
+  createChecker(
     'rolesFollowTheRules',
     'Roles change by the rules',
     'Only a candidate can become the leader, and a leader that steps down becomes a follower.',
   ),
-  promise(
+  createChecker(
     'oneChangeAtATime',
     'One change of members at a time',
     'A leader starts a change only when the one before it is committed, and only after it has committed an entry of its own term.',
   ),
-  promise(
+  createChecker(
     'noAcknowledgedJobLost',
     'No confirmed job is lost',
     'When a client is told that its job is in the queue, the job is committed, and stays so.',
   ),
-  promise('eachJobTakesEffectOnce', 'Each job takes effect once', 'Each job is completed at most once.'),
-  promise(
+  createChecker('eachJobTakesEffectOnce', 'Each job takes effect once', 'Each job is completed at most once.'),
+  createChecker(
     'exactlyOnceInSession',
     'A repeated request counts once',
     'If retries are set to exactly once, the cluster carries out a repeated request only once.',

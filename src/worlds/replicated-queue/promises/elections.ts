@@ -1,22 +1,30 @@
 import { type Log, matches } from '../protocol/index.ts';
-import { breaks, committedAt, inWords, type Look, type RaftHistory, sentence, withField } from './history.ts';
+import {
+  committedAt,
+  inWords,
+  type Observation,
+  type RaftHistory,
+  recordViolation,
+  sentence,
+  withField,
+} from './history.ts';
 
 /** A server has just been elected: nobody else ever led this term (I1), and it has every committed entry (I7). */
-export function checkElected(before: RaftHistory, look: Look): RaftHistory {
-  const { self, server, entry } = look;
+export function checkElected(before: RaftHistory, observation: Observation): RaftHistory {
+  const { self, server, entry } = observation;
   const { currentTerm, log } = server.disk;
   let history = before;
   const other = history.elected.get(currentTerm);
   if (other === undefined) history = withField(history, 'elected', history.elected.set(currentTerm, self));
   else if (other !== self) {
     const because = `${sentence(self)} was elected in term ${currentTerm}, and so was ${inWords(other)}.`;
-    history = breaks(history, 'electionSafety', entry, because);
+    history = recordViolation(history, 'electionSafety', entry, because);
   }
   if (before.termsInLogs.has(currentTerm)) {
     const because = `${sentence(self)} was elected in term ${currentTerm}, but a log already has an entry of that term.`;
-    history = breaks(history, 'candidateTermIsNew', entry, because);
+    history = recordViolation(history, 'candidateTermIsNew', entry, because);
   }
-  return checkHasCommitted(history, look, log, currentTerm, self);
+  return checkHasCommitted(history, observation, log, currentTerm, self);
 }
 
 /**
@@ -25,7 +33,7 @@ export function checkElected(before: RaftHistory, look: Look): RaftHistory {
  */
 export function checkHasCommitted(
   history: RaftHistory,
-  look: Look,
+  observation: Observation,
   log: Log,
   leaderTerm: number,
   leader: string,
@@ -36,5 +44,5 @@ export function checkHasCommitted(
   const { entry } = committedAt(history, index)!;
   if (matches(log, index, entry.term)) return history;
   const because = `${sentence(leader)} leads term ${leaderTerm}, but lacks entry ${index} of term ${entry.term}, which was committed.`;
-  return breaks(history, 'leaderCompleteness', look.entry, because);
+  return recordViolation(history, 'leaderCompleteness', observation.entry, because);
 }

@@ -2,13 +2,14 @@ import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.t
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { emptySmallMap, type SmallMap } from '../../../kernel/smallMap.ts';
-import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Configuration, Entry, LogIndex, RaftDisk, Server, Term } from '../protocol/index.ts';
+import type { RaftTraceEntry, RaftView } from '../types.ts';
 
-/** The first time that a promise was broken. */
-export type Broken = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
+/** The first time that an invariant was violated. */
+export type Violation = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 
-/** The last known state of a server, as far as the promises need it. */
+/** The last known state of a server, as far as the checkers need it. */
 export type Seen = {
   /** The copy in memory. It already has what is still being written to the disk. */
   readonly disk: RaftDisk;
@@ -44,7 +45,7 @@ export type Acknowledged = {
 };
 
 /**
- * What the promises remember of a run. They all share one fold (`watch.ts`): each event is checked once, and only for the
+ * What the checkers remember of a run. They all share one fold (`watch.ts`): each event is checked once, and only for the
  * server that it happened to.
  */
 export type RaftHistory = {
@@ -69,7 +70,7 @@ export type RaftHistory = {
   readonly doneJobs: PersistentMap<number, LogIndex>;
   /** By `<client>/<number>`: the place in the log of an exactly-once operation that lacks its session. */
   readonly bareOperations: PersistentMap<string, LogIndex>;
-  readonly broken: { readonly [promise: string]: Broken };
+  readonly broken: { readonly [promise: string]: Violation };
 };
 
 export const NO_HISTORY: RaftHistory = {
@@ -114,9 +115,9 @@ export function withField<F extends keyof RaftHistory>(
 }
 
 /** One server after one event. */
-export type Look = {
-  readonly entry: TraceEntry;
-  readonly view: WorldView;
+export type Observation = {
+  readonly entry: RaftTraceEntry;
+  readonly view: RaftView;
   readonly self: Address;
   readonly server: Server;
   /** Undefined if it has just started. */
@@ -127,8 +128,13 @@ export type Look = {
   readonly comparedIndex: LogIndex;
 };
 
-/** Notes that a promise was broken, if it is the first time. */
-export function breaks(history: RaftHistory, promise: string, entry: TraceEntry, because: string): RaftHistory {
+/** Only the first violation of each invariant is kept. */
+export function recordViolation(
+  history: RaftHistory,
+  promise: string,
+  entry: RaftTraceEntry,
+  because: string,
+): RaftHistory {
   if (history.broken[promise] !== undefined) return history;
   const broken = { atMicros: entry.atMicros, entryId: entry.id, because };
   return withField(history, 'broken', { ...history.broken, [promise]: broken });

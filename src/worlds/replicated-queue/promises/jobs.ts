@@ -1,10 +1,18 @@
-import type { TraceEntry } from '../../../kernel/types.ts';
-import type { Entry, Result } from '../protocol/index.ts';
-import { breaks, committedAt, inWords, type Look, type RaftHistory, sentence, withField } from './history.ts';
+import type { Entry } from '../protocol/index.ts';
+import type { RaftTraceEntry } from '../types.ts';
+import {
+  committedAt,
+  inWords,
+  type Observation,
+  type RaftHistory,
+  recordViolation,
+  sentence,
+  withField,
+} from './history.ts';
 
 /** A client is told that its job is in the queue: the job must be committed. */
-export function checkReturned(before: RaftHistory, entry: TraceEntry): RaftHistory {
-  const result = entry.data.result as Result | undefined;
+export function checkReturned(before: RaftHistory, entry: RaftTraceEntry<'operationReturned'>): RaftHistory {
+  const { result } = entry.data;
   if (entry.data.status !== 'ok' || result === undefined || !('isDuplicate' in result)) return before;
   const { position } = result;
   const committed = committedAt(before, position)?.entry;
@@ -13,20 +21,20 @@ export function checkReturned(before: RaftHistory, entry: TraceEntry): RaftHisto
     return withField(before, 'confirmedJobs', before.confirmedJobs.set(position, jobId));
   }
   const because = `${sentence(entry.address)} was told that its job is in the queue (entry ${position}), but the entry is not committed.`;
-  return breaks(before, 'noAcknowledgedJobLost', entry, because);
+  return recordViolation(before, 'noAcknowledgedJobLost', entry, because);
 }
 
 /** A server has applied something else at an index where a client's job was confirmed. */
-export function checkJobLost(before: RaftHistory, entry: TraceEntry, index: number): RaftHistory {
+export function checkJobLost(before: RaftHistory, entry: RaftTraceEntry, index: number): RaftHistory {
   const jobId = before.confirmedJobs.get(index);
   if (jobId === undefined) return before;
   const because = `A client was told that job ${jobId} is in the queue (entry ${index}), but now there is another entry at that place.`;
-  return breaks(before, 'noAcknowledgedJobLost', entry, because);
+  return recordViolation(before, 'noAcknowledgedJobLost', entry, because);
 }
 
 /** A job that has just been completed must not have been completed before. All servers complete the same jobs in the same order. */
-export function checkDone(before: RaftHistory, look: Look): RaftHistory {
-  const { done } = look.server.machine.queue;
+export function checkDone(before: RaftHistory, observation: Observation): RaftHistory {
+  const { done } = observation.server.machine.queue;
   if (done.endIndex <= before.doneSeen) return before;
   let history: RaftHistory = withField(before, 'doneSeen', done.endIndex);
   for (const job of done.slice(before.doneSeen)) {
@@ -39,7 +47,7 @@ export function checkDone(before: RaftHistory, look: Look): RaftHistory {
       first === job.position
         ? `Job ${job.jobId} was done twice.`
         : `Job ${job.jobId} was done twice, because it was in the queue twice (entries ${first} and ${job.position}).`;
-    history = breaks(history, 'eachJobTakesEffectOnce', look.entry, because);
+    history = recordViolation(history, 'eachJobTakesEffectOnce', observation.entry, because);
   }
   return history;
 }
@@ -48,13 +56,13 @@ export function checkDone(before: RaftHistory, look: Look): RaftHistory {
  * Sessions make a repeated request harmless (DISS 6.3), so with exactly-once delivery each request has its session in the
  * log. If it is there twice without one, it is carried out twice.
  */
-export function checkBare(before: RaftHistory, look: Look, own: Entry): RaftHistory {
-  if (own.kind !== 'command' || look.view.parameters.delivery !== 'exactlyOnce') return before;
+export function checkSessionless(before: RaftHistory, observation: Observation, own: Entry): RaftHistory {
+  if (own.kind !== 'command' || observation.view.parameters.delivery !== 'exactlyOnce') return before;
   const { client, number, session, operation } = own.command;
   if (session !== undefined || operation.op === 'register') return before;
   const key = `${client}/${number}`;
   const first = before.bareOperations.get(key);
   if (first === undefined) return withField(before, 'bareOperations', before.bareOperations.set(key, own.index));
   const because = `A request of ${inWords(client)} was carried out twice: as entry ${first} and as entry ${own.index}.`;
-  return breaks(before, 'exactlyOnceInSession', look.entry, because);
+  return recordViolation(before, 'exactlyOnceInSession', observation.entry, because);
 }

@@ -1,4 +1,3 @@
-import type { TraceEntry } from '../../../kernel/types.ts';
 import {
   abandon,
   complete,
@@ -13,6 +12,9 @@ import {
 } from '../../../promises/linearizability/index.ts';
 import type { Watcher } from '../../../promises/promise.ts';
 import type { Operation, Result } from '../protocol/index.ts';
+import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
+
+type Kind = 'operationInvoked' | 'operationReturned' | 'operationUnknown' | 'crashed' | 'left';
 
 export type KeyValueHistory = History<string | null, KeyValueInput, KeyValueOutput>;
 
@@ -23,7 +25,7 @@ export type LinearizableState = { readonly history: KeyValueHistory };
  * The clients' history of the key-value store is linearizable (Herlihy & Wing, 1990): every operation seems to happen at
  * one moment between its call and its answer. Checked while the run plays, key by key.
  */
-export const linearizable: Watcher<LinearizableState> = {
+export const linearizable: Watcher<LinearizableState, ReplicatedQueue, Kind> = {
   id: 'linearizable',
   title: 'No outdated reads',
   sentence:
@@ -39,13 +41,18 @@ export const linearizable: Watcher<LinearizableState> = {
   },
 };
 
-function step(state: LinearizableState, entry: TraceEntry): LinearizableState {
-  const { address, atMicros, data } = entry;
+function step(state: LinearizableState, entry: RaftTraceEntry<Kind>): LinearizableState {
+  const { kind, address, atMicros, data } = entry;
   const { history } = state;
-  const id = `${address}/${String(data.number)}`;
-  switch (entry.kind) {
+  if (kind === 'crashed' || kind === 'left') {
+    // A client that crashes or leaves never gets the answers to its open requests.
+    const lost = openOperations(history).filter((one) => one.client === address);
+    return lost.length === 0 ? state : { history: lost.reduce((rest, one) => abandon(rest, one.id), history) };
+  }
+  const id = `${address}/${data.number}`;
+  switch (kind) {
     case 'operationInvoked': {
-      const input = inputOf(data.operation as Operation);
+      const input = toInput(data.operation);
       if (input === undefined) return state;
       return { history: invoke(history, { id, client: address, input, atMicros, entryId: entry.id }) };
     }
@@ -54,21 +61,15 @@ function step(state: LinearizableState, entry: TraceEntry): LinearizableState {
       if (open === undefined) return state;
       // Refused means that nothing has happened. But that is only the server's word, so the checker allows for both.
       if (data.status !== 'ok') return { history: abandon(history, id) };
-      const output = outputOf(open.call.invocation.input, data.result as Result);
+      const output = toOutput(open.call.invocation.input, data.result!);
       return { history: complete(history, id, output, atMicros, entry.id) };
     }
     case 'operationUnknown':
       return history.open.has(id) ? { history: abandon(history, id) } : state;
-    default: {
-      // A client that crashes or leaves never gets the answers to its open requests.
-      const lost = openOperations(history).filter((one) => one.client === address);
-      if (lost.length === 0) return state;
-      return { history: lost.reduce((so, one) => abandon(so, one.id), history) };
-    }
   }
 }
 
-function inputOf(operation: Operation): KeyValueInput | undefined {
+function toInput(operation: Operation): KeyValueInput | undefined {
   switch (operation.op) {
     case 'read':
       return { kind: 'read', key: operation.key };
@@ -88,7 +89,7 @@ function inputOf(operation: Operation): KeyValueInput | undefined {
   }
 }
 
-function outputOf(input: KeyValueInput, result: Result): KeyValueOutput {
+function toOutput(input: KeyValueInput, result: Result): KeyValueOutput {
   if ('isSet' in result && !result.isSet) return { kind: 'notEqual' };
   if (input.kind !== 'read' || !('value' in result)) return { kind: 'written' };
   return { kind: 'value', value: result.value === null ? null : String(result.value) };

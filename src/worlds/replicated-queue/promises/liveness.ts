@@ -1,26 +1,42 @@
 import { compareAddresses } from '../../../kernel/addresses.ts';
 import { readElapsed, TRUE_RATE_PPM } from '../../../kernel/clock.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import { mostInARow } from '../../../promises/chance.ts';
 import type { Ending, Verdict, Watcher } from '../../../promises/promise.ts';
-import { isFollowed, isVoter, leadersOf, majorityOf, quorumValue, type Server } from '../protocol/index.ts';
-import { type Broken, inWords, sentence } from './history.ts';
+import { isFollowed, isVoter, leadersOf, majorityOf, quorumValue } from '../protocol/index.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
+import { inWords, sentence, type Violation } from './history.ts';
 import { connectedMajority } from './majorities.ts';
 
 /*
- * Promises about time. No protocol can keep them in every situation (Fischer, Lynch and Paterson, 1985), so each one has a
+ * Liveness properties. No protocol can keep them in every situation (Fischer, Lynch and Paterson, 1985), so each one has a
  * time limit, and says which faults suspend it.
  */
 
 /** Faults and repairs. After each of them the cluster needs time. */
-const DISTURBANCES = [
-  ...['started', 'crashed', 'restarted', 'paused', 'resumed', 'skewed', 'slowed', 'diskWiped', 'parameterChanged'],
-  ...['partitioned', 'healed', 'linkCut', 'linkMended', 'linkSlowed', 'commanded', 'commandGiven'],
+const DISTURBANCES: readonly RaftEntryKind[] = [
+  'started',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+  'skewed',
+  'slowed',
+  'diskWiped',
+  'parameterChanged',
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'linkSlowed',
+  'commanded',
+  'commandGiven',
 ];
 
 /** A pause or a slowness can end without a command. Until then, that server could elect nobody. */
-const ENDS_BY_ITSELF = ['resumed', 'slowed'];
+const ENDS_BY_ITSELF: readonly RaftEntryKind[] = ['resumed', 'slowed'];
 
 /** Within this many of the longest election timeouts there must be a leader. That leaves room for split votes. */
 const LEADER_WITHIN_TIMEOUTS = 10;
@@ -35,11 +51,11 @@ type Waiting = {
   readonly leaderlessSinceMicros: Micros | undefined;
   /** The last entry that changed any of this. */
   readonly entryId: number;
-  readonly broken: Broken | undefined;
+  readonly broken: Violation | undefined;
 };
 
 /** While a majority is up and connected, and nothing else fails, it must soon have a leader. */
-export const leaderWithin: Watcher<Waiting> = {
+export const leaderWithin: Watcher<Waiting, ReplicatedQueue> = {
   id: 'leaderWithin',
   title: 'A new leader in time',
   sentence: `While a majority is up and connected and nothing else fails, a new leader is elected within ${LEADER_WITHIN_TIMEOUTS} election timeouts.`,
@@ -47,7 +63,7 @@ export const leaderWithin: Watcher<Waiting> = {
   start: { quietSinceMicros: 0, leaderlessSinceMicros: 0, entryId: 0, broken: undefined },
   step: (state, entry, view) => {
     const isJudged = !ENDS_BY_ITSELF.includes(entry.kind);
-    const broken = state.broken ?? (isJudged ? overdue(state, entry.atMicros, entry.id, view) : undefined);
+    const broken = state.broken ?? (isJudged ? findOverdue(state, entry.atMicros, entry.id, view) : undefined);
     const isDisturbed = DISTURBANCES.includes(entry.kind);
     const isLed = leadersOf(view).some((leader) => isFollowed(view, leader));
     const since = isLed ? undefined : (state.leaderlessSinceMicros ?? entry.atMicros);
@@ -59,11 +75,11 @@ export const leaderWithin: Watcher<Waiting> = {
       broken,
     };
   },
-  verdict: (state, ending) => verdictOfWaiting(state, ending),
+  verdict: (state, ending) => getVerdict(state, ending),
 };
 
-function verdictOfWaiting(state: Waiting, { atMicros, view }: Ending): Verdict {
-  const broken = state.broken ?? overdue(state, atMicros, state.entryId, view);
+function getVerdict(state: Waiting, { atMicros, view }: Ending<ReplicatedQueue>): Verdict {
+  const broken = state.broken ?? findOverdue(state, atMicros, state.entryId, view);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
   if (connectedMajority(view) === undefined)
@@ -71,10 +87,10 @@ function verdictOfWaiting(state: Waiting, { atMicros, view }: Ending): Verdict {
   return { kind: 'pending', because: 'No majority has a leader yet, but there is still time.' };
 }
 
-function overdue(state: Waiting, nowMicros: Micros, entryId: number, view: WorldView): Broken | undefined {
+function findOverdue(state: Waiting, nowMicros: Micros, entryId: number, view: RaftView): Violation | undefined {
   const { leaderlessSinceMicros, quietSinceMicros } = state;
   if (leaderlessSinceMicros === undefined) return undefined;
-  const boundMicros = boundOf(view);
+  const boundMicros = getDeadlineMicros(view);
   const since = Math.max(leaderlessSinceMicros, quietSinceMicros);
   if (nowMicros - since <= boundMicros) return undefined;
   const electors = connectedMajority(view);
@@ -84,12 +100,12 @@ function overdue(state: Waiting, nowMicros: Micros, entryId: number, view: World
   const because =
     leader === undefined
       ? `There was no leader for ${ms} ms, although a majority was up and connected and nothing else failed.`
-      : `${sentence(leader)} led without a majority for ${ms} ms, and nobody replaced it, although ${together(electors)} were up and connected.`;
+      : `${sentence(leader)} led without a majority for ${ms} ms, and nobody replaced it, although ${formatServers(electors)} were up and connected.`;
   return { atMicros: since + boundMicros, entryId, because };
 }
 
 /** "servers 2, 3 and 4". */
-function together(servers: readonly Address[]): string {
+function formatServers(servers: readonly Address[]): string {
   const numbers = servers.map((server) => server.replace('server-', ''));
   return `servers ${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`;
 }
@@ -98,17 +114,17 @@ function together(servers: readonly Address[]): string {
  * If messages get lost at random, more elections fail, each after at most one timeout. A candidate needs answers from a
  * majority, and with pre-vote it needs them twice.
  */
-function boundOf({ parameters }: WorldView): Micros {
-  const timeoutMicros = microsOfMs(parameters.electionTimeoutMaxMs as number);
-  const loss = parameters.messageLossProbability as number;
+function getDeadlineMicros({ parameters }: RaftView): Micros {
+  const timeoutMicros = microsOfMs(parameters.electionTimeoutMaxMs);
+  const loss = parameters.messageLossProbability;
   if (loss === 0) return LEADER_WITHIN_TIMEOUTS * timeoutMicros;
-  const answered = majorityAnswers((1 - loss) * (1 - loss), parameters.servers as number);
+  const answered = getMajorityProbability((1 - loss) * (1 - loss), parameters.servers);
   const isElected = (1 - SPLIT_PROBABILITY) * answered * answered;
   return Math.max(LEADER_WITHIN_TIMEOUTS, mostInARow(1 - isElected)) * timeoutMicros;
 }
 
 /** How likely it is that a candidate gets a majority (with its own vote) if each other server answers with this probability. */
-function majorityAnswers(answer: number, servers: number): number {
+function getMajorityProbability(answer: number, servers: number): number {
   const others = servers - 1;
   const needed = majorityOf(servers) - 1;
   let exactly = 1;
@@ -124,15 +140,15 @@ function majorityAnswers(answer: number, servers: number): number {
 type Undisturbed = {
   /** The time of the last fault. A repair is no excuse for a new election. */
   readonly brokeMicros: Micros;
-  /** The time of the last command from a person or a script. */
+  /** The time of the last command from a user or a script. */
   readonly toldMicros: Micros;
-  readonly broken: Broken | undefined;
+  readonly broken: Violation | undefined;
   /** A server asked for votes although there was a healthy leader, but messages get lost at random in this run. */
   readonly isExcused: boolean;
 };
 
 /** Faults after which the others may rightly replace a leader. The end of a pause counts too: the server then acts on old votes. */
-const BREAKING = [
+const FAULT_KINDS: readonly RaftEntryKind[] = [
   'crashed',
   'paused',
   'resumed',
@@ -149,12 +165,12 @@ const BREAKING = [
  * While a majority answers the leader, no other server starts an election. With pre-vote, a server that is cut off does not
  * raise its term (DISS 9.6). Without it, the server comes back with a higher term, and the leader has to step down.
  */
-export const leaderUndisturbed: Watcher<Undisturbed> = {
+export const leaderUndisturbed: Watcher<Undisturbed, ReplicatedQueue> = {
   id: 'leaderUndisturbed',
   title: 'A healthy leader stays',
   sentence:
     'While a majority answers the leader and nothing has failed for one election timeout, no server starts a new term.',
-  hears: [...BREAKING, 'electionStarted'],
+  hears: [...FAULT_KINDS, 'electionStarted'],
   start: { brokeMicros: 0, toldMicros: Number.NEGATIVE_INFINITY, broken: undefined, isExcused: false },
   step: (state, entry, view) => {
     if (state.broken !== undefined) return state;
@@ -162,12 +178,10 @@ export const leaderUndisturbed: Watcher<Undisturbed> = {
       const toldMicros = entry.kind === 'commanded' ? entry.atMicros : state.toldMicros;
       return { ...state, brokeMicros: entry.atMicros, toldMicros };
     }
-    if (entry.data.isPreVote === true || entry.data.isTransfer === true) return state;
-    const broken = challenged(state, entry, view);
+    if (entry.data.isPreVote || entry.data.isTransfer) return state;
+    const broken = findDisruption(state, entry, view);
     if (broken === undefined) return state;
-    return (view.parameters.messageLossProbability as number) > 0
-      ? { ...state, isExcused: true }
-      : { ...state, broken };
+    return view.parameters.messageLossProbability > 0 ? { ...state, isExcused: true } : { ...state, broken };
   },
   verdict: ({ broken, isExcused }) => {
     if (broken !== undefined) return { kind: 'broken', ...broken };
@@ -178,34 +192,38 @@ export const leaderUndisturbed: Watcher<Undisturbed> = {
   },
 };
 
-function challenged(state: Undisturbed, entry: TraceEntry, view: WorldView): Broken | undefined {
+function findDisruption(
+  state: Undisturbed,
+  entry: RaftTraceEntry<'electionStarted'>,
+  view: RaftView,
+): Violation | undefined {
   const { parameters } = view;
-  const quietMicros = microsOfMs(parameters.electionTimeoutMaxMs as number);
+  const quietMicros = microsOfMs(parameters.electionTimeoutMaxMs);
   if (entry.atMicros - state.brokeMicros < quietMicros) return undefined;
   const leader = leadersOf(view)
     .slice()
     .sort(compareAddresses)
     .find((address) => isInTouch(view, address, entry.address));
   if (leader === undefined) return undefined;
-  const isMember = isVoter((view.process(leader)!.data as Server).configuration, entry.address);
+  const isMember = isVoter(getProcess(view, 'server', leader)!.data!.configuration, entry.address);
   const who = `${sentence(entry.address)}${isMember ? '' : ', which is no longer a member,'}`;
   const because = `${who} starts term ${entry.data.term}, although ${inWords(leader)} leads and a majority answers it.`;
   return { atMicros: entry.atMicros, entryId: entry.id, because };
 }
 
 /** Whether a quorum has just answered this leader, and will listen to the server that asks for votes. */
-function isInTouch(view: WorldView, leader: Address, challenger: Address): boolean {
-  const process = view.process(leader)!;
-  const { leadership, configuration } = process.data as Server;
+function isInTouch(view: RaftView, leader: Address, challenger: Address): boolean {
+  const process = getProcess(view, 'server', leader)!;
+  const { leadership, configuration } = process.data!;
   if (leadership === undefined || leadership.transfer !== undefined) return false;
   // A removed server gets no heartbeats, and can't know better. With leader stickiness, the others ignore it (DISS 4.2.3).
-  if (!isVoter(configuration, challenger) && view.parameters.leaderStickiness === true) return false;
+  if (!isVoter(configuration, challenger) && view.parameters.leaderStickiness) return false;
   if (process.clock.ratePpm !== TRUE_RATE_PPM) return false;
   const since = quorumValue(configuration, (voter) =>
     voter === leader
       ? Number.POSITIVE_INFINITY
       : (leadership.progress.get(voter)?.heardSentMicros ?? Number.NEGATIVE_INFINITY),
   );
-  const timeoutMicros = microsOfMs(view.parameters.electionTimeoutMinMs as number);
+  const timeoutMicros = microsOfMs(view.parameters.electionTimeoutMinMs);
   return readElapsed(process.clock, view.nowMicros) - since < timeoutMicros;
 }

@@ -1,11 +1,11 @@
 import { type Entry, entriesFrom, entryAt, type Log, termAt } from '../protocol/index.ts';
 import {
   type Acknowledged,
-  breaks,
   committedAt,
   type Known,
-  type Look,
+  type Observation,
   type RaftHistory,
+  recordViolation,
   sentence,
   withField,
 } from './history.ts';
@@ -19,32 +19,36 @@ export function firstDifference(before: Log, after: Log): number {
 }
 
 /** A server's log has changed: checks what was deleted and what was added. */
-export function checkLog(before: RaftHistory, look: Look): RaftHistory {
-  const { server } = look;
+export function checkLog(before: RaftHistory, observation: Observation): RaftHistory {
+  const { server } = observation;
   const { log, currentTerm } = server.disk;
-  const old = look.before?.disk.log;
+  const old = observation.before?.disk.log;
   let history = before;
   // Entries that the same event has written and compacted are gone already.
-  const from = Math.max(look.agreedIndex, log.snapshotIndex) + 1;
-  if (old !== undefined && from <= old.lastIndex) history = checkDeleted(history, look, old, from);
+  const from = Math.max(observation.agreedIndex, log.snapshotIndex) + 1;
+  if (old !== undefined && from <= old.lastIndex) history = checkDeleted(history, observation, old, from);
   let previousTerm = termAt(log, from - 1) ?? 0;
   for (const added of entriesFrom(log, from, Number.MAX_SAFE_INTEGER)) {
-    history = checkAdded(history, look, added, previousTerm);
+    history = checkAdded(history, observation, added, previousTerm);
     previousTerm = added.term;
   }
   if (log.lastTerm > currentTerm) {
-    const because = `${sentence(look.self)} has an entry of term ${log.lastTerm}, but is only in term ${currentTerm}.`;
-    history = breaks(history, 'termsInLogRise', look.entry, because);
+    const because = `${sentence(observation.self)} has an entry of term ${log.lastTerm}, but is only in term ${currentTerm}.`;
+    history = recordViolation(history, 'termsInLogRise', observation.entry, because);
   }
   return history;
 }
 
-function checkDeleted(before: RaftHistory, look: Look, old: Log, from: number): RaftHistory {
-  const { self, server, entry } = look;
+function checkDeleted(before: RaftHistory, observation: Observation, old: Log, from: number): RaftHistory {
+  const { self, server, entry } = observation;
   let history = before;
-  if (look.before!.ledTerm > 0 && look.before!.ledTerm === server.disk.currentTerm && server.leadership !== undefined) {
+  if (
+    observation.before!.ledTerm > 0 &&
+    observation.before!.ledTerm === server.disk.currentTerm &&
+    server.leadership !== undefined
+  ) {
     const because = `${sentence(self)} leads term ${server.disk.currentTerm} and has deleted its own entry ${from}.`;
-    history = breaks(history, 'leaderAppendOnly', entry, because);
+    history = recordViolation(history, 'leaderAppendOnly', entry, because);
   }
   for (let index = from; index <= old.lastIndex; index++) {
     if (index <= server.disk.log.snapshotIndex) continue;
@@ -52,7 +56,7 @@ function checkDeleted(before: RaftHistory, look: Look, old: Log, from: number): 
     if (committed === undefined) break;
     if (committed.entry.term !== termAt(old, index)) continue;
     const because = `${sentence(self)} has deleted entry ${index} of term ${committed.entry.term}, which was committed.`;
-    history = breaks(history, 'committedNeverRewritten', entry, because);
+    history = recordViolation(history, 'committedNeverRewritten', entry, because);
     break;
   }
   // An entry that was confirmed and then rightly deleted need not be there after a crash.
@@ -67,14 +71,14 @@ function checkDeleted(before: RaftHistory, look: Look, old: Log, from: number): 
 }
 
 /** Log Matching (Raft paper, §5.3): entries with the same index and term are the same, and so is everything before them. */
-function checkAdded(before: RaftHistory, look: Look, added: Entry, previousTerm: number): RaftHistory {
-  const { self, server, entry } = look;
+function checkAdded(before: RaftHistory, observation: Observation, added: Entry, previousTerm: number): RaftHistory {
+  const { self, server, entry } = observation;
   const atIndex = before.known.get(added.index) ?? [];
   const known = ofTerm(atIndex, added.term);
   let history = before;
   if (previousTerm > added.term) {
     const because = `${sentence(self)} has entry ${added.index} of term ${added.term} after an entry of the newer term ${previousTerm}.`;
-    history = breaks(history, 'termsInLogRise', entry, because);
+    history = recordViolation(history, 'termsInLogRise', entry, because);
   }
   if (known === undefined) {
     history = withField(history, 'known', history.known.set(added.index, [...atIndex, { entry: added, previousTerm }]));
@@ -83,15 +87,15 @@ function checkAdded(before: RaftHistory, look: Look, added: Entry, previousTerm:
     }
     const isOwn = server.leadership !== undefined && server.disk.currentTerm === added.term;
     // If the scenario gave the logs, they have entries from before the run.
-    if (!isOwn && look.before !== undefined) {
+    if (!isOwn && observation.before !== undefined) {
       const because = `${sentence(self)} has entry ${added.index} of term ${added.term}, but no leader of that term has written it.`;
-      history = breaks(history, 'leaderOwnsItsTerm', entry, because);
+      history = recordViolation(history, 'leaderOwnsItsTerm', entry, because);
     }
     return history;
   }
   if (known.previousTerm !== previousTerm || !isSame(known.entry, added)) {
     const because = `Entry ${added.index} of term ${added.term} on ${self.replace('-', ' ')} differs from the same entry on another server, or the entry before it does.`;
-    history = breaks(history, 'logMatching', entry, because);
+    history = recordViolation(history, 'logMatching', entry, because);
   }
   return history;
 }
@@ -104,19 +108,19 @@ export function isSame(a: Entry, b: Entry): boolean {
 }
 
 /** Only one change of members at a time, and none before the leader has committed an entry of its term (DISS 4.1; Ongaro 2015). */
-export function checkChange(before: RaftHistory, look: Look): RaftHistory {
-  const { self, server, entry } = look;
+export function checkChange(before: RaftHistory, observation: Observation): RaftHistory {
+  const { self, server, entry } = observation;
   const { configurationIndex, leadership, commitIndex, disk } = server;
-  const old = look.before;
+  const old = observation.before;
   if (leadership === undefined || old === undefined || configurationIndex <= old.configurationIndex) return before;
   if (entryAt(disk.log, configurationIndex)?.term !== disk.currentTerm) return before;
   if (old.configurationIndex > commitIndex && entryAt(disk.log, old.configurationIndex) !== undefined) {
     const because = `${sentence(self)} has started to change the members (entry ${configurationIndex}), but the change before it (entry ${old.configurationIndex}) is not committed yet.`;
-    return breaks(before, 'oneChangeAtATime', entry, because);
+    return recordViolation(before, 'oneChangeAtATime', entry, because);
   }
   if (commitIndex < leadership.firstIndexOfTerm) {
     const because = `${sentence(self)} has started to change the members before it committed anything in term ${disk.currentTerm}.`;
-    return breaks(before, 'oneChangeAtATime', entry, because);
+    return recordViolation(before, 'oneChangeAtATime', entry, because);
   }
   return before;
 }

@@ -1,13 +1,15 @@
 import { TRUE_RATE_PPM } from '../../../kernel/clock.ts';
 import { areConnected } from '../../../kernel/network.ts';
-import type { Address, ProcessView, WorldView } from '../../../kernel/types.ts';
-import { isQuorum, type Server, serversOf, serverUp } from '../protocol/index.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address } from '../../../kernel/types.ts';
+import { isQuorum, serversOf, serverUp } from '../protocol/index.ts';
+import type { RaftProcess, RaftView } from '../types.ts';
 
 /**
  * A majority that can elect a leader: every two of them reach each other, and nothing else is wrong with them. Undefined if
  * there is none.
  */
-export function connectedMajority(view: WorldView): readonly Address[] | undefined {
+export function connectedMajority(view: RaftView): readonly Address[] | undefined {
   const rules = view.rules();
   // Links that are slow, and messages that someone is waiting for, can upset an election.
   if (rules.some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return undefined;
@@ -19,14 +21,14 @@ export function connectedMajority(view: WorldView): readonly Address[] | undefin
       return isQuorum(configuration, (voter) => some.includes(voter));
     });
   return connected(
-    serversOf(view).filter((address) => isSound(view.process(address)!)),
+    serversOf(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
     (one, other) => areConnected(rules, one, other),
     isMajority,
   );
 }
 
-function isSound({ status, clock, slowFactor, data }: ProcessView): boolean {
-  const diskWorks = (data as Server | undefined)?.heldWrites === undefined;
+function isHealthy({ status, clock, slowFactor, data }: RaftProcess<'server'>): boolean {
+  const diskWorks = data?.heldWrites === undefined;
   return status === 'up' && diskWorks && clock.ratePpm === TRUE_RATE_PPM && slowFactor === 1;
 }
 

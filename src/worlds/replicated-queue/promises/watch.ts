@@ -1,14 +1,14 @@
-import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
-import type { RaftDisk, RaftMessage, Server } from '../protocol/index.ts';
+import type { RaftDisk, Server } from '../protocol/index.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 import { checkBooted, checkMatch, checkSent, forgetMatches } from './answers.ts';
 import { checkCommit } from './commitment.ts';
 import { checkElected } from './elections.ts';
-import { breaks, type Look, type RaftHistory, type Seen, sentence, withField } from './history.ts';
+import { type Observation, type RaftHistory, recordViolation, type Seen, sentence, withField } from './history.ts';
 import { checkReturned } from './jobs.ts';
 import { checkChange, checkLog, firstDifference } from './logs.ts';
 
 /** The kinds of trace entry after which a server may have changed or has sent a message. */
-export const HEARD: readonly string[] = [
+export const CHECKED_KINDS: readonly RaftEntryKind[] = [
   'started',
   'restarted',
   'messageSent',
@@ -21,8 +21,8 @@ export const HEARD: readonly string[] = [
   'operationReturned',
 ];
 
-/** Checks one event for all promises of the cluster at once. */
-export function watchRaft(history: RaftHistory, entry: TraceEntry, view: WorldView): RaftHistory {
+/** Checks one event for all invariants of the cluster at once. */
+export function watchRaft(history: RaftHistory, entry: RaftTraceEntry, view: RaftView): RaftHistory {
   const self = entry.address;
   switch (entry.kind) {
     case 'messageSent':
@@ -34,20 +34,20 @@ export function watchRaft(history: RaftHistory, entry: TraceEntry, view: WorldVi
     case 'crashed':
       return forgetLeadership(history, self);
     default:
-      return look(history, entry, view);
+      return observe(history, entry, view);
   }
 }
 
-function look(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHistory {
+function observe(before: RaftHistory, entry: RaftTraceEntry, view: RaftView): RaftHistory {
   const self = entry.address;
   const process = view.process(self);
-  const server = process?.kind === 'server' ? (process.data as Server | undefined) : undefined;
+  const server = process?.kind === 'server' ? process.data : undefined;
   if (server === undefined) return before;
   const { leadership, disk, commitIndex } = server;
   let history = before;
   const isBoot = entry.kind === 'started' || entry.kind === 'restarted';
   if (leadership !== undefined && entry.kind === 'messageDelivered') {
-    const { kind } = entry.data.message as RaftMessage;
+    const { kind } = entry.data.message;
     if (kind === 'appendEntriesReply' || kind === 'installSnapshotReply') {
       history = checkMatch(history, server, entry, view);
     }
@@ -59,7 +59,7 @@ function look(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHist
   if (seen !== undefined && seen.disk === disk && seen.commitIndex === commitIndex && seen.ledTerm === ledTerm) {
     return history;
   }
-  const agreedIndex = agreedWith(last, disk.log);
+  const agreedIndex = getUnchangedIndex(last, disk.log);
   const comparedIndex = Math.min(last?.comparedIndex ?? 0, agreedIndex);
   return checkChanged(
     history,
@@ -69,34 +69,34 @@ function look(before: RaftHistory, entry: TraceEntry, view: WorldView): RaftHist
   );
 }
 
-function checkChanged(before: RaftHistory, looking: Look, isBoot: boolean, ledTerm: number): RaftHistory {
-  const { entry, self, server, before: seen, comparedIndex } = looking;
+function checkChanged(before: RaftHistory, observation: Observation, isBoot: boolean, ledTerm: number): RaftHistory {
+  const { entry, self, server, before: seen, comparedIndex } = observation;
   const { disk, commitIndex } = server;
   let history = before;
-  if (isBoot) history = checkBooted(history, looking);
+  if (isBoot) history = checkBooted(history, observation);
   if (seen !== undefined && disk.currentTerm < seen.disk.currentTerm) {
     const because = `${sentence(self)} has gone back from term ${seen.disk.currentTerm} to term ${disk.currentTerm}.`;
-    history = breaks(history, 'termsNeverFall', entry, because);
+    history = recordViolation(history, 'termsNeverFall', entry, because);
   }
   // Check the election first, because the leader's first entry belongs to the term that it has just won.
-  if (ledTerm > 0 && ledTerm !== seen?.ledTerm) history = checkElected(history, looking);
+  if (ledTerm > 0 && ledTerm !== seen?.ledTerm) history = checkElected(history, observation);
   if (seen === undefined || seen.disk.log !== disk.log) {
-    history = forgetMatches(checkChange(checkLog(history, looking), looking), looking);
+    history = forgetMatches(checkChange(checkLog(history, observation), observation), observation);
   }
-  if (seen === undefined || seen.commitIndex !== commitIndex) history = checkCommit(history, looking);
+  if (seen === undefined || seen.commitIndex !== commitIndex) history = checkCommit(history, observation);
   // What was rewritten below the commit index is compared when the server applies it again, after a restart.
   const isRewritten = comparedIndex < (seen?.commitIndex ?? 0);
   const compared = isRewritten ? comparedIndex : Math.max(comparedIndex, commitIndex);
-  return withField(history, 'seen', history.seen.set(self, seenOf(server, ledTerm, compared)));
+  return withField(history, 'seen', history.seen.set(self, toSeen(server, ledTerm, compared)));
 }
 
 /** The last index up to which a log has not changed. */
-function agreedWith(last: Seen | undefined, log: RaftDisk['log']): number {
+function getUnchangedIndex(last: Seen | undefined, log: RaftDisk['log']): number {
   if (last === undefined) return 0;
   return last.disk.log === log ? log.lastIndex : firstDifference(last.disk.log, log) - 1;
 }
 
-function seenOf(server: Server, ledTerm: number, comparedIndex: number): Seen {
+function toSeen(server: Server, ledTerm: number, comparedIndex: number): Seen {
   const { disk, commitIndex, lastApplied, configuration, configurationIndex } = server;
   return { disk, commitIndex, lastApplied, ledTerm, configuration, configurationIndex, comparedIndex };
 }
@@ -108,18 +108,17 @@ function forgetLeadership(history: RaftHistory, self: string): RaftHistory {
 }
 
 /** The roles from which a server can change to each role (DISS Figure 3.3, with the pre-vote of 9.6). */
-const FROM: { readonly [role: string]: readonly string[] } = {
+const ALLOWED_PREVIOUS_ROLES: { readonly [role: string]: readonly string[] } = {
   follower: ['', 'off', 'preCandidate', 'candidate', 'leader'],
   preCandidate: ['follower', 'candidate'],
   candidate: ['follower', 'preCandidate'],
   leader: ['candidate'],
 };
 
-function checkRole(history: RaftHistory, entry: TraceEntry): RaftHistory {
-  const to = entry.data.state as string;
-  const from = entry.data.from as string;
-  if (FROM[to]?.includes(from) === true) return history;
-  return breaks(
+function checkRole(history: RaftHistory, entry: RaftTraceEntry<'stateEntered'>): RaftHistory {
+  const { state: to, from } = entry.data;
+  if (ALLOWED_PREVIOUS_ROLES[to]?.includes(from) === true) return history;
+  return recordViolation(
     history,
     'rolesFollowTheRules',
     entry,

@@ -1,6 +1,6 @@
 import { areConnected } from '../../../kernel/network.ts';
-import type { Address, WorldView } from '../../../kernel/types.ts';
-import type { ReplicatedQueue } from '../types.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { RaftView } from '../types.ts';
 import { isVoter } from './membership.ts';
 import { isQuorum } from './quorum.ts';
 import type { Server } from './server.ts';
@@ -11,7 +11,7 @@ import type { Server } from './server.ts';
 const serversCache = new WeakMap<readonly Address[], readonly Address[]>();
 
 /** The servers, in their order. */
-export function serversOf(view: WorldView<ReplicatedQueue>): readonly Address[] {
+export function serversOf(view: RaftView): readonly Address[] {
   const all = view.addresses();
   let servers = serversCache.get(all);
   if (servers === undefined) {
@@ -22,17 +22,17 @@ export function serversOf(view: WorldView<ReplicatedQueue>): readonly Address[] 
 }
 
 /** The data of a server that is up. At the very beginning of a run some have not started yet. */
-export function serverUp(address: Address, view: WorldView<ReplicatedQueue>): Server | undefined {
+export function serverUp(address: Address, view: RaftView): Server | undefined {
   const process = view.process(address);
   return process?.kind === 'server' && process.status === 'up' ? process.data : undefined;
 }
 
 /** The servers that are up and believe that they lead. */
-export const leadersOf = (view: WorldView<ReplicatedQueue>): readonly Address[] =>
+export const leadersOf = (view: RaftView): readonly Address[] =>
   serversOf(view).filter((address) => serverUp(address, view)?.leadership !== undefined);
 
 /** Whether a majority is up, hears this leader, can answer it, and knows no newer term. */
-export function isFollowed(view: WorldView<ReplicatedQueue>, leader: Address): boolean {
+export function isFollowed(view: RaftView, leader: Address): boolean {
   const { configuration, disk } = serverUp(leader, view)!;
   return isQuorum(configuration, (voter) => {
     if (voter === leader) return true;
@@ -44,11 +44,11 @@ export function isFollowed(view: WorldView<ReplicatedQueue>, leader: Address): b
 }
 
 /** The servers that this one can reach now: they are up, and so is the link. A server counts itself. */
-export const reachedBy = (address: Address, view: WorldView<ReplicatedQueue>): readonly Address[] =>
+export const reachedBy = (address: Address, view: RaftView): readonly Address[] =>
   serversOf(view).filter((other) => serverUp(other, view) !== undefined && areConnected(view.rules(), address, other));
 
 /** Whether a server has a vote and can collect a majority, in the configuration that it knows. */
-export function canDecide(address: Address, view: WorldView<ReplicatedQueue>): boolean {
+export function canDecide(address: Address, view: RaftView): boolean {
   const server = serverUp(address, view);
   if (server === undefined || !isVoter(server.configuration, address)) return false;
   const reached = reachedBy(address, view);

@@ -22,7 +22,7 @@ export type Delivery = Params['delivery'];
 /** `answer` is the timeout of an attempt, `again` the backoff before the next. Both end with the request's number. */
 export type RequestTimer = 'answer' | 'again';
 
-type RequestEffect = Effect<never, ClientRequest, RequestFact, `${RequestTimer}:${number}`>;
+type RequestEffect = Effect<never, ClientRequest, RequestFact, `${RequestTimer}:${number}`, never>;
 
 /** A request that has no answer yet. */
 export type OpenOperation = {

@@ -31,7 +31,7 @@ export type ServerMessage = PeerMessage | ClientReply;
 
 type ServerTimer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'disk';
 
-export type ServerEffect = Effect<RaftDisk, ServerMessage, ServerFact, ServerTimer>;
+export type ServerEffect = Effect<RaftDisk, ServerMessage, ServerFact, ServerTimer, never>;
 
 /** Counts the attempts to have a leader. Every message has its sender's term, and a lower one is out of date (DISS 3.3). */
 export type Term = number;

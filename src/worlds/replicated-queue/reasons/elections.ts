@@ -1,17 +1,19 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Band } from '../../../measures/measure.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason, Remedy } from '../../../telling/why.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { capital, moment, span, them } from '../../../telling/wording.ts';
-import type { RaftMessageOf } from '../protocol/index.ts';
+import type { Params } from '../parameters.ts';
+import type { RaftChronicle, RaftEntryKind, RaftReason, RaftRemedy, RaftTraceEntry } from '../types.ts';
 import {
+  type Elected,
+  getCause,
   hasMajority,
   hindrance,
   idAt,
+  isVote,
   lastSign,
   leaderAt,
   membersOf,
-  messageOf,
   newestFault,
   reachedBy,
   reignOf,
@@ -20,13 +22,13 @@ import {
 } from './hindsight.ts';
 import { leadsByNow, noMajority } from './majority.ts';
 
+type Election = RaftTraceEntry<'electionStarted'>;
 type When = { readonly atMicros: Micros };
 
 const spanBetween = (one: When, other: When): string => span((other.atMicros - one.atMicros) / 1_000);
-const isVote = ({ data }: TraceEntry): boolean => data.isPreVote !== true;
 
 /** The silence that a server took for the end of its leader, with the last sign of it. */
-function afterSilence(text: string, election: TraceEntry, run: Chronicle): Because {
+function afterSilence(text: string, election: RaftTraceEntry, run: RaftChronicle): Because {
   const sign = lastSign(election.address, run, election.id);
   if (sign === undefined) return because(text, election);
   const silence = { address: election.address, sinceMicros: sign.atMicros, untilMicros: election.atMicros };
@@ -34,14 +36,14 @@ function afterSilence(text: string, election: TraceEntry, run: Chronicle): Becau
 }
 
 /** The moment when a server's timer ran out before the election of this term: it may first have asked whether it would win. */
-function firstAsk(address: Address, term: number, run: Chronicle): TraceEntry | undefined {
-  const isHere = (one: TraceEntry) => one.address === address && termOf(one) === term;
+function firstAsk(address: Address, term: number, run: RaftChronicle): Election | undefined {
+  const isHere = (one: Election) => one.address === address && termOf(one) === term;
   const vote = run.last('electionStarted', (one) => isHere(one) && isVote(one));
   return run.last('electionStarted', (one) => isHere(one) && !isVote(one) && one.id < (vote?.id ?? 0)) ?? vote;
 }
 
 /** The votes that counted, and how long they took. */
-function wonBy(elected: TraceEntry, since: When, run: Chronicle): Because {
+function wonBy(elected: Elected, since: When, run: RaftChronicle): Because {
   const { voters, messages } = votesFor(elected, run);
   const others =
     voters.length === 0 ? '' : ` and ${voters.length === 1 ? 'that' : 'those'} of ${them(voters, run.name)}`;
@@ -49,19 +51,19 @@ function wonBy(elected: TraceEntry, since: When, run: Chronicle): Because {
   return because(text, elected, ...messages);
 }
 
-const handedOver = (order: TraceEntry, run: Chronicle): Because =>
+const handedOver = (order: RaftTraceEntry<'transferStarted'>, run: RaftChronicle): Because =>
   because(
     `${run.nameFirst(order.address)} was told to hand over to ${run.name(order.data.to)} ${moment(order)}.`,
     order,
   );
 
 /** Why a server asked for votes: it heard nothing from its leader, because something was in the way. */
-export function electionStarted(election: TraceEntry, run: Chronicle): Reason {
+export function electionStarted(election: Election, run: RaftChronicle): RaftReason {
   const { address, data } = election;
   const name = run.nameFirst(address);
   const question = `Why did ${run.name(address)} ask for votes?`;
   const order = run.last('transferStarted', (one) => one.id < election.id && one.data.to === address);
-  if (data.isTransfer === true) return { question, because: [order && handedOver(order, run)] };
+  if (data.isTransfer) return { question, because: [order && handedOver(order, run)] };
   const sign = lastSign(address, run, election.id);
   if (sign === undefined) {
     const reign = run.last('steppedDown', (one) => one.address === address && one.id < election.id);
@@ -69,7 +71,7 @@ export function electionStarted(election: TraceEntry, run: Chronicle): Reason {
     const text = `${name} ${before}, and its timer ran out ${moment(election)}.`;
     return { question, because: [because(text, election, reign)] };
   }
-  const leader = sign.data.from as Address;
+  const leader = sign.data.from;
   const missing = run.missing(leader, address, sign.atMicros, election.atMicros);
   const fault = hindrance(address, leader, run, election.id);
   const vote = run.last(
@@ -97,18 +99,18 @@ export function electionStarted(election: TraceEntry, run: Chronicle): Reason {
 }
 
 /** A server that was removed is the last to know. */
-const whyIgnored = (address: Address, leader: Address, run: Chronicle, untilId: number): Because | undefined =>
+const whyIgnored = (address: Address, leader: Address, run: RaftChronicle, untilId: number): Because | undefined =>
   membersOf(leader, run, untilId).includes(address)
     ? undefined
     : because(`${run.nameFirst(address)} had been removed from the cluster, so nobody sent it heartbeats.`);
 
 /** Why a leader sends nothing: nothing would get through, or its clock is slow. */
-function whySilent(address: Address, leader: Address, run: Chronicle, untilId: number): Because | undefined {
+function whySilent(address: Address, leader: Address, run: RaftChronicle, untilId: number): Because | undefined {
   const fault = hindrance(address, leader, run, untilId);
   const isOtherWay = fault?.kind === 'linkCut' && fault.data.bothWays !== true && fault.data.from === address;
   if (fault !== undefined && !isOtherWay) return run.fault(fault);
   const clock = run.last('skewed', (one) => one.address === leader && one.id <= untilId);
-  const rate = (clock?.data.ratePpm as number | undefined) ?? FULL_SPEED_PPM;
+  const rate = clock?.data.ratePpm ?? FULL_SPEED_PPM;
   if (rate >= FULL_SPEED_PPM) return undefined;
   const percent = Math.round((100 * rate) / FULL_SPEED_PPM);
   return because(`The clock of ${run.name(leader)} runs at ${percent}% speed, so its heartbeats come late.`, clock);
@@ -116,27 +118,27 @@ function whySilent(address: Address, leader: Address, run: Chronicle, untilId: n
 
 const FULL_SPEED_PPM = 1_000_000;
 
-const isInVain = (term: number, run: Chronicle): boolean =>
+const isInVain = (term: number, run: RaftChronicle): boolean =>
   run.last('leaderElected', (one) => termOf(one) === term) === undefined;
 
-export function leaderElected(elected: TraceEntry, run: Chronicle): Reason {
+export function leaderElected(elected: Elected, run: RaftChronicle): RaftReason {
   const { address } = elected;
   const question = `Why does ${run.name(address)} lead term ${termOf(elected)}?`;
   const asked = firstAsk(address, termOf(elected), run);
   if (asked === undefined) return { question, because: [wonBy(elected, elected, run)] };
   const order = run.last('transferStarted', (one) => one.id < asked.id && one.data.to === address);
-  if (asked.data.isTransfer === true && order !== undefined)
+  if (asked.data.isTransfer && order !== undefined)
     return { question, because: [handedOver(order, run), wonBy(elected, order, run)] };
   const text = `${run.nameFirst(address)}’s timer ran out ${moment(asked)}, and it asked for votes.`;
   return { question, because: [afterSilence(text, asked, run), wonBy(elected, asked, run)] };
 }
 
-export function steppedDown(entry: TraceEntry, run: Chronicle): Reason {
+export function steppedDown(entry: RaftTraceEntry<'steppedDown'>, run: RaftChronicle): RaftReason {
   return { question: `Why did ${run.name(entry.address)} step down?`, because: steppingDown(entry, run) };
 }
 
 /** First what a leader noticed, then where that came from. */
-function steppingDown(entry: TraceEntry, run: Chronicle): readonly (Because | undefined)[] {
+function steppingDown(entry: RaftTraceEntry<'steppedDown'>, run: RaftChronicle): readonly (Because | undefined)[] {
   const { address, data } = entry;
   const name = run.nameFirst(address);
   const when = moment(entry);
@@ -148,9 +150,9 @@ function steppingDown(entry: TraceEntry, run: Chronicle): readonly (Because | un
       ...newestFault(address, membersOf(address, run, entry.id), run, entry.id),
     ];
   }
-  const told = run.get(entry.causeId);
-  const term = told && (messageOf(told) as { readonly term?: number } | undefined)?.term;
-  if (told === undefined || term === undefined) return [];
+  const told = getCause(entry, run);
+  if (told === undefined || !('term' in told.data.message)) return [];
+  const { term } = told.data.message;
   if (term <= termOf(entry)) {
     const text = `${name} obeyed ${run.name(told.data.from)}, although that one leads the older term ${term}.`;
     return [because(text, entry, run.get(told.causeId))];
@@ -167,10 +169,10 @@ const MISSED: { readonly [how: string]: string } = {
 };
 
 /** Where a newer term came from, although there was a leader. */
-function newerTerm(origin: TraceEntry, leader: Address, run: Chronicle): Because | undefined {
+function newerTerm(origin: Election, leader: Address, run: RaftChronicle): Because | undefined {
   const { address } = origin;
   const name = run.nameFirst(address);
-  if (origin.data.isTransfer === true) {
+  if (origin.data.isTransfer) {
     const order = run.last('transferStarted', ({ id }) => id < origin.id);
     return order && handedOver(order, run);
   }
@@ -206,15 +208,15 @@ function newerTerm(origin: TraceEntry, leader: Address, run: Chronicle): Because
 
 /** A stretch without a leader that a majority can follow, as the timeline shows it. */
 type Gap = Band & {
-  readonly before: TraceEntry | undefined;
-  readonly next: TraceEntry | undefined;
+  readonly before: Elected | undefined;
+  readonly next: Elected | undefined;
   /** What was tried meanwhile. */
-  readonly elections: readonly TraceEntry[];
+  readonly elections: readonly Election[];
   /** Elections that nobody won. */
-  readonly failed: readonly TraceEntry[];
+  readonly failed: readonly Election[];
 };
 
-function gapAt(atMicros: Micros, run: Chronicle): Gap | undefined {
+function gapAt(atMicros: Micros, run: RaftChronicle): Gap | undefined {
   const { bands } = run.run;
   const isWithin = (band: Band, one: When) =>
     band.fromMicros <= one.atMicros && one.atMicros < (band.toMicros ?? Number.POSITIVE_INFINITY);
@@ -231,7 +233,7 @@ function gapAt(atMicros: Micros, run: Chronicle): Gap | undefined {
   return { ...band, before: leaderOf(bands[place - 1]), next, elections, failed };
 }
 
-export function noLeader(run: Chronicle, atMicros: Micros): Reason | undefined {
+export function noLeader(run: RaftChronicle, atMicros: Micros): RaftReason | undefined {
   const gap = gapAt(atMicros, run);
   if (gap === undefined) return undefined;
   const isOver = gap.toMicros !== undefined;
@@ -254,16 +256,16 @@ export function noLeader(run: Chronicle, atMicros: Micros): Reason | undefined {
 }
 
 /** A leader that reaches no majority doesn't step down, and those that still hear from it vote for nobody else. */
-function heldBack(run: Chronicle, now: number): Pick<Reason, 'because' | 'remedies'> | undefined {
+function heldBack(run: RaftChronicle, now: number): Pick<RaftReason, 'because' | 'remedies'> | undefined {
   if (run.setting('checkQuorum', now) === true) return undefined;
   const refusals = run.all('messageSent', (one) => {
-    const message = messageOf(one) as RaftMessageOf<'preVoteReply'> | undefined;
-    return (message?.kind === 'preVoteReply' || message?.kind === 'requestVoteReply') && !message.granted;
+    const { message } = one.data;
+    return (message.kind === 'preVoteReply' || message.kind === 'requestVoteReply') && !message.granted;
   });
   for (const refusal of refusals.toReversed()) {
     const voter = refusal.address;
     const sign = lastSign(voter, run, now);
-    const leader = sign?.data.from as Address | undefined;
+    const leader = sign?.data.from;
     const isLed = leader !== undefined && reignOf(leader, run, now) !== undefined && !hasMajority(leader, run, now);
     if (!isLed || hindrance(voter, leader, run, now) !== undefined || (sign?.id ?? 0) < refusal.id - 1_000) continue;
     const reached = reachedBy(leader, run, now).filter((one) => one !== leader);
@@ -290,12 +292,12 @@ function heldBack(run: Chronicle, now: number): Pick<Reason, 'because' | 'remedi
 }
 
 /** Why a majority could no longer follow the last leader. */
-function lastOf(gap: Gap, run: Chronicle): readonly (Because | undefined)[] {
+function lastOf(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] {
   const { before } = gap;
   if (before === undefined) return [];
   const leader = before.address;
-  const isThen = ({ atMicros }: TraceEntry) => atMicros === gap.fromMicros;
-  const isOfLeader = (one: TraceEntry) => isThen(one) && one.address === leader;
+  const isThen = ({ atMicros }: RaftTraceEntry) => atMicros === gap.fromMicros;
+  const isOfLeader = (one: RaftTraceEntry) => isThen(one) && one.address === leader;
   const stepped = run.last('steppedDown', isOfLeader);
   if (stepped !== undefined) return steppingDown(stepped, run);
   const end = run.last(['crashed', 'paused'], isOfLeader);
@@ -328,16 +330,17 @@ function lastOf(gap: Gap, run: Chronicle): readonly (Because | undefined)[] {
   }
 }
 
-function inVain({ failed }: Gap, run: Chronicle): Because | undefined {
+function inVain({ failed }: Gap, run: RaftChronicle): Because | undefined {
   if (failed.length === 0) return undefined;
   const terms = [...new Set(failed.map(termOf))];
   const [first, last] = [Math.min(...terms), Math.max(...terms)];
   const lost = first === last ? `term ${first}` : `terms ${first} to ${last}`;
   const candidatesIn = (term: number) => failed.filter((one) => termOf(one) === term).map(({ address }) => address);
   const rivals = terms.map(candidatesIn).find(({ length }) => length > 1);
-  const setting = (name: string) => run.setting(name, failed[0]!.id) as number | boolean;
+  const { id } = failed[0]!;
   const isEqual =
-    setting('randomisesTimeout') === false || setting('electionTimeoutMinMs') >= setting('electionTimeoutMaxMs');
+    !run.setting('randomisesTimeout', id) ||
+    run.setting('electionTimeoutMinMs', id) >= run.setting('electionTimeoutMaxMs', id);
   const names = capital(them(rivals ?? candidatesIn(first), run.name));
   const text =
     rivals === undefined
@@ -349,7 +352,7 @@ function inVain({ failed }: Gap, run: Chronicle): Because | undefined {
 }
 
 /** How the next leader came to lead, as far as that has happened. */
-function nextIn(gap: Gap, run: Chronicle): readonly (Because | undefined)[] {
+function nextIn(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] {
   const { before, next, elections, failed, fromMicros, toMicros } = gap;
   const order =
     before && run.last('transferStarted', ({ id, address }) => address === before.address && id > before.id);
@@ -367,7 +370,7 @@ function nextIn(gap: Gap, run: Chronicle): readonly (Because | undefined)[] {
     return [afterSilence(`${name}’s timer ran out${first}, ${later}.`, asked, run), wonBy(next, asked, run)];
   }
   if (toMicros !== undefined) return [majorityAgain(toMicros, run)];
-  const successor = order && run.last('electionStarted', (one) => one.id > order.id && one.data.isTransfer === true);
+  const successor = order && run.last('electionStarted', (one) => one.id > order.id && one.data.isTransfer);
   if (successor !== undefined && elections.length === 0)
     return [because(`${run.nameFirst(successor.address)} waits for the votes of the others.`, successor)];
   const asked = elections.at(-1);
@@ -391,7 +394,7 @@ function nextIn(gap: Gap, run: Chronicle): readonly (Because | undefined)[] {
 }
 
 /** The last leader can be followed again. */
-function majorityAgain(toMicros: Micros, run: Chronicle): Because | undefined {
+function majorityAgain(toMicros: Micros, run: RaftChronicle): Because | undefined {
   const end = run.last(
     ['restarted', 'resumed', 'healed', 'linkMended', 'configurationChanged'],
     ({ atMicros }) => atMicros === toMicros,
@@ -403,20 +406,24 @@ function majorityAgain(toMicros: Micros, run: Chronicle): Because | undefined {
   return because(`${run.nameFirst(leader.address)} had a majority again ${moment(end)}, when ${what}.`, end);
 }
 
-const MAJORITY_BACK: { readonly [kind: string]: string } = {
+const MAJORITY_BACK: { readonly [Kind in RaftEntryKind]?: string } = {
   healed: 'the network was whole again',
   linkMended: 'the link worked again',
   configurationChanged: 'the members changed',
 };
 
-const TIMEOUTS = { randomisesTimeout: true, electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300 } as const;
+const TIMEOUTS = {
+  randomisesTimeout: true,
+  electionTimeoutMinMs: 150,
+  electionTimeoutMaxMs: 300,
+} satisfies Partial<Params>;
 /** A remedy is named if at most this share of the time remains. */
 const WORTH_IT = 0.8;
 
-function remediesFor({ before, failed, fromMicros, toMicros }: Gap, run: Chronicle): readonly Remedy[] {
+function remediesFor({ before, failed, fromMicros, toMicros }: Gap, run: RaftChronicle): readonly RaftRemedy[] {
   if (toMicros === undefined) return [];
   /** The leader that a majority follows there all this time. */
-  const leaderIn = (other: Chronicle) => {
+  const leaderIn = (other: RaftChronicle) => {
     const band = other.run.bands.find(
       (one) => one.kind === 'leader' && one.fromMicros <= fromMicros && (one.toMicros ?? toMicros) >= toMicros,
     );
@@ -426,13 +433,13 @@ function remediesFor({ before, failed, fromMicros, toMicros }: Gap, run: Chronic
   const rival =
     stepped &&
     run.last('electionStarted', (one) => one.id < stepped.id && isVote(one) && one.address !== stepped.address);
-  const remedies: Remedy[] = [];
+  const remedies: RaftRemedy[] = [];
   if (before !== undefined && rival !== undefined)
     remedies.push({
       set: { preVote: true },
       label: 'With pre-vote',
       proves(other) {
-        const asks = ({ address, atMicros }: TraceEntry) => address === rival.address && atMicros < fromMicros;
+        const asks = ({ address, atMicros }: RaftTraceEntry) => address === rival.address && atMicros < fromMicros;
         if (other.last('electionStarted', asks) === undefined || leaderIn(other) !== before.address) return undefined;
         return `With pre-vote, ${other.name(before.address)} would have stayed the leader.`;
       },

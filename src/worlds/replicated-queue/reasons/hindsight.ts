@@ -1,52 +1,65 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { capital, moment, them } from '../../../telling/wording.ts';
-import type { LogIndex, RaftMessage, RaftMessageOf, Term } from '../protocol/index.ts';
+import type { Entry, LogIndex, RaftMessage, Term } from '../protocol/index.ts';
+import type { RaftChronicle, RaftTraceEntry } from '../types.ts';
 
 /*
  * The cluster at an earlier moment, as its messages and notes tell it. A moment is the id of an entry: what has a higher id had
  * not happened yet.
  */
 
-export const termOf = ({ data }: TraceEntry): Term => data.term as Term;
-export const messageOf = ({ data }: TraceEntry): RaftMessage | undefined => data.message as RaftMessage | undefined;
+export type Vote = RaftTraceEntry<'voteGranted' | 'electionStarted'>;
+export type Delivery = RaftTraceEntry<'messageDelivered'>;
+export type Elected = RaftTraceEntry<'leaderElected'>;
+export type NetworkFault = RaftTraceEntry<'partitioned' | 'linkCut'>;
+export type ProcessFault = RaftTraceEntry<'crashed' | 'paused'>;
+export type Fault = NetworkFault | ProcessFault;
+
+export const termOf = ({ data }: { readonly data: { readonly term: Term } }): Term => data.term;
+
+/** Whether a server voted, for itself or another one. A pre-vote is no vote. */
+export const isVote = ({ kind, data }: Vote): boolean => kind === 'voteGranted' || !data.isPreVote;
+
+/** The message, with its sender, that made a process note this entry. */
+export function getCause({ causeId }: RaftTraceEntry, run: RaftChronicle): Delivery | undefined {
+  const cause = run.get(causeId);
+  return cause?.kind === 'messageDelivered' ? cause : undefined;
+}
+
 export const isServer = (address: Address): boolean => address.startsWith('server-');
 
 /** Whether a rule of the run's own decided this, in the place of the servers' rule. */
-export const isRuled = ({ run }: Chronicle, { name }: { readonly name: string }): boolean =>
+export const isRuled = ({ run }: RaftChronicle, { name }: { readonly name: string }): boolean =>
   run.scenario.rule?.name === name;
 
 /** The last entry at a moment. */
-export const idAt = (run: Chronicle, atMicros: Micros): number =>
+export const idAt = (run: RaftChronicle, atMicros: Micros): number =>
   run.run.entries.findLast((one) => one.atMicros <= atMicros)?.id ?? 0;
 
-/** A message of a kind that arrived. */
-export function arrived<K extends RaftMessage['kind']>(
-  kind: K,
-  run: Chronicle,
+/** The deliveries of the messages that pass a test. */
+export const arrived = (
+  run: RaftChronicle,
   untilId: number,
-  where: (message: RaftMessageOf<K>, entry: TraceEntry) => boolean,
-): readonly TraceEntry[] {
-  return run.all('messageDelivered', (one) => {
-    const message = messageOf(one);
-    return one.id <= untilId && message?.kind === kind && where(message as RaftMessageOf<K>, one);
-  });
-}
+  where: (message: RaftMessage, entry: Delivery) => boolean,
+): readonly Delivery[] => run.all('messageDelivered', (one) => one.id <= untilId && where(one.data.message, one));
+
+const entriesOf = (message: RaftMessage): readonly Entry[] => (message.kind === 'appendEntries' ? message.entries : []);
 
 /** The members of the cluster, by the newest configuration that this server has. */
-export function membersOf(address: Address, run: Chronicle, untilId: number): readonly Address[] {
+export function membersOf(address: Address, run: RaftChronicle, untilId: number): readonly Address[] {
   const change = run.last('configurationChanged', (one) => {
     if (one.id > untilId) return false;
     if (one.address === address) return true;
     const { index } = one.data;
     const written = run.first('entryAppended', ({ id, data }) => id > one.id && data.index === index);
-    return written !== undefined && entryOn(address, index as LogIndex, run, untilId + 1)?.term === termOf(written);
+    return written !== undefined && entryOn(address, index, run, untilId + 1)?.term === termOf(written);
   });
-  if (change !== undefined) return change.data.voters as readonly Address[];
-  return Array.from({ length: run.run.scenario.parameters.servers as number }, (_, place) => `server-${place + 1}`);
+  if (change !== undefined) return change.data.voters;
+  return Array.from({ length: run.run.scenario.parameters.servers }, (_, place) => `server-${place + 1}`);
 }
 
-export const bodyAt = (address: Address, run: Chronicle, untilId: number): TraceEntry | undefined => {
+export const bodyAt = (address: Address, run: RaftChronicle, untilId: number): ProcessFault | undefined => {
   const last = run.last(
     ['crashed', 'restarted', 'paused', 'resumed'],
     (one) => one.address === address && one.id <= untilId,
@@ -55,7 +68,7 @@ export const bodyAt = (address: Address, run: Chronicle, untilId: number): Trace
 };
 
 /** The partition or broken link that keeps two servers apart, in either direction. */
-export function between(one: Address, other: Address, run: Chronicle, untilId: number): TraceEntry | undefined {
+export function between(one: Address, other: Address, run: RaftChronicle, untilId: number): NetworkFault | undefined {
   return run.last(['partitioned', 'linkCut'], ({ id, kind, data }) => {
     if (id > untilId) return false;
     const isOver = run.last(
@@ -64,24 +77,24 @@ export function between(one: Address, other: Address, run: Chronicle, untilId: n
     );
     if (isOver !== undefined) return false;
     if (kind === 'linkCut') return (data.from === one && data.to === other) || (data.from === other && data.to === one);
-    const sides = data.sides as readonly (readonly Address[])[];
+    const sides = data.sides;
     const [here, there] = [one, other].map((address) => sides.findIndex((side) => side.includes(address)));
     return here !== there && here! >= 0 && there! >= 0;
   });
 }
 
 /** What keeps a server from hearing another one: that one is down or paused, or the network is in the way. */
-export const hindrance = (one: Address, other: Address, run: Chronicle, untilId: number): TraceEntry | undefined =>
+export const hindrance = (one: Address, other: Address, run: RaftChronicle, untilId: number): Fault | undefined =>
   bodyAt(other, run, untilId) ?? between(one, other, run, untilId);
 
 /** What a message was lost to: its recipient had crashed, or the network was split. By chance: nothing. */
-export function lostTo({ id, address, data }: TraceEntry, run: Chronicle): TraceEntry | undefined {
+export function lostTo({ id, address, data }: RaftTraceEntry<'messageDropped'>, run: RaftChronicle): Fault | undefined {
   if (data.reason === 'recipientDown') return run.last('crashed', (one) => one.address === address && one.id < id);
   return run.last(['partitioned', 'linkCut'], (one) => one.id < id && one.data.id === data.rule);
 }
 
 /** The members that a server can reach, itself included. */
-export const reachedBy = (address: Address, run: Chronicle, untilId: number): readonly Address[] =>
+export const reachedBy = (address: Address, run: RaftChronicle, untilId: number): readonly Address[] =>
   membersOf(address, run, untilId).filter(
     (one) => one === address || hindrance(address, one, run, untilId) === undefined,
   );
@@ -90,7 +103,7 @@ export const reachedBy = (address: Address, run: Chronicle, untilId: number): re
 export function newestFault(
   address: Address,
   others: readonly Address[],
-  run: Chronicle,
+  run: RaftChronicle,
   now: number,
 ): readonly Because[] {
   const faults = others.flatMap((other) => {
@@ -113,20 +126,20 @@ export function newestFault(
 }
 
 /** Whether a server is up and can reach a majority. */
-export const hasMajority = (address: Address, run: Chronicle, untilId: number): boolean =>
+export const hasMajority = (address: Address, run: RaftChronicle, untilId: number): boolean =>
   bodyAt(address, run, untilId) === undefined &&
   reachedBy(address, run, untilId).length * 2 > membersOf(address, run, untilId).length;
 
 /** The server that led last, by the newest term. */
-export function leaderAt(run: Chronicle, untilId: number): TraceEntry | undefined {
-  let leader: TraceEntry | undefined;
+export function leaderAt(run: RaftChronicle, untilId: number): Elected | undefined {
+  let leader: Elected | undefined;
   for (const elected of run.all('leaderElected', ({ id }) => id <= untilId))
     if (leader === undefined || termOf(elected) >= termOf(leader)) leader = elected;
   return leader;
 }
 
 /** The term that a server leads, if it believes that it does. */
-export function reignOf(address: Address, run: Chronicle, untilId: number): TraceEntry | undefined {
+export function reignOf(address: Address, run: RaftChronicle, untilId: number): Elected | undefined {
   const last = run.last(
     ['leaderElected', 'steppedDown', 'crashed'],
     (one) => one.address === address && one.id <= untilId,
@@ -135,19 +148,19 @@ export function reignOf(address: Address, run: Chronicle, untilId: number): Trac
 }
 
 /** The last message from a leader that a server took for one. A leader of an older term is refused. */
-export function lastSign(address: Address, run: Chronicle, untilId: number): TraceEntry | undefined {
+export function lastSign(address: Address, run: RaftChronicle, untilId: number): Delivery | undefined {
   const newestVote = (beforeId: number): Term =>
     Math.max(
       0,
-      ...['voteGranted', 'electionStarted'].flatMap((kind) =>
-        run.all(kind, (one) => one.address === address && one.id < beforeId && one.data.isPreVote !== true).map(termOf),
+      ...(['voteGranted', 'electionStarted'] as const).flatMap((kind) =>
+        run.all(kind, (one) => one.address === address && one.id < beforeId && isVote(one)).map(termOf),
       ),
     );
-  let sign: TraceEntry | undefined;
+  let sign: Delivery | undefined;
   let newest = 0;
   for (const one of run.all('messageDelivered', (entry) => entry.address === address && entry.id <= untilId)) {
-    const message = messageOf(one);
-    if (message?.kind !== 'appendEntries' && message?.kind !== 'installSnapshot') continue;
+    const { message } = one.data;
+    if (message.kind !== 'appendEntries' && message.kind !== 'installSnapshot') continue;
     if (message.term < newest || (message.term > newest && message.term < newestVote(one.id))) continue;
     newest = message.term;
     sign = one;
@@ -157,24 +170,27 @@ export function lastSign(address: Address, run: Chronicle, untilId: number): Tra
 
 /** The votes that made a leader: who gave them, and the messages that asked for them and brought them. */
 export function votesFor(
-  elected: TraceEntry,
-  run: Chronicle,
-): { readonly voters: readonly Address[]; readonly messages: readonly TraceEntry[] } {
+  elected: Elected,
+  run: RaftChronicle,
+): { readonly voters: readonly Address[]; readonly messages: readonly RaftTraceEntry[] } {
   const { address, id } = elected;
   const votes = arrived(
-    'requestVoteReply',
     run,
     id,
-    ({ granted, forTerm }, one) => one.address === address && granted && forTerm === termOf(elected),
+    (reply, one) =>
+      reply.kind === 'requestVoteReply' &&
+      one.address === address &&
+      reply.granted &&
+      reply.forTerm === termOf(elected),
   );
-  const voters = [...new Set(votes.map(({ data }) => data.from as Address))];
+  const voters = [...new Set(votes.map(({ data }) => data.from))];
   const requests = run.all('messageSent', (one) => {
-    const message = messageOf(one);
+    const { message } = one.data;
     return (
       one.address === address &&
-      message?.kind === 'requestVote' &&
+      message.kind === 'requestVote' &&
       message.term === termOf(elected) &&
-      voters.includes(one.data.to as Address)
+      voters.includes(one.data.to)
     );
   });
   const answers = votes.flatMap(({ causeId }) => run.get(causeId) ?? []);
@@ -185,51 +201,52 @@ export function votesFor(
 export function entryOn(
   address: Address,
   index: LogIndex,
-  run: Chronicle,
+  run: RaftChronicle,
   beforeId: number,
-): { readonly term: Term; readonly by: TraceEntry } | undefined {
+): { readonly term: Term; readonly by: RaftTraceEntry } | undefined {
   const own = run.last(
     'entryAppended',
     (one) => one.address === address && one.data.index === index && one.id < beforeId,
   );
   const copy = arrived(
-    'appendEntries',
     run,
     beforeId - 1,
-    ({ entries }, one) => one.address === address && entries.some((entry) => entry.index === index),
+    (message, one) => one.address === address && entriesOf(message).some((entry) => entry.index === index),
   ).findLast((one) => isConfirmed(one, run));
   if (copy === undefined || (own !== undefined && own.id > copy.id))
     return own === undefined ? undefined : { term: termOf(own), by: own };
-  const { entries } = messageOf(copy) as RaftMessageOf<'appendEntries'>;
+  const entries = entriesOf(copy.data.message);
   return { term: entries.find((entry) => entry.index === index)!.term, by: copy };
 }
 
 /** A server confirms entries at once, or when they are on its disk. It also refuses some. */
-function isConfirmed(append: TraceEntry, run: Chronicle): boolean {
+function isConfirmed(append: RaftTraceEntry, run: RaftChronicle): boolean {
   const reply = run.first('messageSent', (one) => {
-    const message = messageOf(one);
-    if (message?.kind !== 'appendEntriesReply' || one.address !== append.address) return false;
+    const { message } = one.data;
+    if (message.kind !== 'appendEntriesReply' || one.address !== append.address) return false;
     return one.causeId === append.id || run.get(one.causeId)?.causeId === append.id;
   });
-  return reply !== undefined && (messageOf(reply) as RaftMessageOf<'appendEntriesReply'>).success;
+  return reply?.data.message.kind === 'appendEntriesReply' && reply.data.message.success;
 }
 
 /** Everybody who ever had an entry, by its place and term. */
-export function holdersOf(index: LogIndex, term: Term, run: Chronicle): readonly Address[] {
+export function holdersOf(index: LogIndex, term: Term, run: RaftChronicle): readonly Address[] {
   const written = run.all('entryAppended', (one) => one.data.index === index && termOf(one) === term);
-  const copied = arrived('appendEntries', run, Number.POSITIVE_INFINITY, ({ entries }) =>
-    entries.some((entry) => entry.index === index && entry.term === term),
+  const copied = arrived(run, Number.POSITIVE_INFINITY, (message) =>
+    entriesOf(message).some((entry) => entry.index === index && entry.term === term),
   ).filter((one) => isConfirmed(one, run));
   return [...new Set([...written, ...copied].map(({ address }) => address))];
 }
 
 /** When an entry was committed for the first time, if it was. */
-export const commitOf = (index: LogIndex, term: Term, run: Chronicle, beforeId: number): TraceEntry | undefined =>
+export const commitOf = (
+  index: LogIndex,
+  term: Term,
+  run: RaftChronicle,
+  beforeId: number,
+): RaftTraceEntry | undefined =>
   run.first(
     'committed',
     ({ id, address, data }) =>
-      id < beforeId &&
-      (data.from as LogIndex) <= index &&
-      (data.to as LogIndex) >= index &&
-      entryOn(address, index, run, id)?.term === term,
+      id < beforeId && data.from <= index && data.to >= index && entryOn(address, index, run, id)?.term === term,
   );

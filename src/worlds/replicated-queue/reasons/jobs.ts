@@ -1,28 +1,25 @@
-import type { TraceEntry } from '../../../kernel/types.ts';
-import { because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason } from '../../../telling/why.ts';
+import { because } from '../../../telling/chronicle.ts';
 import { moment, span } from '../../../telling/wording.ts';
-import type { Operation } from '../requests.ts';
-import { messageOf } from './hindsight.ts';
+import type { WorkFact } from '../protocol/index.ts';
+import type { RaftChronicle, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
 
-const jobOf = ({ data }: TraceEntry): number => data.jobId as number;
-const isAbout = (jobId: number) => (one: TraceEntry) => jobOf(one) === jobId;
+type Work = RaftTraceEntry<WorkFact['kind']>;
 
-const submitted = (jobId: number, run: Chronicle): TraceEntry | undefined =>
-  run.first('operationInvoked', ({ data }) => {
-    const { op, jobId: job } = data.operation as unknown as Operation;
-    return op === 'submit' && job === jobId;
-  });
+const jobOf = ({ data }: Work): number => data.jobId;
+const isAbout = (jobId: number) => (one: Work) => jobOf(one) === jobId;
+
+const submitted = (jobId: number, run: RaftChronicle): RaftTraceEntry<'operationInvoked'> | undefined =>
+  run.first('operationInvoked', ({ data: { operation } }) => operation.op === 'submit' && operation.jobId === jobId);
 
 /** Jobs that were finished twice, newest last. */
-export const finishedTwice = (run: Chronicle, beforeId: number): TraceEntry | undefined =>
+export const finishedTwice = (run: RaftChronicle, beforeId: number): RaftTraceEntry<'workSucceeded'> | undefined =>
   run.last(
     'workSucceeded',
     (one) => one.id <= beforeId && run.first('workSucceeded', isAbout(jobOf(one)))!.data.position !== one.data.position,
   );
 
 /** Why a job was done twice: the same request was carried out twice, or the job was delivered again. */
-function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
+function twice(entry: Work, run: RaftChronicle): RaftReason | undefined {
   const jobId = jobOf(entry);
   const [first] = run.all('workStarted', isAbout(jobId));
   if (
@@ -32,7 +29,7 @@ function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
     return undefined;
   const question = `Why was job ${jobId} done twice?`;
   if (first.data.position === entry.data.position) {
-    const hidden = run.story.parameters.visibilityTimeoutMs as number;
+    const hidden = run.story.parameters.visibilityTimeoutMs;
     const text = `The queue heard nothing from ${run.name(first.address)} for ${span(hidden)}, and delivered job ${jobId} again.`;
     return { question, because: [because(text, first, entry)] };
   }
@@ -43,11 +40,11 @@ function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
   if (asked === undefined || again === undefined) return undefined;
   const client = run.name(asked.address);
   const lost = run.last('messageDropped', (one) => {
-    const message = messageOf(one) as { readonly kind: string; readonly number?: number } | undefined;
+    const { message } = one.data;
     return (
       one.address === asked.address &&
       one.id < again.id &&
-      message?.kind === 'reply' &&
+      message.kind === 'reply' &&
       message.number === asked.data.number
     );
   });
@@ -61,7 +58,7 @@ function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
           )
         : because(
             `Job ${jobId} was in the queue, but the reply to ${client} got lost ${moment(lost)}.`,
-            run.get(lost.data.messageId as number),
+            run.get(lost.data.messageId),
             lost,
           ),
       because(
@@ -76,7 +73,8 @@ function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
         label: 'Requests with numbers',
         proves(other) {
           const same = submitted(jobId, other);
-          const isRepeated = (one: TraceEntry) => one.address === same?.address && one.data.number === same.data.number;
+          const isRepeated = (one: RequestTraceEntry) =>
+            one.address === same?.address && one.data.number === same.data.number;
           if (same === undefined || other.last('operationRetried', isRepeated) === undefined) return undefined;
           const positions = new Set(other.all('workStarted', isAbout(jobId)).map(({ data }) => data.position));
           if (positions.size !== 1) return undefined;
@@ -87,19 +85,19 @@ function twice(entry: TraceEntry, run: Chronicle): Reason | undefined {
   };
 }
 
-export const workStarted = (entry: TraceEntry, run: Chronicle): Reason =>
+export const workStarted = (entry: Work, run: RaftChronicle): RaftReason =>
   twice(entry, run) ?? {
     question: `Where is job ${jobOf(entry)}?`,
     because: [because(`${run.nameFirst(entry.address)} has worked on it since {${entry.atMicros}}.`, entry)],
   };
 
-export const workSucceeded = (entry: TraceEntry, run: Chronicle): Reason =>
+export const workSucceeded = (entry: Work, run: RaftChronicle): RaftReason =>
   twice(entry, run) ?? {
     question: `What became of job ${jobOf(entry)}?`,
     because: [because(`${run.nameFirst(entry.address)} finished it ${moment(entry)}.`, entry)],
   };
 
-export const workFailed = (entry: TraceEntry, run: Chronicle): Reason => ({
+export const workFailed = (entry: Work, run: RaftChronicle): RaftReason => ({
   question: `What became of job ${jobOf(entry)}?`,
   because: [
     because(`${run.nameFirst(entry.address)} failed it ${moment(entry)}, by chance.`, entry),
@@ -112,18 +110,18 @@ export const workFailed = (entry: TraceEntry, run: Chronicle): Reason => ({
 });
 
 /** The entry that says most about a job, and a job that nobody works on yet. */
-export function lastOf(jobId: number, run: Chronicle): TraceEntry | undefined {
+export function lastOf(jobId: number, run: RaftChronicle): RaftTraceEntry | undefined {
   const again = run.last('workSucceeded', isAbout(jobId));
   if (again !== undefined) return again;
   const work = run.last(['workStarted', 'workFailed'], isAbout(jobId));
   if (work !== undefined) return work;
   const asked = submitted(jobId, run);
-  const isOf = (one: TraceEntry) => one.address === asked?.address && one.data.number === asked.data.number;
+  const isOf = (one: RequestTraceEntry) => one.address === asked?.address && one.data.number === asked.data.number;
   return asked && (run.last(['operationReturned', 'operationUnknown'], isOf) ?? asked);
 }
 
 /** A client was told that its job is in the queue. */
-export function inQueue(returned: TraceEntry, jobId: number, run: Chronicle): Reason {
+export function inQueue(returned: RaftTraceEntry, jobId: number, run: RaftChronicle): RaftReason {
   const work = run.first('workStarted', isAbout(jobId));
   const next =
     work !== undefined

@@ -1,40 +1,39 @@
-import type { Address, TraceEntry } from '../../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason } from '../../../telling/why.ts';
+import type { Address } from '../../../kernel/types.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { capital, moment, span, them } from '../../../telling/wording.ts';
 import { ruleParameters } from '../parameters.ts';
-import type { ClientRequest, LogIndex, RaftMessageOf } from '../protocol/index.ts';
 import { CAST_VOTE, GRANT_VOTE, IS_COMMITTED } from '../protocol/rules.ts';
 import { asked } from '../requests.ts';
+import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import {
   arrived,
   commitOf,
   entryOn,
+  getCause,
   holdersOf,
   isRuled,
+  isVote,
   lastSign,
   leaderAt,
   lostTo,
   membersOf,
-  messageOf,
   newestFault,
   reignOf,
   termOf,
 } from './hindsight.ts';
 
 /** What a client's request wrote into the log: "x = 1". */
-function contentOf(written: TraceEntry, run: Chronicle): string | undefined {
-  const message = run.get(written.causeId);
-  const request = message && (messageOf(message) as ClientRequest | undefined);
-  if (request?.kind !== 'request' || !['submit', 'write', 'compareAndSet'].includes(request.operation.op))
-    return undefined;
-  return asked(request.operation);
+function contentOf(written: RaftTraceEntry, run: RaftChronicle): string | undefined {
+  const request = getCause(written, run)?.data.message;
+  if (request?.kind !== 'request') return undefined;
+  const { op } = request.operation;
+  return op === 'submit' || op === 'write' || op === 'compareAndSet' ? asked(request.operation) : undefined;
 }
 
 /** Why a server deleted entries: they were never committed, and a new leader has others there. */
-export function entriesDiscarded(entry: TraceEntry, run: Chronicle): Reason {
+export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run: RaftChronicle): RaftReason {
   const { address, data } = entry;
-  const [from, to] = [data.from as LogIndex, data.to as LogIndex];
+  const { from, to } = data;
   const what = from === to ? `entry ${from}` : `entries ${from} to ${to}`;
   const question = `Why did ${run.name(address)} delete ${what}?`;
   const leader = leaderAt(run, entry.id);
@@ -75,7 +74,11 @@ export function entriesDiscarded(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** What kept an entry from a majority. */
-function whatKept(written: TraceEntry, deleted: TraceEntry, run: Chronicle): readonly Because[] {
+function whatKept(
+  written: RaftTraceEntry<'entryAppended'>,
+  deleted: RaftTraceEntry,
+  run: RaftChronicle,
+): readonly Because[] {
   const { address, data } = written;
   const rival = leaderAt(run, written.id);
   if (rival !== undefined && rival.address !== address) {
@@ -83,11 +86,9 @@ function whatKept(written: TraceEntry, deleted: TraceEntry, run: Chronicle): rea
     return [because(text, rival)];
   }
   const lost = run.all('messageDropped', (one) => {
-    const message = messageOf(one);
-    if (one.data.from !== address || message?.kind !== 'appendEntries') return false;
-    return (message as RaftMessageOf<'appendEntries'>).entries.some(
-      (entry) => entry.index === data.index && entry.term === termOf(written),
-    );
+    const { message } = one.data;
+    if (one.data.from !== address || message.kind !== 'appendEntries') return false;
+    return message.entries.some((entry) => entry.index === data.index && entry.term === termOf(written));
   });
   const others = [...new Set(lost.map((one) => one.address))];
   const fault = lost[0] === undefined ? [] : newestFault(address, others, run, lost.at(-1)!.id);
@@ -97,19 +98,22 @@ function whatKept(written: TraceEntry, deleted: TraceEntry, run: Chronicle): rea
 }
 
 /** Why an entry is committed: the confirmations that made a majority. */
-export function committed(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function committed(entry: RaftTraceEntry<'committed'>, run: RaftChronicle): RaftReason | undefined {
   const { address, data, id } = entry;
   const reign = reignOf(address, run, id);
   if (reign === undefined) return undefined;
-  const index = data.to as LogIndex;
+  const index = data.to;
   const replies = arrived(
-    'appendEntriesReply',
     run,
     id,
-    ({ success, matchIndex, term }, one) =>
-      one.address === address && success && matchIndex >= index && term === termOf(reign),
+    (reply, one) =>
+      reply.kind === 'appendEntriesReply' &&
+      one.address === address &&
+      reply.success &&
+      reply.matchIndex >= index &&
+      reply.term === termOf(reign),
   );
-  const first = new Map(replies.toReversed().map((one) => [one.data.from as Address, one]));
+  const first = new Map(replies.toReversed().map((one) => [one.data.from, one]));
   if (first.size === 0) return undefined;
   const confirmed = `${capital(them([...first.keys()], run.name))} confirmed it`;
   const text = isRuled(run, IS_COMMITTED)
@@ -122,19 +126,19 @@ export function committed(entry: TraceEntry, run: Chronicle): Reason | undefined
 }
 
 /** What decides in Raft's place whom a server votes for, if anything does. */
-function deciderOfVotes(voter: Address, run: Chronicle): string | undefined {
+function deciderOfVotes(voter: Address, run: RaftChronicle): string | undefined {
   if (isRuled(run, CAST_VOTE)) return `The person who answers for ${run.name(voter)}`;
   return isRuled(run, GRANT_VOTE) ? 'The rule' : undefined;
 }
 
 /** Why a server did not vote for another one. Other messages are explained by what led to them. */
-export function messageSent(entry: TraceEntry, run: Chronicle): Reason | undefined {
-  const message = messageOf(entry);
-  if (message?.kind !== 'requestVoteReply' && message?.kind !== 'preVoteReply') return undefined;
-  const { granted, forTerm, term, kind } = message as RaftMessageOf<'requestVoteReply'>;
+export function messageSent(entry: RaftTraceEntry<'messageSent'>, run: RaftChronicle): RaftReason | undefined {
+  const { message } = entry.data;
+  if (message.kind !== 'requestVoteReply' && message.kind !== 'preVoteReply') return undefined;
+  const { granted, forTerm, term, kind } = message;
   if (granted) return undefined;
   const { address, data, id } = entry;
-  const candidate = data.to as Address;
+  const candidate = data.to;
   const question = `Why did ${run.name(address)} refuse ${run.name(candidate)} its vote?`;
   const name = run.nameFirst(address);
   if (term > forTerm || (kind !== 'requestVoteReply' && term === forTerm))
@@ -144,7 +148,7 @@ export function messageSent(entry: TraceEntry, run: Chronicle): Reason | undefin
     return { question, because: [because(`${decider} said no.`, entry)] };
   const vote = run.last(
     ['voteGranted', 'electionStarted'],
-    (one) => one.address === address && one.id < id && termOf(one) === forTerm && one.data.isPreVote !== true,
+    (one) => one.address === address && one.id < id && termOf(one) === forTerm && isVote(one),
   );
   if (vote !== undefined) {
     const other = vote.kind === 'voteGranted' ? run.name(vote.data.candidate) : 'itself';
@@ -155,7 +159,7 @@ export function messageSent(entry: TraceEntry, run: Chronicle): Reason | undefin
       return { question, because: [because(`${name} leads itself.`, entry)] };
     const sign = lastSign(address, run, id);
     const agoMs = sign === undefined ? Number.POSITIVE_INFINITY : (entry.atMicros - sign.atMicros) / 1_000;
-    if (sign !== undefined && agoMs < (run.story.parameters.electionTimeoutMinMs as number)) {
+    if (sign !== undefined && agoMs < run.story.parameters.electionTimeoutMinMs) {
       const text = `${name} had heard from ${run.name(sign.data.from)}, its leader, only ${span(agoMs)} before.`;
       return { question, because: [because(text, entry, run.get(sign.causeId))] };
     }
@@ -166,7 +170,7 @@ export function messageSent(entry: TraceEntry, run: Chronicle): Reason | undefin
   };
 }
 
-export function voteGranted(entry: TraceEntry, run: Chronicle): Reason {
+export function voteGranted(entry: RaftTraceEntry<'voteGranted'>, run: RaftChronicle): RaftReason {
   const { address, data } = entry;
   const candidate = run.name(data.candidate);
   const question = `Why did ${run.name(address)} vote for ${candidate}?`;
@@ -180,7 +184,7 @@ export function voteGranted(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-export function messageDropped(entry: TraceEntry, run: Chronicle): Reason {
+export function messageDropped(entry: RaftTraceEntry<'messageDropped'>, run: RaftChronicle): RaftReason {
   const { address, data } = entry;
   const question = `Why did this message not reach ${run.name(address)}?`;
   const fault = lostTo(entry, run);

@@ -1,21 +1,21 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Band } from '../../../measures/measure.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { ending, obstacle } from '../../../telling/obstacles.ts';
-import type { Reason, Remedy } from '../../../telling/why.ts';
 import { capital, later, moment, them } from '../../../telling/wording.ts';
 import { majorityOf } from '../protocol/quorum.ts';
-import { between, bodyAt, isServer, membersOf, reachedBy, termOf } from './hindsight.ts';
+import type { RaftChronicle, RaftReason, RaftRemedy, ReplicatedQueue } from '../types.ts';
+import { between, bodyAt, type Fault, isServer, membersOf, reachedBy, termOf } from './hindsight.ts';
 
 /**
  * Why nobody can be elected, and nothing can be committed: no server reaches a majority. Undefined if one does. `isOver`: it is
  * told of a moment that has passed.
  */
 export function noMajority(
-  run: Chronicle,
+  run: RaftChronicle,
   now: number,
   isOver = false,
-): Pick<Reason, 'because' | 'remedies'> | undefined {
+): Pick<RaftReason, 'because' | 'remedies'> | undefined {
   const servers = run.run.end.addresses().filter(isServer);
   const up = servers.filter((server) => bodyAt(server, run, now) === undefined);
   const reach = (server: Address) => reachedBy(server, run, now).length;
@@ -35,22 +35,22 @@ export function noMajority(
     // Whoever is down is brought back first: the network may be split for a reason.
     remedies: faults.map((fault) => {
       const inTheWay = obstacle(fault, run);
-      return ending(inTheWay, leadsSooner(inTheWay.label, run.untilMicros));
+      return ending<ReplicatedQueue>(inTheWay, leadsSooner(inTheWay.label, run.untilMicros));
     }),
   };
 }
 
 /** All that keeps members from each other: those that are down or paused, then partitions and broken links. */
-function faultsAmong(members: readonly Address[], run: Chronicle, now: number): readonly TraceEntry[] {
+function faultsAmong(members: readonly Address[], run: RaftChronicle, now: number): readonly Fault[] {
   const out = members.flatMap((member) => bodyAt(member, run, now) ?? []);
   const up = members.filter((member) => bodyAt(member, run, now) === undefined);
   const apart = up.flatMap((one) => up.flatMap((other) => (one < other ? (between(one, other, run, now) ?? []) : [])));
   return [...out, ...new Set(apart)];
 }
 
-const newestFirst = (faults: readonly TraceEntry[]) => faults.toSorted((one, other) => other.id - one.id);
+const newestFirst = (faults: readonly Fault[]) => faults.toSorted((one, other) => other.id - one.id);
 
-function tooFew(best: Address, members: readonly Address[], run: Chronicle, now: number, isOver: boolean): Because {
+function tooFew(best: Address, members: readonly Address[], run: RaftChronicle, now: number, isOver: boolean): Because {
   const count = reachedBy(best, run, now).length;
   const needed = `${majorityOf(members.length)} ${isOver ? 'were' : 'are'} needed`;
   if (count === 1)
@@ -60,13 +60,12 @@ function tooFew(best: Address, members: readonly Address[], run: Chronicle, now:
 }
 
 /** "Server 1 crashed at 0.7 s, and the network split at 1.5 s." */
-function inWords(faults: readonly TraceEntry[], run: Chronicle, isOver: boolean): Because | undefined {
-  const [crashed, paused, split, cut] = ['crashed', 'paused', 'partitioned', 'linkCut'].map((kind) =>
-    faults.filter((one) => one.kind === kind),
-  ) as [TraceEntry[], TraceEntry[], TraceEntry[], TraceEntry[]];
+function inWords(faults: readonly Fault[], run: RaftChronicle, isOver: boolean): Because | undefined {
+  const ofKind = (kind: Fault['kind']) => faults.filter((one) => one.kind === kind);
+  const [crashed, paused, split, cut] = [ofKind('crashed'), ofKind('paused'), ofKind('partitioned'), ofKind('linkCut')];
   const only = faults.length === 1 ? run.fault(faults[0]!) : undefined;
   if (only !== undefined) return only;
-  const who = (some: readonly TraceEntry[]) =>
+  const who = (some: readonly Fault[]) =>
     them(
       some.map(({ address }) => address),
       run.name,
@@ -84,12 +83,9 @@ function inWords(faults: readonly TraceEntry[], run: Chronicle, isOver: boolean)
 }
 
 /** A new member that raised the majority. */
-function raisedBy(best: Address, run: Chronicle, now: number): Because | undefined {
+function raisedBy(best: Address, run: RaftChronicle, now: number): Because | undefined {
   const members = membersOf(best, run, now);
-  const change = run.last(
-    'configurationChanged',
-    ({ id, data }) => id <= now && String(data.voters) === String(members),
-  );
+  const change = run.last('configurationChanged', ({ id, data }) => id <= now && data.voters.join() === members.join());
   if (change === undefined) return undefined;
   const before = membersOf(best, run, change.id - 1);
   const added = members.filter((member) => !before.includes(member));
@@ -102,12 +98,12 @@ function raisedBy(best: Address, run: Chronicle, now: number): Because | undefin
   );
 }
 
-const leadingFrom = (run: Chronicle, sinceMicros: Micros): Band | undefined =>
+const leadingFrom = (run: RaftChronicle, sinceMicros: Micros): Band | undefined =>
   run.run.bands.find(({ kind, toMicros = Number.POSITIVE_INFINITY }) => kind === 'leader' && toMicros > sinceMicros);
 
 /** A majority can follow a leader again, and sooner than without that. */
 export const leadsSooner =
-  (label: string, sinceMicros: Micros): Remedy['proves'] =>
+  (label: string, sinceMicros: Micros): RaftRemedy['proves'] =>
   (other, asItIs) => {
     const next = leadingFrom(other, sinceMicros);
     const without = leadingFrom(asItIs(), sinceMicros)?.fromMicros ?? Number.POSITIVE_INFINITY;
@@ -118,7 +114,7 @@ export const leadsSooner =
 
 /** There a majority follows a leader by now. */
 export const leadsByNow =
-  (words: string, run: Chronicle): Remedy['proves'] =>
+  (words: string, run: RaftChronicle): RaftRemedy['proves'] =>
   (other) => {
     const band = leadingFrom(other, run.untilMicros);
     const isByNow = band !== undefined && band.fromMicros <= run.untilMicros;

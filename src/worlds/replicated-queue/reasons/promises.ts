@@ -1,36 +1,46 @@
-import type { Address, TraceEntry } from '../../../kernel/types.ts';
-import { type Because, type Broken, because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason } from '../../../telling/why.ts';
+import type { Address } from '../../../kernel/types.ts';
+import { type Because, type Broken, because } from '../../../telling/chronicle.ts';
 import { moment, them } from '../../../telling/wording.ts';
 import { MAY_BREAK } from '../mayBreak.ts';
-import type { ClientRequest, LogIndex, RaftMessageOf } from '../protocol/index.ts';
+import type { Params } from '../parameters.ts';
+import { ruleParameters } from '../parameters.ts';
+import type { RaftMessage, Term } from '../protocol/index.ts';
+import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import { electionStarted, noLeader } from './elections.ts';
-import { entryOn, isServer, messageOf, reignOf, termOf, votesFor } from './hindsight.ts';
+import {
+  type Elected,
+  entryOn,
+  getCause,
+  isServer,
+  isVote,
+  reignOf,
+  termOf,
+  type Vote,
+  votesFor,
+} from './hindsight.ts';
 import { finishedTwice, workSucceeded } from './jobs.ts';
 import { outdatedRead } from './requests.ts';
 
 /** A rule of Raft that is switched off. */
 type Rule = {
   /** The last time that it made a difference. `untilId`: what the entry that broke the promise led to at once. */
-  readonly lapse: (run: Chronicle, untilId: number, breaking: TraceEntry) => Because | undefined;
+  readonly lapse: (run: RaftChronicle, untilId: number, breaking: RaftTraceEntry) => Because | undefined;
   /** The promise that is the rule itself, and what can follow when it is broken. */
   readonly itself?: { readonly promise: string; readonly danger: string };
 };
 
-const RULES: { readonly [parameter: string]: Rule } = {
+const RULES: { readonly [Name in keyof Params]?: Rule } = {
   commitsOwnTermOnly: {
     lapse(run, _, breaking) {
       const commit = run.last('committed', (one) => {
         const reign = one.id < breaking.id ? reignOf(one.address, run, one.id) : undefined;
         if (reign === undefined) return false;
-        const isOwn = (added: TraceEntry) =>
-          added.address === one.address &&
-          termOf(added) === termOf(reign) &&
-          (added.data.index as number) <= (one.data.to as number);
+        const isOwn = (added: RaftTraceEntry<'entryAppended'>) =>
+          added.address === one.address && termOf(added) === termOf(reign) && added.data.index <= one.data.to;
         return run.first('entryAppended', isOwn) === undefined;
       });
       if (commit === undefined) return undefined;
-      const text = `${run.nameFirst(commit.address)} counted copies of entry ${String(commit.data.to)}, of an older term, and called it committed ${moment(commit)}.`;
+      const text = `${run.nameFirst(commit.address)} counted copies of entry ${commit.data.to}, of an older term, and called it committed ${moment(commit)}.`;
       return because(text, commit);
     },
     itself: {
@@ -40,17 +50,16 @@ const RULES: { readonly [parameter: string]: Rule } = {
   },
   voteSurvivesRestart: {
     lapse(run, untilId) {
-      const isVote = (one: TraceEntry) => one.id <= untilId && one.data.isPreVote !== true;
-      const candidateOf = (one: TraceEntry) =>
-        (one.kind === 'voteGranted' ? one.data.candidate : one.address) as Address;
-      const kinds = ['voteGranted', 'electionStarted'];
-      const before = (vote: TraceEntry) => (one: TraceEntry) =>
-        isVote(one) &&
+      const counts = (one: Vote) => one.id <= untilId && isVote(one);
+      const candidateOf = (one: Vote) => (one.kind === 'voteGranted' ? one.data.candidate : one.address);
+      const kinds = ['voteGranted', 'electionStarted'] as const;
+      const before = (vote: Vote) => (one: Vote) =>
+        counts(one) &&
         one.id < vote.id &&
         one.address === vote.address &&
         termOf(one) === termOf(vote) &&
         candidateOf(one) !== candidateOf(vote);
-      const second = run.last(kinds, (vote) => isVote(vote) && run.last(kinds, before(vote)) !== undefined);
+      const second = run.last(kinds, (vote) => counts(vote) && run.last(kinds, before(vote)) !== undefined);
       const first = second && run.last(kinds, before(second));
       if (second === undefined || first === undefined) return undefined;
       const restart = run.last('restarted', (one) => one.address === second.address && one.id < second.id);
@@ -65,12 +74,12 @@ const RULES: { readonly [parameter: string]: Rule } = {
   answersAfterSync: {
     lapse(run, untilId) {
       // What a server had confirmed, and what its crash took from the disk.
-      const unsafe = (crash: TraceEntry) =>
+      const unsafe = (crash: RaftTraceEntry) =>
         run.last('messageSent', (one) => {
-          if (one.address !== crash.address || one.id > crash.id || !confirms(one)) return false;
+          if (one.address !== crash.address || one.id > crash.id || !confirms(one.data.message)) return false;
           const isWritten = run.first('diskSynced', ({ causeId }) => causeId === one.causeId);
-          const wrote = run.get(one.causeId);
-          return isWritten === undefined && wrote !== undefined && writes(wrote);
+          const wrote = getCause(one, run);
+          return isWritten === undefined && wrote !== undefined && writes(wrote.data.message);
         });
       const crash = run.last(
         'crashed',
@@ -78,7 +87,7 @@ const RULES: { readonly [parameter: string]: Rule } = {
       );
       const said = crash && unsafe(crash);
       if (said === undefined) return undefined;
-      const what = messageOf(said)!.kind === 'requestVoteReply' ? 'given its vote' : 'confirmed entries';
+      const what = said.data.message.kind === 'requestVoteReply' ? 'given its vote' : 'confirmed entries';
       const text = `${run.nameFirst(said.address)} had ${what}, and crashed ${moment(crash!)} before that was on its disk.`;
       return because(text, said, crash);
     },
@@ -89,8 +98,7 @@ const RULES: { readonly [parameter: string]: Rule } = {
   },
   checksLogUpToDate: {
     lapse(run, untilId) {
-      const newer = (elected: TraceEntry) =>
-        votesFor(elected, run).voters.filter((voter) => isNewer(voter, elected, run));
+      const newer = (elected: Elected) => votesFor(elected, run).voters.filter((voter) => isNewer(voter, elected, run));
       const elected = run.last('leaderElected', (one) => one.id <= untilId && newer(one).length > 0);
       if (elected === undefined) return undefined;
       const voters = newer(elected);
@@ -100,21 +108,21 @@ const RULES: { readonly [parameter: string]: Rule } = {
   },
   refusesStaleTerm: {
     lapse(run, untilId, { address }) {
-      const own = (append: TraceEntry) => {
+      const own = (append: RaftTraceEntry) => {
         const said = run.last(
           'messageSent',
-          (one) => one.address === append.address && one.id < append.id && hasOwnTerm(one),
+          (one) => one.address === append.address && one.id < append.id && getOwnTerm(one.data.message) !== undefined,
         );
-        return said === undefined ? 0 : (messageOf(said) as RaftMessageOf<'appendEntries'>).term;
+        return (said && getOwnTerm(said.data.message)) ?? 0;
       };
       const obeyed = run.last('messageDelivered', (one) => {
-        const message = messageOf(one);
-        if (one.id > untilId || one.address !== address || message?.kind !== 'appendEntries') return false;
-        const { term, entries } = message as RaftMessageOf<'appendEntries'>;
+        const { message } = one.data;
+        if (one.id > untilId || one.address !== address || message.kind !== 'appendEntries') return false;
+        const { term, entries } = message;
         return entries.length > 0 && term < own(one);
       });
       if (obeyed === undefined) return undefined;
-      const { term } = messageOf(obeyed) as RaftMessageOf<'appendEntries'>;
+      const term = getOwnTerm(obeyed.data.message);
       const text = `${run.nameFirst(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${moment(obeyed)}.`;
       return because(text, obeyed, run.get(obeyed.causeId));
     },
@@ -133,12 +141,11 @@ const RULES: { readonly [parameter: string]: Rule } = {
   },
   replicatesSessions: {
     lapse(run, untilId) {
-      const requestOf = (added: TraceEntry) => {
-        const message = run.get(added.causeId);
-        const request = message && (messageOf(message) as ClientRequest | undefined);
-        return request?.kind === 'request' ? `${String(message!.data.from)} ${request.number}` : undefined;
+      const requestOf = (added: RaftTraceEntry) => {
+        const cause = getCause(added, run)?.data;
+        return cause?.message.kind === 'request' ? `${cause.from} ${cause.message.number}` : undefined;
       };
-      const before = (added: TraceEntry) => (one: TraceEntry) =>
+      const before = (added: RaftTraceEntry) => (one: RaftTraceEntry) =>
         one.id < added.id && requestOf(one) === requestOf(added);
       const second = run.last('entryAppended', (one) => {
         const isRequest = one.id <= untilId && requestOf(one) !== undefined;
@@ -155,57 +162,47 @@ const RULES: { readonly [parameter: string]: Rule } = {
   },
 };
 
-const capitalOf = (addresses: readonly Address[], run: Chronicle): string => {
+const capitalOf = (addresses: readonly Address[], run: RaftChronicle): string => {
   const names = them(addresses, run.name);
   return names.charAt(0).toUpperCase() + names.slice(1);
 };
 
 /** Messages between servers have the sender's term. A question before an election has the next one. */
-const hasOwnTerm = (one: TraceEntry): boolean => {
-  const kind = messageOf(one)?.kind;
-  return kind !== undefined && kind !== 'preVote' && kind !== 'request' && kind !== 'reply';
-};
+const getOwnTerm = (message: RaftMessage): Term | undefined =>
+  message.kind !== 'preVote' && 'term' in message ? message.term : undefined;
 
-function confirms(one: TraceEntry): boolean {
-  const message = messageOf(one);
-  if (message?.kind === 'requestVoteReply') return (message as RaftMessageOf<'requestVoteReply'>).granted;
-  return message?.kind === 'appendEntriesReply' && (message as RaftMessageOf<'appendEntriesReply'>).success;
-}
+const confirms = (message: RaftMessage): boolean =>
+  (message.kind === 'requestVoteReply' && message.granted) ||
+  (message.kind === 'appendEntriesReply' && message.success);
 
-const writes = (one: TraceEntry): boolean => {
-  const message = messageOf(one);
-  return (
-    message?.kind === 'requestVote' ||
-    (message?.kind === 'appendEntries' && (message as RaftMessageOf<'appendEntries'>).entries.length > 0)
-  );
-};
+const writes = (message: RaftMessage): boolean =>
+  message.kind === 'requestVote' || (message.kind === 'appendEntries' && message.entries.length > 0);
 
 /** Whether a voter's log was newer than that of the server for which it voted. */
-function isNewer(voter: Address, elected: TraceEntry, run: Chronicle): boolean {
-  const request = votesFor(elected, run).messages.find(
-    (one) => one.address === elected.address && one.data.to === voter,
-  );
-  if (request === undefined) return false;
-  const { lastLogIndex, lastLogTerm } = messageOf(request) as RaftMessageOf<'requestVote'>;
+function isNewer(voter: Address, elected: Elected, run: RaftChronicle): boolean {
+  const request = votesFor(elected, run)
+    .messages.filter((one) => one.kind === 'messageSent')
+    .find((one) => one.address === elected.address && one.data.to === voter)?.data.message;
+  if (request?.kind !== 'requestVote') return false;
+  const { lastLogIndex, lastLogTerm } = request;
   const vote = run.last('voteGranted', (one) => one.address === voter && termOf(one) === termOf(elected));
-  const next = vote && entryOn(voter, (lastLogIndex + 1) as LogIndex, run, vote.id);
+  const next = vote && entryOn(voter, lastLogIndex + 1, run, vote.id);
   const same = vote && entryOn(voter, lastLogIndex, run, vote.id);
   return (next !== undefined && next.term >= lastLogTerm) || (same !== undefined && same.term > lastLogTerm);
 }
 
 /** Whether a leader has committed an entry of its own term. */
-function hasCommittedOwn(reign: TraceEntry, beforeId: number, run: Chronicle): boolean {
+function hasCommittedOwn(reign: Elected, beforeId: number, run: RaftChronicle): boolean {
   const first = run.first('entryAppended', (one) => one.address === reign.address && termOf(one) === termOf(reign));
-  const isIt = (one: TraceEntry) => one.address === reign.address && one.id < beforeId && one.id > reign.id;
+  const isIt = (one: RaftTraceEntry) => one.address === reign.address && one.id < beforeId && one.id > reign.id;
   return (
-    first !== undefined &&
-    run.last('committed', (one) => isIt(one) && (one.data.to as number) >= (first.data.index as number)) !== undefined
+    first !== undefined && run.last('committed', (one) => isIt(one) && one.data.to >= first.data.index) !== undefined
   );
 }
 
 /** A server whose disk was wiped came back, and had forgotten what others rely on. One that voted for the new leader says most. */
-function forgotten(run: Chronicle, untilId: number): Because | undefined {
-  const isBack = (wipe: TraceEntry) =>
+function forgotten(run: RaftChronicle, untilId: number): Because | undefined {
+  const isBack = (wipe: RaftTraceEntry) =>
     wipe.id <= untilId &&
     run.last('restarted', ({ address, id }) => address === wipe.address && id > wipe.id) !== undefined;
   const wipes = run.all('diskWiped', (one) => isServer(one.address) && isBack(one));
@@ -219,25 +216,26 @@ function forgotten(run: Chronicle, untilId: number): Because | undefined {
 }
 
 /** Why a promise is broken: what happened, and the rule that would have prevented it. */
-export function promise(broken: Broken, run: Chronicle): Pick<Reason, 'because'> | undefined {
+export function promise(broken: Broken, run: RaftChronicle): Pick<RaftReason, 'because'> | undefined {
   const entry = run.get(broken.entryId);
   if (entry === undefined) return undefined;
   if (broken.id === 'leaderWithin') return noLeader(run, broken.atMicros);
-  if (broken.id === 'leaderUndisturbed') return electionStarted(entry, run);
+  if (broken.id === 'leaderUndisturbed' && entry.kind === 'electionStarted') return electionStarted(entry, run);
   if (broken.id === 'eachJobTakesEffectOnce') {
     const again = finishedTwice(run, entry.id);
     return again && workSucceeded(again, run);
   }
-  if (broken.id === 'linearizable') {
+  if (broken.id === 'linearizable' && entry.kind === 'operationReturned') {
     const reason = outdatedRead(entry, run);
     if (reason !== undefined) return reason;
   }
   // The process notes what it did right after the entry that made it act.
   const notes = run.notes(entry).filter(({ atMicros }) => atMicros === entry.atMicros);
   const untilId = Math.max(entry.id, ...notes.map(({ id }) => id));
-  const lapses = Object.entries(RULES).flatMap(([parameter, { lapse, itself }]) => {
-    const isOff = run.story.parameters[parameter] === false && MAY_BREAK[parameter]?.includes(broken.id);
-    if (!isOff) return [];
+  const lapses = ruleParameters.flatMap(({ name }) => {
+    const rule = RULES[name];
+    if (rule === undefined || run.story.parameters[name] || !MAY_BREAK[name]?.includes(broken.id)) return [];
+    const { lapse, itself } = rule;
     return [itself?.promise === broken.id ? because(itself.danger, entry) : lapse(run, untilId, entry)];
   });
   return { because: [because(run.name(broken.because), entry), forgotten(run, untilId), ...lapses] };

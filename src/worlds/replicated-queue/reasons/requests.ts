@@ -1,32 +1,36 @@
-import type { Address, Json, Micros, TraceEntry } from '../../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason, Remedy } from '../../../telling/why.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { moment, span } from '../../../telling/wording.ts';
-import type { ClientReply, ClientRequest } from '../protocol/index.ts';
+import type { Params } from '../parameters.ts';
+import type { Operation } from '../protocol/index.ts';
 import { IS_COMMITTED } from '../protocol/rules.ts';
-import { asked, invocationOf, newerThan, type Operation, operationOf } from '../requests.ts';
+import { asked, getKey, getReturnedValue, getWrittenValue, invocationOf, newerThan, operationOf } from '../requests.ts';
+import type { RaftChronicle, RaftReason, RaftRemedy, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
 import { inWords } from '../words.ts';
 import {
   commitOf,
+  getCause,
   hasMajority,
   hindrance,
   idAt,
   isRuled,
   leaderAt,
   lostTo,
-  messageOf,
   reignOf,
   termOf,
 } from './hindsight.ts';
 import { inQueue } from './jobs.ts';
 import { withoutMajority } from './servers.ts';
 
+type Returned = RaftTraceEntry<'operationReturned'>;
+type Sent = RaftTraceEntry<'messageSent'>;
+
 const isOf =
-  ({ address, data }: TraceEntry) =>
-  (one: TraceEntry): boolean =>
+  ({ address, data }: RequestTraceEntry) =>
+  (one: RequestTraceEntry): boolean =>
     one.address === address && one.data.number === data.number;
 
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+const isSame = (one: Operation, other: Operation): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** What somebody wants from the cluster, as the rest of "Client 1 wants …". */
 function wish(operation: Operation): string {
@@ -36,24 +40,26 @@ function wish(operation: Operation): string {
 }
 
 /** The last time that somebody sent this request. */
-const lastSent = (invoked: TraceEntry, run: Chronicle, untilId: number): TraceEntry | undefined =>
+const lastSent = (invoked: RequestTraceEntry, run: RaftChronicle, untilId: number): Sent | undefined =>
   run.last('messageSent', (one) => {
-    const message = messageOf(one);
+    const { message } = one.data;
     return (
       one.id <= untilId &&
       one.address === invoked.address &&
-      message?.kind === 'request' &&
-      (message as ClientRequest).number === invoked.data.number
+      message.kind === 'request' &&
+      message.number === invoked.data.number
     );
   });
 
 /** What became of a request without an answer. `isOver`: its sender waits no longer. */
-function fateOf(sent: TraceEntry, run: Chronicle, untilId: number, isOver = false): readonly (Because | undefined)[] {
+function fateOf(sent: Sent, run: RaftChronicle, untilId: number, isOver = false): readonly (Because | undefined)[] {
   const { address } = sent;
-  const to = sent.data.to as Address;
+  const to = sent.data.to;
   const name = run.nameFirst(to);
-  const { number, operation } = messageOf(sent) as ClientRequest;
-  const faultOf = (one: TraceEntry) => {
+  const request = sent.data.message;
+  if (request.kind !== 'request') return [];
+  const { number, operation } = request;
+  const faultOf = (one: RaftTraceEntry<'messageDropped'>) => {
     const fault = lostTo(one, run);
     return fault && run.fault(fault);
   };
@@ -64,7 +70,7 @@ function fateOf(sent: TraceEntry, run: Chronicle, untilId: number, isOver = fals
     const end = isDown ? `which had crashed ${moment(crash)}` : 'and got lost on the way';
     const { clientTimeoutMs, delivery } = run.story.parameters;
     const then = delivery === 'atMostOnce' ? 'gives up' : 'asks another server';
-    const next = `After ${span(clientTimeoutMs as number)} without an answer, ${run.name(address)} ${then}.`;
+    const next = `After ${span(clientTimeoutMs)} without an answer, ${run.name(address)} ${then}.`;
     return [
       because(`Its request went to ${run.name(to)}, ${end}.`, sent, lost, isDown ? crash : undefined),
       isDown ? undefined : faultOf(lost),
@@ -78,12 +84,12 @@ function fateOf(sent: TraceEntry, run: Chronicle, untilId: number, isOver = fals
   if (heard === undefined)
     return [because(`Its request ${isOver ? 'was still' : 'is'} on its way to ${run.name(to)}.`, sent)];
   const reply = run.last('messageSent', (one) => {
-    const message = messageOf(one);
+    const { message } = one.data;
     const isTheirs = one.address === to && one.data.to === address && one.id > heard.id && one.id <= untilId;
-    return isTheirs && message?.kind === 'reply' && (message as ClientReply).number === number;
+    return isTheirs && message.kind === 'reply' && message.number === number;
   });
-  if (reply !== undefined) {
-    const { status } = messageOf(reply) as ClientReply;
+  if (reply?.data.message.kind === 'reply') {
+    const { status } = reply.data.message;
     const turnedAway = isOver ? 'didn’t lead' : 'doesn’t lead';
     if (status === 'refused')
       return [
@@ -116,7 +122,7 @@ function fateOf(sent: TraceEntry, run: Chronicle, untilId: number, isOver = fals
   return [because(text, sent)];
 }
 
-function ifNobodyLed({ run }: Chronicle, atMicros: Micros): Because | undefined {
+function ifNobodyLed({ run }: RaftChronicle, atMicros: Micros): Because | undefined {
   const gap = run.bands.find(
     ({ kind, fromMicros, toMicros }) =>
       kind === 'nobody' && fromMicros <= atMicros && atMicros < (toMicros ?? Number.POSITIVE_INFINITY),
@@ -125,14 +131,14 @@ function ifNobodyLed({ run }: Chronicle, atMicros: Micros): Because | undefined 
 }
 
 /** What a client or a worker waits for. */
-export function ofAsker(address: Address, run: Chronicle, atMicros: Micros): Reason {
+export function ofAsker(address: Address, run: RaftChronicle, atMicros: Micros): RaftReason {
   const now = idAt(run, atMicros);
   const name = run.nameFirst(address);
   const question = `What does ${run.name(address)} wait for?`;
-  const isHere = (one: TraceEntry) => one.address === address && one.id <= now;
+  const isHere = (one: RaftTraceEntry) => one.address === address && one.id <= now;
   const work = run.last(['workStarted', 'workSucceeded', 'workFailed'], isHere);
   if (work?.kind === 'workStarted') {
-    const text = `It has worked on job ${String(work.data.jobId)} since {${work.atMicros}}.`;
+    const text = `It has worked on job ${work.data.jobId} since {${work.atMicros}}.`;
     return { question: `Why is ${run.name(address)} busy?`, because: [because(text, work)] };
   }
   const open = run.last(
@@ -144,7 +150,7 @@ export function ofAsker(address: Address, run: Chronicle, atMicros: Micros): Rea
   const sent = open && lastSent(open, run, now);
   if (open === undefined || sent === undefined) {
     const last = run.last('operationReturned', isHere);
-    const isEmpty = (last?.data.result as { isEmpty?: boolean } | undefined)?.isEmpty === true;
+    const isEmpty = last?.data.result !== undefined && 'isEmpty' in last.data.result;
     const text =
       last === undefined
         ? `${name} has not asked for anything yet.`
@@ -153,7 +159,7 @@ export function ofAsker(address: Address, run: Chronicle, atMicros: Micros): Rea
           : `${name} got its last answer ${moment(last)}, and has not asked for anything since.`;
     return { question, because: [because(text, last)] };
   }
-  const operation = open.data.operation as unknown as Operation;
+  const operation = open.data.operation;
   const waited = span((atMicros - open.atMicros) / 1_000);
   return {
     question,
@@ -165,11 +171,14 @@ export function ofAsker(address: Address, run: Chronicle, atMicros: Micros): Rea
 }
 
 /** A client that gives up can't know whether its request was carried out. Whoever sees the whole cluster can. */
-export function operationUnknown(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function operationUnknown(
+  entry: RaftTraceEntry<'operationUnknown'>,
+  run: RaftChronicle,
+): RaftReason | undefined {
   const invoked = invocationOf(entry, run.story);
   const sent = invoked && lastSent(invoked, run, entry.id);
   if (invoked === undefined || sent === undefined) return undefined;
-  const wanted = wish(invoked.data.operation as unknown as Operation);
+  const wanted = wish(invoked.data.operation);
   const took = span((entry.atMicros - invoked.atMicros) / 1_000);
   const isTold = entry.data.because !== 'noAnswer';
   const end = isTold ? `was told after ${took} that the outcome is unknown` : `gave up after ${took} without an answer`;
@@ -185,31 +194,32 @@ export function operationUnknown(entry: TraceEntry, run: Chronicle): Reason | un
 }
 
 /** What really became of a request, if it ever came into a log. */
-function outcomeOf(entry: TraceEntry, run: Chronicle): Because | undefined {
+function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): Because | undefined {
   const written = run.last('entryAppended', (one) => {
-    const message = run.get(one.causeId);
-    const request = message && (messageOf(message) as ClientRequest | undefined);
-    return request?.kind === 'request' && message!.data.from === entry.address && request.number === entry.data.number;
+    const cause = getCause(one, run)?.data;
+    return (
+      cause?.message.kind === 'request' && cause.from === entry.address && cause.message.number === entry.data.number
+    );
   });
   if (written === undefined) {
     const tries = run.all('messageSent', (one) => {
-      const message = messageOf(one) as ClientRequest | undefined;
-      return one.address === entry.address && message?.kind === 'request' && message.number === entry.data.number;
+      const { message } = one.data;
+      return one.address === entry.address && message.kind === 'request' && message.number === entry.data.number;
     });
-    const isLost = (one: TraceEntry) =>
+    const isLost = (one: RaftTraceEntry) =>
       run.last('messageDropped', ({ data }) => data.messageId === one.id) !== undefined;
     const isRead = operationOf(entry, run.story)?.op === 'read';
     return tries.every(isLost) && !isRead
       ? because('No server ever got it, so nothing came of it.', ...tries)
       : undefined;
   }
-  const index = written.data.index as number;
+  const index = written.data.index;
   const commit = commitOf(index, termOf(written), run, Number.POSITIVE_INFINITY);
   if (commit !== undefined)
     return because(`The request was carried out all the same: it was committed ${moment(commit)}.`, written, commit);
   const deleted = run.first(
     'entriesDiscarded',
-    ({ id, address, data }) => address === written.address && id > written.id && (data.from as number) <= index,
+    ({ id, address, data }) => address === written.address && id > written.id && data.from <= index,
   );
   return (
     deleted &&
@@ -221,14 +231,17 @@ function outcomeOf(entry: TraceEntry, run: Chronicle): Because | undefined {
   );
 }
 
-export function operationRetried(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function operationRetried(
+  entry: RaftTraceEntry<'operationRetried'>,
+  run: RaftChronicle,
+): RaftReason | undefined {
   const invoked = invocationOf(entry, run.story);
   const sent = invoked && lastSent(invoked, run, entry.id);
   if (sent === undefined) return undefined;
   return { question: `Why did ${run.name(entry.address)} ask again?`, because: fateOf(sent, run, entry.id - 1, true) };
 }
 
-export function operationReturned(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function operationReturned(entry: Returned, run: RaftChronicle): RaftReason | undefined {
   const operation = operationOf(entry, run.story);
   const reply = run.get(run.get(entry.causeId)?.causeId ?? 0);
   if (operation === undefined || reply === undefined) return undefined;
@@ -241,23 +254,22 @@ export function operationReturned(entry: TraceEntry, run: Chronicle): Reason | u
       because: [because(`${by} ${text}.`, reply, entry)],
     };
   }
-  if (operation.op === 'submit') return inQueue(entry, operation.jobId!, run);
+  if (operation.op === 'submit') return inQueue(entry, operation.jobId, run);
   if (operation.op !== 'read') return undefined;
   const question = readQuestion(entry, operation, run);
-  const how = ANSWERED[String(run.setting('readMode', reply.id))];
+  const how = ANSWERED[run.setting('readMode', reply.id)];
   const answer = because(`${by} answered ${how}.`, reply);
   return outdatedRead(entry, run) ?? { question, because: [answer] };
 }
 
-function readQuestion({ address, data }: TraceEntry, { key }: Operation, run: Chronicle): string {
-  const { value } = data.result as { readonly value?: Json };
-  const name = run.name(address);
-  return value === null
-    ? `Why did ${name} find no value of ${key}?`
-    : `Why did ${name} read ${key} = ${String(value)}?`;
+function readQuestion(entry: Returned, operation: Operation, run: RaftChronicle): string {
+  const key = getKey(operation);
+  const value = getReturnedValue(entry);
+  const name = run.name(entry.address);
+  return value === null ? `Why did ${name} find no value of ${key}?` : `Why did ${name} read ${key} = ${value}?`;
 }
 
-const ANSWERED: { readonly [readMode: string]: string } = {
+const ANSWERED: Readonly<Record<Params['readMode'], string>> = {
   readIndex: 'after a majority had confirmed that it leads',
   lease: 'at once, because a majority had confirmed it a short time before',
   leaderLocal: 'from memory, because it took itself for the leader',
@@ -265,7 +277,7 @@ const ANSWERED: { readonly [readMode: string]: string } = {
 };
 
 /** A read that shows an old value, although a newer one had been confirmed before. */
-export function outdatedRead(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function outdatedRead(entry: Returned, run: RaftChronicle): RaftReason | undefined {
   const operation = operationOf(entry, run.story);
   const newer = operation?.op === 'read' ? newerThan(entry, run.story) : undefined;
   const reply = run.get(run.get(entry.causeId)?.causeId ?? 0);
@@ -273,7 +285,7 @@ export function outdatedRead(entry: TraceEntry, run: Chronicle): Reason | undefi
   const by = reply.address;
   const write = run.last(
     'operationReturned',
-    (one) => one.id < entry.id && operationOf(one, run.story)?.value === newer,
+    (one) => one.id < entry.id && getWrittenValue(operationOf(one, run.story)) === newer,
   );
   const leader = leaderAt(run, reply.id);
   const isReplaced = leader !== undefined && leader.address !== by && reignOf(by, run, reply.id) !== undefined;
@@ -289,7 +301,7 @@ export function outdatedRead(entry: TraceEntry, run: Chronicle): Reason | undefi
         : leader?.address === by
           ? 'led, but had not yet applied everything that was committed before its election'
           : 'answered from its own copy, which was out of date';
-  const confirmed = `${operation.key} = ${String(newer)}`;
+  const confirmed = `${getKey(operation)} = ${newer}`;
   return {
     question: readQuestion(entry, operation, run),
     because: [
@@ -306,19 +318,20 @@ export function outdatedRead(entry: TraceEntry, run: Chronicle): Reason | undefi
   };
 }
 
-const askingAMajority = (entry: TraceEntry, operation: Operation, newer: Json): Remedy => ({
+const askingAMajority = (entry: RaftTraceEntry, operation: Operation, newer: number): RaftRemedy => ({
   set: { readMode: 'readIndex' },
   label: 'Ask a majority first',
   proves(other) {
     const words = 'If it had asked a majority first, ';
-    const isThere = (one: TraceEntry) => one.address === entry.address && one.atMicros <= entry.atMicros;
+    const isThere = (one: RaftTraceEntry) => one.address === entry.address && one.atMicros <= entry.atMicros;
     const same = other.last('operationInvoked', (one) => isThere(one) && isSame(one.data.operation, operation));
-    const isConfirmed = (one: TraceEntry) => one.id < (same?.id ?? 0) && operationOf(one, other.story)?.value === newer;
+    const isConfirmed = (one: Returned) =>
+      one.id < (same?.id ?? 0) && getWrittenValue(operationOf(one, other.story)) === newer;
     if (same === undefined || other.last('operationReturned', isConfirmed) === undefined) return undefined;
     const answer = other.first('operationReturned', isOf(same));
     if (answer?.data.status !== 'ok') return `${words}it would not have answered.`;
-    const { value } = answer.data.result as { readonly value: Json };
+    const value = getReturnedValue(answer);
     if (newerThan(answer, other.story) !== undefined) return undefined;
-    return `${words}${other.name(entry.address)} would have read ${operation.key} = ${String(value)}.`;
+    return `${words}${other.name(entry.address)} would have read ${getKey(operation)} = ${value}.`;
   },
 });

@@ -1,25 +1,24 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../../telling/chronicle.ts';
-import type { Reason } from '../../../telling/why.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
+import { type Because, because } from '../../../telling/chronicle.ts';
 import { moment, span, them } from '../../../telling/wording.ts';
-import type { RaftMessageOf } from '../protocol/index.ts';
+import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import { electionStarted, leaderElected } from './elections.ts';
 import {
   bodyAt,
+  type Elected,
   hasMajority,
   hindrance,
   idAt,
   lastSign,
   leaderAt,
   membersOf,
-  messageOf,
   newestFault,
   reignOf,
   termOf,
 } from './hindsight.ts';
 
 /** What a server waits for, or why it can't do its work. */
-export function ofServer(address: Address, run: Chronicle, atMicros: Micros): Reason {
+export function ofServer(address: Address, run: RaftChronicle, atMicros: Micros): RaftReason {
   const now = idAt(run, atMicros);
   const reign = reignOf(address, run, now);
   if (reign !== undefined) return ofLeader(reign, run, now);
@@ -33,7 +32,7 @@ export function ofServer(address: Address, run: Chronicle, atMicros: Micros): Re
 /** Why a server that leads can't do its work: what keeps it from a majority. */
 export function withoutMajority(
   address: Address,
-  run: Chronicle,
+  run: RaftChronicle,
   now: number,
   { work = 'commit anything', isOver = false } = {},
 ): readonly Because[] {
@@ -45,7 +44,7 @@ export function withoutMajority(
   return [because(text), ...newestFault(address, others, run, now)];
 }
 
-function ofLeader(reign: TraceEntry, run: Chronicle, now: number): Reason {
+function ofLeader(reign: Elected, run: RaftChronicle, now: number): RaftReason {
   const { address } = reign;
   const newest = leaderAt(run, now);
   const rival = newest === undefined || newest.address === address ? undefined : newest;
@@ -66,17 +65,17 @@ function ofLeader(reign: TraceEntry, run: Chronicle, now: number): Reason {
     : { question: `Why does ${run.name(address)} think that it leads?`, because: [unaware] };
 }
 
-function ofCandidate(election: TraceEntry, run: Chronicle, now: number): Reason {
+function ofCandidate(election: RaftTraceEntry<'electionStarted'>, run: RaftChronicle, now: number): RaftReason {
   const { address, data } = election;
-  const isFirst = data.isPreVote === true;
+  const isFirst = data.isPreVote;
   const kind = isFirst ? 'preVoteReply' : 'requestVoteReply';
   const votes = run.all('messageDelivered', (one) => {
-    const message = messageOf(one);
-    if (one.address !== address || one.id < election.id || one.id > now || message?.kind !== kind) return false;
-    const { granted, forTerm } = message as RaftMessageOf<'requestVoteReply'>;
+    const { message } = one.data;
+    if (one.address !== address || one.id < election.id || one.id > now || message.kind !== kind) return false;
+    const { granted, forTerm } = message;
     return granted && forTerm === termOf(election);
   });
-  const voters = new Set(votes.map((one) => one.data.from as Address));
+  const voters = new Set(votes.map((one) => one.data.from));
   const needed = Math.floor(membersOf(address, run, now).length / 2) + 1;
   const text = isFirst
     ? `${run.nameFirst(address)} first asks who would vote for it: ${voters.size + 1} of the ${needed} that it needs would, itself included.`
@@ -88,7 +87,7 @@ function ofCandidate(election: TraceEntry, run: Chronicle, now: number): Reason 
   };
 }
 
-function ofFollower(address: Address, run: Chronicle, now: number, atMicros: Micros): Reason {
+function ofFollower(address: Address, run: RaftChronicle, now: number, atMicros: Micros): RaftReason {
   const name = run.nameFirst(address);
   const question = `What does ${run.name(address)} wait for?`;
   if (!membersOf(address, run, now).includes(address))
@@ -96,7 +95,7 @@ function ofFollower(address: Address, run: Chronicle, now: number, atMicros: Mic
       question,
       because: [because(`${name} is not a member of the cluster, and waits until somebody adds it.`)],
     };
-  const isHere = (one: TraceEntry) => one.address === address && one.id <= now;
+  const isHere = (one: RaftTraceEntry) => one.address === address && one.id <= now;
   const sign = lastSign(address, run, now);
   const other = run.last(['voteGranted', 'started', 'restarted', 'steppedDown'], isHere);
   const ending = (when: string) => because(`${when}, ${run.name(address)} asks for votes.`);
@@ -107,9 +106,9 @@ function ofFollower(address: Address, run: Chronicle, now: number, atMicros: Mic
         : `${name} ${other?.kind === 'steppedDown' ? 'stepped down' : 'started'} ${moment(other!)}, and has not heard from a leader since.`;
     return { question, because: [because(since, other), ending('When its timer runs out')] };
   }
-  const leader = sign.data.from as Address;
+  const leader = sign.data.from;
   const agoMs = (atMicros - sign.atMicros) / 1_000;
-  const beatMs = run.story.parameters.heartbeatIntervalMs as number;
+  const beatMs = run.story.parameters.heartbeatIntervalMs;
   const missing = run.missing(leader, address, sign.atMicros, atMicros);
   const isMissed = missing.how !== 'unsent' && missing.how !== 'late';
   return {

@@ -1,6 +1,6 @@
 import { createSimulation } from '../../../../src/kernel/simulation.ts';
 import { microsOfMs } from '../../../../src/kernel/time.ts';
-import type { Command, Json, Micros, Parameters, TraceEntry, WorldView } from '../../../../src/kernel/types.ts';
+import type { Command, Json, Micros, Parameters, TraceEntry } from '../../../../src/kernel/types.ts';
 import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { type Discard, recentDiscards } from '../../../../src/worlds/replicated-queue/measures/discards.ts';
@@ -10,6 +10,7 @@ import {
   operationsInOrder,
   operationsSeen,
 } from '../../../../src/worlds/replicated-queue/measures/operations.ts';
+import type { RaftView } from '../../../../src/worlds/replicated-queue/types.ts';
 
 /** A run of the real replicated queue that a test can stop at any instant. The script: [atMs, command]. */
 export class RaftRun {
@@ -43,8 +44,8 @@ export class RaftRun {
     return this;
   }
 
-  get view(): WorldView {
-    return this.simulation.view;
+  get view(): RaftView {
+    return this.simulation.view as RaftView;
   }
 
   get micros(): Micros {

@@ -1,21 +1,21 @@
 import { spokenAddress } from '../../../../kernel/addresses.ts';
-import type { Address, Json, TraceEntry } from '../../../../kernel/types.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
+import type { Address } from '../../../../kernel/types.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { capital, span } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { GRANT_VOTE } from '../../protocol/rules.ts';
+import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
 import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 /** Ten elections fit into this time. */
-const LEADERLESS_MOST_MICROS = 1_000_000;
+const MAX_LEADERLESS_MICROS = 1_000_000;
 
 /** Two servers were elected in the same term. */
-function secondLeader(run: RecordedRun): Fault | undefined {
-  const firsts = new Map<Json | undefined, TraceEntry>();
+function secondLeader(run: RaftRun): Fault | undefined {
+  const firsts = new Map<number, RaftTraceEntry<'leaderElected'>>();
   for (const second of all(run, 'leaderElected')) {
     const { term } = second.data;
     const first = firsts.get(term);
@@ -32,23 +32,26 @@ function secondLeader(run: RecordedRun): Fault | undefined {
 }
 
 /** A candidate votes for itself, too. */
-const votersOf = (run: RecordedRun, { address: candidate, data: { term } }: TraceEntry): readonly Address[] => [
+const votersOf = (
+  run: RaftRun,
+  { address: candidate, data: { term } }: RaftTraceEntry<'leaderElected'>,
+): readonly Address[] => [
   candidate,
   ...all(run, 'voteGranted')
     .filter(({ data }) => data.term === term && data.candidate === candidate)
     .map(({ address }) => address),
 ];
 
-function nobodyLeads({ bands, scenario }: RecordedRun): Fault | undefined {
+function nobodyLeads({ bands, scenario }: RaftRun): Fault | undefined {
   const endMicros = scenario.untilMs * 1_000;
   const lengthOf = ({ fromMicros, toMicros = endMicros }: (typeof bands)[number]) => toMicros - fromMicros;
-  const gap = bands.find((band) => band.kind === 'nobody' && lengthOf(band) > LEADERLESS_MOST_MICROS);
+  const gap = bands.find((band) => band.kind === 'nobody' && lengthOf(band) > MAX_LEADERLESS_MICROS);
   if (gap === undefined) return undefined;
   const because = `Nobody led for ${span(lengthOf(gap) / 1_000)}, because no candidate got a majority.`;
-  return { atMicros: gap.fromMicros + LEADERLESS_MOST_MICROS, because };
+  return { atMicros: gap.fromMicros + MAX_LEADERLESS_MICROS, because };
 }
 
-export const grantVote: Exercise = {
+export const grantVote: Exercise<ReplicatedQueue> = {
   id: 'grant-vote',
   workshop: 4,
   rule: GRANT_VOTE.name,

@@ -1,25 +1,23 @@
-import type { Address, TraceEntry } from '../../../../kernel/types.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
+import type { Address } from '../../../../kernel/types.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
-import type { RaftMessageOf } from '../../protocol/index.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';
+import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
 import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const COMMITS_LEAST = 5;
+const MIN_COMMITS = 5;
 
 /** The first entry that was never committed, although every server that was up had it. */
-function writesStop(run: RecordedRun): Fault | undefined {
-  const committed = Math.max(0, ...all(run, 'committed').map(({ data }) => data.to as number));
-  if (committed >= COMMITS_LEAST) return undefined;
+function writesStop(run: RaftRun): Fault | undefined {
+  const committed = Math.max(0, ...all(run, 'committed').map(({ data }) => data.to));
+  if (committed >= MIN_COMMITS) return undefined;
   const index = committed + 1;
-  const copied = new Map<Address, TraceEntry>();
+  const copied = new Map<Address, RaftTraceEntry>();
   for (const entry of all(run, 'messageDelivered')) {
-    const from = entry.data.from as Address;
-    const reply = entry.data.message as RaftMessageOf<'appendEntriesReply'>;
+    const { from, message: reply } = entry.data;
     const hasIt = reply.kind === 'appendEntriesReply' && reply.success && reply.matchIndex >= index;
     if (hasIt && !copied.has(from)) copied.set(from, entry);
   }
@@ -30,7 +28,7 @@ function writesStop(run: RecordedRun): Fault | undefined {
   return { atMicros: last.atMicros, because };
 }
 
-export const isCommitted: Exercise = {
+export const isCommitted: Exercise<ReplicatedQueue> = {
   id: 'is-committed',
   workshop: 4,
   rule: IS_COMMITTED.name,

@@ -2,7 +2,7 @@ import type { Address, Parameters, WorldView } from '../../kernel/types.ts';
 import { cutOffInTurn, cutOffRange } from '../../scenarios/cutOffInTurn.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import type { StageAction } from '../../scenarios/types.ts';
-import { termsOf } from './protocol/index.ts';
+import { getLeaseTiming } from './protocol/index.ts';
 import { resolveRoleOfLeaderElection } from './roles.ts';
 
 const leaderOf = (view: WorldView): Address | undefined => resolveRoleOfLeaderElection('leader', view, () => 0);
@@ -19,9 +19,9 @@ function replacedAfterMs(parameters: Parameters): number {
     case 'heartbeat':
       return ms('failureTimeoutMs');
     case 'lockDelay':
-      return termsOf(parameters).durationMs + ms('lockDelayMs');
+      return getLeaseTiming(parameters).durationMs + ms('lockDelayMs');
     default:
-      return termsOf(parameters).durationMs;
+      return getLeaseTiming(parameters).durationMs;
   }
 }
 

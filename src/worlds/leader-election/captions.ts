@@ -17,7 +17,7 @@ const newest = (story: Story, beforeId = Number.POSITIVE_INFINITY): TraceEntry |
 const believers = ({ view }: LiveStory): readonly Address[] =>
   view.addresses().filter((address) => {
     const process = view.process(address)!;
-    return process.kind === 'coordinator' && (process.data as Coordinator | undefined)?.turn === 'leading';
+    return process.kind === 'coordinator' && (process.data as Coordinator | undefined)?.role === 'leading';
   });
 
 const thinksItLeads = (address: Address, story: LiveStory): boolean => believers(story).includes(address);

@@ -10,9 +10,9 @@ export const lanes: LaneDescription = {
   standing({ kind, data }) {
     if (kind === 'worker') return workOn((data as AssignedWorker).task?.jobId);
     if (kind !== 'coordinator') return undefined;
-    const { turn, token } = data as Coordinator;
-    if (turn === 'campaigning') return { says: ['asks to lead', 'asks'], tone: 'suspect' };
-    if (turn !== 'leading') return undefined;
+    const { role, token } = data as Coordinator;
+    if (role === 'campaigning') return { says: ['asks to lead', 'asks'], tone: 'suspect' };
+    if (role !== 'leading') return undefined;
     if (token === undefined) return { says: ['leads'], tone: 'active' };
     return { says: [`leads with token ${token}`, `token ${token}`], hue: hueOfTerm(token) };
   },

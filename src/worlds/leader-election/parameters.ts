@@ -1,28 +1,25 @@
 import { arrivalParameters } from '../../jobs/arrivalParameters.ts';
-import { choice, count, factor, group, ms, off, on, probability } from '../../scenarios/parameterBuilder.ts';
+import {
+  choice,
+  choicesOf,
+  count,
+  factor,
+  group,
+  ms,
+  off,
+  on,
+  type ParamsOf,
+  probability,
+} from '../../scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
 import { strategies } from './protocol/index.ts';
 
-const LABELS: { readonly [id: string]: string } = {
-  lease: 'Lease',
-  session: 'Lowest number leads',
-  lockDelay: 'Lock with a lock delay',
-  bully: 'Bully algorithm',
-  static: 'No election',
-  heartbeat: 'Heartbeats only',
-};
-
 const { arrivalRatePerSecond, arrivals, itemCount, producers } = arrivalParameters;
 
-/** The leader-election world's parameters, in the order of the page. */
-export const leaderElectionParameters: readonly ParameterDescription[] = [
+// No type annotation here: it would erase the names and types that `Params` is inferred from.
+const definitions = [
   ...group('Election', {
-    strategy: choice(
-      'Election method',
-      'How the leader is chosen.',
-      Object.fromEntries(strategies.map(({ id, sentence }) => [id, [LABELS[id]!, sentence]])),
-      { changes: 'restart' },
-    ),
+    strategy: choice('Election method', 'How the leader is chosen.', choicesOf(strategies), { changes: 'restart' }),
     coordinators: count('Coordinators', 'How many coordinators there are. One leads, the others are on standby.', 3, {
       min: 1,
       max: 9,
@@ -212,3 +209,9 @@ export const leaderElectionParameters: readonly ParameterDescription[] = [
     }),
   }),
 ];
+
+/** The leader-election world's parameters, in the order of the page. */
+export const leaderElectionParameters: readonly ParameterDescription[] = definitions;
+
+/** The parameters' values, as the processes see them. */
+export type Params = ParamsOf<typeof definitions>;

@@ -23,9 +23,8 @@ import { hueOfTerm } from '../../stage/parts/hue.ts';
 import type { Face } from '../../stage/picture.ts';
 import { group, type Spoken, type StageWorld } from '../../stage/stageWorld.ts';
 import { type LookedLine, lookedLines } from './ledgerLines.ts';
-import { LOCK_SERVICE, STORAGE } from './protocol/places.ts';
-import { hasLockService } from './protocol/rounds.ts';
-import { isJudgedByService } from './protocol/terms.ts';
+import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';
+import { isJudgedByService } from './protocol/timing.ts';
 import type { AssignedWorker, Coordinator, JobBoard, LockService, Storage } from './protocol/types.ts';
 
 /** The stage of the leader election: a leader assigns jobs by writing to storage, which can compare tokens. */
@@ -142,18 +141,18 @@ const newestToken = (view: WorldView): number =>
       .map((address) => view.process(address)!)
       .filter(({ status }) => status !== 'crashed')
       .map(({ data }) => data as Coordinator)
-      .map(({ turn, token }) => (turn === 'leading' ? (token ?? 0) : 0)),
+      .map(({ role, token }) => (role === 'leading' ? (token ?? 0) : 0)),
   );
 
 function discLooks(process: ProcessView, view: WorldView): DiscLooks {
   const { address, status, data, timers } = process;
   const own = status === 'crashed' ? undefined : (data as Coordinator);
-  const isLeader = own?.turn === 'leading';
+  const isLeader = own?.role === 'leading';
   const isOld = isLeader && (own.token ?? 0) < newestToken(view);
   const lease = timers.find(({ name }) => name === `deadline:${own?.renewedBy}`);
   const standbyWait = timers.find(({ name }) => name === 'observed');
   const ring = own && runningOf(process, isLeader ? lease : standbyWait);
-  const token = own?.turn === 'leading' || own?.turn === 'steppedDown' ? own.token : undefined;
+  const token = own?.role === 'leading' || own?.role === 'steppedDown' ? own.token : undefined;
   // Whoever led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
   const says =
@@ -163,7 +162,7 @@ function discLooks(process: ProcessView, view: WorldView): DiscLooks {
         ? [status]
         : isOld
           ? ['thinks it leads', 'leads?']
-          : TURNS[own.turn];
+          : TURNS[own.role];
   return {
     name: shortOf(address),
     isLeader,

@@ -5,7 +5,7 @@ import { type Because, because, type Chronicle } from '../../telling/chronicle.t
 import { hindrance, isOut, type Obstacle } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
 import { jobs, moment, span } from '../../telling/wording.ts';
-import { isJudgedByService, LOCK_SERVICE, STORAGE, termsOf } from './protocol/index.ts';
+import { getLeaseTiming, isJudgedByService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import { type Gap, gapAt, reignOf, reignsAt } from './reigns.ts';
 import { howItEnded, nobodyCan, whyNobodyLed } from './whyNobodyLeads.ts';
 import { between, clockOf, holding, isElectedByService, whyTwoLead } from './whyTwoLead.ts';
@@ -79,7 +79,7 @@ function ofLeader(reign: TraceEntry, run: Chronicle, atMicros: Micros): Reason {
     const beats = `It tells the others that it is there, ${every(heartbeatIntervalMs as number)}.`;
     return { question, because: [began, strategy === 'static' ? undefined : because(beats)] };
   }
-  const { deadlineMs, renewEveryMs } = termsOf(run.story.parameters);
+  const { deadlineMs, renewEveryMs } = getLeaseTiming(run.story.parameters);
   const fault = awayFromService(address, run, atMicros);
   return {
     question,
@@ -141,7 +141,7 @@ function besideTheHolder(address: Address, run: Chronicle, atMicros: Micros): re
     'lockDelayBegan',
     'lockDelayEnded',
   ]);
-  const { durationMs } = termsOf(run.story.parameters);
+  const { durationMs } = getLeaseTiming(run.story.parameters);
   const what = run.story.parameters.strategy === 'lease' ? 'lease' : 'lock';
   if (last?.kind === 'lockDelayBegan')
     return [

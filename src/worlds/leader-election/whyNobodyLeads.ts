@@ -4,7 +4,7 @@ import { ending, isOut } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, later, moment, span, them } from '../../telling/wording.ts';
-import { coordinatorsOf, LOCK_SERVICE } from './protocol/index.ts';
+import { getCoordinators, LOCK_SERVICE } from './protocol/index.ts';
 import { type Gap, gapAt, gapMs, gapsOf } from './reigns.ts';
 import { between, type Change, holding, isElectedByService, quietMs, silenceBefore, withA } from './whyTwoLead.ts';
 
@@ -20,7 +20,7 @@ export function nobodyCan(run: Chronicle): Omit<Reason, 'question'> | undefined 
     const text = 'Without the lock service, nobody can be elected.';
     return { because: [service, because(text)], remedies: [ending(service, leadsSooner(service.label))] };
   }
-  const all = coordinatorsOf(run.run.end.parameters);
+  const all = getCoordinators(run.run.end.parameters);
   const out = all.flatMap((one) => isOut(one, run) ?? []);
   if (all.length < 2 || out.length < all.length) return undefined;
   const text = `${capital(them(all, run.name))} are all down or paused.`;
@@ -137,7 +137,7 @@ function whyNoOtherLed(began: TraceEntry, ended: TraceEntry | undefined, run: Ch
 
 /** All others had crashed or were paused when the last leader went. */
 function othersDown(began: TraceEntry, run: Chronicle): Because | undefined {
-  const others = coordinatorsOf(run.story.parameters).filter((one) => one !== began.address);
+  const others = getCoordinators(run.story.parameters).filter((one) => one !== began.address);
   const faults = others.flatMap((other) => {
     const kinds = ['crashed', 'restarted', 'paused', 'resumed'];
     const last = run.last(kinds, ({ id, address }) => address === other && id < began.id);

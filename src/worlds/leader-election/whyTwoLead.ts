@@ -3,7 +3,7 @@ import type { Address, Micros, Parameters, TraceEntry } from '../../kernel/types
 import { type Because, because, type Chronicle, type Silence } from '../../telling/chronicle.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, moment, span } from '../../telling/wording.ts';
-import { hasLockService, isJudgedByService, LOCK_SERVICE, numberOf } from './protocol/index.ts';
+import { getNumber, hasLockService, isJudgedByService, LOCK_SERVICE } from './protocol/index.ts';
 import { MAY_STILL_ACT } from './protocol/rules.ts';
 import { reignOf, reignsAt } from './reigns.ts';
 
@@ -181,7 +181,7 @@ const isGrant = ({ data }: TraceEntry): boolean => data.holder !== undefined;
 
 /** Bully algorithm: the highest number takes over as soon as it is back. */
 function outranks(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
-  if (run.story.parameters.strategy !== 'bully' || numberOf(rival.address) < numberOf(old)) return undefined;
+  if (run.story.parameters.strategy !== 'bully' || getNumber(rival.address) < getNumber(old)) return undefined;
   const name = run.nameFirst(rival.address);
   return because(`${name} has a higher number than ${run.name(old)}, so it took over ${moment(rival)}.`, rival);
 }

@@ -1,6 +1,6 @@
 import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
-import type { Acting } from '../protocol/whoActs.ts';
+import type { Acting } from '../protocol/actingLeaders.ts';
 
 /** How soon the others notice that a leader is gone, and how many times they are wrong. */
 export type Detection = {

@@ -2,7 +2,7 @@ import { BROKER } from '../../../jobs/addresses.ts';
 import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
 import type { WorldView } from '../../../kernel/types.ts';
 import { inOnePlace, type JobPlace, type JobThere, kept, lostJobs } from '../../../measures/jobPlaces.ts';
-import { STORAGE } from '../protocol/places.ts';
+import { STORAGE } from '../protocol/addresses.ts';
 import type { JobBoard, Storage } from '../protocol/types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';
 

@@ -1,8 +1,8 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
 import type { Band, Measure } from '../../../measures/measure.ts';
+import { ACTING_KINDS, type Acting, followActing, isCoordinator, leadingData } from '../protocol/actingLeaders.ts';
 import type { Coordinator, EndOfLeadership, Token } from '../protocol/types.ts';
-import { ACTING_KINDS, type Acting, followActing, isCoordinator, leadingData } from '../protocol/whoActs.ts';
 
 /** A span of true simulated time; `toMicros` is undefined while it lasts. */
 export type Span = { readonly fromMicros: Micros; readonly toMicros: Micros | undefined };

@@ -1,7 +1,7 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Address, Fold, Micros, Parameters, TraceEntry, WorldView } from '../../../kernel/types.ts';
 import { slide } from '../../../measures/window.ts';
-import { ACTING_KINDS } from '../protocol/whoActs.ts';
+import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
 import { DETECTION_KINDS, type Detection, followDetection, noDetection } from './detection.ts';
 import { countMessage, type Messages, NO_MESSAGES } from './messages.ts';
 import { followObservers, OBSERVER_KINDS, type Observers, type Phi, phiAtMicros } from './phi.ts';

@@ -1,8 +1,8 @@
 import { readElapsed } from '../../../kernel/clock.ts';
 import type { Address, Clock, Micros, Parameters, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { phiOf } from '../protocol/detector.ts';
+import { ACTING_KINDS, isCoordinator } from '../protocol/actingLeaders.ts';
+import { getPhi } from '../protocol/detector.ts';
 import type { Coordinator, Detector } from '../protocol/types.ts';
-import { ACTING_KINDS, isCoordinator } from '../protocol/whoActs.ts';
 
 /** Coordinators that are listening for a leader's heartbeats, each with its failure detector and its own clock. */
 export type Observers = { readonly [observer: Address]: { readonly detector: Detector; readonly clock: Clock } };
@@ -32,8 +32,8 @@ export function followObservers(before: Observers, entry: TraceEntry, view: Worl
 }
 
 /** A leader doesn't listen for heartbeats. With a lock service, nobody does. */
-function isListening({ turn, detector }: Coordinator): boolean {
-  return turn !== 'leading' && detector.watched !== undefined && detector.lastHeardMicros !== undefined;
+function isListening({ role, detector }: Coordinator): boolean {
+  return role !== 'leading' && detector.watched !== undefined && detector.lastHeardMicros !== undefined;
 }
 
 /** φ of every observer at a true instant. */
@@ -41,7 +41,7 @@ export function phiAtMicros(observers: Observers, atMicros: Micros, parameters: 
   const phi: { [observer: Address]: number } = {};
   for (const observer of Object.keys(observers)) {
     const { detector, clock } = observers[observer]!;
-    phi[observer] = phiOf(detector, readElapsed(clock, atMicros), parameters);
+    phi[observer] = getPhi(detector, readElapsed(clock, atMicros), parameters);
   }
   return phi;
 }

@@ -1,5 +1,5 @@
 import type { Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { type Acting, followActing } from '../protocol/whoActs.ts';
+import { type Acting, followActing } from '../protocol/actingLeaders.ts';
 
 /** How long a state lasted, in spells: the finished ones, and the present one. */
 export type Spells = {

@@ -3,7 +3,7 @@ import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDequ
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Micros, Parameters, TraceEntry, WorldView } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
-import { JOB_KINDS, type JobBook, jobBookFold } from '../protocol/jobBook.ts';
+import { JOB_KINDS, type JobBook, jobBookFold } from '../protocol/jobTracker.ts';
 import type { JobBoard } from '../protocol/types.ts';
 
 /** A job that was not assigned in time. */

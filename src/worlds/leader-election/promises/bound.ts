@@ -1,8 +1,8 @@
 import type { Parameters } from '../../../kernel/types.ts';
 import { mostInARow } from '../../../promises/chance.ts';
-import { silenceMostMs } from '../protocol/detector.ts';
-import { hasLockService } from '../protocol/rounds.ts';
-import { isJudgedByService, retryMostMs, roundTripMs, termsOf } from '../protocol/terms.ts';
+import { hasLockService } from '../protocol/addresses.ts';
+import { getMaxSilenceMs } from '../protocol/detector.ts';
+import { getLeaseTiming, getMaxRetryMs, getRoundTripMs, isJudgedByService } from '../protocol/timing.ts';
 
 /*
  * The time limit for a new leader. The README of this world has the reasons.
@@ -30,9 +30,9 @@ function failoversMost(loss: number, { strategy }: Parameters): number {
 function failoverMs(loss: number, parameters: Parameters): number {
   const ms = (name: string) => parameters[name] as number;
   const wayMs = ms('linkMs') + ms('linkJitterMs');
-  const answerMs = roundTripMs(ms('lockServiceDiskSyncMs'), parameters);
-  const tryMs = answerMs + retryMostMs(parameters);
-  const { durationMs, renewEveryMs } = termsOf(parameters);
+  const answerMs = getRoundTripMs(ms('lockServiceDiskSyncMs'), parameters);
+  const tryMs = answerMs + getMaxRetryMs(parameters);
+  const { durationMs, renewEveryMs } = getLeaseTiming(parameters);
   switch (parameters.strategy) {
     case 'lockDelay':
       return wayMs + durationMs + ms('lockServiceDiskSyncMs') + ms('lockDelayMs') + 2 * tryMs;
@@ -56,5 +56,5 @@ function failoverMs(loss: number, parameters: Parameters): number {
 function silenceMs(loss: number, parameters: Parameters): number {
   const { heartbeatIntervalMs, linkJitterMs } = parameters;
   const longestMs = (heartbeatIntervalMs as number) * (1 + mostInARow(loss)) + (linkJitterMs as number);
-  return silenceMostMs(parameters, longestMs);
+  return getMaxSilenceMs(parameters, longestMs);
 }

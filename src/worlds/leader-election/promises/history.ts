@@ -1,6 +1,6 @@
 import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Acting } from '../protocol/actingLeaders.ts';
 import { type Fence, NO_FENCE } from '../protocol/fence.ts';
-import type { Acting } from '../protocol/whoActs.ts';
 
 /** How a promise was broken first. */
 export type Broken = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };

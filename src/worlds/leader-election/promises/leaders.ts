@@ -1,10 +1,9 @@
 import { spokenAddress } from '../../../kernel/addresses.ts';
 import type { Address, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { LOCK_SERVICE } from '../protocol/places.ts';
-import { hasLockService } from '../protocol/rounds.ts';
-import { isJudgedByService } from '../protocol/terms.ts';
+import type { Acting } from '../protocol/actingLeaders.ts';
+import { hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
+import { isJudgedByService } from '../protocol/timing.ts';
 import type { LockService } from '../protocol/types.ts';
-import type { Acting } from '../protocol/whoActs.ts';
 import { breaks, type ElectionHistory, setFault } from './history.ts';
 
 /** By true simulated time, at most one coordinator acts as leader. */

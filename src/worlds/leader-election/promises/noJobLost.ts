@@ -1,5 +1,5 @@
 import type { Watcher } from '../../../promises/promise.ts';
-import { type JobBook, jobBookFold } from '../protocol/jobBook.ts';
+import { type JobBook, jobBookFold } from '../protocol/jobTracker.ts';
 
 /** Every job that the job board has confirmed is done in the end, or some process still has it. */
 export const noJobLost: Watcher<JobBook> = {

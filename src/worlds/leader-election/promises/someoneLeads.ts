@@ -3,9 +3,8 @@ import { blockedBy } from '../../../kernel/network.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
 import type { Ending, Verdict, Watcher } from '../../../promises/promise.ts';
-import { coordinatorsOf, LOCK_SERVICE } from '../protocol/places.ts';
-import { hasLockService } from '../protocol/rounds.ts';
-import { ACTING_KINDS, type Acting, followActing, isCoordinator } from '../protocol/whoActs.ts';
+import { ACTING_KINDS, type Acting, followActing, isCoordinator } from '../protocol/actingLeaders.ts';
+import { getCoordinators, hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import { leadsWithinMs } from './bound.ts';
 import type { Broken } from './history.ts';
 
@@ -108,7 +107,7 @@ function someoneCanLead(view: WorldView): boolean {
   const { strategy, messageLossProbability } = view.parameters;
   const needsService = hasLockService(strategy);
   if (needsService && (messageLossProbability === 1 || !isSound(LOCK_SERVICE, view))) return false;
-  const all = coordinatorsOf(view.parameters);
+  const all = getCoordinators(view.parameters);
   // Without an election only the configured coordinator can lead.
   const candidates = strategy === 'static' ? all.slice(0, 1) : all;
   return candidates.some((one) => isSound(one, view) && !(needsService && isHindered(one, view)));

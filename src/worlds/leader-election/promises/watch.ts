@@ -1,6 +1,6 @@
 import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { LOCK_SERVICE, STORAGE } from '../protocol/places.ts';
-import { ACTING_KINDS, followActing, isCoordinator } from '../protocol/whoActs.ts';
+import { ACTING_KINDS, followActing, isCoordinator } from '../protocol/actingLeaders.ts';
+import { LOCK_SERVICE, STORAGE } from '../protocol/addresses.ts';
 import { type ElectionHistory, letTimePass } from './history.ts';
 import { checkKnows, checkOne, checkWriting } from './leaders.ts';
 import { checkLedger } from './writes.ts';

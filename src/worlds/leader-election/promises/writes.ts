@@ -1,7 +1,7 @@
 import { spokenAddress } from '../../../kernel/addresses.ts';
 import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { STORAGE } from '../protocol/addresses.ts';
 import { isStale, passFence } from '../protocol/fence.ts';
-import { STORAGE } from '../protocol/places.ts';
 import type { LedgerLine, Storage } from '../protocol/types.ts';
 import { breaks, type ElectionHistory } from './history.ts';
 

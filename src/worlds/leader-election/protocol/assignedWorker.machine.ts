@@ -1,63 +1,92 @@
-import { createMachine } from 'xstate';
-import { act, lasting, machineProcess, when } from '../../../machines/machineProcess.ts';
-import {
-  begin,
-  boot,
-  endWork,
-  finish,
-  NEW_WORKER,
-  reportAgain,
-  store,
-  storeKey,
-  take,
-  wantToLeave,
-} from './assignedWorker.ts';
-import { doing } from './step.ts';
-import { replyTimeoutMs } from './terms.ts';
+import { setup } from 'xstate';
+import { machineProcess } from '../../../machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import * as actions from './assignedWorker.actions.ts';
+import type { WorkerSpec } from './specs.ts';
+import { getReplyTimeoutMs } from './timing.ts';
 import type { AssignedWorker } from './types.ts';
 
-const isFinished = when<AssignedWorker>((worker, event) => worker.finished.includes(event.number as number));
-const hasWork = when<AssignedWorker>((worker) => worker.line.length > 0);
-const isLeaving = when<AssignedWorker>((worker) => worker.leaving);
-const isOurs = when<AssignedWorker>((worker, event) => event.about === storeKey(worker));
+const { types, guard, action, delay, on } = typedMachine<WorkerSpec>();
 
-/** A worker that does the jobs that it is assigned. */
-export const assignedWorkerMachine = createMachine({
+const workerSetup = setup({
+  types,
+  guards: {
+    isAlreadyFinished: on('assignment').guard(({ finished }, { message }) => finished.includes(message.number)),
+    isCurrentAttempt: on('stored').guard((worker, { message }) => message.about === actions.getStoreKey(worker)),
+    hasQueuedTask: guard(({ line }) => line.length > 0),
+    isDraining: guard(({ leaving }) => leaving),
+  },
+  actions: {
+    boot: action(actions.boot),
+    enqueueTask: on('assignment').action(actions.enqueueTask),
+    repeatReport: on('assignment').action(actions.repeatReport),
+    startWork: action(actions.startWork),
+    finishWork: action(actions.finishWork),
+    storeResult: action(actions.storeResult),
+    completeTask: action(actions.completeTask),
+    startDraining: action(actions.startDraining),
+    shutDown: action(actions.shutDown),
+  },
+  delays: {
+    storeTimeout: delay((_, { env }) => getReplyTimeoutMs(0, env.parameters)),
+  },
+});
+
+// The id and the names of states and delays are part of the trace: don't rename them.
+const config: ConfigOf<typeof workerSetup> = {
   id: 'assigned-worker',
-  context: { ...NEW_WORKER, outbox: [] },
+  meta: { takesWholeMessages: true },
+  context: { ...actions.NEW_WORKER, outbox: [] },
   initial: 'off',
   on: {
-    assignment: [{ guard: isFinished, actions: doing(reportAgain) }, { actions: doing(take) }],
-    leaveRequested: { actions: doing(wantToLeave) },
+    assignment: [{ guard: 'isAlreadyFinished', actions: 'repeatReport' }, { actions: 'enqueueTask' }],
+    leaveRequested: { actions: 'startDraining' },
   },
   states: {
-    off: { description: 'It has not started yet.', on: { boot: { target: 'idle', actions: doing(boot) } } },
+    off: {
+      description: 'It has not started yet.',
+      on: { boot: { target: 'idle', actions: 'boot', description: 'starts up' } },
+    },
     idle: {
       description: 'Waits for a job.',
       always: [
-        { guard: hasWork, target: 'processing' },
-        { guard: isLeaving, target: 'gone' },
+        { guard: 'hasQueuedTask', target: 'processing', description: 'starts a job' },
+        { guard: 'isDraining', target: 'gone', description: 'is removed', meta: { isRare: true } },
       ],
     },
     processing: {
       description: 'Works on the job.',
-      entry: doing(begin),
-      on: { 'timer.work': { target: 'storing', actions: doing(endWork) } },
+      meta: { label: 'working' },
+      entry: 'startWork',
+      on: { 'timer.work': { target: 'storing', actions: 'finishWork', description: 'finishes the work' } },
     },
     storing: {
       description: 'Saves the result, and waits for the confirmation.',
-      entry: doing(store),
-      on: { stored: { guard: isOurs, target: 'idle', actions: doing(finish) } },
-      after: { storeTimeout: { target: 'storing', reenter: true } },
+      meta: { label: 'saving' },
+      entry: 'storeResult',
+      on: {
+        stored: {
+          guard: 'isCurrentAttempt',
+          target: 'idle',
+          actions: 'completeTask',
+          description: 'has saved the result',
+        },
+      },
+      after: {
+        storeTimeout: {
+          target: 'storing',
+          reenter: true,
+          description: 'times out, tries again',
+          meta: { isRare: true },
+        },
+      },
     },
-    gone: {
-      description: 'Has finished its last job, and leaves.',
-      entry: act(() => ({ effects: [{ kind: 'leave' }] })),
-    },
+    gone: { description: 'Has finished its last job, and leaves.', entry: 'shutDown' },
   },
-}).provide({
-  delays: { storeTimeout: lasting<AssignedWorker>((_, { env }) => replyTimeoutMs(0, env.parameters)) },
-} as never);
+};
 
-/** A worker as a process. */
-export const assignedWorker = machineProcess<AssignedWorker>({ machine: assignedWorkerMachine });
+/** A worker that does the jobs that it is assigned. */
+export const assignedWorker = machineProcess<AssignedWorker>({
+  machine: workerSetup.createMachine(config),
+  keyFacts: ({ task, line }) => ({ Job: task?.jobId, 'Jobs waiting': line.length }),
+});

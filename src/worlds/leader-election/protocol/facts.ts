@@ -1,9 +1,9 @@
+import type { ProducerFact, ResultStoreFact } from '../../../jobs/messages.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { EndOfLeadership, ExpiryJudge, Token } from './types.ts';
 
 /*
- * The facts that the processes of the election world write to the trace, by process. In addition there are `itemCreated`,
- * `itemAcknowledged`, `submissionFailed` (producer) and `effectApplied`, `duplicateRecognised` (result store) of workQueue.
+ * The facts that this world's processes write to the trace. Kinds and field names are part of the trace: don't rename them.
  */
 
 /** By a coordinator. */
@@ -56,3 +56,12 @@ export type JobBoardFact =
 export type WorkerFact =
   | { readonly kind: 'workStarted'; readonly jobId: number }
   | { readonly kind: 'workSucceeded'; readonly jobId: number };
+
+export type ElectionFact =
+  | CoordinatorFact
+  | LockServiceFact
+  | StorageFact
+  | JobBoardFact
+  | WorkerFact
+  | ProducerFact
+  | ResultStoreFact;

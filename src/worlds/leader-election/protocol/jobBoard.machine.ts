@@ -1,24 +1,46 @@
-import { createMachine } from 'xstate';
+import { setup } from 'xstate';
 import { machineProcess } from '../../../machines/machineProcess.ts';
-import { boot, list, NEW_JOB_BOARD, submit, takeOff } from './jobBoard.ts';
-import { keeping, type Step } from './step.ts';
+import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import * as actions from './jobBoard.actions.ts';
+import type { JobBoardSpec } from './specs.ts';
 import type { JobBoard } from './types.ts';
 
-const on = (step: Step<JobBoard>) => ({ actions: keeping(step) });
+const { types, on } = typedMachine<JobBoardSpec>();
 
-/** The job board: the jobs that wait to be assigned. */
-export const jobBoardMachine = createMachine({
-  id: 'job-board',
-  context: { ...NEW_JOB_BOARD, outbox: [] },
-  initial: 'off',
-  states: {
-    off: { description: 'It has not started yet.', on: { boot: { target: 'open', actions: keeping(boot) } } },
-    open: {
-      description: 'Accepts jobs, and tells the coordinators which ones wait to be assigned.',
-      on: { submit: on(submit), assigned: on(takeOff), list: on(list) },
-    },
+const jobBoardSetup = setup({
+  types,
+  actions: {
+    boot: on('boot').action(actions.boot),
+    addJob: on('submit').action(actions.addJob),
+    removeJob: on('assigned').action(actions.removeJob),
+    sendList: on('list').action(actions.sendList),
   },
 });
 
-/** The job board as a process; its disk has all that it knows. */
-export const jobBoard = machineProcess<JobBoard>({ machine: jobBoardMachine });
+// The id and the names of states are part of the trace: don't rename them.
+const config: ConfigOf<typeof jobBoardSetup> = {
+  id: 'job-board',
+  meta: { takesWholeMessages: true },
+  context: { ...actions.NEW_JOB_BOARD, outbox: [] },
+  initial: 'off',
+  states: {
+    off: {
+      description: 'It has not started yet.',
+      on: { boot: { target: 'open', actions: 'boot', description: 'starts up' } },
+    },
+    open: {
+      description: 'Accepts jobs, and tells the coordinators which ones wait to be assigned.',
+      on: { submit: { actions: 'addJob' }, assigned: { actions: 'removeJob' }, list: { actions: 'sendList' } },
+    },
+  },
+};
+
+/** The jobs that wait to be assigned. It persists all its data. */
+export const jobBoard = machineProcess<JobBoard>({
+  machine: jobBoardSetup.createMachine(config),
+  keyFacts: ({ waiting, submitted, assigned }) => ({
+    Waiting: waiting.length,
+    Submitted: submitted,
+    Assigned: assigned,
+  }),
+});

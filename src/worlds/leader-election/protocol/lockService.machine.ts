@@ -1,73 +1,108 @@
-import { createMachine } from 'xstate';
-import { machineProcess, when } from '../../../machines/machineProcess.ts';
-import {
-  acquire,
-  boot,
-  check,
-  endDelay,
-  expire,
-  expireSession,
-  join,
-  leave,
-  look,
-  NEW_LOCK_SERVICE,
-  observe,
-  ping,
-  release,
-  renew,
-} from './lockService.ts';
-import { keeping, type Step } from './step.ts';
+import { setup } from 'xstate';
+import { machineProcess } from '../../../machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import * as actions from './lockService.actions.ts';
+import type { LockServiceSpec } from './specs.ts';
 import type { LockService } from './types.ts';
 
-const on = (step: Step<LockService>) => ({ actions: keeping(step) });
+const { types, guard, action, on } = typedMachine<LockServiceSpec>();
 
-const isHeld = when<LockService>(({ grant }) => grant !== undefined);
-const isDelayed = when<LockService>((service) => service.isDelayed);
-const isFree = when<LockService>(({ grant, isDelayed: delayed }) => grant === undefined && !delayed);
+const lockServiceSetup = setup({
+  types,
+  guards: {
+    wasHeld: on('boot').guard((_, { disk }) => disk?.grant !== undefined),
+    wasDelayed: on('boot').guard((_, { disk }) => disk?.isDelayed === true),
+    isHeld: guard(({ grant }) => grant !== undefined),
+    isDelayed: guard(({ isDelayed }) => isDelayed),
+    isFree: guard(({ grant, isDelayed }) => grant === undefined && !isDelayed),
+  },
+  actions: {
+    boot: on('boot').action(actions.boot),
+    sendRecord: on('observe').action(actions.sendRecord),
+    acquire: on('acquire').action(actions.acquire),
+    renew: on('renew').action(actions.renew),
+    release: on('release').action(actions.release),
+    checkToken: on('check').action(actions.checkToken),
+    expireLease: action(actions.expireLease),
+    endLockDelay: action(actions.endLockDelay),
+    openSession: on('join').action(actions.openSession),
+    sendPosition: on('look').action(actions.sendPosition),
+    keepSessionAlive: on('ping').action(actions.keepSessionAlive),
+    closeSession: on('leave').action(actions.closeSession),
+    expireSession: on('timer.session').action(actions.expireSession),
+  },
+});
 
-const toHeld = { guard: isHeld, target: 'held' };
-const toDelayed = { guard: isDelayed, target: 'delayed' };
-const toFree = { guard: isFree, target: 'free' };
-
-/** A lock service with one lock: its holder, its end and its token. */
-export const lockServiceMachine = createMachine({
+// The id and the names of states are part of the trace: don't rename them.
+const config: ConfigOf<typeof lockServiceSetup> = {
   id: 'lock-service',
-  context: { ...NEW_LOCK_SERVICE, outbox: [] },
+  meta: { takesWholeMessages: true },
+  context: { ...actions.NEW_LOCK_SERVICE, outbox: [] },
   initial: 'off',
   on: {
-    observe: on(observe),
-    acquire: on(acquire),
-    renew: on(renew),
-    release: on(release),
-    check: on(check),
-    join: on(join),
-    look: on(look),
-    ping: on(ping),
-    leave: on(leave),
-    'timer.expiry': on(expire),
-    'timer.session': on(expireSession),
-    'timer.lockDelay': on(endDelay),
+    observe: { actions: 'sendRecord' },
+    acquire: { actions: 'acquire' },
+    renew: { actions: 'renew' },
+    release: { actions: 'release' },
+    check: { actions: 'checkToken' },
+    join: { actions: 'openSession' },
+    look: { actions: 'sendPosition' },
+    ping: { actions: 'keepSessionAlive' },
+    leave: { actions: 'closeSession' },
+    'timer.expiry': { actions: 'expireLease' },
+    'timer.session': { actions: 'expireSession' },
+    'timer.lockDelay': { actions: 'endLockDelay' },
   },
   states: {
     off: {
       description: 'It has not started yet.',
-      on: { boot: { target: 'free', actions: keeping(boot) } },
+      on: {
+        boot: [
+          {
+            guard: 'wasHeld',
+            target: 'held',
+            actions: 'boot',
+            description: 'restarts with a holder',
+            meta: { isRare: true },
+          },
+          {
+            guard: 'wasDelayed',
+            target: 'delayed',
+            actions: 'boot',
+            description: 'restarts during the delay',
+            meta: { isRare: true },
+          },
+          { target: 'free', actions: 'boot', description: 'starts up' },
+        ],
+      },
     },
     free: {
       description: 'Nobody holds the lease. The first coordinator that asks gets it.',
-      always: [toHeld, toDelayed],
+      always: { guard: 'isHeld', target: 'held', description: 'grants the lease' },
     },
     held: {
       description: 'A coordinator holds the lease. Requests from the others are refused.',
-      always: [toFree, toDelayed],
+      always: [
+        { guard: 'isFree', target: 'free', description: 'frees the lease' },
+        { guard: 'isDelayed', target: 'delayed', description: 'lets the lease run out' },
+      ],
     },
     delayed: {
       description:
         'The lease is free, but nobody gets it yet, so that late writes of the last holder can arrive first.',
-      always: [toHeld, toFree],
+      meta: { label: 'lock delay', showIf: ({ strategy, lockDelayMs }) => strategy === 'lockDelay' && lockDelayMs > 0 },
+      always: { guard: 'isFree', target: 'free', description: 'ends the lock delay' },
     },
   },
-});
+};
 
-/** The lock service as a process. Its disk has all that it knows. */
-export const lockService = machineProcess<LockService>({ machine: lockServiceMachine });
+/** A lock service with one lock. It persists all its data. */
+export const lockService = machineProcess<LockService>({
+  machine: lockServiceSetup.createMachine(config),
+  keyFacts: ({ grant, revision, nodes }) => ({
+    Holder: grant?.holder,
+    Token: grant?.token,
+    Revision: revision,
+    ...(nodes.length > 0 && { Sessions: nodes.length }),
+  }),
+});

@@ -1,30 +1,55 @@
-import { createMachine } from 'xstate';
+import { setup } from 'xstate';
 import { machineProcess } from '../../../machines/machineProcess.ts';
-import { keeping, type Step } from './step.ts';
-import { boot, finished, handOnAgain, hearGrant, NEW_STORAGE, noted, write } from './storage.ts';
+import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import type { StorageSpec } from './specs.ts';
+import * as actions from './storage.actions.ts';
 import type { Storage } from './types.ts';
 
-const on = (step: Step<Storage>) => ({ actions: keeping(step) });
+const { types, action, on } = typedMachine<StorageSpec>();
 
-/** The storage with its ledger of writes. */
-export const storageMachine = createMachine({
-  id: 'storage',
-  context: { ...NEW_STORAGE, outbox: [] },
-  initial: 'off',
-  states: {
-    off: { description: 'It has not started yet.', on: { boot: { target: 'open', actions: keeping(boot) } } },
-    open: {
-      description: 'Accepts or refuses assignments, and sends the accepted ones to the workers.',
-      on: {
-        write: on(write),
-        finished: on(finished),
-        noted: on(noted),
-        grantAnnounced: on(hearGrant),
-        'timer.again': on(handOnAgain),
-      },
-    },
+const storageSetup = setup({
+  types,
+  actions: {
+    boot: on('boot').action(actions.boot),
+    handleWrite: on('write').action(actions.handleWrite),
+    markFinished: on('finished').action(actions.markFinished),
+    markNoted: on('noted').action(actions.markNoted),
+    recordGrant: on('grantAnnounced').action(actions.recordGrant),
+    resendAssignments: action(actions.resendAssignments),
   },
 });
 
-/** The storage as a process; its disk has all that it knows. */
-export const storage = machineProcess<Storage>({ machine: storageMachine });
+// The id and the names of states are part of the trace: don't rename them.
+const config: ConfigOf<typeof storageSetup> = {
+  id: 'storage',
+  meta: { takesWholeMessages: true },
+  context: { ...actions.NEW_STORAGE, outbox: [] },
+  initial: 'off',
+  states: {
+    off: {
+      description: 'It has not started yet.',
+      on: { boot: { target: 'open', actions: 'boot', description: 'starts up' } },
+    },
+    open: {
+      description: 'Accepts or refuses assignments, and sends the accepted ones to the workers.',
+      on: {
+        write: { actions: 'handleWrite' },
+        finished: { actions: 'markFinished' },
+        noted: { actions: 'markNoted' },
+        grantAnnounced: { actions: 'recordGrant' },
+        'timer.again': { actions: 'resendAssignments' },
+      },
+    },
+  },
+};
+
+/** Storage, with its ledger of writes. It persists all its data. */
+export const storage = machineProcess<Storage>({
+  machine: storageSetup.createMachine(config),
+  keyFacts: ({ highestToken, accepted, refused, open }) => ({
+    'Highest token': highestToken === 0 ? undefined : highestToken,
+    'Writes accepted': accepted,
+    'Writes refused': refused,
+    'Open assignments': open.length,
+  }),
+});

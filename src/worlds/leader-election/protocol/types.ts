@@ -1,9 +1,11 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
+import type { MachineProcess } from '../../../machines/machineProcess.ts';
+import type { LockRequest } from './messages.ts';
 import type { Lease } from './rules.ts';
 
 /*
- * The vocabulary of leader election with a lock service: leases, sessions, fencing tokens. Instants in a process's data
- * are by its own clock, which may be wrong. An exact duration is a timer, not a difference of two readings, because a clock that
+ * The data of this world's processes. Most field names appear in the CLI's JSON: don't rename them. Instants
+ * are by the process's own clock, which may be wrong. An exact duration is a timer, not a difference of two readings, because a clock that
  * jumps changes readings, but not running timers.
  */
 
@@ -16,6 +18,14 @@ export type Revision = number;
 /** How the leader is chosen. */
 export type StrategyId = 'lease' | 'session' | 'lockDelay' | 'bully' | 'static' | 'heartbeat';
 
+export type ElectionStrategy = {
+  readonly id: StrategyId;
+  readonly label: string;
+  /** One sentence: which coordinator leads, and why. */
+  readonly sentence: string;
+  readonly coordinator: MachineProcess<Coordinator>;
+};
+
 /** Whose clock ends a lease: that of each standby (Kubernetes), or that of the lock service. */
 export type ExpiryJudge = 'standby' | 'service';
 
@@ -24,11 +34,11 @@ export type EndOfLeadership = 'deadline' | 'rule' | 'lost' | 'released' | 'highe
 
 // ————— the coordinator —————
 
-/** The role of a coordinator: the state of its machine follows it. */
-export type Turn = 'standingBy' | 'campaigning' | 'leading' | 'steppedDown';
+/** The states of a coordinator's machine. */
+export type Role = 'standingBy' | 'campaigning' | 'leading' | 'steppedDown';
 
-/** A question to the lock service whose answer would still count. */
-export type OpenRequest = { readonly number: number; readonly what: string; readonly sentMicros: Micros };
+/** A request to the lock service whose reply would still count. */
+export type OpenRequest = { readonly number: number; readonly kind: LockRequest['kind']; readonly sentMicros: Micros };
 
 /** The record of the lease as a standby last saw it (client-go's `observedRecord`). */
 export type Observation = {
@@ -70,10 +80,9 @@ export type Round = {
 /** A write on its way to storage. */
 export type OpenWrite = Assignment & { readonly sentMicros: Micros };
 
-/** Everything that a coordinator knows. */
 export type Coordinator = {
-  /** Its role; equal to the state of its machine. */
-  readonly turn: Turn;
+  /** Equal to the state of its machine: each state's entry action sets it. */
+  readonly role: Role;
   // What it believes about itself.
   /** It thinks that it leads, and acts as leader. */
   readonly isLeading: boolean;
@@ -87,6 +96,8 @@ export type Coordinator = {
   readonly lastRenewedMicros: Micros | undefined;
   /** Its lease, as a learner's rule is asked about it; undefined in a run without such a rule. */
   readonly lease: Lease | undefined;
+  /** A learner's rule has just decided that it may no longer act. */
+  readonly isStoppedByRule: boolean;
   /** The token with which it last led since it booted; 0 if it never did. */
   readonly lastLedToken: Token;
   /** Why its last leadership ended. */
@@ -105,7 +116,7 @@ export type Coordinator = {
   readonly requests: readonly OpenRequest[];
   /** The request whose answer extended its lease last. */
   readonly renewedBy: number | undefined;
-  /** Its number (strategy session). */
+  /** The number of its session node (strategy session). */
   readonly node: number | undefined;
   /** A higher number has answered its election (strategy bully). */
   readonly isAnswered: boolean;
@@ -145,7 +156,7 @@ export type SessionNode = { readonly number: number; readonly owner: Address };
 /** A one-time watch: `by` is told when the node of this number is gone. */
 export type Watch = { readonly by: Address; readonly of: number };
 
-/** Everything that the lock service knows. Its disk has the same. */
+/** The lock service persists all its data. */
 export type LockService = {
   readonly grant: Grant | undefined;
   /** Of the last change of the record. */
@@ -187,7 +198,7 @@ export type OpenAssignment = {
   readonly tries: number;
 };
 
-/** Everything that storage knows. Its disk has the same. */
+/** Storage persists all its data. */
 export type Storage = {
   /** The write that it accepted last; only where a learner's rule decides (`rules.ts`). */
   readonly lastAccepted: { readonly writer: Address; readonly sentAt: number } | undefined;
@@ -206,7 +217,7 @@ export type Storage = {
 
 // ————— the job board, the workers —————
 
-/** The job board: jobs that are not assigned yet, in the order of their arrival. Its disk has the same. */
+/** The job board: jobs that are not assigned yet, in the order of their arrival. It persists all its data. */
 export type JobBoard = {
   readonly waiting: readonly number[];
   readonly submitted: number;
@@ -221,6 +232,7 @@ export type WorkerTask = { readonly number: number; readonly jobId: number };
 /** A worker that does the jobs that storage sends it. It has no disk. */
 export type AssignedWorker = {
   readonly task: WorkerTask | undefined;
+  /** Tasks that it has not started yet. */
   readonly line: readonly WorkerTask[];
   /** The numbers of the assignments that it has finished, the newest last; at most 64. */
   readonly finished: readonly number[];

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import {
   type Coordinator,
-  coordinatorUnder,
+  getCoordinatorProcess,
   type StrategyId,
 } from '../../../../src/worlds/leader-election/protocol/index.ts';
 import { Bench } from './bench.ts';
 
 const SERVICE = 'lock-service';
 const at = (strategy: StrategyId, changed = {}, disk?: unknown, address = 'coordinator-1') =>
-  new Bench(coordinatorUnder(strategy), address, { strategy, ...changed }, disk);
+  new Bench(getCoordinatorProcess(strategy), address, { strategy, ...changed }, disk);
 
 /** The number of the request that it has just sent. */
 const asked = (bench: Bench, kind: string) => bench.sent(kind)[0]!.number as number;

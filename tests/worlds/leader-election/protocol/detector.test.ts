@@ -1,14 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Env, Parameters } from '../../../../src/kernel/types.ts';
+import type { Env } from '../../../../src/kernel/types.ts';
 import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
+import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
 import {
-  hear,
+  createDetector,
+  getPhi,
+  getSuspicionMs,
   NEW_DETECTOR,
-  phiOf,
-  suspicionMs,
-  watch,
+  recordHeartbeat,
 } from '../../../../src/worlds/leader-election/protocol/detector.ts';
 import { logNormalTail, phiAt, silenceFor } from '../../../../src/worlds/leader-election/protocol/phi.ts';
 
@@ -55,8 +56,8 @@ describe('φ (Hayashibara et al. 2004, §4.2)', () => {
 });
 
 describe('the detector', () => {
-  const parameters: Parameters = { ...defaultsOf(leaderElection), detector: 'phiAccrual' };
-  const at = (ms: number): Env => ({
+  const parameters: Params = { ...(defaultsOf(leaderElection) as Params), detector: 'phiAccrual' };
+  const at = (ms: number): Env<Params> => ({
     address: 'coordinator-2',
     nowMicros: ms * 1_000,
     elapsedMicros: ms * 1_000,
@@ -65,22 +66,22 @@ describe('the detector', () => {
     fate: () => 0,
   });
   const heardAt = (...ms: readonly number[]) =>
-    ms.reduce((detector, one) => hear(detector, at(one)), watch('coordinator-1', at(0)));
+    ms.reduce((detector, one) => recordHeartbeat(detector, at(one)), createDetector('coordinator-1', at(0)));
 
   test('even heartbeats make it quick, uneven ones patient', () => {
     const even = heardAt(1_000, 2_000, 3_000, 4_000);
     const uneven = heardAt(400, 2_000, 2_500, 4_000);
-    expect(suspicionMs(even, parameters)).toBeLessThan(suspicionMs(uneven, parameters));
+    expect(getSuspicionMs(even, parameters)).toBeLessThan(getSuspicionMs(uneven, parameters));
   });
 
   test('a fixed timeout does not care', () => {
-    expect(suspicionMs(heardAt(400, 2_000), { ...parameters, detector: 'fixed' })).toBe(parameters.failureTimeoutMs);
+    expect(getSuspicionMs(heardAt(400, 2_000), { ...parameters, detector: 'fixed' })).toBe(parameters.failureTimeoutMs);
   });
 
   test('φ is at the threshold exactly when it suspects', () => {
     const detector = heardAt(900, 2_000, 3_100, 4_000);
-    const dueMicros = 4_000_000 + Math.round(suspicionMs(detector, parameters) * 1_000);
-    expect(phiOf(detector, dueMicros, parameters)).toBeCloseTo(parameters.phiThreshold as number, 2);
+    const dueMicros = 4_000_000 + Math.round(getSuspicionMs(detector, parameters) * 1_000);
+    expect(getPhi(detector, dueMicros, parameters)).toBeCloseTo(parameters.phiThreshold as number, 2);
   });
 
   test('it remembers the latest intervals only, and none that a clock set back would make', () => {
@@ -90,6 +91,6 @@ describe('the detector', () => {
   });
 
   test('nobody watched, nothing suspected', () => {
-    expect(phiOf(NEW_DETECTOR, 1e9, parameters)).toBe(0);
+    expect(getPhi(NEW_DETECTOR, 1e9, parameters)).toBe(0);
   });
 });

@@ -1,15 +1,14 @@
-import type { StrategyId } from '../types.ts';
-import { bully } from './bully.ts';
-import { heartbeat } from './heartbeat.ts';
-import { lease } from './lease.ts';
-import { lockDelay } from './lockDelay.ts';
-import { session } from './session.ts';
-import { staticLeader } from './static.ts';
-import type { ElectionStrategy } from './strategy.ts';
+import type { MachineProcess } from '../../../../machines/machineProcess.ts';
+import type { Coordinator, ElectionStrategy, StrategyId } from '../types.ts';
+import { bully } from './bully.machine.ts';
+import { heartbeat } from './heartbeat.machine.ts';
+import { lease, lockDelay } from './lease.machine.ts';
+import { session } from './session.machine.ts';
+import { staticLeader } from './static.machine.ts';
 
 /** All strategies, in the order of the page. */
 export const strategies: readonly ElectionStrategy[] = [lease, session, lockDelay, bully, staticLeader, heartbeat];
 
-export function strategyOf(id: StrategyId): ElectionStrategy {
-  return strategies.find((one) => one.id === id) ?? lease;
+export function getCoordinatorProcess(id: StrategyId): MachineProcess<Coordinator> {
+  return (strategies.find((strategy) => strategy.id === id) ?? lease).coordinator;
 }

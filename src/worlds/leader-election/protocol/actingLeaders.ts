@@ -28,7 +28,7 @@ export function isCoordinator(address: Address): boolean {
 export function leadingData(process: ProcessView | undefined): Coordinator | undefined {
   if (process === undefined || process.status === 'crashed') return undefined;
   const data = process.data as Coordinator | undefined;
-  return data?.turn === 'leading' ? data : undefined;
+  return data?.role === 'leading' ? data : undefined;
 }
 
 /**

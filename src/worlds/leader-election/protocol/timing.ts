@@ -1,7 +1,8 @@
-import type { Env, Parameters } from '../../../kernel/types.ts';
+import type { Env } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 
 /** Durations in milliseconds on which the lock service and the coordinators have to agree. */
-export type Terms = {
+export type LeaseTiming = {
   /** How long a grant or session lasts without being renewed. */
   readonly durationMs: number;
   /** The holder steps down this long after it sent the last renewal that was answered. */
@@ -10,7 +11,7 @@ export type Terms = {
 };
 
 /**
- * The terms of each strategy with a lock service.
+ * The timing of each strategy with a lock service.
  * - `lease`: as configured (client-go `LeaseDuration`, `RenewDeadline`, `RetryPeriod`). client-go counts the deadline
  *   from the start of the first try that fails, one retry period after the last success at most; here it counts from
  *   the sending of the last success, which is never later.
@@ -19,9 +20,9 @@ export type Terms = {
  *
  * The lock service may keep a session for longer than the clients count on (Consul: `SessionTTLMultiplier`).
  */
-export function termsOf(parameters: Parameters): Terms {
-  const sessionMs = parameters.sessionTimeoutMs as number;
-  const durationMs = sessionMs * (parameters.sessionGraceFactor as number);
+export function getLeaseTiming(parameters: Params): LeaseTiming {
+  const sessionMs = parameters.sessionTimeoutMs;
+  const durationMs = sessionMs * parameters.sessionGraceFactor;
   switch (parameters.strategy) {
     case 'session':
       return { durationMs, deadlineMs: (sessionMs * 2) / 3, renewEveryMs: sessionMs / 3 };
@@ -29,43 +30,43 @@ export function termsOf(parameters: Parameters): Terms {
       return { durationMs, deadlineMs: sessionMs, renewEveryMs: sessionMs / 2 };
     default:
       return {
-        durationMs: parameters.leaseDurationMs as number,
-        deadlineMs: parameters.renewDeadlineMs as number,
-        renewEveryMs: parameters.retryPeriodMs as number,
+        durationMs: parameters.leaseDurationMs,
+        deadlineMs: parameters.renewDeadlineMs,
+        renewEveryMs: parameters.retryPeriodMs,
       };
   }
 }
 
 /** Whether the lock service ends a lease by its own clock. Otherwise each standby decides by its own. */
-export function isJudgedByService(parameters: Parameters): boolean {
+export function isJudgedByService(parameters: Params): boolean {
   return parameters.strategy !== 'lease' || parameters.expiryJudgedBy === 'service';
 }
 
 /** How long a standby waits before its next try: retry × (1 + jitter × U) (client-go, `JitterUntil`). */
-export function retryMs(env: Env): number {
+export function drawRetryMs(env: Env<Params>): number {
   const { retryPeriodMs, retryJitterFactor } = env.parameters;
-  return (retryPeriodMs as number) * (1 + (retryJitterFactor as number) * env.random('retry'));
+  return retryPeriodMs * (1 + retryJitterFactor * env.random('retry'));
 }
 
-/** The longest of these waits. */
-export function retryMostMs({ retryPeriodMs, retryJitterFactor }: Parameters): number {
-  return (retryPeriodMs as number) * (1 + (retryJitterFactor as number));
+/** The upper bound of `drawRetryMs`. */
+export function getMaxRetryMs({ retryPeriodMs, retryJitterFactor }: Params): number {
+  return retryPeriodMs * (1 + retryJitterFactor);
 }
 
 /**
- * When a coordinator makes its first move after a boot: one after another by number, further apart than the network can
- * turn round, so that the first of them leads at the start of every run.
+ * The delay of a coordinator's first request after a boot. The delays differ by more than the network jitter, so that
+ * coordinator 1 leads at the start of every run.
  */
-export function firstMoveMs(number: number, parameters: Parameters): number {
-  return (number - 1) * ((parameters.linkJitterMs as number) + 10);
+export function getStartDelayMs(number: number, parameters: Params): number {
+  return (number - 1) * (parameters.linkJitterMs + 10);
 }
 
-/** The longest time until an answer comes if no fault delays it: there, back, and the other one's disk. */
-export function roundTripMs(diskMs: number, parameters: Parameters): number {
-  return 2 * ((parameters.linkMs as number) + (parameters.linkJitterMs as number)) + diskMs;
+/** The longest time until a reply arrives if no fault delays it, including the recipient's disk write. */
+export function getRoundTripMs(diskMs: number, parameters: Params): number {
+  return 2 * (parameters.linkMs + parameters.linkJitterMs) + diskMs;
 }
 
 /** How long to wait for an answer before the message is sent again. */
-export function replyTimeoutMs(diskMs: number, parameters: Parameters): number {
-  return 1_000 + 2 * roundTripMs(diskMs, parameters);
+export function getReplyTimeoutMs(diskMs: number, parameters: Params): number {
+  return 1_000 + 2 * getRoundTripMs(diskMs, parameters);
 }

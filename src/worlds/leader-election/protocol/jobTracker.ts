@@ -4,7 +4,7 @@ import type { ResultStoreData } from '../../../jobs/resultStore.ts';
 import { spokenAddress } from '../../../kernel/addresses.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { STORAGE } from './places.ts';
+import { STORAGE } from './addresses.ts';
 import type { AssignedWorker, Coordinator, JobBoard, Storage } from './types.ts';
 
 /** A job that the job board has confirmed, and whose result is not stored yet. */

@@ -1,0 +1,26 @@
+import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
+import type { Address, Env } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
+import type { StrategyId } from './types.ts';
+
+export const LOCK_SERVICE = 'lock-service';
+export const STORAGE = 'storage';
+
+export function hasLockService(strategy: StrategyId): boolean {
+  return strategy === 'lease' || strategy === 'session' || strategy === 'lockDelay';
+}
+
+/** All coordinators, by number. */
+export function getCoordinators(parameters: Params): readonly Address[] {
+  return Array.from({ length: parameters.coordinators }, (_, k) => addressOf('coordinator', k + 1));
+}
+
+/** All coordinators except this one, by number. */
+export function getPeers({ address, parameters }: Env<Params>): readonly Address[] {
+  return getCoordinators(parameters).filter((one) => one !== address);
+}
+
+/** The number in an address: 2 for `coordinator-2`. */
+export function getNumber(address: Address): number {
+  return parseAddress(address).number ?? 0;
+}

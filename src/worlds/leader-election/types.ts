@@ -1,0 +1,31 @@
+import type { ProducerSpec } from '../../jobs/producer.ts';
+import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
+import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../kernel/types.ts';
+import type { Params } from './parameters.ts';
+import type { ElectionFact } from './protocol/facts.ts';
+import type { ElectionCommand, ElectionMessage } from './protocol/messages.ts';
+import type { CoordinatorSpec, JobBoardSpec, LockServiceSpec, StorageSpec, WorkerSpec } from './protocol/specs.ts';
+
+export type LeaderElection = DefineWorld<{
+  params: Params;
+  messages: ElectionMessage;
+  facts: ElectionFact;
+  commands: ElectionCommand;
+  processes: {
+    producer: ProducerSpec;
+    broker: JobBoardSpec;
+    coordinator: CoordinatorSpec;
+    'lock-service': LockServiceSpec;
+    storage: StorageSpec;
+    worker: WorkerSpec;
+    'result-store': ResultStoreSpec;
+  };
+}>;
+
+/** The kinds of this world's trace entries. */
+export type Kind = EntryKind<LeaderElection>;
+
+/** A trace entry of this world, of any kind or of the given ones. */
+export type Entry<K extends Kind = Kind> = EntryOf<LeaderElection, K>;
+
+export type View = WorldView<LeaderElection>;

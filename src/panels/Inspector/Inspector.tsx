@@ -3,6 +3,7 @@ import type { Micros, ProcessView, RunningTimer } from '../../kernel/types.ts';
 import { spoken } from '../../scenarios/names.ts';
 import { Button, CloseIcon, formatCounted, formatDuration, formatTime, IconButton, Panel } from '../../ui/index.ts';
 import { nodeActions } from '../NodeMenu/nodeActions.ts';
+import { KeyFacts } from '../parts/KeyFacts.tsx';
 import { Moments, momentOf } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
@@ -68,6 +69,7 @@ function Process({ address }: { readonly address: string }) {
       ).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
+      <KeyFacts process={process} className={styles.facts} />
       <p className={styles.actions}>
         {nodeActions(world, view, address).map(({ command, label, sentence }) => (
           <Button
@@ -83,8 +85,8 @@ function Process({ address }: { readonly address: string }) {
       {oddities(process).map((fact) => (
         <p key={fact}>{fact}</p>
       ))}
-      <Data title="What it knows" value={data} nowMicros={atMicros} isOpen />
       <Timers timers={timers} nowMicros={atMicros} />
+      <Data title="All that it knows" value={data} nowMicros={atMicros} isOpen={false} />
       <Data title="What is on its disk" value={disk} nowMicros={atMicros} isOpen={status === 'crashed'} />
       <details
         key={address}

@@ -107,7 +107,7 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
             style={{ left: label.at[0], top: label.at[1], maxInlineSize: label.maxLength }}
             onClick={() => onArrowClick(arrow)}
           >
-            <span>
+            <span className={styles.text}>
               {text} {count > 0 && <b className={cx(isBadgeBelow && styles.badgeBelow)}>{badge}</b>}
             </span>
           </button>

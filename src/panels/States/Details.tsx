@@ -37,7 +37,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
   const showKind = ({ isMain, processes }: ChartKind) => model.select(isMain ? undefined : processes[0]!.address);
   const getKindName = ({ label, processes }: ChartKind) => capital(processes.length > 1 ? `${label}s` : label);
   const getMenuItems = (): (MenuItem | 'line')[] => [
-    { id: 'inspect', label: 'All that it knows', onSelect: inspect },
+    { id: 'inspect', label: 'Inspect it', onSelect: inspect },
     ...kinds
       .filter(({ kind }) => kind !== model.kind)
       .map((other) => ({
@@ -100,7 +100,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
                 </Button>
               ))}
             <Button kind="plain" size="small" className={styles.inspect} onClick={inspect}>
-              All that it knows
+              Inspect it
             </Button>
           </div>
         )}

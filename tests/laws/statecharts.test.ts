@@ -1,0 +1,109 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { AnyStateNode } from 'xstate';
+import { createStatechart, getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
+import { fitChart } from '../../src/panels/States/fitChart.ts';
+import { getCastMachine } from '../../src/scenarios/cast.ts';
+import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
+import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { worldOf } from '../../src/worlds/index.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { played, storiesOf } from '../support/peopleAct.ts';
+import { recordCharts } from '../support/statecharts.ts';
+
+/** What is left for the view on a laptop, on a laptop with an open drawer, and on a phone. */
+const SIZES = [
+  { width: 1_310, height: 446 },
+  { width: 970, height: 446 },
+  { width: 390, height: 412 },
+];
+
+function expectEveryTransitionDrawn(scenario: Scenario, world: World): void {
+  const { charts, steps, stateChanges } = recordCharts(scenario, world);
+  const recordedChanges = steps.flatMap(({ entry, transitions }) => {
+    const [from, to] = [transitions[0]!.from, transitions.at(-1)!.to];
+    return from === to ? [] : [`${entry.address} ${from}>${to}`];
+  });
+  expect(recordedChanges).toEqual(stateChanges);
+  for (const { kind, chart, taken } of charts) {
+    if (taken.length === 0) continue;
+    for (const size of SIZES) {
+      const { layout } = fitChart(chart, size, 5);
+      expect(layout.height, kind).toBeGreaterThan(0);
+      for (const transition of taken) {
+        const id = getArrowId(transition);
+        expect(transition.description, `${kind} ${id}`).toBeTruthy();
+        expect(layout.routes.get(id)?.points.flat().every(Number.isFinite), `${kind} ${id}`).toBe(true);
+      }
+    }
+  }
+}
+
+describe('every transition that is taken is a drawn, labelled arrow', () => {
+  it.each(catalogue.presets)('in $preset', (preset) => {
+    const sides = preset.compare === undefined ? [preset] : SIDES.map((side) => sideOf(preset, side));
+    for (const scenario of sides) expectEveryTransitionDrawn(scenario, worldOf(preset.world)!);
+  });
+
+  it.each(catalogue.worlds)('under random actions in $id', (world) => {
+    const presets = catalogue.presets.filter((preset) => preset.world === world.id && preset.untilMs <= 60_000);
+    for (const story of fc.sample(storiesOf(presets), { seed: 20, numRuns: 12 }))
+      expectEveryTransitionDrawn(played(story, world), world);
+  });
+});
+
+const allNodes = (node: AnyStateNode): AnyStateNode[] => [
+  node,
+  ...Object.values<AnyStateNode>(node.states).flatMap(allNodes),
+];
+
+const machines = [
+  ...new Map(
+    catalogue.presets.flatMap(({ world, parameters }) => {
+      const { cast } = worldOf(world)!;
+      return cast.flatMap(({ kind }) => {
+        const process = getCastMachine(cast, kind, parameters);
+        return process === undefined
+          ? []
+          : [[process.machine, { name: `${world} ${process.machine.id}`, process }] as const];
+      });
+    }),
+  ).values(),
+];
+
+describe.each(machines)('the machine $name', ({ process }) => {
+  const { machine } = process;
+  const nodes = allNodes(machine.root);
+  const transitions = nodes.flatMap((node) => [...[...node.transitions.values()].flat(), ...(node.always ?? [])]);
+
+  it('describes each state, and each transition to another state', () => {
+    expect(listStates(machine).filter(({ id, description }) => id !== OFF && !description)).toEqual([]);
+    const undescribed = transitions.filter(
+      ({ source, target, description }) => target?.[0] && target[0] !== source && !description,
+    );
+    expect(undescribed.map(({ source, eventType }) => `${source.id} on ${eventType}`)).toEqual([]);
+  });
+
+  it('names its guards and actions', () => {
+    const implementations = [
+      ...transitions.flatMap(({ guard, actions }) => [guard ?? [], actions].flat()),
+      ...nodes.flatMap(({ config }) => [config.entry ?? [], config.exit ?? []].flat()),
+    ];
+    expect(implementations.filter((implementation) => typeof implementation !== 'string')).toEqual([]);
+  });
+});
+
+it('without pre-vote, the chart of a Raft server is Figure 4 of the Raft paper', () => {
+  const world = worldOf('replicated-queue')!;
+  const params = { ...defaultsOf(world), preVote: false };
+  const { arrows } = createStatechart(getCastMachine(world.cast, 'server', params)!.machine, params);
+  expect(Object.fromEntries(arrows.map(({ id, causes }) => [id, causes.toSorted()]))).toEqual({
+    'off>follower': ['starts up'],
+    'follower>candidate': ['times out, starts election'],
+    'candidate>candidate': ['times out, tries again'],
+    'candidate>leader': ['wins a majority'],
+    'candidate>follower': ['hears from a leader', 'sees a newer term'],
+    'leader>follower': ['sees a newer term'],
+  });
+});

@@ -1,0 +1,156 @@
+import { act, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import type { TraceEntry } from '../../../src/kernel/types.ts';
+import { Inspector } from '../../../src/panels/Inspector/Inspector.tsx';
+import States from '../../../src/panels/States/States.tsx';
+import type { Session } from '../../../src/playback/session.ts';
+import type { Scenario } from '../../../src/scenarios/types.ts';
+import { giveRoom } from '../Stage/support.ts';
+import { preset, renderIn, sessionOf } from '../withSession.tsx';
+
+const INSETS = { top: 52, bottom: 48 };
+
+function show(id: string, atMs: number, changes: Partial<Scenario> = {}, canSeek = true) {
+  const session = sessionOf(id, changes);
+  session.getState().seek(atMs * 1_000);
+  renderIn(session, <States insets={INSETS} canSeek={canSeek} />);
+  return session;
+}
+
+const withParams = (id: string, params: Scenario['parameters']) => ({
+  parameters: { ...preset(id).parameters, ...params },
+});
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const findButton = (name: string | RegExp) => screen.findByRole('button', { name });
+const details = () => within(screen.getByRole('region', { name: 'The selected process' }));
+const getFact = (label: string) => screen.getByText(label).nextElementSibling?.textContent;
+const select = (session: Session, id: string) => act(() => session.getState().select({ kind: 'address', id }));
+
+/** The trace's entries for servers that became the leader. */
+function getElections(session: Session): readonly TraceEntry[] {
+  const entries: TraceEntry[] = [];
+  session.history().replay(0, Number.POSITIVE_INFINITY, (entry) => entries.push(entry));
+  return entries.filter(({ kind, data }) => kind === 'stateEntered' && data.state === 'leader');
+}
+
+const toName = ({ address }: TraceEntry) => address.replace('server-', 'Server ');
+
+beforeEach(() => {
+  giveRoom();
+  return () => vi.restoreAllMocks();
+});
+
+describe('the States view', () => {
+  it('shows each server in its state, and follows the leader', async () => {
+    const session = show('kill-the-leader-scripted', 2_000);
+    const [first, second] = getElections(session);
+    await findButton(`${toName(second!)}: leader`);
+    button(`${toName(first!)}: down`);
+    expect(screen.getAllByRole('button', { name: /^Server \d: follower$/ })).toHaveLength(3);
+    details().getByRole('button', { name: `Choose a process: ${toName(second!)} leader` });
+    details().getByText(/^It wins a majority \(“request vote reply” from server \d\)\.$/);
+    expect(getFact('Term')).toBe('2');
+  });
+
+  it('counts what has happened up to the moment on screen, also after rewinding', async () => {
+    const session = show('kill-the-leader-scripted', 2_000);
+    await findButton('Candidate to leader: wins a majority. Taken 2 times');
+    const [first] = getElections(session);
+    act(() => session.getState().seek(first!.atMicros));
+    await findButton('Candidate to leader: wins a majority. Taken 1 time');
+    act(() => session.getState().seek(first!.atMicros - 1));
+    await findButton('Candidate to leader: wins a majority. Not taken yet');
+  });
+
+  it('forgets the transitions of a future that an action has replaced', async () => {
+    const session = show('kill-the-leader-scripted', 2_000);
+    await findButton(/^Candidate to leader.*2 times/);
+    act(() => {
+      session.getState().removeEntry(0);
+      session.getState().seek(2_000_000);
+    });
+    await findButton(/^Candidate to leader.*1 time$/);
+  });
+
+  it('jumps to when an arrow was last taken, and steps between its times', async () => {
+    const session = show('kill-the-leader-scripted', 2_000);
+    const [first, second] = getElections(session);
+    const expectAt = ({ atMicros, address }: TraceEntry) =>
+      expect(session.getState()).toMatchObject({ viewMicros: atMicros, selection: { id: address } });
+    await userEvent.click(await findButton(/^Candidate to leader/));
+    expectAt(second!);
+    await userEvent.click(await findButton(/^Previous time/));
+    expectAt(first!);
+    await findButton('None before');
+    await userEvent.click(button(/^Next time/));
+    expectAt(second!);
+    await userEvent.keyboard('{Escape}');
+    expect(screen.queryByRole('group', { name: 'The selected arrow' })).toBeNull();
+  });
+
+  it('does not run ahead to an arrow that has not been taken, which would spoil a bet', async () => {
+    const session = show('kill-the-leader-scripted', 10);
+    await userEvent.click(await findButton(/^Candidate to leader/));
+    screen.getByText(/not taken yet/);
+    expect(session.getState()).toMatchObject({ viewMicros: 10_000, frontierMicros: 10_000 });
+  });
+
+  it('only explains an arrow where the run may not be rewound', async () => {
+    const session = show('kill-the-leader-scripted', 2_000, {}, false);
+    await userEvent.click(await findButton(/^Candidate to leader/));
+    screen.getByText(/wins a majority \(2×\)/);
+    expect(screen.queryByRole('button', { name: /^Previous time/ })).toBeNull();
+    expect(session.getState().viewMicros).toBe(2_000_000);
+  });
+
+  it('counts self-transitions, which the trace does not show', async () => {
+    show('split-vote', preset('split-vote').untilMs);
+    await findButton(/^Candidate again: times out, tries again\. Taken \d+ times/);
+    expect(screen.queryByRole('group', { name: 'Pre-candidate' })).toBeNull();
+  });
+
+  it('keeps a paused process in its state, and shows no facts of a crashed one', async () => {
+    const script = [
+      { atMs: 1, do: 'pause', target: 'server-1' },
+      { atMs: 1, do: 'crash', target: 'server-2' },
+    ];
+    show('kill-the-leader', 20, { script });
+    await findButton('Server 1: follower, paused');
+    await userEvent.click(button('Server 2: down'));
+    await details().findByText(/Its memory is gone/);
+    expect(screen.queryByText('Term')).toBeNull();
+  });
+
+  it('folds a crowd into a menu, and always shows the selected process', async () => {
+    const session = show('naive', 0, withParams('naive', { workers: 30 }));
+    const shown = (await screen.findAllByRole('button', { name: /^Worker \d+: / })).length;
+    await userEvent.click(button(new RegExp(`\\+${30 - shown}$`)));
+    await userEvent.click(screen.getByRole('menuitem', { name: 'Worker 30' }));
+    await findButton(/^Worker 30: /);
+    expect(screen.getAllByRole('button', { name: /^Worker \d+: / })).toHaveLength(shown);
+    expect(session.getState().selection).toEqual({ kind: 'address', id: 'worker-30' });
+  });
+
+  it('shows the kind of the selected process, unless that has only one state', async () => {
+    const session = show('naive', 1_000);
+    select(session, 'producer-1');
+    await findButton('Producer 1: producing');
+    select(session, 'result-store');
+    await findButton(/^Worker 1: /);
+    expect(screen.queryByRole('button', { name: 'Result store' })).toBeNull();
+    await userEvent.click(button('Producer'));
+    await findButton('Producer 1: producing');
+  });
+});
+
+it('the inspector leads with the key facts, and folds the raw data away', () => {
+  const session = sessionOf('kill-the-leader-scripted');
+  session.getState().seek(2_000_000);
+  const leader = getElections(session).at(-1)!.address;
+  session.getState().select({ kind: 'address', id: leader });
+  renderIn(session, <Inspector />);
+  expect(getFact('Term')).toBe('2');
+  expect(getFact('Voted for')).toBe(leader.replace('server-', 'S'));
+  expect(screen.getByText('current term')).not.toBeVisible();
+});

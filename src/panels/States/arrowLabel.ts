@@ -3,11 +3,12 @@ import type { Direction, LabelPlacement } from './layout.ts';
 /** The average width of a label's character in Inter, at 14 px in a row and 12 px in a column. */
 export const CHARACTER_WIDTH = { row: 7.2, column: 6.2 } satisfies Record<Direction, number>;
 
+const PADDING = 8;
 const MAX_CAUSES = 2;
 
 /** Whether a text, wrapped at its spaces, fits into a label. */
 function fits(text: string, { maxLength, maxLines }: LabelPlacement, direction: Direction): boolean {
-  const perLine = maxLength / CHARACTER_WIDTH[direction];
+  const perLine = (maxLength - PADDING) / CHARACTER_WIDTH[direction];
   let lines = 1;
   let used = -1;
   for (const { length } of text.split(' ')) {

@@ -7,11 +7,11 @@ export type DetailsPlacement = 'below' | 'beside' | 'compact';
 
 export type FittedChart = { readonly layout: Layout; readonly scale: number; readonly details: DetailsPlacement };
 
-/** `States.module.css` gives the details the same sizes. */
-const DETAILS = { belowHeight: 120, besideWidth: 300, compactHeight: 92 };
+/** `Details.module.css` gives the details the same sizes. */
+const DETAILS = { belowHeight: 120, besideShare: 0.4, compactHeight: 92 };
 const ROW_MARGIN = 16;
 const COLUMN_MARGIN = 4;
-const MIN_WIDTH_FOR_BESIDE = 620;
+const MIN_WIDTH_FOR_BESIDE = 520;
 /** Labels of 14 px stay at 12 px or more. */
 const MIN_SCALE = 0.86;
 const MAX_SCALE = 1.35;
@@ -26,8 +26,8 @@ export function fitChart(chart: Statechart, { width, height }: Size, processCoun
     const fits = Math.floor(layout.width * scale) <= room.width && layout.height * scale <= room.height;
     if (fits) return { layout, scale, details: 'below' };
   }
-  const isBeside = width >= MIN_WIDTH_FOR_BESIDE;
-  const columnWidth = width - 2 * COLUMN_MARGIN - (isBeside ? DETAILS.besideWidth : 0);
+  const isBeside = width >= MIN_WIDTH_FOR_BESIDE && width > height;
+  const columnWidth = width * (isBeside ? 1 - DETAILS.besideShare : 1) - 2 * COLUMN_MARGIN;
   const layout = layOutColumn(chart, columnWidth, height - 2 * COLUMN_MARGIN - (isBeside ? 0 : DETAILS.compactHeight));
   return { layout, scale: Math.min(1, columnWidth / layout.width), details: isBeside ? 'beside' : 'compact' };
 }

@@ -14,6 +14,7 @@ function formatTrigger(world: World, entry: TraceEntry): string | undefined {
   if (isKind(entry, 'timerFired')) return `timer “${formatTimerName(entry.data.name)}”`;
   if (isKind(entry, 'messageDelivered'))
     return `“${humanize(entry.data.message.kind)}” from ${spoken(world, entry.data.from)}`;
+  if (entry.kind === 'commanded') return 'on command';
   return entry.kind === 'diskSyncHeard' ? 'its disk write is complete' : undefined;
 }
 

@@ -2,8 +2,8 @@ import type { Address } from '../../src/kernel/types.ts';
 import type {
   BrokerData,
   DeadLetterQueue,
-  DependencyData,
   ImageWorker,
+  PhotoStoreData,
   ProducerData,
   QueueMessage,
 } from '../../src/worlds/work-queue/protocol/index.ts';
@@ -257,7 +257,7 @@ const readings: Vocabulary['readings'] = [
   says(
     'It serves {n} calls? now[.] It can serve {m} at the same time, and refuses any more',
     (told, { n, m }) =>
-      mindOf<DependencyData>('photo-store', told).serving.length === Number(n) &&
+      mindOf<PhotoStoreData>('photo-store', told).serving.length === Number(n) &&
       told.view.parameters.dependencyConcurrency === Number(m),
   ),
   says('Now there are none', (told) => lettersIn(told).length === 0),

@@ -84,7 +84,7 @@ export const csharpInterfaces: readonly CSharpInterface[] = [
     here: 'You don’t write this one. A job goes there when your rule answers Decision.GiveUp, or when it was delivered too many times.',
     csharp: 'after-failure/IDeadLetterQueue.cs',
     types: ['DeadLetterQueue'],
-    file: 'worlds/work-queue/protocol/deadLetterQueue.machine.ts',
+    file: 'worlds/work-queue/protocol/deadLetterQueue.ts',
     preset: 'dead-letters',
     exercises: ['after-failure'],
   },

@@ -2,10 +2,11 @@ import { producer } from '../../jobs/producer.machine.ts';
 import { resultStore } from '../../jobs/resultStore.machine.ts';
 import { describeStates } from '../../machines/machineProcess.ts';
 import type { CastDescription } from '../../scenarios/types.ts';
-import { broker, deadLetterQueue, dependency, dependencyMachine, worker } from './protocol/index.ts';
+import { broker, deadLetterQueue, photoStore, photoStoreMachine, worker } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
 
 /** Producers → broker (queue and dead-letter queue) → workers → result store; workers call the photo store. */
-export const cast: readonly CastDescription[] = [
+export const cast: readonly CastDescription<WorkQueue>[] = [
   { kind: 'producer', label: 'producer', countParameter: 'producers', process: producer },
   { kind: 'broker', label: 'queue', process: broker },
   { kind: 'dead-letter-queue', label: 'dead-letter queue', process: deadLetterQueue },
@@ -13,8 +14,8 @@ export const cast: readonly CastDescription[] = [
   {
     kind: 'photo-store',
     label: 'photo store',
-    states: describeStates(dependencyMachine),
-    processUnder: ({ dependencyConcurrency }) => ((dependencyConcurrency as number) > 0 ? dependency : undefined),
+    states: describeStates(photoStoreMachine),
+    processUnder: ({ dependencyConcurrency }) => (dependencyConcurrency > 0 ? photoStore : undefined),
   },
   { kind: 'result-store', label: 'result store', process: resultStore },
 ];

@@ -6,7 +6,7 @@ import { hindrance } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
 import { jobs, moment } from '../../telling/wording.ts';
 import { holdingOf, itemOf, queueOf, readyIn, workersOf } from './here.ts';
-import { type BrokerData, DEAD_LETTER_QUEUE, type DeadLetterQueue, type DependencyData } from './protocol/index.ts';
+import { type BrokerData, DEAD_LETTER_QUEUE, type DeadLetterQueue, type PhotoStoreData } from './protocol/index.ts';
 import { nobodyFree, whereIs, withWorker } from './whyItWaits.ts';
 
 /** What a process does or waits for. */
@@ -138,7 +138,7 @@ function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle): Reason {
 }
 
 function ofPhotoStore({ data, state }: ProcessView, run: Chronicle): Reason {
-  const { serving } = data as DependencyData;
+  const { serving } = data as PhotoStoreData;
   const most = run.run.end.parameters.dependencyConcurrency as number;
   const outage = run.last('outageBegan');
   if (state === 'outage')

@@ -15,7 +15,7 @@ import {
   DEAD_LETTER_QUEUE,
   type DeadLetter,
   type DeadLetterQueue,
-  deadLettersIn,
+  getDeadLetters,
   type ImageWorker,
   type ProducerData,
   type QueueMessage,
@@ -89,7 +89,7 @@ const deletedBeforeWork = (view: WorldView): readonly JobThere[] =>
   });
 
 function deadLetters(view: WorldView, queue: BrokerDisk | undefined): readonly Candidates[] {
-  const letters = deadLettersIn(kept<DeadLetterQueue>(view.process(DEAD_LETTER_QUEUE)), queue);
+  const letters = getDeadLetters(kept<DeadLetterQueue>(view.process(DEAD_LETTER_QUEUE)), queue);
   // Those on their way there are in no other place any more.
   const all = [...letters, ...(queue?.outgoing.values() ?? [])];
   // Without a maximum number of deliveries there are no dead letters.

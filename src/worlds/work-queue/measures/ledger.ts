@@ -8,7 +8,7 @@ import {
   type BrokerDisk,
   DEAD_LETTER_QUEUE,
   type DeadLetterQueue,
-  deadLettersIn,
+  getDeadLetters,
   type WorkTracker,
   workTrackerFold,
 } from '../protocol/index.ts';
@@ -293,7 +293,7 @@ function gauged(ledger: WorkQueueLedger, view: WorldView): WorkQueueLedger {
   const broker = view.process(BROKER);
   const queue = (broker?.data ?? broker?.disk) as BrokerDisk | undefined;
   const deadLetters = view.process(DEAD_LETTER_QUEUE);
-  const letters = deadLettersIn((deadLetters?.data ?? deadLetters?.disk) as DeadLetterQueue | undefined, queue).length;
+  const letters = getDeadLetters((deadLetters?.data ?? deadLetters?.disk) as DeadLetterQueue | undefined, queue).length;
   // A wiped disk holds nothing.
   const ready = queue?.line.size ?? 0;
   const delayed = queue?.delayed ?? 0;

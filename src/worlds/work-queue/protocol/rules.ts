@@ -1,4 +1,5 @@
 import type { RulePlace } from '../../../machines/ruled.ts';
+import { isObject, type JsonObject } from '../../../scenarios/json.ts';
 
 /*
  * What a learner's rule may decide in this world. A question holds the arguments of the learner's function, by name and in
@@ -28,15 +29,15 @@ export type AfterFailureDecision =
   /** The job goes to the dead-letter queue. */
   | { readonly do: 'giveUp' };
 
-const LONGEST_WAIT_MS = 3_600_000;
+const MAX_WAIT_MS = 3_600_000;
 
 export const AFTER_FAILURE: RulePlace<AfterFailureDecision> = {
   name: 'afterFailure',
   refuse(decision) {
-    const { do: what, ms } = (decision ?? {}) as { readonly do?: unknown; readonly ms?: unknown };
+    const { do: what, ms }: JsonObject = isObject(decision) ? decision : {};
     if (what === 'retryNow' || what === 'giveUp') return undefined;
     if (what !== 'retryAfter') return 'retryNow(), retryAfter(ms) or giveUp()';
-    const isWait = typeof ms === 'number' && ms >= 0 && ms <= LONGEST_WAIT_MS;
+    const isWait = typeof ms === 'number' && ms >= 0 && ms <= MAX_WAIT_MS;
     return isWait ? undefined : 'retryAfter(ms) with a number from 0 to 3600000, which is an hour';
   },
 };

@@ -1,8 +1,8 @@
-import type { Env, Parameters } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 import { retryStrategyOf } from './retries/index.ts';
 
 /** More attempts than this are taken as "without end". It is the highest limit that can be set. */
-const MOST_ATTEMPTS = 1_000;
+const MAX_ATTEMPTS = 1_000;
 
 export type Waits = {
   /** The wait before each attempt after the first, in milliseconds. */
@@ -15,14 +15,14 @@ export type Waits = {
  * How long a job that fails every time waits between its attempts. The retry strategy decides, as it does for a worker;
  * each random draw is replaced by its middle.
  */
-export function waitsBetweenAttempts(parameters: Parameters): Waits {
-  const strategy = retryStrategyOf(parameters.retryStrategy as string);
-  const maxReceiveCount = parameters.maxReceiveCount as number;
-  const env: Pick<Env, 'parameters' | 'random'> = { parameters, random: () => 0.5 };
+export function waitsBetweenAttempts(parameters: Params): Waits {
+  const strategy = retryStrategyOf(parameters.retryStrategy);
+  const { maxReceiveCount } = parameters;
+  const env = { parameters, random: () => 0.5 };
   const waitsMs: number[] = [];
   let receiveCount = 1;
   let previousDelayMs = 0;
-  for (let attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
+  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const after = strategy.afterFailure({ itemId: 1, attempt, receiveCount, reason: '', previousDelayMs, env });
     if (after.do === 'giveUp' || after.do === 'abandon') return { waitsMs, isEndless: false };
     if (after.do === 'release') {

@@ -1,12 +1,14 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
-import type { ProducerData } from '../../../jobs/producer.ts';
 import type { ResultStoreData } from '../../../jobs/resultStore.ts';
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { type BrokerDisk, DEAD_LETTER_QUEUE } from './broker.ts';
-import type { DeadLetterQueue } from './deadLetterQueue.machine.ts';
-import type { ImageWorker } from './worker.ts';
+import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
+import type { DropReason } from '../../../kernel/trace.ts';
+import type { Address, EntryOf, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { WorkQueue } from '../types.ts';
+import type { BrokerDisk } from './broker.ts';
+import { DEAD_LETTER_QUEUE } from './deadLetterQueue.ts';
+import { getCarriedItem, getOtherDeliveries, type WorkQueueMessage } from './messages.ts';
 
 /**
  * The status of a job. `submitted`: the broker has acknowledged it. `completed`: its result took effect.
@@ -55,11 +57,11 @@ export type WorkTracker = {
 };
 
 /** This many losses are kept with their reasons. The others are only counted. */
-const LOSSES_KEPT = 200;
-const RECENT_LOSSES = 8;
+const MAX_LOSSES = 200;
+const MAX_RECENT_LOSSES = 8;
 
 /** The kinds of entry that can move a job or lose it. */
-const HEARS = [
+export const TRACKED_KINDS = [
   'itemEnqueued',
   'itemRefused',
   'itemAcknowledged',
@@ -84,6 +86,16 @@ const HEARS = [
   'left',
 ] as const;
 
+export type TrackedKind = (typeof TRACKED_KINDS)[number];
+type TrackedEntry = EntryOf<WorkQueue, TrackedKind>;
+
+/** An entry after which a job may be lost. A dead letter's expiry can take effect at a later entry, so it has no data. */
+type LossCause = TrackedEntry | Omit<EntryOf<WorkQueue, 'letterExpired'>, 'data'>;
+
+const trackedKinds: ReadonlySet<string> = new Set(TRACKED_KINDS);
+
+export const isTracked = (entry: TraceEntry<WorkQueue>): entry is TrackedEntry => trackedKinds.has(entry.kind);
+
 const START: WorkTracker = {
   acknowledged: 0,
   open: emptyMap(),
@@ -94,100 +106,110 @@ const START: WorkTracker = {
   thrownAway: [],
 };
 
-function copyOf(book: WorkTracker): Fresh<WorkTracker> {
-  const { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway } = book;
+function copyTracker(tracker: WorkTracker): Fresh<WorkTracker> {
+  const { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway } = tracker;
   return { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway };
 }
 
-function copyOfItem(item: TrackedItem): Fresh<TrackedItem> {
+function copyItem(item: TrackedItem): Fresh<TrackedItem> {
   const { itemId, status, submittedMicros, firstStartMicros, endedMicros, starts, failures } = item;
   return { itemId, status, submittedMicros, firstStartMicros, endedMicros, starts, failures };
 }
 
-/** The tracker as a fold. Promises and measures use it. */
-export const workTrackerFold: Fold<WorkTracker> = { id: 'workTracker', hears: HEARS, start: START, step: stepOnce };
+/** The tracker as a fold. Invariants and metrics use it. */
+export const workTrackerFold: Fold<WorkTracker, WorkQueue, TrackedKind> = {
+  id: 'workTracker',
+  hears: TRACKED_KINDS,
+  start: START,
+  step: memoizedStep,
+};
 
 /** The last step, cached: several folds use the tracker, and the step is a pure function. */
-let last: { readonly book: WorkTracker; readonly entry: TraceEntry; readonly after: WorkTracker } | undefined;
+let last: { readonly tracker: WorkTracker; readonly entry: TrackedEntry; readonly after: WorkTracker } | undefined;
 
-function stepOnce(book: WorkTracker, entry: TraceEntry, view: WorldView): WorkTracker {
-  if (last !== undefined && last.book === book && last.entry === entry) return last.after;
-  const after = step(book, entry, view);
-  last = { book, entry, after };
+function memoizedStep(tracker: WorkTracker, entry: TrackedEntry, view: WorldView<WorkQueue>): WorkTracker {
+  if (last !== undefined && last.tracker === tracker && last.entry === entry) return last.after;
+  const after = step(tracker, entry, view);
+  last = { tracker, entry, after };
   return after;
 }
 
-function step(book: WorkTracker, entry: TraceEntry, view: WorldView): WorkTracker {
-  const itemId = entry.data.itemId as number | undefined;
+function step(tracker: WorkTracker, entry: TrackedEntry, view: WorldView<WorkQueue>): WorkTracker {
   switch (entry.kind) {
     case 'itemEnqueued':
-      return submitted(book, itemId!, entry, view);
+      return recordSubmitted(tracker, entry.data.itemId, entry, view);
     case 'workStarted':
-      return started(book, itemId!, entry);
+      return recordStarted(tracker, entry.data.itemId, entry);
     case 'effectApplied':
-      return findLost(ended(book, itemId!, 'completed', entry), [itemId!], entry, view);
+      return findLost(recordEnded(tracker, entry.data.itemId, 'completed', entry), [entry.data.itemId], entry, view);
     case 'itemDeadLettered':
     case 'letterArrived':
-      return ended(book, itemId!, 'deadLettered', entry);
+      return recordEnded(tracker, entry.data.itemId, 'deadLettered', entry);
     case 'workFailed':
-      return findLost(failed(book, itemId!), [itemId!], entry, view);
+      return findLost(recordFailed(tracker, entry.data.itemId), [entry.data.itemId], entry, view);
     case 'letterExpired': {
-      const after = findLost(book, [itemId!], entry, view);
-      return after.open.has(itemId!) ? { ...after, thrownAway: [...after.thrownAway, itemId!] } : after;
+      const { itemId } = entry.data;
+      const after = findLost(tracker, [itemId], entry, view);
+      return after.open.has(itemId) ? { ...after, thrownAway: [...after.thrownAway, itemId] } : after;
     }
     case 'diskSynced':
       // If a queue is paused, its disk can delete a job long before the queue can report it.
-      if (entry.address !== BROKER && entry.address !== DEAD_LETTER_QUEUE) return book;
-      if (view.process(entry.address)?.status === 'paused') return findLost(book, allOpen(book), entry, view);
-      return book.thrownAway.length > 0 ? heardOfLetters(book, entry, view) : book;
+      if (entry.address !== BROKER && entry.address !== DEAD_LETTER_QUEUE) return tracker;
+      if (view.process(entry.address)?.status === 'paused') return findLost(tracker, getOpenIds(tracker), entry, view);
+      return tracker.thrownAway.length > 0 ? findLostLetters(tracker, entry, view) : tracker;
     case 'crashed':
     case 'left':
     case 'diskWiped':
-      return findLost(book, allOpen(book), entry, view);
+      return findLost(tracker, getOpenIds(tracker), entry, view);
     case 'messageDropped': {
-      const carried = itemsCarriedBy(entry.data.message as Carrier);
-      return carried.length === 0 ? book : findLost(book, carried, entry, view);
+      const carried = getCarriedIds(entry.data.message);
+      return carried.length === 0 ? tracker : findLost(tracker, carried, entry, view);
     }
     default:
-      return itemId === undefined ? book : findLost(book, [itemId], entry, view);
+      return findLost(tracker, [entry.data.itemId], entry, view);
   }
 }
 
-/** The queue may have heard now that some of these letters had arrived, and so nobody has them any more. */
-function heardOfLetters(book: WorkTracker, entry: TraceEntry, view: WorldView): WorkTracker {
-  const expired = { ...entry, kind: 'letterExpired', address: DEAD_LETTER_QUEUE };
-  const after = findLost(book, book.thrownAway, expired, view);
+/** An expired dead letter is lost once the broker, too, has dropped its copy. */
+function findLostLetters(tracker: WorkTracker, entry: TrackedEntry, view: WorldView<WorkQueue>): WorkTracker {
+  const expired: LossCause = { ...entry, kind: 'letterExpired', address: DEAD_LETTER_QUEUE };
+  const after = findLost(tracker, tracker.thrownAway, expired, view);
   const thrownAway = after.thrownAway.filter((itemId) => after.open.get(itemId)?.status === 'deadLettered');
   return { ...after, thrownAway };
 }
 
 /** By number, because the order of a map is not fixed. */
-function allOpen(book: WorkTracker): readonly number[] {
-  return [...book.open.keys()].sort((a, b) => a - b);
+function getOpenIds(tracker: WorkTracker): readonly number[] {
+  return [...tracker.open.keys()].sort((a, b) => a - b);
 }
 
-function count(book: WorkTracker, from: WorkStatus | undefined, to: WorkStatus): WorkTracker['counts'] {
-  if (from === to) return book.counts;
-  const { submitted, started, failed, completed, deadLettered, lost } = book.counts;
+function count(tracker: WorkTracker, from: WorkStatus | undefined, to: WorkStatus): WorkTracker['counts'] {
+  if (from === to) return tracker.counts;
+  const { submitted, started, failed, completed, deadLettered, lost } = tracker.counts;
   const counts = { submitted, started, failed, completed, deadLettered, lost };
   if (from !== undefined) counts[from]--;
   counts[to]++;
   return counts;
 }
 
-/** Notes what has become of a job that is still open. */
-function noted(book: WorkTracker, before: TrackedItem | undefined, item: TrackedItem): Fresh<WorkTracker> {
-  const next = copyOf(book);
-  next.open = book.open.set(item.itemId, item);
-  next.counts = count(book, before?.status, item.status);
+/** Updates an open job and the counts. */
+function withItem(tracker: WorkTracker, before: TrackedItem | undefined, item: TrackedItem): Fresh<WorkTracker> {
+  const next = copyTracker(tracker);
+  next.open = tracker.open.set(item.itemId, item);
+  next.counts = count(tracker, before?.status, item.status);
   return next;
 }
 
-function submitted(book: WorkTracker, itemId: number, entry: TraceEntry, view: WorldView): WorkTracker {
-  const known = book.open.get(itemId);
-  if (known !== undefined && known.status !== 'deadLettered') return book;
+function recordSubmitted(
+  tracker: WorkTracker,
+  itemId: number,
+  entry: TrackedEntry,
+  view: WorldView<WorkQueue>,
+): WorkTracker {
+  const known = tracker.open.get(itemId);
+  if (known !== undefined && known.status !== 'deadLettered') return tracker;
   // It is done and no longer tracked. A producer without an answer, or a doubled redrive, has sent it again.
-  if (known === undefined && ledgerOf(view, 'data')?.has(itemId)) return book;
+  if (known === undefined && getLedger(view, 'data')?.has(itemId)) return tracker;
   const item: TrackedItem = {
     itemId,
     status: 'submitted',
@@ -197,74 +219,78 @@ function submitted(book: WorkTracker, itemId: number, entry: TraceEntry, view: W
     starts: known?.starts ?? 0,
     failures: known?.failures ?? 0,
   };
-  const next = noted(book, known, item);
+  const next = withItem(tracker, known, item);
   if (known === undefined) next.acknowledged += 1;
   return next;
 }
 
-function started(book: WorkTracker, itemId: number, entry: TraceEntry): WorkTracker {
-  const item = book.open.get(itemId);
-  if (item === undefined) return book;
-  const changed = copyOfItem(item);
+function recordStarted(tracker: WorkTracker, itemId: number, entry: TrackedEntry): WorkTracker {
+  const item = tracker.open.get(itemId);
+  if (item === undefined) return tracker;
+  const changed = copyItem(item);
   if (item.status === 'submitted' || item.status === 'failed') changed.status = 'started';
   changed.firstStartMicros ??= entry.atMicros;
   changed.starts += 1;
-  return noted(book, item, changed);
+  return withItem(tracker, item, changed);
 }
 
-function failed(book: WorkTracker, itemId: number): WorkTracker {
-  const item = book.open.get(itemId);
-  if (item === undefined) return book;
-  const changed = copyOfItem(item);
+function recordFailed(tracker: WorkTracker, itemId: number): WorkTracker {
+  const item = tracker.open.get(itemId);
+  if (item === undefined) return tracker;
+  const changed = copyItem(item);
   if (item.status === 'started') changed.status = 'failed';
   changed.failures += 1;
-  return noted(book, item, changed);
+  return withItem(tracker, item, changed);
 }
 
 /** The end is final, except that a dead letter can go back to the queue. */
-function ended(book: WorkTracker, itemId: number, status: WorkStatus, entry: TraceEntry): WorkTracker {
-  const item = book.open.get(itemId);
-  if (item === undefined) return book;
-  if (item.status === 'completed') return book;
-  const changed = copyOfItem(item);
+function recordEnded(tracker: WorkTracker, itemId: number, status: WorkStatus, entry: TrackedEntry): WorkTracker {
+  const item = tracker.open.get(itemId);
+  if (item === undefined) return tracker;
+  if (item.status === 'completed') return tracker;
+  const changed = copyItem(item);
   changed.status = status;
   changed.endedMicros = entry.atMicros;
-  return noted(book, item, changed);
+  return withItem(tracker, item, changed);
 }
 
 /** Something disappeared. Finds the jobs among these that nobody has any more. */
-function findLost(book: WorkTracker, itemIds: readonly number[], entry: TraceEntry, view: WorldView): WorkTracker {
-  let after = book;
-  const isHeld = holders(view, itemIds.length);
+function findLost(
+  tracker: WorkTracker,
+  itemIds: readonly number[],
+  entry: LossCause,
+  view: WorldView<WorkQueue>,
+): WorkTracker {
+  let after = tracker;
+  const isHeld = createHeldCheck(view, itemIds.length);
   for (const itemId of itemIds) {
     const item = after.open.get(itemId);
     if (item === undefined || isHeld(itemId)) continue;
-    const next = copyOf(after);
+    const next = copyTracker(after);
     after = next;
     next.open = next.open.delete(itemId);
     if (item.status === 'completed') continue;
-    if (ledgerOf(view, 'disk')?.has(itemId)) {
+    if (getLedger(view, 'disk')?.has(itemId)) {
       // It took effect, but the result store crashed before it could report that.
       next.counts = count(next, item.status, 'completed');
     } else {
       // The queue deleted it because a worker gave up, so that worker lost it.
-      const by = entry.kind === 'itemDeleted' ? (entry.data.by as Address) : entry.address;
-      const because = reasonOf(itemId, entry);
+      const by = entry.kind === 'itemDeleted' ? entry.data.by : entry.address;
+      const because = describeLoss(itemId, entry);
       const loss: Loss = { itemId, atMicros: entry.atMicros, entryId: entry.id, because, by };
       next.counts = count(next, item.status, 'lost');
-      if (next.losses.length < LOSSES_KEPT) next.losses = [...next.losses, loss];
+      if (next.losses.length < MAX_LOSSES) next.losses = [...next.losses, loss];
       next.lostCount += 1;
-      next.recentLosses = [...next.recentLosses, loss].slice(-RECENT_LOSSES);
+      next.recentLosses = [...next.recentLosses, loss].slice(-MAX_RECENT_LOSSES);
     }
   }
   return after;
 }
 
 /** The results in memory (or on disk, if the store has crashed) for `data`; those on disk for `disk`. */
-function ledgerOf(view: WorldView, where: 'data' | 'disk'): ResultStoreData['ledger'] | undefined {
-  const store = view.process(RESULT_STORE);
-  const known = where === 'disk' ? store?.disk : (store?.data ?? store?.disk);
-  return (known as ResultStoreData | undefined)?.ledger;
+function getLedger(view: WorldView<WorkQueue>, where: 'data' | 'disk'): ResultStoreData['ledger'] | undefined {
+  const store = getProcess(view, RESULT_STORE);
+  return (where === 'disk' ? store?.disk : getDataOrDisk(store))?.ledger;
 }
 
 /**
@@ -273,19 +299,19 @@ function ledgerOf(view: WorldView, where: 'data' | 'disk'): ResultStoreData['led
  * result that the store is writing. If the broker is running, both its memory and its disk count, because after a crash it
  * continues from the disk.
  */
-export function isOnItsWay(itemId: number, view: WorldView): boolean {
-  return holders(view, 1)(itemId);
+export function isOnItsWay(itemId: number, view: WorldView<WorkQueue>): boolean {
+  return createHeldCheck(view, 1)(itemId);
 }
 
-/** For one job it looks until somebody has it; for more, it collects what all have only once. */
-function holders(view: WorldView, count: number): (itemId: number) => boolean {
-  const broker = view.process(BROKER);
-  const queues = [broker?.data, broker?.disk].filter((queue) => queue !== undefined) as BrokerDisk[];
+/** For one job the check stops at the first holder. For several, it collects all held jobs once. */
+function createHeldCheck(view: WorldView<WorkQueue>, count: number): (itemId: number) => boolean {
+  const broker = getProcess(view, BROKER);
+  const queues = [broker?.data, broker?.disk].filter((queue) => queue !== undefined);
   let elsewhere: Set<number> | undefined;
   return (itemId) => {
     if (queues.some((queue) => queue.byItem.has(itemId))) return true;
     // In the store's memory but not yet on its disk: the result is being written.
-    if (ledgerOf(view, 'data')?.has(itemId) && ledgerOf(view, 'disk')?.has(itemId) !== true) return true;
+    if (getLedger(view, 'data')?.has(itemId) && getLedger(view, 'disk')?.has(itemId) !== true) return true;
     if (count === 1) return isOutsideTheQueue(view, queues, (one) => one === itemId);
     if (elsewhere === undefined) {
       const found = new Set<number>();
@@ -299,46 +325,41 @@ function holders(view: WorldView, count: number): (itemId: number) => boolean {
   };
 }
 
-/** Goes through all jobs that somebody outside the queue has, until `isIt` accepts one. */
-function isOutsideTheQueue(view: WorldView, queues: readonly BrokerDisk[], isIt: (itemId: number) => boolean): boolean {
-  for (const queue of queues) for (const letter of queue.outgoing.values()) if (isIt(letter.item.id)) return true;
-  const deadLetters = view.process(DEAD_LETTER_QUEUE);
-  for (const letters of [deadLetters?.data, deadLetters?.disk] as (DeadLetterQueue | undefined)[])
-    for (const letter of letters?.letters ?? []) if (isIt(letter.item.id)) return true;
-  for (const { message } of view.inFlight()) if (itemsCarriedBy(message).some(isIt)) return true;
+/** Goes through all jobs that somebody outside the queue has, until `matches` accepts one. */
+function isOutsideTheQueue(
+  view: WorldView<WorkQueue>,
+  queues: readonly BrokerDisk[],
+  matches: (itemId: number) => boolean,
+): boolean {
+  for (const queue of queues) for (const letter of queue.outgoing.values()) if (matches(letter.item.id)) return true;
+  const deadLetters = getProcess(view, DEAD_LETTER_QUEUE);
+  for (const letters of [deadLetters?.data, deadLetters?.disk])
+    for (const letter of letters?.letters ?? []) if (matches(letter.item.id)) return true;
+  for (const { message } of view.inFlight()) if (getCarriedIds(message).some(matches)) return true;
   for (const address of view.addresses()) {
     const { kind, status, state, data } = view.process(address)!;
     if (status === 'crashed' || data === undefined) continue;
     if (kind === 'worker') {
-      const { holding, fetched } = data as ImageWorker;
-      for (const { item } of fetched) if (isIt(item.id)) return true;
-      if (holding !== undefined && state.startsWith('working') && isIt(holding.item.id)) return true;
+      const { holding, fetched } = data;
+      for (const { item } of fetched) if (matches(item.id)) return true;
+      if (holding !== undefined && state.startsWith('working') && matches(holding.item.id)) return true;
     } else if (kind === 'producer') {
-      for (const { item } of (data as ProducerData).pending) if (isIt(item.id)) return true;
+      for (const { item } of data.pending) if (matches(item.id)) return true;
     }
   }
   return false;
 }
 
-type Carrier = {
-  readonly kind: string;
-  readonly item?: { readonly id: number };
-  readonly letter?: { readonly item: { readonly id: number } };
-  readonly itemId?: number;
-  readonly others?: readonly { readonly item: { readonly id: number } }[];
-};
-
 /**
  * The jobs that a message carries (`submit`, `received`, `redrive`, `deadLetter`), or the job of the result that it carries
  * (`store`). None for messages that only mention a job.
  */
-function itemsCarriedBy(message: object): readonly number[] {
-  const { kind, item, letter, itemId, others = [] } = message as Carrier;
-  const first = item?.id ?? letter?.item.id ?? (kind === 'store' ? itemId : undefined);
-  return first === undefined ? [] : [first, ...others.map((one) => one.item.id)];
+function getCarriedIds(message: WorkQueueMessage): readonly number[] {
+  const first = message.kind === 'store' ? message.itemId : getCarriedItem(message)?.id;
+  return first === undefined ? [] : [first, ...getOtherDeliveries(message).map(({ item }) => item.id)];
 }
 
-const DROPPED: { readonly [reason: string]: string } = {
+const DROP_REASONS: { readonly [Reason in DropReason]?: string } = {
   recipientDown: 'the recipient was down',
   noSuchRecipient: 'the recipient had left',
   partitioned: 'the network was split',
@@ -347,23 +368,23 @@ const DROPPED: { readonly [reason: string]: string } = {
   byHand: 'someone removed it',
 };
 
-function reasonOf(itemId: number, entry: TraceEntry): string {
-  const { address, data } = entry;
+function describeLoss(itemId: number, entry: LossCause): string {
+  const { address } = entry;
   switch (entry.kind) {
     case 'crashed':
       return `${address} crashed with job ${itemId}, and nobody else knew about it`;
     case 'messageDropped': {
-      const why = DROPPED[String(data.reason)];
-      const what = (data.message as Carrier).kind === 'store' ? `the result of job ${itemId}` : `job ${itemId}`;
+      const why = DROP_REASONS[entry.data.reason];
+      const what = entry.data.message.kind === 'store' ? `the result of job ${itemId}` : `job ${itemId}`;
       return `the message with ${what} to ${address} was lost on the way${why === undefined ? '' : `: ${why}`}`;
     }
     case 'workFailed':
-      return `${address} failed at job ${itemId} (${String(data.reason)}) after deleting it from the queue`;
+      return `${address} failed at job ${itemId} (${entry.data.reason}) after deleting it from the queue`;
     case 'itemDeleted':
-      if (data.why === 'done') return `the result store ignored the only result of job ${itemId}`;
-      return data.why === 'beforeWork'
-        ? `the queue deleted job ${itemId} for ${String(data.by)}, which no longer has it`
-        : `${String(data.by)} deleted job ${itemId} after its last attempt, and no dead-letter queue is set up`;
+      if (entry.data.why === 'done') return `the result store ignored the only result of job ${itemId}`;
+      return entry.data.why === 'beforeWork'
+        ? `the queue deleted job ${itemId} for ${entry.data.by}, which no longer has it`
+        : `${entry.data.by} deleted job ${itemId} after its last attempt, and no dead-letter queue is set up`;
     case 'itemExpired':
       return `the queue threw job ${itemId} away, because it was older than the retention period`;
     case 'letterExpired':

@@ -1,4 +1,4 @@
-import type { Env } from '../../../../kernel/types.ts';
+import type { Params } from '../../parameters.ts';
 import { attemptsUsedUp, JITTER_DRAW, type RetryStrategy } from '../retryStrategy.ts';
 
 export type Jitter = 'none' | 'full' | 'equal' | 'decorrelated';
@@ -47,14 +47,13 @@ function exponentialMs({ baseMs, factor, capMs, maxDoublings }: Backoff, n: numb
   return Math.min(capMs, delay * (1 + n - steps));
 }
 
-function backoffOf(env: Pick<Env, 'parameters'>): Backoff {
-  const { parameters } = env;
+function getBackoff(parameters: Params): Backoff {
   return {
-    baseMs: parameters.backoffBaseMs as number,
-    factor: parameters.backoffFactor as number,
-    capMs: parameters.backoffCapMs as number,
-    jitter: parameters.jitter as Jitter,
-    maxDoublings: parameters.backoffMaxDoublings as number,
+    baseMs: parameters.backoffBaseMs,
+    factor: parameters.backoffFactor,
+    capMs: parameters.backoffCapMs,
+    jitter: parameters.jitter,
+    maxDoublings: parameters.backoffMaxDoublings,
   };
 }
 
@@ -68,7 +67,7 @@ export const ExponentialBackoff: RetryStrategy = {
     const { env } = failed;
     const random = env.random(JITTER_DRAW);
     if (attemptsUsedUp(failed)) return { do: 'giveUp' };
-    const delayMs = backoffDelayMs(backoffOf(env), failed.attempt, failed.previousDelayMs, () => random);
+    const delayMs = backoffDelayMs(getBackoff(env.parameters), failed.attempt, failed.previousDelayMs, () => random);
     return { do: 'release', delayMs };
   },
 };

@@ -1,0 +1,87 @@
+import { microsOfMs } from '../../../kernel/time.ts';
+import type { EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import type { PhotoStoreReply } from './messages.ts';
+import { type Call, NEW_PHOTO_STORE, type PhotoStoreData, type PhotoStoreSpec } from './photoStore.ts';
+import { getTimerId } from './timers.ts';
+
+type CallEvent = EventOf<PhotoStoreSpec, 'call'>;
+type Effect = EffectOf<PhotoStoreSpec>;
+type Result = ResultOf<PhotoStoreSpec>;
+
+export function boot(): Result {
+  return { data: NEW_PHOTO_STORE };
+}
+
+export function shutDown(): Result {
+  return { effects: [{ kind: 'leave' }] };
+}
+
+// ————— calls —————
+
+function createCall(store: PhotoStoreData, { from, message }: CallEvent): Call {
+  return { id: store.calls + 1, from, about: message.key, itemId: message.itemId };
+}
+
+function noteArrival({ itemId, from }: Call, serves: boolean): Effect {
+  return { kind: 'note', fact: { kind: 'callArrived', itemId, from, serves } };
+}
+
+export function startServing(store: PhotoStoreData, event: CallEvent): Result {
+  const call = createCall(store, event);
+  const afterMicros = microsOfMs(event.env.parameters.dependencyMs);
+  return {
+    data: { calls: call.id, serving: [...store.serving, call] },
+    effects: [noteArrival(call, true), { kind: 'startTimer', name: `serve:${call.id}`, afterMicros, work: true }],
+  };
+}
+
+/** A refusal takes time too. */
+export function startRefusing(store: PhotoStoreData, event: CallEvent): Result {
+  const call = createCall(store, event);
+  const afterMicros = microsOfMs(event.env.parameters.dependencyRefuseMs);
+  return {
+    data: { calls: call.id, refusing: [...store.refusing, call] },
+    effects: [noteArrival(call, false), { kind: 'startTimer', name: `refuse:${call.id}`, afterMicros }],
+  };
+}
+
+function reply(kind: PhotoStoreReply['kind'], { from, about, itemId }: Call): Effect {
+  return { kind: 'send', to: from, message: { kind, key: about, about, itemId } };
+}
+
+function refusalEffects(call: Call): readonly Effect[] {
+  return [
+    { kind: 'note', fact: { kind: 'callRefused', itemId: call.itemId, from: call.from } },
+    reply('callRefused', call),
+  ];
+}
+
+export function completeCall(store: PhotoStoreData, { name }: EventOf<PhotoStoreSpec, 'timer.serve'>): Result {
+  const callId = getTimerId(name);
+  const call = store.serving.find(({ id }) => id === callId);
+  if (call === undefined) return {};
+  return { data: { serving: store.serving.filter((other) => other !== call) }, effects: [reply('callDone', call)] };
+}
+
+export function refuseCall(store: PhotoStoreData, { name }: EventOf<PhotoStoreSpec, 'timer.refuse'>): Result {
+  const callId = getTimerId(name);
+  const call = store.refusing.find(({ id }) => id === callId);
+  if (call === undefined) return {};
+  return {
+    data: { refusing: store.refusing.filter((other) => other !== call), refused: store.refused + 1 },
+    effects: refusalEffects(call),
+  };
+}
+
+// ————— outages —————
+
+/** Calls in progress fail at once. */
+export function beginOutage({ serving, refused }: PhotoStoreData): Result {
+  const effects: Effect[] = [{ kind: 'note', fact: { kind: 'outageBegan' } }];
+  for (const call of serving) effects.push({ kind: 'cancelTimer', name: `serve:${call.id}` }, ...refusalEffects(call));
+  return { data: { serving: [], refused: refused + serving.length }, effects };
+}
+
+export function endOutage(): Result {
+  return { effects: [{ kind: 'note', fact: { kind: 'outageEnded' } }] };
+}

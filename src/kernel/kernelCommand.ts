@@ -7,10 +7,10 @@ type SetCommand<P extends Parameters> = {
 type Link = { from: string; to: string; bothWays?: boolean };
 
 /** Either the id of a `messageSent` entry, or a filter for the next message. */
-type MessageSelector = { message?: number; kind?: string; from?: string; to?: string };
+type MessageSelector<Kind> = { message?: number; kind?: Kind; from?: string; to?: string };
 
 /** The commands of every world. Targets and link ends are addresses or roles. `scenarios/commands.ts` validates the fields. */
-export type KernelCommand<P extends Parameters = Parameters> =
+export type KernelCommand<P extends Parameters = Parameters, MessageKind extends string = string> =
   | SetCommand<P>
   | Readonly<
       | { do: 'crash'; target: string }
@@ -25,8 +25,8 @@ export type KernelCommand<P extends Parameters = Parameters> =
       | ({ do: 'cut' } & Link)
       | ({ do: 'slowLink'; byMs: number } & Link)
       | ({ do: 'mend' } & Link)
-      | ({ do: 'drop' } & MessageSelector)
-      | ({ do: 'delay'; byMs: number } & MessageSelector)
+      | ({ do: 'drop' } & MessageSelector<MessageKind>)
+      | ({ do: 'delay'; byMs: number } & MessageSelector<MessageKind>)
     >;
 
 const KERNEL_VERBS: ReadonlySet<string> = new Set<KernelCommand['do']>([

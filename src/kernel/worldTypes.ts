@@ -34,7 +34,7 @@ type EntryUnion<Data> = { [Kind in keyof Data]: EntryOfKind<Kind, Data[Kind]> }[
 type ProcessUnion<P extends WorldTypes['processes']> = {
   [Kind in keyof P]: ProcessOfKind<Kind, P[Kind]['data'], P[Kind]['disk']>;
 }[keyof P];
-type AllCommands<D extends WorldDefinition> = D['commands'] | KernelCommand<D['params']>;
+type AllCommands<D extends WorldDefinition> = D['commands'] | KernelCommand<D['params'], D['messages']['kind']>;
 
 /** Derives a world's types from its parameters, unions and processes. */
 export type DefineWorld<D extends WorldDefinition> = {

@@ -1,18 +1,19 @@
-import { parseAddress } from '../../kernel/addresses.ts';
-import type { WorldView } from '../../kernel/types.ts';
+import { getProcesses } from '../../kernel/processLookup.ts';
 import type { StageAction } from '../../scenarios/types.ts';
 import { distributionKernelWorld } from './kernelWorld.ts';
-import { distributionParameters } from './parameters.ts';
+import { getParameter } from './parameters.ts';
+import { getWorkerNumber } from './protocol/index.ts';
+import type { Distribution, View } from './types.ts';
 
-const workers = distributionParameters.find(({ name }) => name === 'workers')!;
-const workersMost = workers.kind === 'number' ? workers.max : 0;
+const workers = getParameter('workers');
+const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 
-/** The worker with the most jobs: what is done to it is seen at once. By name, so that beside another run the same one is hit. */
-const busiest = (view: WorldView): string | undefined =>
+/** A fault of this worker shows at once. It returns an address, not a role, so that both sides of a comparison hit the same one. */
+const getBusiestWorker = (view: View): string | undefined =>
   distributionKernelWorld.resolveRole('longest-queue', view, () => 0);
 
-/** What one can do on the stage of shared work. */
-export const distributionActions: readonly StageAction[] = [
+/** The buttons and sliders on the stage. */
+export const distributionActions: readonly StageAction<Distribution>[] = [
   {
     id: 'slow-worker',
     kind: 'press',
@@ -22,7 +23,7 @@ export const distributionActions: readonly StageAction[] = [
     sentence: 'The worker with the longest queue needs four times as long from now on.',
     isMain: true,
     command(view) {
-      const target = busiest(view);
+      const target = getBusiestWorker(view);
       return target === undefined || view.process(target)!.slowFactor > 1
         ? undefined
         : { do: 'slow', target, factor: 4 };
@@ -37,7 +38,7 @@ export const distributionActions: readonly StageAction[] = [
     sentence: 'The worker with the longest queue crashes. Its jobs are gone.',
     key: 'K',
     command(view) {
-      const target = busiest(view);
+      const target = getBusiestWorker(view);
       return target === undefined ? undefined : { do: 'crash', target };
     },
   },
@@ -49,11 +50,9 @@ export const distributionActions: readonly StageAction[] = [
     icon: 'fail',
     sentence: 'A worker fails every job from now on.',
     command(view) {
-      const broken = view.parameters.brokenWorkers as readonly number[];
-      const next = view
-        .addresses()
-        .filter((address) => view.process(address)!.kind === 'worker')
-        .map((address) => parseAddress(address).number!)
+      const broken = view.parameters.brokenWorkers;
+      const next = getProcesses(view, 'worker')
+        .map(({ address }) => getWorkerNumber(address))
         .find((number) => number > 1 && !broken.includes(number));
       return next === undefined
         ? undefined
@@ -93,8 +92,8 @@ export const distributionActions: readonly StageAction[] = [
     icon: 'add',
     sentence: 'One more worker joins.',
     command({ parameters }) {
-      const value = (parameters.workers as number) + 1;
-      return value > workersMost ? undefined : { do: 'set', parameter: 'workers', value };
+      const value = parameters.workers + 1;
+      return value > MAX_WORKERS ? undefined : { do: 'set', parameter: 'workers', value };
     },
   },
 ];

@@ -1,33 +1,29 @@
 import { parseAddress } from '../../kernel/addresses.ts';
 import { areConnected } from '../../kernel/network.ts';
-import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
-import { type Line, line } from '../../telling/commentator.ts';
+import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
+import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
 import { capital, jobs, span, them } from '../../telling/wording.ts';
-import {
-  CLIENTS,
-  type ClientsData,
-  DISPATCHER,
-  type DispatcherData,
-  getCopyId,
-  type WorkerData,
-} from './protocol/index.ts';
+import { CLIENTS, DISPATCHER, getCopyId } from './protocol/index.ts';
+import type { AnyEntry, Distribution, Entry, JobEntry } from './types.ts';
 
-const itemOf = ({ data }: TraceEntry): number => data.itemId as number;
-const itemsOf = (entries: readonly TraceEntry[]): number[] => [...new Set(entries.map(itemOf))];
+const line = createLineBuilder<Distribution>();
 
-const workersNow = ({ view }: LiveStory): readonly Address[] =>
-  view.addresses().filter((address) => view.process(address)!.kind === 'worker');
-const dispatcherNow = ({ view }: LiveStory): Partial<DispatcherData> =>
-  (view.process(DISPATCHER)?.data ?? {}) as Partial<DispatcherData>;
+const itemOf = ({ data }: JobEntry): number => data.itemId;
+const itemsOf = (entries: readonly JobEntry[]): number[] => [...new Set(entries.map(itemOf))];
+
+const workersNow = ({ view }: LiveStory<Distribution>): readonly Address[] =>
+  getProcesses(view, 'worker').map(({ address }) => address);
+const dispatcherNow = ({ view }: LiveStory<Distribution>) => getProcess(view, DISPATCHER)?.data;
 
 /** The jobs in the queue of a worker; a crashed one has none any more. */
-const waitingFor = (worker: Address, { view }: LiveStory): number =>
-  (view.process(worker)?.data as WorkerData | undefined)?.queue.size ?? 0;
+const waitingFor = (worker: Address, { view }: LiveStory<Distribution>): number =>
+  getProcess(view, 'worker', worker)?.data?.queue.size ?? 0;
 
 /** The worker with the longest queue, and how long it is. */
-function longestQueue(story: LiveStory): { readonly worker: Address; readonly count: number } {
+function longestQueue(story: LiveStory<Distribution>): { readonly worker: Address; readonly count: number } {
   let longest = { worker: '', count: 0 };
   for (const worker of workersNow(story)) {
     const count = waitingFor(worker, story);
@@ -37,49 +33,49 @@ function longestQueue(story: LiveStory): { readonly worker: Address; readonly co
 }
 
 /** Jobs that the dispatcher holds back. */
-const outside = (story: LiveStory): number => dispatcherNow(story).outside?.size ?? 0;
+const outside = (story: LiveStory<Distribution>): number => dispatcherNow(story)?.outside.size ?? 0;
 
-const isVideo = (itemId: number, story: Story): boolean =>
+const isVideo = (itemId: number, story: Story<Distribution>): boolean =>
   story.last('itemCreated', (one) => itemOf(one) === itemId)?.data.isVideo === true;
 
 /** In how many queues a job stands: each attempt of its client is a copy of its own. */
-const queuesWith = (itemId: number, story: LiveStory): number =>
+const queuesWith = (itemId: number, story: LiveStory<Distribution>): number =>
   workersNow(story).filter((worker) => {
-    const { queue } = (story.view.process(worker)?.data ?? {}) as Partial<WorkerData>;
+    const queue = getProcess(story.view, 'worker', worker)?.data?.queue;
     return queue !== undefined && [...queue].some(({ id }) => id === itemId);
   }).length;
 
 /** Uploads a second, and how many of them are new jobs. */
-function calls(story: Story): { readonly all: number; readonly fresh: number } {
+function calls(story: Story<Distribution>): { readonly all: number; readonly fresh: number } {
   const seconds = 2;
-  const isRecent = (one: TraceEntry) => msOf(one) > story.nowMs - seconds * 1_000;
+  const isRecent = (one: AnyEntry) => msOf(one) > story.nowMs - seconds * 1_000;
   const fresh = story.all('itemCreated', isRecent).length;
   const all = fresh + story.all('jobRetried', isRecent).length;
   return { all: Math.round(all / seconds), fresh: Math.round(fresh / seconds) };
 }
 
 /** The workers that their health checks have taken out. */
-const outNow = (story: LiveStory): readonly Address[] =>
-  workersNow(story).filter((worker) => dispatcherNow(story).health?.get(parseAddress(worker).number!)?.isOut === true);
+const outNow = (story: LiveStory<Distribution>): readonly Address[] =>
+  workersNow(story).filter((worker) => dispatcherNow(story)?.health.get(parseAddress(worker).number!)?.isOut === true);
 
 /** How many photos the workers can do each second. */
-const possible = ({ parameters }: Story): number =>
-  Math.round(((parameters.workers as number) * 1_000) / (parameters.processingMs as number));
+const possible = ({ parameters }: Story<Distribution>): number =>
+  Math.round((parameters.workers * 1_000) / parameters.processingMs);
 
-const clientOf = (itemId: number, { view }: LiveStory) =>
-  (view.process(CLIENTS)?.data as ClientsData | undefined)?.waiting.get(itemId);
+const clientOf = (itemId: number, { view }: LiveStory<Distribution>) =>
+  getProcess(view, CLIENTS)?.data?.waiting.get(itemId);
 
 /** Whether the client had left this attempt before: it has asked again, or has given up. */
-const hungUp = (entry: TraceEntry, story: Story): TraceEntry | undefined =>
+const hungUp = (entry: Entry<'workFinished'>, story: Story<Distribution>): AnyEntry | undefined =>
   story.last(['clientGaveUp', 'retryPlanned'], (one) => {
     const isLater = one.kind === 'clientGaveUp' || getCopyId(one.data) >= getCopyId(entry.data);
     return itemOf(one) === itemOf(entry) && isLater && msOf(one) < msOf(entry);
   });
 
-const waits = new WeakMap<TraceEntry, number>();
+const waits = new WeakMap<AnyEntry, number>();
 
 /** How long a job had waited when a worker started on it. Found once for each. */
-function waitedMs(entry: TraceEntry, story: Story): number {
+function waitedMs(entry: Entry<'workStarted'>, story: Story<Distribution>): number {
   const known = waits.get(entry);
   if (known !== undefined) return known;
   const created = story.last('itemCreated', (one) => itemOf(one) === itemOf(entry));
@@ -88,12 +84,12 @@ function waitedMs(entry: TraceEntry, story: Story): number {
   return ms;
 }
 
-const longestWait = (entries: readonly TraceEntry[], story: Story): TraceEntry =>
+const longestWait = (entries: readonly Entry<'workStarted'>[], story: Story<Distribution>): Entry<'workStarted'> =>
   entries.reduce((one, other) => (waitedMs(other, story) > waitedMs(one, story) ? other : one));
 
 /** What may be said of shared work. */
 export const lines: readonly Line[] = [
-  ...faultLines<WorldTypes, { readonly stops: 'dispatching' | 'itsJobs' | 'nothing' }>({
+  ...faultLines<Distribution, { readonly stops: 'dispatching' | 'itsJobs' | 'nothing' }>({
     crash: {
       claim(address, story) {
         if (address === DISPATCHER) return { stops: 'dispatching' };
@@ -120,7 +116,7 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: (_, story) => (story.all('jobDispatched').length === 1 ? 3 : 0),
     claim: ([entry], story) =>
-      story.all('jobDispatched').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to as Address },
+      story.all('jobDispatched').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to },
     say: ({ job, to }, name) => `Job ${job} arrives. The dispatcher sends it to ${name(to)}.`,
   }),
   // The queue in front of one worker: said when it doubles.
@@ -158,11 +154,11 @@ export const lines: readonly Line[] = [
   line({
     id: 'stolen',
     hears: ['jobStolen'],
-    key: ({ address, data }) => `${address} ${String(data.from)}`,
+    key: ({ address, data }) => `${address} ${data.from}`,
     most: 2,
     gatherMs: 100,
     weight: () => 4,
-    claim: (entries) => ({ by: entries[0]!.address, from: entries[0]!.data.from as Address, ids: itemsOf(entries) }),
+    claim: (entries) => ({ by: entries[0]!.address, from: entries[0]!.data.from, ids: itemsOf(entries) }),
     say: ({ by, from, ids }, name) =>
       `${capital(name(by))} has nothing to do. It takes ${jobs(ids)} from ${name(from)}.`,
   }),
@@ -195,7 +191,7 @@ export const lines: readonly Line[] = [
     claim([entry], story, told) {
       const count = story.all('jobRefused').length;
       if (told > 0) return count < 8 ? undefined : { count };
-      return { count, open: entry!.data.open as number, job: itemOf(entry!) };
+      return { count, open: entry!.data.open, job: itemOf(entry!) };
     },
     say: ({ count, open, job }) =>
       job === undefined
@@ -212,7 +208,7 @@ export const lines: readonly Line[] = [
     claim([entry], story, told) {
       const count = outside(story);
       if (count === 0) return undefined;
-      return told === 0 && count === 1 ? { count, open: entry!.data.open as number, job: itemOf(entry!) } : { count };
+      return told === 0 && count === 1 ? { count, open: entry!.data.open, job: itemOf(entry!) } : { count };
     },
     say: ({ count, open, job }) =>
       job === undefined
@@ -254,7 +250,7 @@ export const lines: readonly Line[] = [
     weight: () => 4,
     claim: ([entry]) => ({
       job: itemOf(entry!),
-      pauseMs: (entry!.data.afterMicros as number) / 1_000,
+      pauseMs: entry!.data.afterMicros / 1_000,
       hasNoAnswer: entry!.data.after === 'clientGaveUp',
     }),
     say: ({ job, pauseMs, hasNoAnswer }) =>
@@ -264,7 +260,7 @@ export const lines: readonly Line[] = [
     id: 'copies',
     hears: ['jobDispatched'],
     most: 1,
-    weight: ({ data }) => (((data.attempt as number | undefined) ?? 1) >= 3 ? 4 : 0),
+    weight: ({ data }) => ((data.attempt ?? 1) >= 3 ? 4 : 0),
     claim(entries, story) {
       const job = itemOf(entries.at(-1)!);
       const queues = queuesWith(job, story);
@@ -315,9 +311,9 @@ export const lines: readonly Line[] = [
     most: 2,
     weight: () => 5,
     claim: ([entry], story) => ({
-      worker: entry!.data.worker as Address,
-      isAgain: entry!.data.isAgain === true,
-      failures: story.parameters.breakerFailures as number,
+      worker: entry!.data.worker,
+      isAgain: entry!.data.isAgain,
+      failures: story.parameters.breakerFailures,
     }),
     say: ({ worker, isAgain, failures }, name) =>
       isAgain
@@ -328,7 +324,7 @@ export const lines: readonly Line[] = [
     id: 'breakerClosed',
     hears: ['breakerClosed'],
     weight: () => 5,
-    claim: ([entry]) => ({ worker: entry!.data.worker as Address }),
+    claim: ([entry]) => ({ worker: entry!.data.worker }),
     say: ({ worker }, name) => `The test succeeds. ${capital(name(worker))} gets jobs again.`,
   }),
   line({
@@ -338,13 +334,13 @@ export const lines: readonly Line[] = [
     weight: (_, story) => (outNow(story).length === workersNow(story).length ? 6 : 5),
     claim(entries, story) {
       const out = outNow(story);
-      const worker = entries.at(-1)!.data.worker as Address;
+      const worker = entries.at(-1)!.data.worker;
       if (!out.includes(worker)) return undefined;
       const isHealthy = (one: Address): boolean =>
         story.body(one) === 'up' && areConnected(story.view.rules(), DISPATCHER, one);
       const isBusy = isHealthy(worker) && waitingFor(worker, story) > 0;
       const isEverybody = out.length === workersNow(story).length && out.every(isHealthy);
-      const checks = story.parameters.unhealthyAfter as number;
+      const checks = story.parameters.unhealthyAfter;
       return { worker, isBusy, checks, ...(isEverybody && { all: out.length }) };
     },
     say({ worker, isBusy, checks, all }, name) {
@@ -364,9 +360,7 @@ export const lines: readonly Line[] = [
     weight: () => 4,
     claim(entries, story) {
       const out = outNow(story);
-      const workers = [...new Set(entries.map(({ data }) => data.worker as Address))].filter(
-        (one) => !out.includes(one),
-      );
+      const workers = [...new Set(entries.map(({ data }) => data.worker))].filter((one) => !out.includes(one));
       return workers.length === 0 ? undefined : { workers };
     },
     say: ({ workers }, name) => capital(`${them(workers, name)} ${workers.length === 1 ? 'gets' : 'get'} jobs again.`),
@@ -377,7 +371,7 @@ export const lines: readonly Line[] = [
     most: 3,
     weight: () => 5,
     claim(entries) {
-      const more = (entries.at(-1)!.data.to as number) - (entries[0]!.data.from as number);
+      const more = entries.at(-1)!.data.to - entries[0]!.data.from;
       return more === 0 ? undefined : { more };
     },
     say: ({ more }) =>
@@ -402,5 +396,5 @@ export const lines: readonly Line[] = [
   }),
 ];
 
-const crashOf = (address: Address, story: Story): number =>
+const crashOf = (address: Address, story: Story<Distribution>): number =>
   story.last('crashed', (one) => one.address === address)?.id ?? 0;

@@ -1,10 +1,11 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { Distribution } from './types.ts';
 
 /** Without health checks nobody stops waiting for a worker. Then a fault lasts as if there were some. */
 const USUAL_PATIENCE_MS = 3_000;
 
 /** What could have saved a run of shared work. */
-export const hindsight: Hindsight = {
+export const hindsight: Hindsight<Distribution> = {
   choices: [
     { setting: 'dispatchPolicy', values: ['leastBusy', 'sharedQueue', 'workStealing', 'twoChoices'] },
     { setting: 'workers', times: [1.25, 2] },
@@ -24,6 +25,5 @@ export const hindsight: Hindsight = {
   // A client who only gives up later is not saved.
   breakCounts: { noJobLost: 'lost' },
   exposed: ['dispatcher', 'worker'],
-  waitMs: ({ healthCheckMs, unhealthyAfter }) =>
-    (healthCheckMs as number) * (unhealthyAfter as number) || USUAL_PATIENCE_MS,
+  waitMs: ({ healthCheckMs, unhealthyAfter }) => healthCheckMs * unhealthyAfter || USUAL_PATIENCE_MS,
 };

@@ -1,26 +1,18 @@
-import { parseAddress } from '../../kernel/addresses.ts';
+import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
 import { microsOfMs } from '../../kernel/time.ts';
-import type {
-  Address,
-  Command,
-  CommandOutcome,
-  KernelWorld,
-  LinkConditions,
-  Parameters,
-  ProcessView,
-  WorldView,
-} from '../../kernel/types.ts';
+import type { Address, CommandOf, CommandOutcome, KernelWorld, LinkConditions, ProcessOf } from '../../kernel/types.ts';
 import { membersUnder } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
-import { distributionParameters } from './parameters.ts';
-import { CLIENTS, DISPATCHER, type WorkerData } from './protocol/index.ts';
+import { distributionParameters, type Params } from './parameters.ts';
+import { CLIENTS, DISPATCHER, getWorkerNumber } from './protocol/index.ts';
+import type { Distribution, View } from './types.ts';
 
 const HOLDER_OF = 'holder-of:';
 
 const hearers = new Map(distributionParameters.map((parameter) => [parameter.name, parameter.hearers ?? []]));
 
 /** What the kernel needs to know of shared work. */
-export const distributionKernelWorld: KernelWorld = {
+export const distributionKernelWorld: KernelWorld<Distribution> = {
   id: 'distribution',
   cast: membersUnder(cast),
   link,
@@ -30,41 +22,36 @@ export const distributionKernelWorld: KernelWorld = {
   perform,
 };
 
-function link(from: Address, to: Address, parameters: Parameters): LinkConditions {
+function link(from: Address, to: Address, parameters: Params): LinkConditions {
   const ms = from === CLIENTS || to === CLIENTS ? parameters.submitLinkMs : parameters.linkMs;
   return {
-    latency: { kind: 'constant', micros: microsOfMs(ms as number) },
+    latency: { kind: 'constant', micros: microsOfMs(ms) },
     lossProbability: 0,
     duplicationProbability: 0,
   };
 }
 
-const jobsOf = (process: ProcessView): number => {
-  const { queue, working } = (process.data ?? {}) as Partial<WorkerData>;
-  return (queue?.size ?? 0) + (working === undefined ? 0 : 1);
-};
+type Worker = ProcessOf<Distribution, 'worker'>;
+
+const countJobs = ({ data }: Worker): number => (data?.queue.size ?? 0) + (data?.working === undefined ? 0 : 1);
+
+const hasJob = ({ data }: Worker, jobId: number): boolean =>
+  data !== undefined && (data.working?.id === jobId || [...data.queue].some(({ id }) => id === jobId));
 
 /** The address that a role means now. Among equals, the first. */
-function resolveRole(role: string, view: WorldView, random: () => number): Address | undefined {
-  const workers = view
-    .addresses()
-    .map((address) => view.process(address)!)
-    .filter(({ kind, status }) => kind === 'worker' && status !== 'crashed');
+function resolveRole(role: string, view: View, random: () => number): Address | undefined {
+  const workers = getProcesses(view, 'worker').filter(({ status }) => status !== 'crashed');
   if (role.startsWith(HOLDER_OF)) {
     const itemId = Number(role.slice(HOLDER_OF.length));
-    const has = ({ data }: ProcessView) => {
-      const { queue, working } = (data ?? {}) as Partial<WorkerData>;
-      return working?.id === itemId || [...(queue ?? [])].some(({ id }) => id === itemId);
-    };
-    return workers.find(has)?.address;
+    return workers.find((worker) => hasJob(worker, itemId))?.address;
   }
   switch (role) {
     case 'busy-worker':
-      return workers.find((process) => jobsOf(process) > 0)?.address;
+      return workers.find((process) => countJobs(process) > 0)?.address;
     case 'idle-worker':
-      return workers.find((process) => jobsOf(process) === 0)?.address;
+      return workers.find((process) => countJobs(process) === 0)?.address;
     case 'longest-queue':
-      return workers.toSorted((a, b) => jobsOf(b) - jobsOf(a))[0]?.address;
+      return workers.toSorted((a, b) => countJobs(b) - countJobs(a))[0]?.address;
     case 'any-worker':
       return workers[Math.floor(random() * workers.length)]?.address;
     default:
@@ -72,17 +59,16 @@ function resolveRole(role: string, view: WorldView, random: () => number): Addre
   }
 }
 
-function perform(command: Command, view: WorldView): CommandOutcome {
+function perform(command: CommandOf<Distribution>, view: View): CommandOutcome {
   switch (command.do) {
     case 'submit':
       return { deliver: [{ to: CLIENTS, command }] };
     case 'assign': {
       if (view.parameters.dispatchPolicy !== 'byHand')
         return { missed: 'the dispatcher picks the workers itself: its policy is not "By hand"' };
-      const target = view.process(command.target as Address);
-      if (target?.kind !== 'worker') return { missed: `${String(command.target)} is no worker` };
-      if (parseAddress(target.address).number! > (view.parameters.workers as number))
-        return { missed: `${target.address} is leaving` };
+      const target = getProcess(view, 'worker', command.target);
+      if (target === undefined) return { missed: `${command.target} is no worker` };
+      if (getWorkerNumber(target.address) > view.parameters.workers) return { missed: `${target.address} is leaving` };
       return { deliver: [{ to: DISPATCHER, command }] };
     }
     default:

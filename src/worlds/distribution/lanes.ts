@@ -1,10 +1,10 @@
 import { ANSWER, JOB, shortName, workOn } from '../../jobs/lanes.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
-import type { WorkerData } from './protocol/index.ts';
+import type { Distribution } from './types.ts';
 
-/** What stands on the lanes, where all messages are drawn. */
-export const lanes: LaneDescription = {
+/** The lanes of the Messages view. */
+export const lanes: LaneDescription<Distribution> = {
   shortName,
-  standing: ({ kind, data }) => (kind === 'worker' ? workOn((data as WorkerData).working?.id) : undefined),
+  standing: ({ kind, data }) => (kind === 'worker' ? workOn(data?.working?.id) : undefined),
   legend: [JOB, ANSWER],
 };

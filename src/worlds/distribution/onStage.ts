@@ -9,8 +9,10 @@ import { MAY_BREAK } from './mayBreak.ts';
 import { distributionMeasure } from './measures/index.ts';
 import { distributionParameters } from './parameters.ts';
 import { getUnassignedJobs } from './protocol/index.ts';
+import type { DistributionCommand } from './protocol/messages.ts';
+import type { Distribution } from './types.ts';
 
-const commands: readonly CommandDescription[] = [
+const commands: readonly (CommandDescription & Pick<DistributionCommand, 'do'>)[] = [
   {
     do: 'submit',
     label: 'Upload a photo',
@@ -28,7 +30,7 @@ const commands: readonly CommandDescription[] = [
 ];
 
 /** What runs and is drawn: the page has it before the library, which brings what is promised and told (`index.ts`). */
-export const onStage: WorldOnStage = {
+export const onStage: WorldOnStage<Distribution> = {
   id: 'distribution',
   title: 'Sharing the work',
   teaches: 'Load balancing, work stealing, backpressure, and what a dispatcher can’t see.',

@@ -1,33 +1,38 @@
+import { getProcess } from '../../kernel/processLookup.ts';
 import { msOfMicros } from '../../kernel/time.ts';
-import type { Address, Json, Message, Micros, Parameters, TraceEntry } from '../../kernel/types.ts';
+import type { Address, Micros, ParamOverrides } from '../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
 import { hindrance, isOut } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
 import { capital, jobs, moment, span, them } from '../../telling/wording.ts';
-import { type ClientsData, DISPATCHER, getPolicy, type ResultsData } from './protocol/index.ts';
+import { CLIENTS, DISPATCHER, getPolicy, type PolicyId, RESULTS } from './protocol/index.ts';
 import { ADMIT, CHOOSE_WORKER } from './protocol/rules.ts';
-import { type Has, standing } from './standing.ts';
+import type { AnyEntry, Distribution, Entry, JobEntry, Kind } from './types.ts';
+import { getWorkerLoads, type WorkerLoad } from './workerLoads.ts';
+
+type Run = Chronicle<Distribution>;
+type Dispatched = Entry<'jobDispatched'>;
+type Dropped = Entry<'messageDropped'>;
 
 /** A wait that is worth a question, and a gain that is worth a remedy. */
 const LONG_MS = 1_000;
 
-const itemOf = ({ data }: TraceEntry): number => data.itemId as number;
-const about = (itemId: number) => (entry: TraceEntry) => itemOf(entry) === itemId;
-const before = (one: TraceEntry) => (entry: TraceEntry) => entry.id < one.id;
-const until = (atMicros: Micros) => (entry: TraceEntry) => entry.atMicros <= atMicros;
+const itemOf = ({ data }: JobEntry): number => data.itemId;
+const about = (itemId: number) => (entry: JobEntry) => itemOf(entry) === itemId;
+const before = (one: AnyEntry) => (entry: AnyEntry) => entry.id < one.id;
+const until = (atMicros: Micros) => (entry: AnyEntry) => entry.atMicros <= atMicros;
 const unfinished = (count: number): string => `${count || 'no'} unfinished job${count > 1 ? 's' : ''}`;
-const nowMs = (run: Chronicle): number => Math.min(msOfMicros(run.untilMicros), run.run.scenario.untilMs);
-const policyIn = (run: Chronicle): string => run.story.parameters.dispatchPolicy as string;
+const nowMs = (run: Run): number => Math.min(msOfMicros(run.untilMicros), run.run.scenario.untilMs);
+const policyIn = (run: Run): PolicyId => run.story.parameters.dispatchPolicy;
 /** Whether a rule of the run's own decides this. */
-const isRuled = ({ story }: Chronicle, { name }: { readonly name: string }): boolean =>
-  story.scenario.rule?.name === name;
-const isVideo = (entry: TraceEntry, run: Chronicle): boolean =>
+const isRuled = ({ story }: Run, { name }: { readonly name: string }): boolean => story.scenario.rule?.name === name;
+const isVideo = (entry: JobEntry, run: Run): boolean =>
   run.first('itemCreated', about(itemOf(entry)))?.data.isVideo === true;
 
 /** How long each job waited until a worker started on it, or had waited by then. */
-function waits(run: Chronicle, atMs: number): ReadonlyMap<number, number> {
-  const ends = ['workStarted', 'jobRefused', 'jobLost'].flatMap((kind) => run.all(kind));
+function waits(run: Run, atMs: number): ReadonlyMap<number, number> {
+  const ends = [...run.all('workStarted'), ...run.all('jobRefused'), ...run.all('jobLost')];
   // Of several attempts the one that was started first counts.
   const endMs = new Map(ends.toReversed().map((one) => [itemOf(one), msOf(one)]));
   const created = run.all('itemCreated', (one) => msOf(one) <= atMs);
@@ -35,25 +40,24 @@ function waits(run: Chronicle, atMs: number): ReadonlyMap<number, number> {
 }
 
 /** The number that stands above the stage. */
-const longestWaitMs = (run: Chronicle, atMs: number): number => Math.max(0, ...waits(run, atMs).values());
+const longestWaitMs = (run: Run, atMs: number): number => Math.max(0, ...waits(run, atMs).values());
 
 /** How many jobs arrive each second and how many the workers could do, by the settings. */
-function load(run: Chronicle): { readonly arriving: number; readonly possible: number; readonly needed: number } {
+function load(run: Run): { readonly arriving: number; readonly possible: number; readonly needed: number } {
   const { parameters } = run.story;
-  const number = (name: string) => parameters[name] as number;
-  const every = number('bigJobEvery');
-  const size = every > 0 ? (every - 1 + number('bigJobFactor')) / every : 1;
-  const arriving = number('arrivalRatePerSecond');
-  const secondsEach = (number('processingMs') * size) / 1_000;
-  return { arriving, possible: number('workers') / secondsEach, needed: Math.ceil(arriving * secondsEach) };
+  const every = parameters.bigJobEvery;
+  const size = every > 0 ? (every - 1 + parameters.bigJobFactor) / every : 1;
+  const arriving = parameters.arrivalRatePerSecond;
+  const secondsEach = (parameters.processingMs * size) / 1_000;
+  return { arriving, possible: parameters.workers / secondsEach, needed: Math.ceil(arriving * secondsEach) };
 }
 
 const rounded = (rate: number): number => Math.round(rate * 10) / 10;
 
 /** Retries that are more than the workers can do. */
-function storm(run: Chronicle): Because | undefined {
+function storm(run: Run): Because | undefined {
   const seconds = 4;
-  const isRecent = (one: TraceEntry) => msOf(one) > nowMs(run) - seconds * 1_000;
+  const isRecent = (one: AnyEntry) => msOf(one) > nowMs(run) - seconds * 1_000;
   const again = run.all('jobRetried', isRecent);
   const calls = rounded((again.length + run.all('itemCreated', isRecent).length) / seconds);
   const possible = rounded(load(run).possible);
@@ -63,35 +67,38 @@ function storm(run: Chronicle): Because | undefined {
   );
 }
 
-function overload(run: Chronicle): Because | undefined {
+function overload(run: Run): Because | undefined {
   const { arriving, possible } = load(run);
   const stormy = storm(run);
   if (stormy !== undefined) return stormy;
   if (rounded(arriving) <= rounded(possible)) return undefined;
-  const most = run.story.parameters.itemCount as number;
+  const most = run.story.parameters.itemCount;
   const isOver = most > 0 && run.all('itemCreated').length >= most;
   const came = `${rounded(arriving)} jobs ${isOver ? 'arrived' : 'arrive'} each second`;
   return because(`${came}, but the workers can do only ${rounded(possible)}.`);
 }
 
-type Helps = (other: Chronicle, words: string) => string | undefined;
+type Helps = (other: Run, words: string) => string | undefined;
 
-const policyIf = (id: string, helps: Helps): Remedy => {
+const policyIf = (id: PolicyId, helps: Helps): Remedy<Distribution> => {
   const { label } = getPolicy(id);
   return { set: { dispatchPolicy: id }, label, proves: (other) => helps(other, `With ${label.toLowerCase()}`) };
 };
 
+const BETTER_POLICIES: readonly PolicyId[] = ['leastBusy', 'sharedQueue', 'workStealing'];
+
 /** Other policies; and more workers where there are too few, because no policy does more than they can. */
-function remedies(run: Chronicle, helps: Helps): readonly Remedy[] {
+function remedies(run: Run, helps: Helps): readonly Remedy<Distribution>[] {
   const { needed } = load(run);
   const label = `${needed} workers`;
+  const moreWorkers: Remedy<Distribution> = {
+    set: { workers: needed },
+    label,
+    proves: (other) => helps(other, `With ${label}`),
+  };
   return [
-    ...['leastBusy', 'sharedQueue', 'workStealing'].flatMap((id) =>
-      id === policyIn(run) ? [] : [policyIf(id, helps)],
-    ),
-    ...(overload(run) === undefined
-      ? []
-      : [{ set: { workers: needed }, label, proves: (other: Chronicle) => helps(other, `With ${label}`) }]),
+    ...BETTER_POLICIES.flatMap((id) => (id === policyIn(run) ? [] : [policyIf(id, helps)])),
+    ...(overload(run) === undefined ? [] : [moreWorkers]),
   ];
 }
 
@@ -99,7 +106,7 @@ const isMuchLess = (would: number, is: number): boolean => would <= is / 2 && is
 
 /** All wait less by now: where only this job did, another one would have taken its place. */
 const everyoneWaitsLess =
-  (run: Chronicle): Helps =>
+  (run: Run): Helps =>
   (other, words) => {
     const [is, would] = [longestWaitMs(run, nowMs(run)), longestWaitMs(other, nowMs(run))];
     if (!isMuchLess(would, is)) return undefined;
@@ -107,20 +114,20 @@ const everyoneWaitsLess =
   };
 
 const waitsLess =
-  (itemId: number, run: Chronicle): Helps =>
+  (itemId: number, run: Run): Helps =>
   (other, words) => {
     const started = other.first('workStarted', about(itemId));
-    const [is, would] = [run, other].map((one) => waits(one, nowMs(one)).get(itemId)!) as [number, number];
+    const waitIn = (one: Run) => waits(one, nowMs(one)).get(itemId)!;
+    const [is, would] = [waitIn(run), waitIn(other)];
     if (started === undefined || !isMuchLess(would, is) || !everyoneWaitsLess(run)(other, words)) return undefined;
     return `${words}, job ${itemId} would have gone to ${other.name(started.address)} and waited only ${span(would)}.`;
   };
 
 /** Why this worker: the rule, and what it saw or did not look at. */
-function choice(entry: TraceEntry, run: Chronicle): Because {
-  const { to, policy, looked } = entry.data;
-  const had = entry.data.had as number;
+function choice(entry: Dispatched, run: Run): Because {
+  const { to, policy, had, looked } = entry.data;
   const worker = run.nameFirst(to);
-  const all = standing(run, before(entry));
+  const all = getWorkerLoads(run, before(entry));
   switch (policy) {
     case 'leastBusy': {
       const inHand = all.find((one) => one.worker === to)?.working;
@@ -139,8 +146,7 @@ function choice(entry: TraceEntry, run: Chronicle): Because {
       return because(`${what}, and no other had fewer: the dispatcher counts jobs, not their sizes.`, entry, inHand);
     }
     case 'twoChoices': {
-      const seen = looked as unknown as readonly { readonly worker: number; readonly unfinished: number }[];
-      const other = seen.find((one) => `worker-${one.worker}` !== to)!;
+      const other = looked!.find((one) => `worker-${one.worker}` !== to)!;
       const also = other.unfinished === had ? 'and so had' : `${run.name(`worker-${other.worker}`)} had`;
       const end = other.unfinished === had ? run.name(`worker-${other.worker}`) : String(other.unfinished);
       return because(
@@ -164,7 +170,7 @@ function choice(entry: TraceEntry, run: Chronicle): Because {
 }
 
 /** What a worker does before it comes to a job: the worker may be paused or slow, or has a video to do. */
-function doesFirst(worker: Address, ids: readonly number[], isOver: boolean, run: Chronicle): Because | undefined {
+function doesFirst(worker: Address, ids: readonly number[], isOver: boolean, run: Run): Because | undefined {
   const body = run.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === worker);
   if (!isOver && body?.kind === 'paused') return run.fault(body);
   if (ids.length === 0) return undefined;
@@ -172,7 +178,7 @@ function doesFirst(worker: Address, ids: readonly number[], isOver: boolean, run
   const what = `${run.nameFirst(worker)} ${isOver ? 'had' : 'has'} to do ${jobs(ids)} first`;
   const slowed = run.last('slowed', ({ address, id }) => address === worker && id < (started.at(-1)?.id ?? Infinity));
   if (slowed !== undefined && slowed.data.factor !== 1) {
-    const longer = `${String(slowed.data.factor)} times as long`;
+    const longer = `${slowed.data.factor} times as long`;
     return because(`${what}, and has needed ${longer} for everything since {${slowed.atMicros}}.`, slowed, ...started);
   }
   const video = started.find((one) => isVideo(one, run));
@@ -181,14 +187,14 @@ function doesFirst(worker: Address, ids: readonly number[], isOver: boolean, run
 }
 
 /** What a worker still has to do before a job that it was sent, or had to do. */
-function ahead(sent: TraceEntry, worker: Address, run: Chronicle): readonly number[] {
+function ahead(sent: Dispatched, worker: Address, run: Run): readonly number[] {
   const started = run.first('workStarted', about(itemOf(sent)));
   if (started === undefined) {
-    const has = standing(run, () => true).find((one) => one.worker === worker);
+    const has = getWorkerLoads(run, () => true).find((one) => one.worker === worker);
     const inHand = has?.working === undefined ? [] : [itemOf(has.working)];
     return [...inHand, ...(has?.waiting.slice(0, has.waiting.indexOf(itemOf(sent))) ?? [])];
   }
-  const isBetween = (one: TraceEntry) => {
+  const isBetween = (one: Entry<'workStarted'>) => {
     const end = run.last(['workFinished', 'workFailed'], about(itemOf(one)));
     return one.address === worker && one.id < started.id && (end === undefined || end.id > sent.id);
   };
@@ -196,9 +202,9 @@ function ahead(sent: TraceEntry, worker: Address, run: Chronicle): readonly numb
 }
 
 /** Workers that are up, and get no jobs all the same: they were too busy to answer a health check. */
-function takenOut(run: Chronicle, beforeId: number): Because | undefined {
-  const isBefore = ({ id }: TraceEntry) => id <= beforeId;
-  const outs = new Set(run.all('workerTakenOut', isBefore).map(({ data }) => data.worker as Address));
+function takenOut(run: Run, beforeId: number): Because | undefined {
+  const isBefore = ({ id }: AnyEntry) => id <= beforeId;
+  const outs = new Set(run.all('workerTakenOut', isBefore).map(({ data }) => data.worker));
   const entries = [...outs].flatMap((worker) => {
     const last = run.last(['workerTakenOut', 'workerTakenBack'], (one) => isBefore(one) && one.data.worker === worker);
     const body = run.last(
@@ -209,14 +215,14 @@ function takenOut(run: Chronicle, beforeId: number): Because | undefined {
   });
   if (entries.length === 0) return undefined;
   const who = them(
-    entries.map(({ data }) => data.worker as Address),
+    entries.map(({ data }) => data.worker),
     run.name,
   );
   return because(`Health checks had taken ${who} out, because a busy worker doesn’t answer in time.`, ...entries);
 }
 
 /** Health checks that a busy worker passes. */
-const patientChecks = (helps: Helps): readonly Remedy[] => [
+const patientChecks = (helps: Helps): readonly Remedy<Distribution>[] => [
   {
     set: { unhealthyAfter: 3 },
     label: 'Out after 3',
@@ -225,12 +231,12 @@ const patientChecks = (helps: Helps): readonly Remedy[] => [
   { set: { healthCheckMs: 0 }, label: 'No health checks', proves: (other) => helps(other, 'Without health checks') },
 ];
 
-function jobDispatched(entry: TraceEntry, run: Chronicle): Reason {
+function jobDispatched(entry: Dispatched, run: Run): Reason<Distribution> {
   const itemId = itemOf(entry);
-  const worker = entry.data.to as Address;
-  const { submitLinkMs, linkMs } = run.story.parameters as { [name: string]: number };
+  const worker = entry.data.to;
+  const { submitLinkMs, linkMs } = run.story.parameters;
   const ms = waits(run, nowMs(run)).get(itemId) ?? 0;
-  if (ms - submitLinkMs! - linkMs! < LONG_MS)
+  if (ms - submitLinkMs - linkMs < LONG_MS)
     return { question: `Why did ${run.name(worker)} get job ${itemId}?`, because: [choice(entry, run)] };
   const started = run.first('workStarted', about(itemId));
   const out = takenOut(run, entry.id);
@@ -248,9 +254,9 @@ function jobDispatched(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-function jobStolen(entry: TraceEntry, run: Chronicle): Reason {
-  const [thief, victim] = [entry.address, entry.data.from as Address];
-  const inHand = standing(run, before(entry)).find(({ worker }) => worker === victim)?.working;
+function jobStolen(entry: Entry<'jobStolen'>, run: Run): Reason<Distribution> {
+  const [thief, victim] = [entry.address, entry.data.from];
+  const inHand = getWorkerLoads(run, before(entry)).find(({ worker }) => worker === victim)?.working;
   const busy =
     inHand && `${run.nameFirst(victim)} was busy with job ${itemOf(inHand)}${isVideo(inHand, run) ? ', a video' : ''}`;
   return {
@@ -263,10 +269,10 @@ function jobStolen(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** A job that has no worker yet. */
-function itemCreated(entry: TraceEntry, run: Chronicle): Reason {
+function itemCreated(entry: Entry<'itemCreated'>, run: Run): Reason<Distribution> {
   const itemId = itemOf(entry);
-  const isThis = ({ address, data }: TraceEntry) =>
-    address === DISPATCHER && (data.message as { readonly job?: { readonly id: number } }).job?.id === itemId;
+  const isThis = ({ data: { message } }: Entry<'messageDelivered' | 'messageDropped'>) =>
+    message.kind === 'upload' && message.job.id === itemId;
   const arrived = run.first('messageDelivered', isThis);
   if (arrived === undefined) {
     const sent = run.last(['itemCreated', 'jobRetried'], about(itemId)) ?? entry;
@@ -291,20 +297,21 @@ function itemCreated(entry: TraceEntry, run: Chronicle): Reason {
 
 /** It spares this job and most others: who is turned away, or gives up, is often a matter of a moment. */
 const spares =
-  (kind: string, itemId: number, run: Chronicle): Helps =>
+  (kind: Kind, itemId: number, run: Run): Helps =>
   (other, words) => {
     const isDone = other.first('clientAnswered', (one) => about(itemId)(one) && one.data.isDone === true) !== undefined;
-    const [is, would] = [run, other].map((one) => one.all(kind, until(nowMs(run) * 1_000)).length) as [number, number];
+    const countIn = (one: Run) => one.all(kind, until(nowMs(run) * 1_000)).length;
+    const [is, would] = [countIn(run), countIn(other)];
     const isNobodyElse = kind === 'clientGaveUp' || other.first('clientGaveUp') === undefined;
     return isDone && isNobodyElse && would <= is / 2 ? `${words}, job ${itemId} would have been done.` : undefined;
   };
 
-function jobRefused(entry: TraceEntry, run: Chronicle): Reason {
+function jobRefused(entry: Entry<'jobRefused' | 'jobHeldBack'>, run: Run): Reason<Distribution> {
   const itemId = itemOf(entry);
   const { open, limit } = entry.data;
   const isOutside = entry.kind === 'jobHeldBack';
   const helps = spares(entry.kind, itemId, run);
-  const letWait: Remedy = {
+  const letWait: Remedy<Distribution> = {
     set: { whenFull: 'wait' },
     label: 'Let them wait',
     proves: (other) => helps(other, 'If jobs could wait until there is room'),
@@ -313,7 +320,7 @@ function jobRefused(entry: TraceEntry, run: Chronicle): Reason {
     question: isOutside ? `Why did job ${itemId} have to wait outside?` : `Why was job ${itemId} turned away?`,
     because: [
       because(
-        `${String(open)} jobs were unfinished ${moment(entry)}, and ${isRuled(run, ADMIT) ? 'the rule of this run turned the next one away' : `the limit is ${String(limit)}`}.`,
+        `${open} jobs were unfinished ${moment(entry)}, and ${isRuled(run, ADMIT) ? 'the rule of this run turned the next one away' : `the limit is ${limit}`}.`,
         entry,
       ),
       overload(run),
@@ -323,10 +330,10 @@ function jobRefused(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** Where a job was just before its client gave up. */
-function whereabouts(itemId: number, entry: TraceEntry, run: Chronicle): Because | undefined {
+function whereabouts(itemId: number, entry: AnyEntry, run: Run): Because | undefined {
   const lost = run.first('jobLost', about(itemId));
   if (lost !== undefined) return because(`Job ${itemId} was lost ${moment(lost)}.`, lost);
-  for (const { worker, working, waiting } of standing(run, before(entry))) {
+  for (const { worker, working, waiting } of getWorkerLoads(run, before(entry))) {
     if (working !== undefined && itemOf(working) === itemId) {
       const waited = waits(run, msOf(entry)).get(itemId)! >= (msOf(entry) - msOf(working)) / 2;
       const since = waited
@@ -344,16 +351,14 @@ function whereabouts(itemId: number, entry: TraceEntry, run: Chronicle): Because
   return undefined;
 }
 
-function clientGaveUp(entry: TraceEntry, run: Chronicle): Reason {
+function clientGaveUp(entry: Entry<'clientGaveUp'>, run: Run): Reason<Distribution> {
   const itemId = itemOf(entry);
-  const { clientTimeoutMs, processingMs, workers, openJobsLimit, retryBudget } = run.story.parameters as {
-    [name: string]: number;
-  };
+  const { clientTimeoutMs, processingMs, workers, openJobsLimit, retryBudget } = run.story.parameters;
   // As many as the workers can do while a client waits, and one less for the ways.
-  const limit = Math.floor((clientTimeoutMs! * workers!) / processingMs!) - 1;
-  const inTime = (one: Chronicle) =>
+  const limit = Math.floor((clientTimeoutMs * workers) / processingMs) - 1;
+  const inTime = (one: Run) =>
     one.all('clientAnswered', ({ atMicros, data }) => data.isDone === true && atMicros <= nowMs(run) * 1_000).length;
-  const moreInTime = (set: Parameters, label: string, words: string): Remedy => ({
+  const moreInTime = (set: ParamOverrides<Distribution>, label: string, words: string): Remedy<Distribution> => ({
     set,
     label,
     proves(other) {
@@ -369,7 +374,7 @@ function clientGaveUp(entry: TraceEntry, run: Chronicle): Reason {
     'If clients could retry only 10% of their answered jobs',
   );
   const attempts = 1 + run.all('retryPlanned', about(itemId)).length;
-  const each = attempts > 1 ? `${attempts} attempts of ${span(clientTimeoutMs!)} each` : span(clientTimeoutMs!);
+  const each = attempts > 1 ? `${attempts} attempts of ${span(clientTimeoutMs)} each` : span(clientTimeoutMs);
   return {
     question: `Why did the client of job ${itemId} give up?`,
     because: [
@@ -385,24 +390,29 @@ function clientGaveUp(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-function workFailed(entry: TraceEntry, run: Chronicle): Reason {
-  const isBroken = (workers: Json | undefined) =>
-    (workers as readonly number[]).some((number) => `worker-${number}` === entry.address);
-  const changes = run.all('parameterChanged', ({ data }) => data.name === 'brokenWorkers');
+function workFailed(entry: Entry<'workFailed'>, run: Run): Reason<Distribution> {
+  const isBroken = (workers: readonly number[]) => workers.some((number) => `worker-${number}` === entry.address);
+  const changes = run.all('parameterChanged');
   const broke = changes.findLast(
-    ({ id, data }) => id < entry.id && isBroken(data.value) && !isBroken(run.setting('brokenWorkers', id - 1)),
+    ({ id, data }) =>
+      data.name === 'brokenWorkers' &&
+      id < entry.id &&
+      isBroken(data.value) &&
+      !isBroken(run.setting('brokenWorkers', id - 1)),
   );
-  const mended = changes.find(({ id, data }) => id > entry.id && !isBroken(data.value));
+  const mended = changes.find(
+    ({ id, data }) => data.name === 'brokenWorkers' && id > entry.id && !isBroken(data.value),
+  );
   const since = broke === undefined ? 'is broken' : `has been broken since {${broke.atMicros}}`;
   const what = mended ? `was broken until {${mended.atMicros}}, and failed` : `${since}, and fails`;
   const given = run.last('jobDispatched', about(itemOf(entry)));
-  const byNow = (one: Chronicle) => one.all('workFailed', until(nowMs(run) * 1_000)).length;
+  const byNow = (one: Run) => one.all('workFailed', until(nowMs(run) * 1_000)).length;
   const fewerFail: Helps = (other, words) => {
     const [is, would] = [byNow(run), byNow(other)];
     return would < 2 || would > is * 0.75 ? undefined : `${words}, ${would} jobs would have failed by now, not ${is}.`;
   };
-  const opensAfter = run.story.parameters.breakerFailures as number;
-  const breaker: Remedy = {
+  const opensAfter = run.story.parameters.breakerFailures;
+  const breaker: Remedy<Distribution> = {
     set: { breakerFailures: 3 },
     label: 'Circuit breaker',
     proves: (other) => fewerFail(other, 'With a circuit breaker'),
@@ -434,18 +444,15 @@ function workFailed(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** Why a message never arrived: who was to get it was down, or the network was in the way. */
-function whatStopped({ id, address, data }: TraceEntry, run: Chronicle): TraceEntry | undefined {
+function whatStopped({ id, address, data }: Dropped, run: Run): AnyEntry | undefined {
   if (data.reason === 'recipientDown') return run.last('crashed', (one) => one.address === address && one.id < id);
   return run.last(['partitioned', 'linkCut'], (one) => one.id < id && one.data.id === data.rule);
 }
 
 /** The job was done, but its result never reached the album. */
-function resultLost(entry: TraceEntry, run: Chronicle): readonly (Because | undefined)[] | undefined {
+function resultLost(entry: Entry<'jobLost'>, run: Run): readonly (Because | undefined)[] | undefined {
   const itemId = itemOf(entry);
-  const isResult = ({ data }: TraceEntry) => {
-    const message = data.message as Message;
-    return message.kind === 'result' && message.itemId === itemId;
-  };
+  const isResult = ({ data: { message } }: Dropped) => message.kind === 'result' && message.itemId === itemId;
   const cause = run.get(entry.causeId);
   const dropped = run.last('messageDropped', isResult);
   if (dropped === undefined || cause?.kind === 'crashed') return undefined;
@@ -455,7 +462,7 @@ function resultLost(entry: TraceEntry, run: Chronicle): readonly (Because | unde
   return [because(text, dropped), fault && run.fault(fault)];
 }
 
-function jobLost(entry: TraceEntry, run: Chronicle): Reason {
+function jobLost(entry: Entry<'jobLost'>, run: Run): Reason<Distribution> {
   const itemId = itemOf(entry);
   const question = `Why is job ${itemId} lost?`;
   const result = resultLost(entry, run);
@@ -463,7 +470,8 @@ function jobLost(entry: TraceEntry, run: Chronicle): Reason {
   const by = entry.address;
   const given = run.last(['jobDispatched', 'jobStolen'], about(itemId));
   const started = run.first('workStarted', about(itemId));
-  const dropped = run.get(entry.causeId)?.kind === 'messageDropped' ? run.get(entry.causeId) : undefined;
+  const cause = run.get(entry.causeId);
+  const dropped = cause?.kind === 'messageDropped' ? cause : undefined;
   const fault = dropped
     ? whatStopped(dropped, run)
     : run.last('crashed', (one) => one.address === by && one.id <= entry.id);
@@ -473,13 +481,14 @@ function jobLost(entry: TraceEntry, run: Chronicle): Reason {
     const done = other.first('workFinished', about(itemId));
     return same && done && `${words}, ${other.name(done.address)} would have done job ${itemId}.`;
   };
-  const checked: Remedy = {
+  const checked: Remedy<Distribution> = {
     set: { healthCheckMs: 2_000 },
     label: 'Health checks',
     proves: (other) => doneElsewhere(other, 'With health checks'),
   };
   // Who has a job in hand when it crashes is chance under every policy.
-  const helping = started || by === DISPATCHER ? [] : dropped ? ['leastBusy', 'sharedQueue'] : ['sharedQueue'];
+  const helping: readonly PolicyId[] =
+    started || by === DISPATCHER ? [] : dropped ? ['leastBusy', 'sharedQueue'] : ['sharedQueue'];
   return {
     question,
     because: [
@@ -498,7 +507,7 @@ function jobLost(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-const RULES: { readonly [policy: string]: string } = {
+const RULES: Readonly<Record<PolicyId, string>> = {
   roundRobin: 'The workers take turns, whatever they still have to do.',
   random: 'The dispatcher picks at random, whatever the workers still have to do.',
   leastBusy: 'The worker with the fewest unfinished jobs gets the next one, however long these take.',
@@ -507,13 +516,19 @@ const RULES: { readonly [policy: string]: string } = {
   workStealing: 'The workers take turns, and one with nothing to do asks the others for jobs.',
   byHand: 'You pick the worker for each job.',
 };
-const rule = (run: Chronicle): Because =>
-  because(isRuled(run, CHOOSE_WORKER) ? 'The rule of this run picks the worker for each job.' : RULES[policyIn(run)]!);
+const rule = (run: Run): Because =>
+  because(isRuled(run, CHOOSE_WORKER) ? 'The rule of this run picks the worker for each job.' : RULES[policyIn(run)]);
 
 /** An idle worker beside a queue. `isOver`: it is told of a moment that has passed. */
-function besideQueue(idle: Address, queue: Has, run: Chronicle, atMicros: Micros, isOver = false): Reason {
+function besideQueue(
+  idle: Address,
+  queue: WorkerLoad,
+  run: Run,
+  atMicros: Micros,
+  isOver = false,
+): Reason<Distribution> {
   // A job that it had when it crashed has no end.
-  const ends = ['workFinished', 'workFailed', 'restarted'];
+  const ends: readonly Kind[] = ['workFinished', 'workFailed', 'restarted'];
   const last = run.last(ends, (one) => one.address === idle && one.atMicros <= atMicros);
   const given = run.last('jobDispatched', about(queue.waiting.at(-1)!));
   const has = isOver
@@ -530,11 +545,16 @@ function besideQueue(idle: Address, queue: Has, run: Chronicle, atMicros: Micros
   };
 }
 
-const longestQueue = (all: readonly Has[]): Has =>
+const longestQueue = (all: readonly WorkerLoad[]): WorkerLoad =>
   all.reduce((one, other) => (other.waiting.length > one.waiting.length ? other : one));
 
 /** Why a worker has nothing to do, is busy, or has a queue. */
-function ofWorker({ worker, working, waiting }: Has, all: readonly Has[], run: Chronicle, atMicros: Micros): Reason {
+function ofWorker(
+  { worker, working, waiting }: WorkerLoad,
+  all: readonly WorkerLoad[],
+  run: Run,
+  atMicros: Micros,
+): Reason<Distribution> {
   if (working === undefined) {
     const queue = longestQueue(all);
     if (waiting.length === 0 && queue.waiting.length > 0) return besideQueue(worker, queue, run, atMicros);
@@ -565,50 +585,59 @@ function ofWorker({ worker, working, waiting }: Has, all: readonly Has[], run: C
   };
 }
 
-const STANDINGS = ['breakerOpened', 'breakerClosed', 'workerTakenOut', 'workerTakenBack', 'workerReady', 'left'];
+const STANDINGS: readonly Kind[] = [
+  'breakerOpened',
+  'breakerClosed',
+  'workerTakenOut',
+  'workerTakenBack',
+  'workerReady',
+  'left',
+];
 
 /** What keeps jobs from a worker: an open breaker, failed health checks, or that it is only starting. */
-function barred(worker: Address, run: Chronicle, atMicros: Micros): Reason | undefined {
-  const isOf = ({ address, data, atMicros: at }: TraceEntry) => (data.worker ?? address) === worker && at <= atMicros;
+function barred(worker: Address, run: Run, atMicros: Micros): Reason<Distribution> | undefined {
+  const isOf = ({ address, data, atMicros: at }: AnyEntry) =>
+    ('worker' in data ? data.worker : address) === worker && at <= atMicros;
   const last = run.last(STANDINGS, isOf);
   if (last?.kind === 'breakerOpened') return breakerOpened(last, run);
   if (last?.kind === 'workerTakenOut') return workerTakenOut(last, run);
   const started = run.last(['started', 'restarted'], (one) => one.address === worker && isOf(one));
   const isStarting = started !== undefined && started.atMicros > 0 && (last === undefined || last.id < started.id);
   if (!isStarting || run.story.parameters.scaleEveryMs === 0) return undefined;
-  const needs = span(run.story.parameters.workerStartMs as number);
+  const needs = span(run.story.parameters.workerStartMs);
   return {
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [because(`It was ordered ${moment(started)}, and needs ${needs} to start.`, started)],
   };
 }
 
-function breakerOpened(entry: TraceEntry, run: Chronicle): Reason {
-  const worker = entry.data.worker as Address;
-  const { breakerFailures, breakerOpenMs } = run.story.parameters as { [name: string]: number };
-  const failures = run.all('workFailed', (one) => one.address === worker && one.id < entry.id).slice(-breakerFailures!);
-  const what =
-    entry.data.isAgain === true ? 'failed the job that was sent as a test' : `failed ${breakerFailures} jobs in a row`;
+function breakerOpened(entry: Entry<'breakerOpened'>, run: Run): Reason<Distribution> {
+  const worker = entry.data.worker;
+  const { breakerFailures, breakerOpenMs } = run.story.parameters;
+  const failures = run.all('workFailed', (one) => one.address === worker && one.id < entry.id).slice(-breakerFailures);
+  const what = entry.data.isAgain
+    ? 'failed the job that was sent as a test'
+    : `failed ${breakerFailures} jobs in a row`;
   return {
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [
       because(`${run.nameFirst(worker)} ${what}, and its circuit breaker opened ${moment(entry)}.`, entry, ...failures),
-      because(`An open breaker lets nothing through. After ${span(breakerOpenMs!)}, one job is sent as a test.`),
+      because(`An open breaker lets nothing through. After ${span(breakerOpenMs)}, one job is sent as a test.`),
     ],
   };
 }
 
-function workerTakenOut(entry: TraceEntry, run: Chronicle): Reason {
-  const worker = entry.data.worker as Address;
-  const { unhealthyAfter, healthTimeoutMs } = run.story.parameters as { [name: string]: number };
+function workerTakenOut(entry: Entry<'workerTakenOut'>, run: Run): Reason<Distribution> {
+  const worker = entry.data.worker;
+  const { unhealthyAfter, healthTimeoutMs } = run.story.parameters;
   const body = run.last(
     ['crashed', 'restarted', 'paused', 'resumed'],
     (one) => one.address === worker && one.id < entry.id,
   );
   const isDown = body?.kind === 'crashed' || body?.kind === 'paused';
-  const inHand = standing(run, before(entry)).find((one) => one.worker === worker)?.working;
-  const outs = (one: Chronicle) => one.all('workerTakenOut', until(nowMs(run) * 1_000)).length;
-  const patient: Remedy = {
+  const inHand = getWorkerLoads(run, before(entry)).find((one) => one.worker === worker)?.working;
+  const outs = (one: Run) => one.all('workerTakenOut', until(nowMs(run) * 1_000)).length;
+  const patient: Remedy<Distribution> = {
     set: { unhealthyAfter: 3 },
     label: 'Out after 3',
     proves: (other) =>
@@ -619,18 +648,18 @@ function workerTakenOut(entry: TraceEntry, run: Chronicle): Reason {
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [
       because(
-        `It did not answer ${failed} within ${span(healthTimeoutMs!)}, and was taken out ${moment(entry)}.`,
+        `It did not answer ${failed} within ${span(healthTimeoutMs)}, and was taken out ${moment(entry)}.`,
         entry,
       ),
       isDown
         ? run.fault(body)
         : inHand && because(`It was busy with job ${itemOf(inHand)}, and answers only when it has finished.`, inHand),
     ],
-    remedies: isDown || unhealthyAfter! >= 3 ? [] : [patient],
+    remedies: isDown || unhealthyAfter >= 3 ? [] : [patient],
   };
 }
 
-function ofDispatcher(run: Chronicle, atMicros: Micros): Reason {
+function ofDispatcher(run: Run, atMicros: Micros): Reason<Distribution> {
   const last = run.last('jobDispatched', until(atMicros));
   const went = last && `Job ${itemOf(last)} went to ${run.name(last.data.to)} ${moment(last)}.`;
   return {
@@ -640,7 +669,7 @@ function ofDispatcher(run: Chronicle, atMicros: Micros): Reason {
 }
 
 /** A worker with nothing to do, because nothing comes through. */
-function unreached({ worker, working, waiting }: Has, run: Chronicle): Reason | undefined {
+function unreached({ worker, working, waiting }: WorkerLoad, run: Run): Reason<Distribution> | undefined {
   const inTheWay = working === undefined && waiting.length === 0 ? hindrance(worker, DISPATCHER, run) : undefined;
   if (inTheWay === undefined) return undefined;
   const name = run.name(worker);
@@ -648,34 +677,34 @@ function unreached({ worker, working, waiting }: Has, run: Chronicle): Reason | 
 }
 
 /** There are fewer workers now, and this one goes. */
-function ofLeaving(address: Address, run: Chronicle): Reason {
+function ofLeaving(address: Address, run: Run): Reason<Distribution> {
   const fewer = run.last('parameterChanged', ({ data }) => data.name === 'workers');
   const text = `${run.nameFirst(address)} finishes what it has, and then it leaves.`;
   return {
     question: `What does ${run.name(address)} do?`,
     because: [
-      fewer && because(`Only ${String(fewer.data.value)} workers are needed since {${fewer.atMicros}}.`, fewer),
+      fewer && because(`Only ${fewer.data.value} workers are needed since {${fewer.atMicros}}.`, fewer),
       because(text),
     ],
   };
 }
 
-function ofClients(run: Chronicle): Reason {
-  const { waiting } = run.run.end.process('clients')!.data as ClientsData;
+function ofClients(run: Run): Reason<Distribution> {
+  const { waiting } = getProcess(run.run.end, CLIENTS)!.data!;
   const last = run.last('itemCreated');
   const wait = waiting.size === 1 ? 'One client waits' : `${waiting.size} clients wait`;
   return {
     question: 'What do the clients do?',
     because: [
       because(waiting.size === 0 ? 'No client waits for an answer.' : `${wait} for an answer.`),
-      hindrance('clients', DISPATCHER, run),
+      hindrance(CLIENTS, DISPATCHER, run),
       last && because(`The last job came ${moment(last)}: job ${itemOf(last)}.`, last),
     ],
   };
 }
 
-function ofAlbum(run: Chronicle): Reason {
-  const { stored } = run.run.end.process('results')!.data as ResultsData;
+function ofAlbum(run: Run): Reason<Distribution> {
+  const { stored } = getProcess(run.run.end, RESULTS)!.data!;
   const last = run.last('effectApplied');
   return {
     question: 'What does the album do?',
@@ -687,16 +716,30 @@ function ofAlbum(run: Chronicle): Reason {
 }
 
 /** The kinds that say most about a job come first. */
-const TELLING = [
-  ...['jobLost', 'jobRefused', 'clientGaveUp', 'workFailed', 'jobStolen', 'jobHeldBack', 'jobDispatched'],
+const TELLING: readonly JobEntry['kind'][] = [
+  'jobLost',
+  'jobRefused',
+  'clientGaveUp',
+  'workFailed',
+  'jobStolen',
+  'jobHeldBack',
+  'jobDispatched',
   'itemCreated',
 ];
 
 /** What shared work can explain. */
-export const reasons: Reasons = {
+export const reasons: Reasons<Distribution> = {
   entry: {
-    ...{ itemCreated, jobDispatched, jobStolen, jobRefused, jobHeldBack: jobRefused },
-    ...{ clientGaveUp, workFailed, jobLost, breakerOpened, workerTakenOut },
+    itemCreated,
+    jobDispatched,
+    jobStolen,
+    jobRefused,
+    jobHeldBack: jobRefused,
+    clientGaveUp,
+    workFailed,
+    jobLost,
+    breakerOpened,
+    workerTakenOut,
   },
   job(itemId, run) {
     // Of a job that is done, only another copy got lost.
@@ -707,10 +750,10 @@ export const reasons: Reasons = {
   },
   address(address, run, atMicros) {
     if (address === DISPATCHER) return ofDispatcher(run, atMicros);
-    if (address === 'clients') return ofClients(run);
-    if (address === 'results') return ofAlbum(run);
+    if (address === CLIENTS) return ofClients(run);
+    if (address === RESULTS) return ofAlbum(run);
     if (run.run.end.process(address)?.state === 'leaving') return ofLeaving(address, run);
-    const all = standing(run, until(atMicros));
+    const all = getWorkerLoads(run, until(atMicros));
     const has = all.find(({ worker }) => worker === address);
     return has && (unreached(has, run) ?? barred(address, run, atMicros) ?? ofWorker(has, all, run, atMicros));
   },
@@ -719,7 +762,7 @@ export const reasons: Reasons = {
     const entry = run.get(entryId);
     if (id === 'answeredInTime') return entry && whyEntry(entry, run, reasons);
     if (id !== 'noIdleBesideQueue') return undefined;
-    const all = standing(run, until(atMicros));
+    const all = getWorkerLoads(run, until(atMicros));
     const idle = all.find(({ working, waiting }) => working === undefined && waiting.length === 0);
     const queue = longestQueue(all);
     return idle && queue.waiting.length > 0 ? besideQueue(idle.worker, queue, run, atMicros, true) : undefined;

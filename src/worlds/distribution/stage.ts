@@ -1,6 +1,6 @@
-import { bodyWords, dataOf, membersOf, nameOf, reachWords, runningOf, SHOWN_MOST } from '../../jobs/readings.ts';
-import { parseAddress } from '../../kernel/addresses.ts';
-import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
+import { bodyWords, membersOf, nameOf, reachWords, runningOf, SHOWN_MOST } from '../../jobs/readings.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
 import { chevron } from '../../stage/figures/chevron.ts';
 import { type DeskLooks, desk } from '../../stage/figures/desk.ts';
 import { dispatcher } from '../../stage/figures/dispatcher.ts';
@@ -11,25 +11,29 @@ import { group, type StageMoment, type StageWorld } from '../../stage/stageWorld
 import { formatCounted } from '../../words/format.ts';
 import {
   CLIENTS,
-  type ClientsData,
   DISPATCHER,
-  type DispatcherData,
   getIncomingJobs,
   getUnassignedJobs,
+  getWorkerNumber,
   type Job,
   RESULTS,
-  type WorkerData,
 } from './protocol/index.ts';
+import type { Distribution, Kind, View } from './types.ts';
+
+type Moment = StageMoment<Distribution>;
+
+/** The entries that show where a job has been. */
+const VISIT_KINDS: readonly Kind[] = ['itemCreated', 'jobDispatched', 'workStarted', 'effectApplied'];
 
 /** Shared work: uploads → dispatcher → workers, each with a queue of its own → album. */
-export const stage: StageWorld = {
+export const stage: StageWorld<Distribution> = {
   id: 'distribution',
   lostMicros: 400_000,
 
   bands(moment, axis) {
     const { view } = moment;
-    if (isSteered(moment)) {
-      const next = { groups: [group(desk, [DISPATCHER], (_, { view }) => deskLooks(view))] };
+    if (isManual(moment)) {
+      const next = { groups: [group(desk, [DISPATCHER], (_, { view }: Moment) => deskLooks(view))] };
       const lanes = { groups: [group(largeLaneWorker, membersOf(view, 'worker'), handLooks)] };
       // On a phone the next job stands at the thumb.
       return axis === 'x' ? [next, lanes] : [lanes, next];
@@ -37,7 +41,7 @@ export const stage: StageWorld = {
     return [
       {
         groups: [
-          group(chevron, [CLIENTS], (_, { view }) => ({
+          group(chevron, [CLIENTS], (_, { view }: Moment) => ({
             name: 'uploads',
             isDead: view.process(CLIENTS)?.status === 'crashed',
           })),
@@ -46,7 +50,7 @@ export const stage: StageWorld = {
       },
       {
         groups: [
-          group(dispatcher, [DISPATCHER], (_, { view }) => {
+          group(dispatcher, [DISPATCHER], (_, { view }: Moment) => {
             const { waiting, outside } = jobsAtDispatcher(view);
             const { status } = view.process(DISPATCHER)!;
             const says = outside > 0 ? [`${outside} outside`] : waiting > 0 ? [`${waiting} waiting`] : [''];
@@ -60,19 +64,14 @@ export const stage: StageWorld = {
       },
       {
         groups: [
-          group(laneWorker, membersOf(view, 'worker'), (address, { view }) =>
-            workerLooks(view.process(address)!, view),
-          ),
+          group(laneWorker, membersOf(view, 'worker'), (address, { view }: Moment) => workerLooks(address, view)),
         ],
       },
       {
         goes: 1,
         groups: [
-          group(slimAlbum, [RESULTS], (_, { view }) => {
-            const { stored, recent } = dataOf<{ stored: number; recent: readonly number[] }>(view, RESULTS) ?? {
-              stored: 0,
-              recent: [],
-            };
+          group(slimAlbum, [RESULTS], (_, { view }: Moment) => {
+            const { stored, recent } = getProcess(view, RESULTS)?.data ?? { stored: 0, recent: [] };
             return { title: 'album', says: String(stored), jobs: recent.map((id) => ({ id })), count: stored };
           }),
         ],
@@ -83,7 +82,7 @@ export const stage: StageWorld = {
   links(moment) {
     const { view } = moment;
     // By hand, a job stands in its lane as soon as it is given.
-    if (isSteered(moment)) return [];
+    if (isManual(moment)) return [];
     const workers = membersOf(view, 'worker');
     return [[CLIENTS, DISPATCHER], ...workers.flatMap((one) => [[DISPATCHER, one] as const, [one, RESULTS] as const])];
   },
@@ -91,13 +90,23 @@ export const stage: StageWorld = {
   alsoTalk: (view) => membersOf(view, 'worker').map((one) => [one, CLIENTS] as const),
 
   faceOf(message, _, view) {
-    if (message.job !== undefined) return { form: 'card', job: jobLooks(view)(message.job as Job) };
-    const [first] = (message.jobs as readonly Job[] | undefined) ?? [];
-    if (first !== undefined) return { form: 'card', job: jobLooks(view)(first) };
-    if (message.kind === 'result') return { form: 'card', job: { id: message.itemId as number } };
-    if (message.kind === 'checkHealth') return { form: 'dot', isCourtesy: true };
-    if (message.kind === 'well') return { form: 'dot', isCourtesy: true, isHollow: true };
-    return undefined;
+    switch (message.kind) {
+      case 'upload':
+      case 'job':
+        return { form: 'card', job: jobLooks(view)(message.job) };
+      case 'take': {
+        const [first] = message.jobs;
+        return first && { form: 'card', job: jobLooks(view)(first) };
+      }
+      case 'result':
+        return { form: 'card', job: { id: message.itemId } };
+      case 'checkHealth':
+        return { form: 'dot', isCourtesy: true };
+      case 'well':
+        return { form: 'dot', isCourtesy: true, isHollow: true };
+      default:
+        return undefined;
+    }
   },
 
   sideWords: (members, { view }) => reachWords(members, view, { kind: 'worker', needs: DISPATCHER, can: 'get jobs' }),
@@ -107,15 +116,15 @@ export const stage: StageWorld = {
     const name = address === RESULTS ? 'Album' : nameOf(address);
     const say = (state: string, holds = '') => ({ name, state: bodyWords(process, state), holds });
     if (process.kind === 'worker') {
-      const { working, queue } = (process.data ?? {}) as Partial<WorkerData>;
+      const { working, queue } = process.data ?? {};
       const waiting = queue?.size ?? 0;
       const isStarting = process.state === 'starting';
       const does = working === undefined ? 'has nothing to do' : `works on job ${working.id}, ${waiting} waiting`;
-      const isShut = gateOf(parseAddress(address).number!, view) === 'shut';
+      const isShut = getGate(getWorkerNumber(address), view) === 'shut';
       const state = isStarting ? 'is starting' : isShut ? `${does}, gets no jobs` : does;
       const said = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
       // By hand, it pulses when it is given a job.
-      const had = (process.data as Partial<WorkerData> | undefined)?.done ?? 0;
+      const had = process.data?.done ?? 0;
       const given = had + waiting + (working ? 1 : 0) + getIncomingJobs(address, view).length;
       return view.parameters.dispatchPolicy === 'byHand' ? { ...said, role: String(given) } : said;
     }
@@ -124,47 +133,44 @@ export const stage: StageWorld = {
       return say(`${formatCounted(waiting, 'job')} without a worker, ${outside} outside`);
     }
     return say(
-      address === RESULTS
-        ? formatCounted(dataOf<{ stored: number }>(view, RESULTS)?.stored ?? 0, 'photo')
-        : 'upload jobs',
+      address === RESULTS ? formatCounted(getProcess(view, RESULTS)?.data?.stored ?? 0, 'photo') : 'upload jobs',
     );
   },
 
   visitedBy(entries) {
     const visited: Address[] = [];
     for (const { kind, address } of entries)
-      if (['itemCreated', 'jobDispatched', 'workStarted', 'effectApplied'].includes(kind) && visited.at(-1) !== address)
-        visited.push(address);
+      if (VISIT_KINDS.includes(kind) && visited.at(-1) !== address) visited.push(address);
     return visited;
   },
 };
 
-const WIDEST = 3;
+const MAX_CARD_WIDTH = 3;
 
 /** Whether a person picks the workers on this stage. */
-const isSteered = ({ view, isCompared }: StageMoment): boolean =>
+const isManual = ({ view, isCompared }: Moment): boolean =>
   view.parameters.dispatchPolicy === 'byHand' && isCompared !== true;
 
 /** A video is as many times wider as it takes longer, up to three times. A copy that no client waits for is grey. */
-const jobLooks = (view: WorldView) => {
+const jobLooks = (view: View) => {
   const { parameters } = view;
-  const waiting = parameters.clientTimeoutMs === 0 ? undefined : dataOf<ClientsData>(view, CLIENTS)?.waiting;
+  const waiting = parameters.clientTimeoutMs === 0 ? undefined : getProcess(view, CLIENTS)?.data?.waiting;
   return ({ id, isVideo, size, attempt }: Job): JobLooks => {
     const awaited = waiting?.get(id);
     return {
       id,
-      ...(isVideo && parameters.showSizes !== false && { width: Math.min(WIDEST, Math.max(1, size)) }),
+      ...(isVideo && parameters.showSizes !== false && { width: Math.min(MAX_CARD_WIDTH, Math.max(1, size)) }),
       ...(waiting && (awaited === undefined || awaited.attempt !== attempt) && { isForNobody: true }),
     };
   };
 };
 
-function deskLooks(view: WorldView): DeskLooks {
+function deskLooks(view: View): DeskLooks {
   const [next, ...then] = getUnassignedJobs(view);
   const { flight } = next ?? {};
-  const most = Number(view.parameters.itemCount);
+  const { itemCount } = view.parameters;
   return {
-    isLast: most > 0 && (dataOf<ClientsData>(view, CLIENTS)?.made ?? 0) >= most,
+    isLast: itemCount > 0 && (getProcess(view, CLIENTS)?.data?.made ?? 0) >= itemCount,
     job: next && jobLooks(view)(next.job),
     comes: flight && { startMicros: flight.sentMicros, endMicros: flight.dueMicros },
     then: then.map(({ job }) => jobLooks(view)(job)),
@@ -172,32 +178,33 @@ function deskLooks(view: WorldView): DeskLooks {
 }
 
 /** What was given to a worker stands in its lane at once, so that nobody gives it twice. */
-function handLooks(address: Address, { view }: StageMoment): LaneWorkerLooks {
-  const looks = workerLooks(view.process(address)!, view);
+function handLooks(address: Address, { view }: Moment): LaneWorkerLooks {
+  const looks = workerLooks(address, view);
   const coming = getIncomingJobs(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
   return { ...looks, queue: [...looks.queue, ...coming] };
 }
 
-function jobsAtDispatcher(view: WorldView): { readonly waiting: number; readonly outside: number } {
-  const { waiting, outside } = (view.process(DISPATCHER)?.data ?? {}) as Partial<DispatcherData>;
+function jobsAtDispatcher(view: View): { readonly waiting: number; readonly outside: number } {
+  const { waiting, outside } = getProcess(view, DISPATCHER)?.data ?? {};
   return { waiting: waiting?.size ?? 0, outside: outside?.size ?? 0 };
 }
 
 /** Whether the dispatcher lets jobs through to a worker. */
-function gateOf(worker: number, view: WorldView): LaneWorkerLooks['gate'] {
-  const { breakers, health } = (view.process(DISPATCHER)?.data ?? {}) as Partial<DispatcherData>;
+function getGate(worker: number, view: View): LaneWorkerLooks['gate'] {
+  const { breakers, health } = getProcess(view, DISPATCHER)?.data ?? {};
   const breaker = breakers?.get(worker);
   if (breaker?.is === 'open' || health?.get(worker)?.isOut === true) return 'shut';
   return breaker?.is === 'halfOpen' ? 'ajar' : undefined;
 }
 
-function workerLooks(process: ProcessView, view: WorldView): LaneWorkerLooks {
+function workerLooks(address: Address, view: View): LaneWorkerLooks {
   const looksOf = jobLooks(view);
-  const { address, status, state, data, timers, slowFactor } = process;
-  const { working, queue } = (status === 'crashed' ? {} : (data ?? {})) as Partial<WorkerData>;
+  const process = getProcess(view, 'worker', address)!;
+  const { status, state, data, timers, slowFactor } = process;
+  const { working, queue } = data ?? {};
   const isStarting = status !== 'crashed' && state === 'starting';
-  const number = parseAddress(address).number!;
-  const gate = gateOf(number, view);
+  const number = getWorkerNumber(address);
+  const gate = getGate(number, view);
   const usual = isStarting ? 'starting' : gate === 'shut' ? 'gets no jobs' : gate === 'ajar' ? 'is tested' : '';
   return {
     name: `worker ${number}`,
@@ -213,7 +220,7 @@ function workerLooks(process: ProcessView, view: WorldView): LaneWorkerLooks {
           )
         : undefined,
     queue: [...(queue ?? [])].slice(0, SHOWN_MOST).map(looksOf),
-    widest: view.parameters.bigJobEvery === 0 || view.parameters.showSizes === false ? 1 : WIDEST,
+    widest: view.parameters.bigJobEvery === 0 || view.parameters.showSizes === false ? 1 : MAX_CARD_WIDTH,
     isDead: status === 'crashed',
     isStarting,
     gate,

@@ -1,11 +1,13 @@
+import type { Preset } from '../../../scenarios/preset.ts';
 import { capital, inWords, secondsOf, timesInWords } from '../../../words/inWords.ts';
+import type { Distribution } from '../types.ts';
 import { distributionScenario, SETTLED_MS } from './define.ts';
 
 const [BEGINS_MS, ENDS_MS] = [4_000, 9_000];
 export const ATTEMPTS = 3;
 
 /** All workers are slow for five seconds, and clients don't wait for ever. */
-export const SPELL = {
+export const SPELL: Partial<Preset<Distribution>> = {
   parameters: { dispatchPolicy: 'leastBusy', clientTimeoutMs: 3_000 },
   script: [
     { atMs: BEGINS_MS, do: 'set', parameter: 'processingMs', value: 4_000 },

@@ -3,6 +3,7 @@ import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Band, Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
 import { type Chart, chartsOver, inMs } from '../../../measures/series.ts';
+import type { Distribution } from '../types.ts';
 import { jobPlacesOfDistribution } from './jobPlaces.ts';
 import {
   BUCKET_MICROS,
@@ -18,20 +19,20 @@ import {
 
 export type { DistributionLedger } from './ledger.ts';
 
-const LABELS: { readonly [name in keyof Totals]: string } = {
-  arrivals: 'Uploaded',
-  calls: 'Uploads, with retries',
-  completions: 'Done',
-  failures: 'Failed',
-  refused: 'Turned away',
-  gaveUp: 'Clients who gave up',
-  inTime: 'Done in time',
-  steals: 'Taken from another worker',
-  takenOut: 'Workers taken out',
-};
+const TOTAL_LABELS: readonly (readonly [keyof Totals, string])[] = [
+  ['arrivals', 'Uploaded'],
+  ['calls', 'Uploads, with retries'],
+  ['completions', 'Done'],
+  ['failures', 'Failed'],
+  ['refused', 'Turned away'],
+  ['gaveUp', 'Clients who gave up'],
+  ['inTime', 'Done in time'],
+  ['steals', 'Taken from another worker'],
+  ['takenOut', 'Workers taken out'],
+];
 
 /** Every figure and chart of shared work. */
-export const distributionMeasure: Measure<DistributionLedger> = {
+export const distributionMeasure: Measure<DistributionLedger, Distribution> = {
   ...distributionLedger,
   figures,
   series: ({ buckets }) => charts(buckets),
@@ -55,7 +56,7 @@ function figures(ledger: DistributionLedger, nowMicros: Micros): readonly Figure
   const add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) =>
     list.push({ id, label, unit, value, window });
   const { totals, waits, workers } = ledger;
-  for (const name of Object.keys(LABELS) as (keyof Totals)[]) add(name, LABELS[name], 'count', totals[name], 'run');
+  for (const [name, label] of TOTAL_LABELS) add(name, label, 'count', totals[name], 'run');
   add('callsPerSecond', 'Uploads per second, with retries', 'perSecond', callsPerSecond(ledger), 'sliding');
   add('started', 'Started', 'count', waits.run.count, 'run');
   add('openJobs', 'Unfinished jobs', 'count', openJobs(ledger), 'now');

@@ -1,10 +1,12 @@
-import type { Address, WorldView } from '../../../kernel/types.ts';
-import { inOnePlace, JOBS_LISTED, type JobPlace, type JobThere, kept, lostJobs } from '../../../measures/jobPlaces.ts';
-import { CLIENTS, type ClientsData, RESULTS, type ResultsData, toJobId } from '../protocol/index.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address } from '../../../kernel/types.ts';
+import { inOnePlace, JOBS_LISTED, type JobPlace, type JobThere, lostJobs } from '../../../measures/jobPlaces.ts';
+import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
+import type { View } from '../types.ts';
 import type { DistributionLedger } from './ledger.ts';
 
 /** Where the jobs are: on their way or waiting, in work, lost, done. The copies of a job are one job. */
-export function jobPlacesOfDistribution(view: WorldView, { tracker }: DistributionLedger): readonly JobPlace[] {
+export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLedger): readonly JobPlace[] {
   const place = (title: string, rank: number, copies: readonly (readonly [number, Address | undefined])[]) => ({
     title,
     rank,
@@ -14,10 +16,10 @@ export function jobPlacesOfDistribution(view: WorldView, { tracker }: Distributi
   });
   const waiting = [...tracker.waiting].map(([copy, { at }]) => [copy, at] as const);
   const [atNobody, atWorkers] = [waiting.filter(([, at]) => at === undefined), waiting.filter(([, at]) => at)];
-  const endedBy = (how: string) =>
+  const endedBy = (how: 'failed' | 'refused') =>
     [...tracker.ended].flatMap(([id, end]) => (end === how ? [[id, undefined] as const] : []));
-  const results = kept<ResultsData>(view.process(RESULTS));
-  const asking = (view.process(CLIENTS)?.data as ClientsData | undefined)?.waiting ?? [];
+  const results = getProcess(view, RESULTS)?.data;
+  const asking = getProcess(view, CLIENTS)?.data?.waiting ?? [];
   const recent = new Set(results?.recent);
   const places = inOnePlace(
     [

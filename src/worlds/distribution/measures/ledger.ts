@@ -1,9 +1,10 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Fold, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Fold, Micros } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
 import { getCopyId, type WorkTracker, workTracker } from '../protocol/index.ts';
+import type { AnyEntry, Distribution } from '../types.ts';
 
 export type Totals = {
   readonly arrivals: number;
@@ -59,9 +60,9 @@ const NOTHING: Totals = {
 };
 
 /** The books of shared work: how long jobs waited, what each worker got and did, and how each job ended. */
-export const distributionLedger: Fold<DistributionLedger> = {
+export const distributionLedger: Fold<DistributionLedger, Distribution> = {
   id: 'distribution-ledger',
-  hears: [...workTracker.hears, 'clientAnswered', 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
+  hears: [...workTracker.hears, 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
   start: {
     tracker: workTracker.start,
     staff: { count: 0, sinceMicros: 0, totalMicros: 0 },
@@ -75,9 +76,8 @@ export const distributionLedger: Fold<DistributionLedger> = {
   step(before, entry, view) {
     const ledger = closed(before, entry.atMicros);
     const after = step(ledger, entry);
-    return workTracker.hears.includes(entry.kind)
-      ? changed(after, { tracker: workTracker.step(ledger.tracker, entry, view) })
-      : after;
+    const tracker = workTracker.step(ledger.tracker, entry, view);
+    return tracker === ledger.tracker ? after : changed(after, { tracker });
   },
 };
 
@@ -150,14 +150,14 @@ function withWorker(ledger: DistributionLedger, address: Address, change: (busy:
   return changed(ledger, { workers: ledger.workers.update(address, (busy = NEW_WORKER) => change(busy)) });
 }
 
-function step(ledger: DistributionLedger, { kind, address, atMicros, data }: TraceEntry): DistributionLedger {
+function step(ledger: DistributionLedger, { kind, address, atMicros, data }: AnyEntry): DistributionLedger {
   switch (kind) {
     case 'itemCreated':
       return count(count(ledger, 'arrivals'), 'calls');
     case 'jobRetried':
       return count(ledger, 'calls');
     case 'jobDispatched':
-      return withWorker(ledger, data.to as Address, (busy) => ({ ...busy, given: busy.given + 1 }));
+      return withWorker(ledger, data.to, (busy) => ({ ...busy, given: busy.given + 1 }));
     case 'jobStolen':
       return count(ledger, 'steals');
     case 'jobRefused':

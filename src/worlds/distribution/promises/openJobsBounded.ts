@@ -1,6 +1,8 @@
+import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Watcher } from '../../../promises/promise.ts';
-import { DISPATCHER, type DispatcherData } from '../protocol/index.ts';
+import { DISPATCHER } from '../protocol/index.ts';
+import type { Distribution } from '../types.ts';
 
 type State = {
   /** As many as were unfinished at the last look. */
@@ -9,15 +11,15 @@ type State = {
 };
 
 /** The dispatcher accepts a job only while fewer than `openJobsLimit` are unfinished. */
-export const openJobsBounded: Watcher<State> = {
+export const openJobsBounded: Watcher<State, Distribution, 'jobDispatched'> = {
   id: 'openJobsBounded',
   title: 'The limit holds',
   sentence: 'The dispatcher never accepts a job beyond its limit of unfinished jobs.',
   hears: ['jobDispatched'],
   start: { open: 0 },
   step(state, { atMicros, id: entryId }, view) {
-    const limit = view.parameters.openJobsLimit as number;
-    const open = (view.process(DISPATCHER)?.data as DispatcherData | undefined)?.open.size ?? 0;
+    const limit = view.parameters.openJobsLimit;
+    const open = getProcess(view, DISPATCHER)?.data?.open.size ?? 0;
     // Jobs that were accepted before the limit was lowered may stay.
     if (state.first || limit === 0 || open <= Math.max(limit, state.open)) return { ...state, open };
     return { open, first: { atMicros, entryId, because: `${open} jobs are unfinished; the limit is ${limit}.` } };

@@ -1,14 +1,15 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Watcher } from '../../../promises/promise.ts';
 import { DISPATCHER } from '../protocol/index.ts';
+import type { Distribution } from '../types.ts';
 
 type State = {
   readonly out: readonly Address[];
   readonly first?: { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 };
 
-/** What the dispatcher has learned from health checks, it heeds. A person may send a job there all the same. */
-export const takenOutGetsNothing: Watcher<State> = {
+/** The dispatcher respects the results of its health checks. A user may still send a job to such a worker. */
+export const takenOutGetsNothing: Watcher<State, Distribution> = {
   id: 'takenOutGetsNothing',
   title: 'A worker that was taken out gets no jobs',
   sentence: 'The dispatcher sends no job to a worker that failed its health checks.',
@@ -19,7 +20,7 @@ export const takenOutGetsNothing: Watcher<State> = {
     if (first) return state;
     switch (kind) {
       case 'workerTakenOut':
-        return { out: [...out, data.worker as Address] };
+        return { out: [...out, data.worker] };
       case 'workerTakenBack':
         return { out: out.filter((one) => one !== data.worker) };
       case 'left':
@@ -29,11 +30,13 @@ export const takenOutGetsNothing: Watcher<State> = {
         return address === DISPATCHER ? { out: [] } : state;
       case 'parameterChanged':
         return data.name === 'healthCheckMs' && data.value === 0 ? { out: [] } : state;
-      default: {
-        if (data.policy === 'byHand' || !out.includes(data.to as Address)) return state;
+      case 'jobDispatched': {
+        if (data.policy === 'byHand' || !out.includes(data.to)) return state;
         const because = `Job ${data.itemId} was sent to ${data.to}, which had been taken out.`;
         return { out, first: { atMicros, entryId, because } };
       }
+      default:
+        return state;
     }
   },
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),

@@ -1,7 +1,7 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import type { AnyEntry, Distribution, Entry, View } from '../types.ts';
+import type { AnyEntry, Distribution, Entry, Kind, View } from '../types.ts';
 import { CLIENTS, DISPATCHER } from './addresses.ts';
 import { getCopyId, type JobCopy, toCopyId, toJobId } from './job.ts';
 import type { DistributionMessage } from './messages.ts';
@@ -38,7 +38,7 @@ export type WorkTracker = {
 
 const MAX_LOSSES = 100;
 
-const TRACKED_KINDS = [
+const TRACKED_KINDS: readonly Kind[] = [
   'itemCreated',
   'jobRetried',
   'jobDispatched',
@@ -51,9 +51,7 @@ const TRACKED_KINDS = [
   'clientAnswered',
   'crashed',
   'messageDropped',
-] as const;
-
-export type TrackedKind = (typeof TRACKED_KINDS)[number];
+];
 
 const EMPTY_TRACKER: WorkTracker = {
   waiting: emptyMap(),
@@ -71,7 +69,7 @@ export const workTracker = {
   hears: TRACKED_KINDS,
   start: EMPTY_TRACKER,
   step,
-} satisfies Fold<WorkTracker, Distribution, TrackedKind>;
+} satisfies Fold<WorkTracker, Distribution>;
 
 /** Like a spread, but faster: every tracker has the same object shape. */
 function update(tracker: WorkTracker, change: Partial<WorkTracker>): WorkTracker {

@@ -24,7 +24,7 @@ const seen = fc
 const inTurn = (count: number, last: number) => Array.from({ length: count }, (_, step) => ((last + step) % count) + 1);
 
 describe('round robin', () => {
-  it.each(['roundRobin', 'workStealing'])('takes the next one by number, whatever it has to do: %s', (id) => {
+  it.each(['roundRobin', 'workStealing'] as const)('takes the next one by number, whatever it has to do: %s', (id) => {
     fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         expect(choose(id, unfinished, last)).toEqual({ worker: inTurn(unfinished.length, last)[0] });

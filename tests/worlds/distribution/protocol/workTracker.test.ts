@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import type { TraceEntry, WorldView } from '../../../../src/kernel/types.ts';
 import { workTracker } from '../../../../src/worlds/distribution/protocol/workTracker.ts';
+import type { AnyEntry, View } from '../../../../src/worlds/distribution/types.ts';
 
 /** Its client waits for job 1, and may ask for it twice. */
 const view = {
   parameters: { maxAttempts: 2, clientTimeoutMs: 1_000 },
   process: () => ({ data: { waiting: new Map([[1, {}]]) } }),
-} as unknown as WorldView;
+} as unknown as View;
 
 /** How many jobs are lost after these entries. */
 const lostAfter = (entries: readonly (readonly [kind: string, address: string, data: object])[]): number =>
   entries.reduce(
     (tracker, [kind, address, data], n) =>
-      workTracker.step(tracker, { id: n + 1, atMicros: n, causeId: 0, kind, address, data } as TraceEntry, view),
+      workTracker.step(tracker, { id: n + 1, atMicros: n, causeId: 0, kind, address, data } as AnyEntry, view),
     workTracker.start,
   ).lostCount;
 

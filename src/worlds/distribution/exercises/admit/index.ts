@@ -1,24 +1,24 @@
 import { jobOf } from '../../../../jobs/undone.ts';
 import { microsOfMs, msOfMicros } from '../../../../kernel/time.ts';
-import type { Message, TraceEntry } from '../../../../kernel/types.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { span } from '../../../../telling/wording.ts';
 import { type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { ADMIT } from '../../protocol/rules.ts';
+import type { AnyEntry, Distribution, Entry } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 const RUSH_FROM_MS = 20_000;
 const RUSH_UNTIL_MS = 50_000;
-const IN_TIME_LEAST = 180;
+const MIN_IN_TIME = 180;
 
-const isCalm = ({ atMicros }: TraceEntry): boolean => atMicros < microsOfMs(RUSH_FROM_MS);
+const isCalm = ({ atMicros }: AnyEntry): boolean => atMicros < microsOfMs(RUSH_FROM_MS);
 
-function fewInTime(run: RecordedRun): Fault | undefined {
+function fewInTime(run: RecordedRun<Distribution>): Fault | undefined {
   const inTime = all(run, 'clientAnswered').length;
-  if (inTime >= IN_TIME_LEAST) return undefined;
+  if (inTime >= MIN_IN_TIME) return undefined;
   const [left, refused] = [all(run, 'clientGaveUp'), all(run, 'jobRefused')];
   const others = [
     ...(left.length > 0 ? [`${left.length} waited for nothing`] : []),
@@ -29,20 +29,20 @@ function fewInTime(run: RecordedRun): Fault | undefined {
   return { atMicros, because };
 }
 
-function letInForNothing(run: RecordedRun): Fault | undefined {
+function letInForNothing(run: RecordedRun<Distribution>): Fault | undefined {
   const [left] = all(run, 'clientGaveUp');
   if (left === undefined) return undefined;
-  const isAnswer = ({ address, data }: TraceEntry) =>
-    address === left.address && (data.message as Message).itemId === left.data.itemId;
+  const isAnswer = ({ address, data: { message } }: Entry<'messageDelivered'>) =>
+    address === left.address && 'itemId' in message && message.itemId === left.data.itemId;
   const answer = all(run, 'messageDelivered').find(isAnswer);
-  const patience = span(run.scenario.parameters.clientTimeoutMs as number);
+  const patience = span(run.scenario.parameters.clientTimeoutMs);
   const then = answer
     ? `Its photo came ${span(msOfMicros(answer.atMicros - left.atMicros))} later`
     : 'Its photo never came';
   return { atMicros: left.atMicros, because: `The customer of job ${jobOf(left)} left after ${patience}. ${then}.` };
 }
 
-function turnedAwayInCalm(run: RecordedRun): Fault | undefined {
+function turnedAwayInCalm(run: RecordedRun<Distribution>): Fault | undefined {
   const first = all(run, 'jobRefused').find(isCalm);
   if (first === undefined) return undefined;
   const { workers } = run.scenario.parameters;
@@ -51,19 +51,19 @@ function turnedAwayInCalm(run: RecordedRun): Fault | undefined {
 }
 
 /** Nobody can know that a worker will be paused, so a few may wait for nothing. */
-const FOR_NOTHING_MOST = 0.15;
+const MAX_WASTED_SHARE = 0.15;
 
-function manyForNothing(run: RecordedRun): Fault | undefined {
+function manyForNothing(run: RecordedRun<Distribution>): Fault | undefined {
   const left = all(run, 'clientGaveUp');
   const letIn = left.length + all(run, 'clientAnswered').length;
-  const tooMany = left[Math.floor(letIn * FOR_NOTHING_MOST)];
+  const tooMany = left[Math.floor(letIn * MAX_WASTED_SHARE)];
   if (tooMany === undefined) return undefined;
   const because = `${left.length} of the ${letIn} customers that you let in left before their photo came.`;
   return { atMicros: tooMany.atMicros, because };
 }
 
 /** For half a minute, twice as many customers come as can be served. */
-const rush: Omit<Situation, 'id' | 'label'> = {
+const rush: Omit<Situation<Distribution>, 'id' | 'label'> = {
   preset: 'more-than-they-can-do',
   untilMs: 70_000,
   parameters: { arrivals: 'poisson', arrivalRatePerSecond: 2, processingMs: 1_000 },
@@ -73,7 +73,7 @@ const rush: Omit<Situation, 'id' | 'label'> = {
   ],
 };
 
-export const admit: Exercise = {
+export const admit: Exercise<Distribution> = {
   id: 'admit',
   workshop: 2,
   rule: ADMIT.name,
@@ -93,7 +93,7 @@ export const admit: Exercise = {
   checks: [
     {
       id: 'many-in-time',
-      title: `At least ${IN_TIME_LEAST} customers are served in time`,
+      title: `At least ${MIN_IN_TIME} customers are served in time`,
       situations: ['rush'],
       judge: fewInTime,
     },

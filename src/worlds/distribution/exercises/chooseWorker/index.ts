@@ -7,25 +7,26 @@ import { all, at } from '../../../../telling/entries.ts';
 import { capital, span } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';
-import { standing } from '../../standing.ts';
+import type { Distribution } from '../../types.ts';
+import { getWorkerLoads } from '../../workerLoads.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 const LONG_WAIT_MICROS = microsOfMs(10_000);
-const LONG_WAITS_MOST = 0.05;
-const FAILURES_MOST = 0.1;
+const MAX_LONG_WAIT_SHARE = 0.05;
+const MAX_FAILURE_SHARE = 0.1;
 
 /** The moment at which one customer too many has waited for too long, and who has the jobs then. */
-function longWaits(run: RecordedRun): Fault | undefined {
+function longWaits(run: RecordedRun<Distribution>): Fault | undefined {
   const uploads = all(run, 'itemCreated');
   const started = new Map(all(run, 'workStarted').map((entry) => [jobOf(entry), entry.atMicros]));
   const endMicros = microsOfMs(run.scenario.untilMs);
   const tooLate = uploads.filter(
     (entry) => (started.get(jobOf(entry)) ?? endMicros) - entry.atMicros >= LONG_WAIT_MICROS,
-  )[Math.floor(uploads.length * LONG_WAITS_MOST)];
+  )[Math.floor(uploads.length * MAX_LONG_WAIT_SHARE)];
   if (tooLate === undefined) return undefined;
   const atMicros = tooLate.atMicros + LONG_WAIT_MICROS;
-  const [longest, ...others] = standing(new Chronicle(run, atMicros), () => true).toSorted(
+  const [longest, ...others] = getWorkerLoads(new Chronicle(run, atMicros), () => true).toSorted(
     (a, b) => b.waiting.length - a.waiting.length,
   );
   const rest = others.reduce((sum, { waiting }) => sum + waiting.length, 0);
@@ -34,23 +35,23 @@ function longWaits(run: RecordedRun): Fault | undefined {
 }
 
 /** The failure that is one too many, and how many jobs the broken worker got in all. */
-function tooManyFail(run: RecordedRun): Fault | undefined {
+function tooManyFail(run: RecordedRun<Distribution>): Fault | undefined {
   const uploads = all(run, 'itemCreated').length;
-  const failure = all(run, 'workFailed')[Math.floor(uploads * FAILURES_MOST)];
+  const failure = all(run, 'workFailed')[Math.floor(uploads * MAX_FAILURE_SHARE)];
   if (failure === undefined) return undefined;
   const { address, atMicros } = failure;
-  const given = new Map<unknown, number>();
+  const given = new Map<string, number>();
   for (const { data } of all(run, 'jobDispatched')) given.set(data.to, (given.get(data.to) ?? 0) + 1);
   const got = given.get(address)!;
   const isFavourite = [...given].every(([worker, count]) => worker === address || count * 1.25 < got);
   const what = isFavourite
-    ? `fails each job in ${span(run.scenario.parameters.failAfterMs as number)}, so its queue is soon the shortest again`
+    ? `fails each job in ${span(run.scenario.parameters.failAfterMs)}, so its queue is soon the shortest again`
     : 'fails every job';
   const because = `${spokenFirst(run.world, address)} ${what}. By the end it had got ${got} of ${uploads} jobs.`;
   return { atMicros, because };
 }
 
-export const chooseWorker: Exercise = {
+export const chooseWorker: Exercise<Distribution> = {
   id: 'choose-worker',
   workshop: 2,
   rule: CHOOSE_WORKER.name,

@@ -1,0 +1,76 @@
+import { addressOf } from '../../kernel/addresses.ts';
+import type { Address } from '../../kernel/types.ts';
+import type { Chronicle } from '../../telling/chronicle.ts';
+import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
+import type { AnyEntry, Distribution, Entry } from './types.ts';
+
+/** One worker's jobs at one moment. */
+export type WorkerLoad = {
+  readonly worker: Address;
+  /** Its unfinished jobs, as the dispatcher counts them. */
+  readonly counted: number;
+  /** The start of its current job. */
+  readonly working: Entry<'workStarted'> | undefined;
+  /** The jobs that it was given and has not started, in order. */
+  readonly waiting: readonly number[];
+};
+
+/** Replays the trace while `isBefore` holds, and returns each worker's load then, worker 1 first. */
+export function getWorkerLoads(
+  run: Chronicle<Distribution>,
+  isBefore: (entry: AnyEntry) => boolean,
+): readonly WorkerLoad[] {
+  const queuedAt = new Map<number, Address>();
+  const countedFor = new Map<number, Address>();
+  const working = new Map<Address, Entry<'workStarted'>>();
+  const enqueue = (copyId: number, worker: Address) => {
+    // A Map keeps the order of insertion, so this moves the copy to the end.
+    queuedAt.delete(copyId);
+    queuedAt.set(copyId, worker);
+  };
+  let count = run.run.scenario.parameters.workers;
+  for (const entry of run.run.entries) {
+    if (entry.atMicros > run.untilMicros || !isBefore(entry)) break;
+    const { kind, address, data } = entry;
+    switch (kind) {
+      case 'jobDispatched':
+        enqueue(getCopyId(data), data.to);
+        countedFor.set(getCopyId(data), data.to);
+        break;
+      case 'jobStolen':
+        enqueue(getCopyId(data), address);
+        break;
+      case 'jobLost':
+        queuedAt.delete(getCopyId(data));
+        break;
+      case 'workStarted':
+        queuedAt.delete(getCopyId(data));
+        working.set(address, entry);
+        break;
+      case 'workFinished':
+      case 'workFailed':
+        working.delete(address);
+        break;
+      case 'crashed':
+        working.delete(address);
+        if (address === DISPATCHER) countedFor.clear();
+        break;
+      case 'parameterChanged':
+        if (data.name === 'workers') count = data.value;
+        break;
+      case 'messageDelivered': {
+        const { message, from } = data;
+        if (message.kind === 'finished') countedFor.delete(getCopyId(message));
+        if (message.kind === 'moved')
+          for (const copyId of message.itemIds) if (countedFor.has(copyId)) countedFor.set(copyId, from);
+        break;
+      }
+    }
+  }
+  return Array.from({ length: count }, (_, index) => {
+    const worker = addressOf('worker', index + 1);
+    const jobsIn = (workerByCopy: ReadonlyMap<number, Address>) =>
+      [...workerByCopy].flatMap(([copyId, at]) => (at === worker ? [toJobId(copyId)] : []));
+    return { worker, counted: jobsIn(countedFor).length, working: working.get(worker), waiting: jobsIn(queuedAt) };
+  });
+}

@@ -34,8 +34,8 @@ export const stage: StageWorld<Distribution> = {
     const { view } = moment;
     if (isManual(moment)) {
       const next = { groups: [group(desk, [DISPATCHER], (_, { view }: Moment) => deskLooks(view))] };
-      const lanes = { groups: [group(largeLaneWorker, membersOf(view, 'worker'), handLooks)] };
-      // On a phone the next job stands at the thumb.
+      const lanes = { groups: [group(largeLaneWorker, membersOf(view, 'worker'), manualWorkerLooks)] };
+      // On a phone the next job is at the bottom, near the thumb.
       return axis === 'x' ? [next, lanes] : [lanes, next];
     }
     return [
@@ -81,7 +81,7 @@ export const stage: StageWorld<Distribution> = {
 
   links(moment) {
     const { view } = moment;
-    // By hand, a job stands in its lane as soon as it is given.
+    // In manual mode, jobs move to their lanes without a link.
     if (isManual(moment)) return [];
     const workers = membersOf(view, 'worker');
     return [[CLIENTS, DISPATCHER], ...workers.flatMap((one) => [[DISPATCHER, one] as const, [one, RESULTS] as const])];
@@ -123,7 +123,7 @@ export const stage: StageWorld<Distribution> = {
       const isShut = getGate(getWorkerNumber(address), view) === 'shut';
       const state = isStarting ? 'is starting' : isShut ? `${does}, gets no jobs` : does;
       const said = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
-      // By hand, it pulses when it is given a job.
+      // In manual mode, a worker pulses when it is given a job.
       const had = process.data?.done ?? 0;
       const given = had + waiting + (working ? 1 : 0) + getIncomingJobs(address, view).length;
       return view.parameters.dispatchPolicy === 'byHand' ? { ...said, role: String(given) } : said;
@@ -177,8 +177,8 @@ function deskLooks(view: View): DeskLooks {
   };
 }
 
-/** What was given to a worker stands in its lane at once, so that nobody gives it twice. */
-function handLooks(address: Address, { view }: Moment): LaneWorkerLooks {
+/** An assigned job appears in its worker's lane at once, so that the user doesn't assign it twice. */
+function manualWorkerLooks(address: Address, { view }: Moment): LaneWorkerLooks {
   const looks = workerLooks(address, view);
   const coming = getIncomingJobs(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
   return { ...looks, queue: [...looks.queue, ...coming] };

@@ -31,7 +31,7 @@ export type Bucket = {
   readonly lost: number;
 };
 
-/** The workers that there are, from their order until they leave, and the time that all of them were there. */
+/** The current number of workers, and their total time. A worker counts from its order until it leaves. */
 export type Staff = { readonly count: number; readonly sinceMicros: Micros; readonly totalMicros: Micros };
 
 export type DistributionLedger = {
@@ -47,7 +47,7 @@ export type DistributionLedger = {
 
 export const BUCKET_MICROS: Micros = 250_000;
 
-const NOTHING: Totals = {
+const ZERO_TOTALS: Totals = {
   arrivals: 0,
   calls: 0,
   completions: 0,
@@ -59,14 +59,14 @@ const NOTHING: Totals = {
   takenOut: 0,
 };
 
-/** The books of shared work: how long jobs waited, what each worker got and did, and how each job ended. */
+/** Tracks how long jobs waited, what each worker got and did, and how each job ended. */
 export const distributionLedger: Fold<DistributionLedger, Distribution> = {
   id: 'distribution-ledger',
   hears: [...workTracker.hears, 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
   start: {
     tracker: workTracker.start,
     staff: { count: 0, sinceMicros: 0, totalMicros: 0 },
-    totals: NOTHING,
+    totals: ZERO_TOTALS,
     workers: emptyMap(),
     waits: noDurations(),
     sumMicros: 0,
@@ -74,14 +74,14 @@ export const distributionLedger: Fold<DistributionLedger, Distribution> = {
     buckets: emptyVector(),
   },
   step(before, entry, view) {
-    const ledger = closed(before, entry.atMicros);
+    const ledger = closeBuckets(before, entry.atMicros);
     const after = step(ledger, entry);
     const tracker = workTracker.step(ledger.tracker, entry, view);
-    return tracker === ledger.tracker ? after : changed(after, { tracker });
+    return tracker === ledger.tracker ? after : update(after, { tracker });
   },
 };
 
-function changed(ledger: DistributionLedger, change: Partial<DistributionLedger>): DistributionLedger {
+function update(ledger: DistributionLedger, change: Partial<DistributionLedger>): DistributionLedger {
   const next: DistributionLedger = {
     tracker: ledger.tracker,
     staff: ledger.staff,
@@ -96,7 +96,7 @@ function changed(ledger: DistributionLedger, change: Partial<DistributionLedger>
 }
 
 /** Closes the buckets that ended before an instant. */
-function closed(ledger: DistributionLedger, atMicros: Micros): DistributionLedger {
+function closeBuckets(ledger: DistributionLedger, atMicros: Micros): DistributionLedger {
   const due = Math.floor(atMicros / BUCKET_MICROS);
   if (ledger.buckets.size >= due) return ledger;
   const open = openJobs(ledger);
@@ -111,7 +111,7 @@ function closed(ledger: DistributionLedger, atMicros: Micros): DistributionLedge
       lost: ledger.tracker.lostCount,
     });
   }
-  return changed(ledger, { buckets, waits: slide(ledger.waits, atMicros) });
+  return update(ledger, { buckets, waits: slide(ledger.waits, atMicros) });
 }
 
 export const openJobs = ({ tracker }: DistributionLedger): number => tracker.waiting.size + tracker.working.size;
@@ -137,34 +137,34 @@ export function totalWait({ sumMicros, tracker }: DistributionLedger, nowMicros:
 export const workerMicros = ({ staff }: DistributionLedger, nowMicros: Micros): Micros =>
   staff.totalMicros + staff.count * (nowMicros - staff.sinceMicros);
 
-function count(ledger: DistributionLedger, name: keyof Totals): DistributionLedger {
+function increment(ledger: DistributionLedger, name: keyof Totals): DistributionLedger {
   const { arrivals, calls, completions, failures, refused, gaveUp, inTime, steals, takenOut } = ledger.totals;
   const totals = { arrivals, calls, completions, failures, refused, gaveUp, inTime, steals, takenOut };
   totals[name] += 1;
-  return changed(ledger, { totals });
+  return update(ledger, { totals });
 }
 
 const NEW_WORKER: Busy = { totalMicros: 0, sinceMicros: undefined, given: 0 };
 
 function withWorker(ledger: DistributionLedger, address: Address, change: (busy: Busy) => Busy): DistributionLedger {
-  return changed(ledger, { workers: ledger.workers.update(address, (busy = NEW_WORKER) => change(busy)) });
+  return update(ledger, { workers: ledger.workers.update(address, (busy = NEW_WORKER) => change(busy)) });
 }
 
 function step(ledger: DistributionLedger, { kind, address, atMicros, data }: AnyEntry): DistributionLedger {
   switch (kind) {
     case 'itemCreated':
-      return count(count(ledger, 'arrivals'), 'calls');
+      return increment(increment(ledger, 'arrivals'), 'calls');
     case 'jobRetried':
-      return count(ledger, 'calls');
+      return increment(ledger, 'calls');
     case 'jobDispatched':
       return withWorker(ledger, data.to, (busy) => ({ ...busy, given: busy.given + 1 }));
     case 'jobStolen':
-      return count(ledger, 'steals');
+      return increment(ledger, 'steals');
     case 'jobRefused':
-      return count(ledger, 'refused');
+      return increment(ledger, 'refused');
     case 'workStarted': {
       const waitMicros = atMicros - (ledger.tracker.waiting.get(getCopyId(data))?.sinceMicros ?? atMicros);
-      const started = changed(ledger, {
+      const started = update(ledger, {
         waits: addDuration(ledger.waits, atMicros, waitMicros),
         sumMicros: ledger.sumMicros + waitMicros,
         longestMicros: Math.max(ledger.longestMicros, waitMicros),
@@ -172,21 +172,21 @@ function step(ledger: DistributionLedger, { kind, address, atMicros, data }: Any
       return withWorker(started, address, (busy) => ({ ...busy, sinceMicros: atMicros }));
     }
     case 'workFinished':
-      return count(stopped(ledger, address, atMicros), 'completions');
+      return increment(endBusyPeriod(ledger, address, atMicros), 'completions');
     case 'workFailed':
-      return count(stopped(ledger, address, atMicros), 'failures');
+      return increment(endBusyPeriod(ledger, address, atMicros), 'failures');
     case 'crashed':
-      return ledger.workers.has(address) ? stopped(ledger, address, atMicros) : ledger;
+      return ledger.workers.has(address) ? endBusyPeriod(ledger, address, atMicros) : ledger;
     case 'clientAnswered':
-      return data.isDone === true ? count(ledger, 'inTime') : ledger;
+      return data.isDone === true ? increment(ledger, 'inTime') : ledger;
     case 'clientGaveUp':
-      return count(ledger, 'gaveUp');
+      return increment(ledger, 'gaveUp');
     case 'workerTakenOut':
-      return count(ledger, 'takenOut');
+      return increment(ledger, 'takenOut');
     case 'started':
     case 'left':
       if (parseAddress(address).kind !== 'worker') return ledger;
-      return changed(ledger, {
+      return update(ledger, {
         staff: {
           count: ledger.staff.count + (kind === 'started' ? 1 : -1),
           sinceMicros: atMicros,
@@ -198,7 +198,7 @@ function step(ledger: DistributionLedger, { kind, address, atMicros, data }: Any
   }
 }
 
-const stopped = (ledger: DistributionLedger, address: Address, atMicros: Micros): DistributionLedger =>
+const endBusyPeriod = (ledger: DistributionLedger, address: Address, atMicros: Micros): DistributionLedger =>
   withWorker(ledger, address, (busy) => ({
     ...busy,
     totalMicros: busy.totalMicros + atMicros - (busy.sinceMicros ?? atMicros),

@@ -1,35 +1,37 @@
-import type { Address, Parameters, WorldView } from '../../kernel/types.ts';
+import { getProcesses } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
 import { cutOffInTurn, cutOffRange } from '../../scenarios/cutOffInTurn.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import type { StageAction } from '../../scenarios/types.ts';
+import type { Params } from './parameters.ts';
 import { getLeaseTiming } from './protocol/index.ts';
 import { resolveRoleOfLeaderElection } from './roles.ts';
+import type { LeaderElection, View } from './types.ts';
 
-const leaderOf = (view: WorldView): Address | undefined => resolveRoleOfLeaderElection('leader', view, () => 0);
+const findLeader = (view: View): Address | undefined => resolveRoleOfLeaderElection('leader', view, () => 0);
 
-const coordinatorsOf = (view: WorldView): readonly Address[] =>
-  view.addresses().filter((address) => view.process(address)!.kind === 'coordinator');
+const getCoordinatorAddresses = (view: View): readonly Address[] =>
+  getProcesses(view, 'coordinator').map(({ address }) => address);
 
 /** How long a leader must be silent before another one leads, about. */
-function replacedAfterMs(parameters: Parameters): number {
-  const ms = (name: string) => parameters[name] as number;
+function estimateFailoverMs(parameters: Params): number {
   switch (parameters.strategy) {
     case 'bully':
-      return ms('failureTimeoutMs') + ms('answerTimeoutMs');
+      return parameters.failureTimeoutMs + parameters.answerTimeoutMs;
     case 'heartbeat':
-      return ms('failureTimeoutMs');
+      return parameters.failureTimeoutMs;
     case 'lockDelay':
-      return getLeaseTiming(parameters).durationMs + ms('lockDelayMs');
+      return getLeaseTiming(parameters).durationMs + parameters.lockDelayMs;
     default:
       return getLeaseTiming(parameters).durationMs;
   }
 }
 
 /** Twice that time, so that another one leads when the paused leader continues. */
-const pauseMs = (parameters: Parameters): number => 2 * replacedAfterMs(parameters);
+const getPauseMs = (parameters: Params): number => 2 * estimateFailoverMs(parameters);
 
 /** What you can do on the stage of the election. */
-export const leaderElectionActions: readonly StageAction[] = [
+export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
   {
     id: 'kill-leader',
     kind: 'press',
@@ -39,7 +41,7 @@ export const leaderElectionActions: readonly StageAction[] = [
     sentence: 'The coordinator that leads crashes. It can’t tell anyone.',
     key: 'K',
     isMain: true,
-    command: (view) => (leaderOf(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
+    command: (view) => (findLeader(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {
     id: 'pause-leader',
@@ -50,9 +52,9 @@ export const leaderElectionActions: readonly StageAction[] = [
     sentence:
       'The leader stands still until another one has had time to take over. Then it continues, and doesn’t know that it was paused.',
     command(view) {
-      const leader = leaderOf(view);
+      const leader = findLeader(view);
       if (leader === undefined || view.process(leader)!.status === 'paused') return undefined;
-      return { do: 'pause', target: 'leader', forMs: pauseMs(view.parameters) };
+      return { do: 'pause', target: 'leader', forMs: getPauseMs(view.parameters) };
     },
   },
   messagesLost,
@@ -63,7 +65,10 @@ export const leaderElectionActions: readonly StageAction[] = [
     icon: 'cut',
     sentence:
       'These coordinators can’t reach anyone else, and nobody can reach them. The leader is cut off first, then its neighbours.',
-    range: (view) => cutOffRange(coordinatorsOf(view), view),
-    sides: (view, count) => [cutOffInTurn(coordinatorsOf(view), view, leaderOf(view)).slice(0, count), ['rest']],
+    range: (view) => cutOffRange(getCoordinatorAddresses(view), view),
+    sides: (view, count) => [
+      cutOffInTurn(getCoordinatorAddresses(view), view, findLeader(view)).slice(0, count),
+      ['rest'],
+    ],
   },
 ];

@@ -1,47 +1,51 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
-import { type Line, line } from '../../telling/commentator.ts';
+import { getDataOrDisk, getProcess } from '../../kernel/processLookup.ts';
+import type { Address } from '../../kernel/types.ts';
+import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
 import { capital, nth, span, them } from '../../telling/wording.ts';
-import type { Coordinator, JobBoard } from './protocol/index.ts';
+import { jobOf, tokenOf } from './entries.ts';
+import type { Entry, LeaderElection } from './types.ts';
 
-const jobOf = ({ data }: TraceEntry): number => (data.jobId ?? data.itemId) as number;
-const tokenOf = ({ data }: TraceEntry): number => data.token as number;
+const line = createLineBuilder<LeaderElection>();
 
 /** The one that began to lead last is the rightful leader, whoever else thinks that it leads. */
-const newest = (story: Story, beforeId = Number.POSITIVE_INFINITY): TraceEntry | undefined =>
-  story.last('leadershipBegan', ({ id }) => id < beforeId);
+const newest = (
+  story: Story<LeaderElection>,
+  beforeId = Number.POSITIVE_INFINITY,
+): Entry<'leadershipBegan'> | undefined => story.last('leadershipBegan', ({ id }) => id < beforeId);
 
 /** Those who think that they lead; one that is paused thinks so still. */
-const believers = ({ view }: LiveStory): readonly Address[] =>
+const believers = ({ view }: LiveStory<LeaderElection>): readonly Address[] =>
   view.addresses().filter((address) => {
     const process = view.process(address)!;
-    return process.kind === 'coordinator' && (process.data as Coordinator | undefined)?.role === 'leading';
+    return process.kind === 'coordinator' && process.data?.role === 'leading';
   });
 
-const thinksItLeads = (address: Address, story: LiveStory): boolean => believers(story).includes(address);
+const thinksItLeads = (address: Address, story: LiveStory<LeaderElection>): boolean =>
+  believers(story).includes(address);
 
 /** Whether it was the rightful leader when it crashed or was paused. */
-const wasLeader = (address: Address, story: Story): boolean => {
+const wasLeader = (address: Address, story: Story<LeaderElection>): boolean => {
   const stopped = story.last(['crashed', 'paused'], (one) => one.address === address);
   const began = stopped && newest(story, stopped.id);
-  const isSince = (one: TraceEntry) => one.address === address && one.id > began!.id && one.id < stopped!.id;
+  const isSince = (one: Entry) => one.address === address && one.id > began!.id && one.id < stopped!.id;
   return began?.address === address && story.last(['leadershipEnded', 'restarted'], isSince) === undefined;
 };
 
-const isAssigning = (story: LiveStory): boolean => believers(story).some((one) => story.body(one) === 'up');
+const isAssigning = (story: LiveStory<LeaderElection>): boolean =>
+  believers(story).some((one) => story.body(one) === 'up');
 
-const doneTwice = (story: Story): number =>
-  new Set(story.all('effectApplied', ({ data }) => (data.times as number) > 1).map(jobOf)).size;
+const doneTwice = (story: Story<LeaderElection>): number =>
+  new Set(story.all('effectApplied', ({ data }) => data.times > 1).map(jobOf)).size;
 
-function unassigned({ view }: LiveStory): number {
-  const board = view.process(BROKER);
-  return ((board?.data ?? board?.disk) as JobBoard | undefined)?.waiting.length ?? 0;
+function unassigned({ view }: LiveStory<LeaderElection>): number {
+  return getDataOrDisk(getProcess(view, BROKER))?.waiting.length ?? 0;
 }
 
 /** How long nobody had led when this one began. */
-function gapBefore(entry: TraceEntry, story: Story): number | undefined {
+function gapBefore(entry: Entry, story: Story<LeaderElection>): number | undefined {
   const before = newest(story, entry.id);
   const end =
     before &&
@@ -54,7 +58,7 @@ function gapBefore(entry: TraceEntry, story: Story): number | undefined {
 
 /** What may be said of an election with a lock service. */
 export const lines: readonly Line[] = [
-  ...faultLines<WorldTypes, { readonly assigning: number }>({
+  ...faultLines<LeaderElection, { readonly assigning: number }>({
     wasLeader,
     crash: {
       claim: (address, story) => (wasLeader(address, story) && !isAssigning(story) ? { assigning: 0 } : undefined),
@@ -88,7 +92,7 @@ export const lines: readonly Line[] = [
       const suspected = story.last(
         'leaderSuspected',
         ({ address, atMicros, id }) => address === who && atMicros === entry.atMicros && id < entry.id,
-      )?.data.who as Address | undefined;
+      )?.data.who;
       return {
         who,
         others: believers(story).filter((one) => one !== who),
@@ -129,7 +133,7 @@ export const lines: readonly Line[] = [
     weight: ({ data }, story) => (newest(story)?.address === data.who ? 4 : 0),
     claim([entry], story, told) {
       const { address: by, data } = entry!;
-      const who = data.who as Address;
+      const who = data.who;
       if (newest(story)?.address !== who) return undefined;
       if (story.parameters.strategy !== 'lease') return { by, who, isUp: story.body(who) === 'up' };
       if (told > 1) return undefined;
@@ -137,7 +141,7 @@ export const lines: readonly Line[] = [
         ['leaseRenewed', 'leaseGranted'],
         ({ data, id }) => data.holder === who && id < entry!.id,
       );
-      const silentMs = renewed ? msOf(entry!) - msOf(renewed) : (story.parameters.leaseDurationMs as number);
+      const silentMs = renewed ? msOf(entry!) - msOf(renewed) : story.parameters.leaseDurationMs;
       return { by, who, silentMs };
     },
     say({ by, who, isUp, silentMs }, name) {
@@ -176,7 +180,7 @@ export const lines: readonly Line[] = [
     most: 2,
     figures: ['stale'],
     claim([entry], _, told) {
-      const { from, highestToken, byRule } = entry!.data as { from: Address; highestToken: number; byRule?: boolean };
+      const { from, highestToken, byRule } = entry!.data;
       const why = byRule === true ? 'rule' : tokenOf(entry!) < highestToken ? 'token' : 'lease';
       return { from, job: jobOf(entry!), token: tokenOf(entry!), highestToken, why, isAgain: told > 0 };
     },
@@ -194,9 +198,9 @@ export const lines: readonly Line[] = [
     most: 2,
     figures: ['stale'],
     claim([entry], story, told) {
-      const from = entry!.data.from as Address;
+      const from = entry!.data.from;
       const leader = newest(story, entry!.id)!.address;
-      const checksTokens = story.parameters.storageChecksTokens === true;
+      const checksTokens = story.parameters.storageChecksTokens;
       if (told > 0) return believers(story).length > 1 && !checksTokens ? { writers: believers(story) } : undefined;
       const hasForgotten =
         checksTokens && story.last('restarted', ({ address }) => address === 'storage') !== undefined;
@@ -215,7 +219,7 @@ export const lines: readonly Line[] = [
   line({
     id: 'doneAgain',
     hears: ['effectApplied'],
-    weight: ({ data }) => ((data.times as number) > 1 ? 4 : 0),
+    weight: ({ data }) => (data.times > 1 ? 4 : 0),
     keeps: true,
     count: doneTwice,
     figures: ['splitBrain', 'stale'],
@@ -223,7 +227,7 @@ export const lines: readonly Line[] = [
       if (told > 0) return { count: doneTwice(story) };
       const job = jobOf(entry!);
       const writers = new Set(story.all('writeAccepted', (one) => jobOf(one) === job).map(({ data }) => data.from));
-      return { count: doneTwice(story), job, time: entry!.data.times as number, writers: writers.size };
+      return { count: doneTwice(story), job, time: entry!.data.times, writers: writers.size };
     },
     say: ({ count, job, time, writers }) =>
       job === undefined
@@ -238,7 +242,7 @@ export const lines: readonly Line[] = [
       const who = entry!.address;
       const other = [newest(story)?.address, ...believers(story)].find((one) => one !== who);
       const isLease = story.parameters.strategy === 'lease';
-      return { who, because: String(entry!.data.because), isLease, ...(other !== undefined && { other }) };
+      return { who, because: entry!.data.because, isLease, ...(other !== undefined && { other }) };
     },
     say({ who, because, isLease, other }, name) {
       const leader = capital(name(who));
@@ -275,9 +279,9 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: (_, story) => (story.isUntouched() ? 2 : 0),
     claim: ([entry]) => ({
-      from: entry!.data.from as Address,
+      from: entry!.data.from,
       job: jobOf(entry!),
-      worker: entry!.data.worker as Address,
+      worker: entry!.data.worker,
     }),
     say: ({ from, job, worker }, name) => `${capital(name(from))} assigns job ${job} to ${name(worker)}.`,
   }),
@@ -286,9 +290,7 @@ export const lines: readonly Line[] = [
     hears: ['lockDelayBegan'],
     weight: () => 5,
     claim: ([entry], story) =>
-      story.last('lockDelayEnded', ({ id }) => id > entry!.id) === undefined
-        ? { forMs: entry!.data.forMs as number }
-        : undefined,
+      story.last('lockDelayEnded', ({ id }) => id > entry!.id) === undefined ? { forMs: entry!.data.forMs } : undefined,
     say: ({ forMs }) => `The lock is free, but nobody may take it for ${span(forMs)}.`,
   }),
   line({
@@ -305,7 +307,7 @@ export const lines: readonly Line[] = [
     key: ({ atMicros }) => String(atMicros),
     weight: () => 4.5,
     figures: ['watches'],
-    claim: (entries) => ({ told: entries.map(({ data }) => data.to as Address) }),
+    claim: (entries) => ({ told: entries.map(({ data }) => data.to) }),
     say: ({ told }, name) =>
       told.length > 1
         ? `The lock service tells ${told.length} coordinators. Only one can lead.`

@@ -1,9 +1,10 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { LeaderElection } from './types.ts';
 
 const price = 'a crashed leader is replaced later';
 
 /** What could have saved a run with an elected leader. */
-export const hindsight: Hindsight = {
+export const hindsight: Hindsight<LeaderElection> = {
   choices: [
     { setting: 'strategy', values: ['lease', 'session', 'lockDelay'] },
     { setting: 'storageChecksTokens' },
@@ -31,9 +32,9 @@ export const hindsight: Hindsight = {
   },
   exposed: ['broker', 'coordinator', 'lock-service', 'storage', 'worker'],
   waitMs({ strategy, leaseDurationMs, sessionTimeoutMs, lockDelayMs, failureTimeoutMs }) {
-    if (strategy === 'lease') return leaseDurationMs as number;
-    if (strategy === 'session') return sessionTimeoutMs as number;
-    if (strategy === 'lockDelay') return (sessionTimeoutMs as number) + (lockDelayMs as number);
-    return failureTimeoutMs as number;
+    if (strategy === 'lease') return leaseDurationMs;
+    if (strategy === 'session') return sessionTimeoutMs;
+    if (strategy === 'lockDelay') return sessionTimeoutMs + lockDelayMs;
+    return failureTimeoutMs;
   },
 };

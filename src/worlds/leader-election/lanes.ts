@@ -1,16 +1,16 @@
 import { initialOf, JOB, shortName, workOn } from '../../jobs/lanes.ts';
 import { hueOfTerm } from '../../stage/parts/hue.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
-import type { AssignedWorker, Coordinator } from './protocol/types.ts';
+import type { LeaderElection } from './types.ts';
 
 /** What stands on the lanes, where all messages are drawn. */
-export const lanes: LaneDescription = {
+export const lanes: LaneDescription<LeaderElection> = {
   shortName: (address) =>
     address === 'broker' ? 'job board' : (initialOf('coordinator', address) ?? shortName(address)),
   standing({ kind, data }) {
-    if (kind === 'worker') return workOn((data as AssignedWorker).task?.jobId);
-    if (kind !== 'coordinator') return undefined;
-    const { role, token } = data as Coordinator;
+    if (kind === 'worker') return workOn(data?.task?.jobId);
+    if (kind !== 'coordinator' || data === undefined) return undefined;
+    const { role, token } = data;
     if (role === 'campaigning') return { says: ['asks to lead', 'asks'], tone: 'suspect' };
     if (role !== 'leading') return undefined;
     if (token === undefined) return { says: ['leads'], tone: 'active' };

@@ -1,4 +1,5 @@
 import type { MayBreak } from '../../scenarios/mayBreak.ts';
+import type { LeaderElection } from './types.ts';
 
 /**
  * Storage sends an assignment again until the worker has reported it, and to another worker if the first one has left. So a job
@@ -9,7 +10,7 @@ const TWICE = ['eachJobTakesEffectOnce'];
 const TWO_LEADERS = ['atMostOneLeader', 'leaderKnowsItLeads', 'noStaleWriteAccepted', ...TWICE, 'noJobLost'];
 
 /** Which promises a parameter of this world may break. All others hold at every value. */
-export const MAY_BREAK: MayBreak = {
+export const MAY_BREAK: MayBreak<LeaderElection> = {
   strategy: [...TWO_LEADERS, 'someoneLeadsEventually'],
   leaderStopsAtDeadline: TWO_LEADERS,
   storageChecksTokens: ['noStaleWriteAccepted', ...TWICE],

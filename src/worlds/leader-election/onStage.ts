@@ -13,9 +13,10 @@ import { electionTape } from './measures/tape.ts';
 import { leaderElectionParameters } from './parameters.ts';
 import { randomFaultsOfLeaderElection } from './randomFaults.ts';
 import { leaderElectionRoles } from './roles.ts';
+import type { LeaderElection } from './types.ts';
 
 /** What runs and is drawn: the page has it before the library, which brings what is promised and told (`index.ts`). */
-export const onStage: WorldOnStage = {
+export const onStage: WorldOnStage<LeaderElection> = {
   id: 'leader-election',
   title: 'Leader election',
   teaches: 'Leases, sessions, failure detection, failover, split brain, zombies, fencing tokens.',

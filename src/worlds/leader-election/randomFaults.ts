@@ -1,51 +1,56 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import { draw } from '../../kernel/random.ts';
-import type { Json, Parameters } from '../../kernel/types.ts';
+import type { CommandOf } from '../../kernel/types.ts';
 import { faultTimes } from '../../scenarios/faultTimes.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
-import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
+import type { Params } from './parameters.ts';
+import { getCoordinators, hasLockService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
+import type { LeaderElection } from './types.ts';
 
 /**
  * Random faults as a script, after Jepsen's nemeses: crash, pause, wrong clock, partition, one-way link failure, slow disk. They
  * depend only on the seed and on two parameters: `faultIntervalMs` (mean time between faults; 0: none) and `faultsUntilMs` (all
  * faults end then).
  */
-export function randomFaultsOfLeaderElection(parameters: Parameters, seed: number): readonly ScenarioEntry[] {
-  const meanMs = parameters.faultIntervalMs as number;
-  const untilMs = parameters.faultsUntilMs as number;
+export function randomFaultsOfLeaderElection(
+  parameters: Params,
+  seed: number,
+): readonly ScenarioEntry<LeaderElection>[] {
+  const meanMs = parameters.faultIntervalMs;
+  const untilMs = parameters.faultsUntilMs;
   if (meanMs === 0) return [];
   let counter = 0;
   let faults = 0;
   const chance = (): number => draw(seed, 'unrest', counter++);
-  const coordinators = parameters.coordinators as number;
+  const coordinators = parameters.coordinators;
   const service = hasLockService(parameters.strategy) ? [LOCK_SERVICE] : [];
   const anyCoordinator = (): string => addressOf('coordinator', 1 + Math.floor(chance() * coordinators));
   const victim = (): string => (chance() < 0.6 ? 'leader' : anyCoordinator());
   const servers = [...service, STORAGE];
   const anyServer = (): string => servers[Math.floor(chance() * servers.length)]!;
-  const entries: ScenarioEntry[] = [];
-  const add = (atMs: number, entry: { readonly do: string; readonly [field: string]: Json | undefined }): void => {
-    if (atMs < untilMs) entries.push({ ...entry, atMs });
+  const entries: ScenarioEntry<LeaderElection>[] = [];
+  const add = (atMs: number, command: CommandOf<LeaderElection>): void => {
+    if (atMs < untilMs) entries.push({ ...command, atMs });
   };
   for (const atMs of faultTimes(meanMs, FIRST_FAULT_MS, untilMs, chance)) {
-    const lastsMs = Math.round(SHORTEST_MS + chance() * (LONGEST_MS - SHORTEST_MS));
+    const durationMs = Math.round(MIN_DURATION_MS + chance() * (MAX_DURATION_MS - MIN_DURATION_MS));
     const id = `unrest-${++faults}`;
     const kind = chance();
     if (kind < 0.14) {
       // By the restart a role may mean another process, so the target is an address.
       const target = anyCoordinator();
       add(atMs, { do: 'crash', target });
-      add(atMs + lastsMs, { do: 'restart', target });
+      add(atMs + durationMs, { do: 'restart', target });
     } else if (kind < 0.2) add(atMs, { do: 'crash', target: 'leader' });
     else if (kind < 0.27) add(atMs, { do: 'restart', target: anyCoordinator() });
     else if (kind < 0.33) add(atMs, { do: 'stop', target: victim() });
-    else if (kind < 0.51) add(atMs, { do: 'pause', target: victim(), forMs: lastsMs });
+    else if (kind < 0.51) add(atMs, { do: 'pause', target: victim(), forMs: durationMs });
     else if (kind < 0.63) {
-      const ratePpm = Math.round(SLOWEST_PPM + chance() * (FASTEST_PPM - SLOWEST_PPM));
-      add(atMs, { do: 'skew', target: victim(), ratePpm, offsetMs: Math.round((chance() - 0.5) * OFFSET_MOST_MS) });
+      const ratePpm = Math.round(MIN_RATE_PPM + chance() * (MAX_RATE_PPM - MIN_RATE_PPM));
+      add(atMs, { do: 'skew', target: victim(), ratePpm, offsetMs: Math.round((chance() - 0.5) * OFFSET_RANGE_MS) });
     } else if (kind < 0.71) {
       add(atMs, { do: 'partition', id, sides: [[anyCoordinator()], ['rest']] });
-      add(atMs + lastsMs, { do: 'heal', id });
+      add(atMs + durationMs, { do: 'heal', id });
     } else if (kind < 0.87) {
       const one = anyCoordinator();
       const other = chance() < 0.7 ? anyServer() : anyCoordinator();
@@ -53,29 +58,34 @@ export function randomFaultsOfLeaderElection(parameters: Parameters, seed: numbe
       const [from, to] = chance() < 0.5 ? [one, other] : [other, one];
       const bothWays = chance() < 0.4;
       add(atMs, { do: 'cut', from, to, bothWays });
-      add(atMs + lastsMs, { do: 'mend', from, to, bothWays });
+      add(atMs + durationMs, { do: 'mend', from, to, bothWays });
     } else if (kind < 0.92) {
       const target = anyServer();
       add(atMs, { do: 'crash', target });
-      add(atMs + Math.round(lastsMs / 4), { do: 'restart', target });
+      add(atMs + Math.round(durationMs / 4), { do: 'restart', target });
     } else if (kind < 0.96) {
-      add(atMs, { do: 'slow', target: anyServer(), factor: 1 + Math.round(chance() * SLOW_MOST), forMs: lastsMs });
+      add(atMs, {
+        do: 'slow',
+        target: anyServer(),
+        factor: 1 + Math.round(chance() * MAX_SLOWDOWN),
+        forMs: durationMs,
+      });
     } else add(atMs, { do: 'elect', target: anyCoordinator() });
   }
-  return [...sorted(entries), ...quiet(parameters, servers, untilMs)];
+  return [...sortByTime(entries), ...endAllFaults(parameters, servers, untilMs)];
 }
 
 const FIRST_FAULT_MS = 1_500;
-const SHORTEST_MS = 300;
-const LONGEST_MS = 14_000;
+const MIN_DURATION_MS = 300;
+const MAX_DURATION_MS = 14_000;
 /** Clocks between 0.4 and 1.8 times as fast as they should be: more than a lease tolerates. */
-const SLOWEST_PPM = 400_000;
-const FASTEST_PPM = 1_800_000;
-const OFFSET_MOST_MS = 60_000;
-const SLOW_MOST = 100;
+const MIN_RATE_PPM = 400_000;
+const MAX_RATE_PPM = 1_800_000;
+const OFFSET_RANGE_MS = 60_000;
+const MAX_SLOWDOWN = 100;
 
 /** Equal times keep their order. */
-function sorted(entries: readonly ScenarioEntry[]): readonly ScenarioEntry[] {
+function sortByTime(entries: readonly ScenarioEntry<LeaderElection>[]): readonly ScenarioEntry<LeaderElection>[] {
   return entries
     .map((entry, k) => ({ entry, k }))
     .sort((a, b) => a.entry.atMs - b.entry.atMs || a.k - b.k)
@@ -83,12 +93,13 @@ function sorted(entries: readonly ScenarioEntry[]): readonly ScenarioEntry[] {
 }
 
 /** Ends all faults: partitions, broken links, crashes, pauses, wrong clocks, slow disks. */
-function quiet(parameters: Parameters, servers: readonly string[], atMs: number): readonly ScenarioEntry[] {
-  const entries: ScenarioEntry[] = [{ atMs, do: 'heal' }];
-  const coordinators = Array.from({ length: parameters.coordinators as number }, (_, k) =>
-    addressOf('coordinator', k + 1),
-  );
-  const all = [...coordinators, ...servers];
+function endAllFaults(
+  parameters: Params,
+  servers: readonly string[],
+  atMs: number,
+): readonly ScenarioEntry<LeaderElection>[] {
+  const entries: ScenarioEntry<LeaderElection>[] = [{ atMs, do: 'heal' }];
+  const all = [...getCoordinators(parameters), ...servers];
   for (const target of all) {
     entries.push({ atMs, do: 'resume', target }, { atMs, do: 'restart', target });
     entries.push({ atMs, do: 'skew', target, ratePpm: 1_000_000, offsetMs: 0 });

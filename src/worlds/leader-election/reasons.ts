@@ -1,22 +1,25 @@
 import { endings, notQueued } from '../../jobs/submission.ts';
-import type { Address, TraceEntry } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
+import type { Address } from '../../kernel/types.ts';
+import { type Because, because } from '../../telling/chronicle.ts';
 import { hindrance, isOut } from '../../telling/obstacles.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
 import { capital, moment, span, them } from '../../telling/wording.ts';
+import type { JobEntry } from './entries.ts';
+import { jobOf, tokenOf } from './entries.ts';
 import { STORAGE } from './protocol/index.ts';
 import { type Gap, gapsOf, reignOf, reignsAt } from './reigns.ts';
+import type { Entry, LeaderElection, Run } from './types.ts';
 import { whyItStands } from './whyItStands.ts';
 import { noLeader, whyNobodyLed } from './whyNobodyLeads.ts';
 import { type Change, changesAgainstTwo, clashAt, tookOver, unaware } from './whyTwoLead.ts';
 
-const jobOf = ({ data }: TraceEntry): number => (data.jobId ?? data.itemId) as number;
-const tokenOf = ({ data }: TraceEntry): number => data.token as number;
-const about = (jobId: number) => (entry: TraceEntry) => jobOf(entry) === jobId;
+type Write = Entry<'writeAccepted' | 'writeRefused'>;
+
+const about = (jobId: number) => (entry: JobEntry) => jobOf(entry) === jobId;
 
 /** The leader that had replaced the writer before this write arrived. */
-function rivalOf(write: TraceEntry, run: Chronicle): TraceEntry | undefined {
-  const from = write.data.from as Address;
+function rivalOf(write: Write, run: Run): Entry<'leadershipBegan'> | undefined {
+  const from = write.data.from;
   const own = run.last('leadershipBegan', ({ id, address }) => address === from && id < write.id);
   return run.last(
     'leadershipBegan',
@@ -28,8 +31,8 @@ function rivalOf(write: TraceEntry, run: Chronicle): TraceEntry | undefined {
 }
 
 /** Why the old leader still wrote: it did not know better, or had sent it before it stepped down. */
-function whyItStillWrote(write: TraceEntry, rival: TraceEntry, run: Chronicle): Because | undefined {
-  const from = write.data.from as Address;
+function whyItStillWrote(write: Write, rival: Entry<'leadershipBegan'>, run: Run): Because | undefined {
+  const from = write.data.from;
   const sent = run.chain(write).find(({ kind, data }) => kind === 'messageSent' && data.to === write.address);
   if (sent !== undefined && sent.id < rival.id && reignOf(from, run, write.id) === undefined)
     return because(
@@ -41,19 +44,18 @@ function whyItStillWrote(write: TraceEntry, rival: TraceEntry, run: Chronicle): 
 }
 
 /** What storage lacks to tell a late write from one that is in time. */
-function fencing({ story }: Chronicle): readonly Change[] {
+function fencing({ story }: Run): readonly Change[] {
   const { storageChecksTokens, storageRemembersToken, tokenRisesAtGrant } = story.parameters;
-  const set = { storageChecksTokens: true, storageRemembersToken: true, tokenRisesAtGrant: true };
-  if (storageChecksTokens !== true)
-    return [{ set, label: 'Storage compares tokens', words: 'If storage compared tokens' }];
-  if (storageRemembersToken !== true)
+  const set: Change['set'] = { storageChecksTokens: true, storageRemembersToken: true, tokenRisesAtGrant: true };
+  if (!storageChecksTokens) return [{ set, label: 'Storage compares tokens', words: 'If storage compared tokens' }];
+  if (!storageRemembersToken)
     return [{ set, label: 'Highest token on disk', words: 'With the highest token on its disk' }];
-  if (tokenRisesAtGrant !== true)
+  if (!tokenRisesAtGrant)
     return [{ set, label: 'Token rises with every grant', words: 'If the token rose with every grant' }];
   return [];
 }
 
-function writeRefused(write: TraceEntry, run: Chronicle): Reason {
+function writeRefused(write: Entry<'writeRefused'>, run: Run): Reason<LeaderElection> {
   const from = run.name(write.data.from);
   const question = `Why did storage refuse the write of ${from}?`;
   const rival = rivalOf(write, run);
@@ -63,11 +65,8 @@ function writeRefused(write: TraceEntry, run: Chronicle): Reason {
     return {
       question,
       because: [
-        (write.data.highestToken as number) > tokenOf(write)
-          ? because(
-              `Its token is ${tokenOf(write)}, and storage has already seen ${String(write.data.highestToken)}.`,
-              write,
-            )
+        write.data.highestToken > tokenOf(write)
+          ? because(`Its token is ${tokenOf(write)}, and storage has already seen ${write.data.highestToken}.`, write)
           : because('Storage accepts only writes under the latest grant, and has not heard of this one.', write),
       ],
     };
@@ -81,13 +80,13 @@ function writeRefused(write: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-function writeAccepted(write: TraceEntry, run: Chronicle): Reason {
+function writeAccepted(write: Write, run: Run): Reason<LeaderElection> {
   const rival = rivalOf(write, run);
   if (rival === undefined) return whatBecameOf(write, run);
   const from = run.name(write.data.from);
   const restart = run.last('restarted', ({ address, id }) => address === write.address && id < write.id);
   const { storageChecksTokens, storageRemembersToken } = run.story.parameters;
-  const hasForgotten = storageChecksTokens === true && storageRemembersToken !== true && restart !== undefined;
+  const hasForgotten = storageChecksTokens && !storageRemembersToken && restart !== undefined;
   const accepted = hasForgotten
     ? 'Storage had restarted, and forgotten it'
     : `Storage accepted a write with the old token ${tokenOf(write)}`;
@@ -108,7 +107,7 @@ function writeAccepted(write: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-const onceIf = (jobId: number, { set, label, words }: Change): Remedy => ({
+const onceIf = (jobId: number, { set, label, words }: Change): Remedy<LeaderElection> => ({
   set,
   label,
   proves(other) {
@@ -123,12 +122,12 @@ const IDEMPOTENT: Change = {
   words: 'With idempotent results',
 };
 
-function doneAgain(entry: TraceEntry, run: Chronicle): Reason {
+function doneAgain(entry: Entry<'effectApplied'>, run: Run): Reason<LeaderElection> {
   const jobId = jobOf(entry);
   const writes = run.all('writeAccepted', (one) => about(jobId)(one) && one.id < entry.id);
-  const writers = [...new Set(writes.map(({ data }) => data.from as Address))];
+  const writers = [...new Set(writes.map(({ data }) => data.from))];
   const late = writes.find((write) => rivalOf(write, run) !== undefined);
-  const changes = late === undefined ? [] : changesAgainstTwo(late.data.from as Address, rivalOf(late, run)!, run);
+  const changes = late === undefined ? [] : changesAgainstTwo(late.data.from, rivalOf(late, run)!, run);
   return {
     question: `Why was job ${jobId} done ${entry.data.times === 2 ? 'twice' : 'again'}?`,
     because: writers.length > 1 ? assignedByTwo(jobId, writes, writers, run) : sentAgain(jobId, writes, entry, run),
@@ -136,7 +135,7 @@ function doneAgain(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-function assignedByTwo(jobId: number, writes: readonly TraceEntry[], writers: readonly Address[], run: Chronicle) {
+function assignedByTwo(jobId: number, writes: readonly Write[], writers: readonly Address[], run: Run) {
   const both = because(`${capital(them(writers, run.name))} both assigned job ${jobId}.`, ...writes);
   const late = writes.find((write) => rivalOf(write, run) !== undefined);
   const rival = late && rivalOf(late, run);
@@ -144,7 +143,7 @@ function assignedByTwo(jobId: number, writes: readonly TraceEntry[], writers: re
     const text = `Job ${jobId} was still on the list of ${run.name(writers[1])}, which didn’t know that it was assigned.`;
     return [both, because(text, writes.at(-1))];
   }
-  const old = late.data.from as Address;
+  const old = late.data.from;
   return [
     both,
     unaware(old, rival, run),
@@ -153,10 +152,10 @@ function assignedByTwo(jobId: number, writes: readonly TraceEntry[], writers: re
 }
 
 /** One leader, but the job was sent or stored again because an answer was missing. */
-function sentAgain(jobId: number, writes: readonly TraceEntry[], entry: TraceEntry, run: Chronicle) {
+function sentAgain(jobId: number, writes: readonly Write[], entry: Entry<'effectApplied'>, run: Run) {
   const [first, second] = writes;
   if (first !== undefined && second !== undefined) {
-    const leader = first.data.from as Address;
+    const leader = first.data.from;
     return [
       because(
         `${run.nameFirst(leader)} assigned job ${jobId} twice, because it had no answer to its first write.`,
@@ -181,7 +180,7 @@ function sentAgain(jobId: number, writes: readonly TraceEntry[], entry: TraceEnt
 }
 
 /** A leader sooner is worth it for a job that gets done sooner, too. */
-const alsoFor = (jobId: number, remedy: Remedy): Remedy => ({
+const alsoFor = (jobId: number, remedy: Remedy<LeaderElection>): Remedy<LeaderElection> => ({
   ...remedy,
   proves(other, asItIs) {
     const [then, without] = [other, asItIs()].map((one) => one.first('effectApplied', about(jobId))?.atMicros);
@@ -192,7 +191,7 @@ const alsoFor = (jobId: number, remedy: Remedy): Remedy => ({
 });
 
 /** The way of a job so far, and what it waits for. */
-function whatBecameOf(entry: TraceEntry, run: Chronicle): Reason {
+function whatBecameOf(entry: JobEntry, run: Run): Reason<LeaderElection> {
   const jobId = jobOf(entry);
   const isIt = about(jobId);
   const added = run.first('jobAdded', isIt);
@@ -233,7 +232,7 @@ function whatBecameOf(entry: TraceEntry, run: Chronicle): Reason {
   };
 }
 
-function whileNobodyLed(added: TraceEntry, write: TraceEntry, gaps: readonly Gap[]): Because | undefined {
+function whileNobodyLed(added: Entry<'jobAdded'>, write: Write, gaps: readonly Gap[]): Because | undefined {
   const during = ({ began, ended }: Gap) =>
     Math.min(ended?.atMicros ?? write.atMicros, write.atMicros) - Math.max(began?.atMicros ?? 0, added.atMicros);
   const longest = [...gaps].sort((one, other) => during(other) - during(one))[0];
@@ -243,10 +242,10 @@ function whileNobodyLed(added: TraceEntry, write: TraceEntry, gaps: readonly Gap
   return because(text, added, longest.began, longest.ended);
 }
 
-function withTheWorker(write: TraceEntry, done: TraceEntry | undefined, run: Chronicle): Because {
+function withTheWorker(write: Entry<'writeAccepted'>, done: Entry<'effectApplied'> | undefined, run: Run): Because {
   if (done !== undefined)
     return because(`${run.nameFirst(done.data.by)} finished it, and its result was stored ${moment(done)}.`, done);
-  const worker = write.data.worker as Address;
+  const worker = write.data.worker;
   const name = run.nameFirst(worker);
   const last = run.last(['workStarted', 'workSucceeded'], ({ address }) => address === worker);
   if (last !== undefined && jobOf(last) === jobOf(write))
@@ -261,11 +260,11 @@ function withTheWorker(write: TraceEntry, done: TraceEntry | undefined, run: Chr
     : because(`It is on its way to ${run.name(worker)}.`);
 }
 
-function effectApplied(entry: TraceEntry, run: Chronicle): Reason {
-  return (entry.data.times as number) > 1 ? doneAgain(entry, run) : whatBecameOf(entry, run);
+function effectApplied(entry: Entry<'effectApplied'>, run: Run): Reason<LeaderElection> {
+  return entry.data.times > 1 ? doneAgain(entry, run) : whatBecameOf(entry, run);
 }
 
-function jobLost(entry: TraceEntry, run: Chronicle): Reason {
+function jobLost(entry: Entry<'jobLost'>, run: Run): Reason<LeaderElection> {
   const cause = run.get(entry.causeId);
   return {
     question: `Why is job ${jobOf(entry)} lost?`,
@@ -274,25 +273,34 @@ function jobLost(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** The last leader leads no more, and nobody does. */
-function leadershipLost(entry: TraceEntry, run: Chronicle): Reason | undefined {
+function leadershipLost(entry: Entry, run: Run): Reason<LeaderElection> | undefined {
   const gap = gapsOf(run).find(({ began }) => began === entry);
   return gap && whyNobodyLed(gap, run);
 }
 
-const TELLING = ['workStarted', 'writeAccepted', 'jobAdded'];
+const TELLING = ['workStarted', 'writeAccepted', 'jobAdded'] as const;
 
 /** What an election can explain. */
-export const reasons: Reasons = {
+export const reasons: Reasons<LeaderElection> = {
   entry: {
-    ...{ writeRefused, writeAccepted, effectApplied, jobLost },
-    ...{ jobAdded: whatBecameOf, jobAssigned: whatBecameOf, workStarted: whatBecameOf, workSucceeded: whatBecameOf },
-    ...{ leadershipBegan: clashAt, resumed: clashAt, leaseGranted },
-    ...{ leadershipEnded: leadershipLost, crashed: leadershipLost },
+    writeRefused,
+    writeAccepted,
+    effectApplied,
+    jobLost,
+    jobAdded: whatBecameOf,
+    jobAssigned: whatBecameOf,
+    workStarted: whatBecameOf,
+    workSucceeded: whatBecameOf,
+    leadershipBegan: clashAt,
+    resumed: clashAt,
+    leaseGranted,
+    leadershipEnded: leadershipLost,
+    crashed: leadershipLost,
   },
   job(jobId, run) {
     const entry =
       run.last('jobLost', about(jobId)) ??
-      run.last('effectApplied', (one) => about(jobId)(one) && (one.data.times as number) > 1) ??
+      run.last('effectApplied', (one) => about(jobId)(one) && one.data.times > 1) ??
       run.last('effectApplied', about(jobId)) ??
       run.last(TELLING, about(jobId));
     return entry === undefined ? notQueued(jobId, run) : whyEntry(entry, run, reasons);
@@ -302,6 +310,6 @@ export const reasons: Reasons = {
 };
 
 /** The lock service has put another one in charge while the old leader still acts. */
-function leaseGranted(entry: TraceEntry, run: Chronicle): Reason | undefined {
-  return clashAt({ ...entry, kind: 'leadershipBegan', address: entry.data.holder as Address }, run);
+function leaseGranted(entry: Entry<'leaseGranted'>, run: Run): Reason<LeaderElection> | undefined {
+  return clashAt({ ...entry, address: entry.data.holder }, run);
 }

@@ -1,36 +1,41 @@
-import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
-import type { Chronicle } from '../../telling/chronicle.ts';
+import type { Address, Micros } from '../../kernel/types.ts';
 import { msOf } from '../../telling/story.ts';
+import type { Entry, Run } from './types.ts';
 
 /** A time without a leader. */
 export type Gap = {
   /** The last leader crashed, was paused or stepped down; undefined before the first leader. */
-  readonly began: TraceEntry | undefined;
+  readonly began: Entry<LeadershipChange> | undefined;
   /** The next one leads, or the last one continues; undefined while it lasts. */
-  readonly ended: TraceEntry | undefined;
+  readonly ended: Entry<LeadershipChange> | undefined;
 };
 
-const TURNS = ['leadershipBegan', 'leadershipEnded', 'crashed', 'paused', 'resumed'];
+const LEADERSHIP_CHANGES = ['leadershipBegan', 'leadershipEnded', 'crashed', 'paused', 'resumed'] as const;
+type LeadershipChange = (typeof LEADERSHIP_CHANGES)[number];
 
 /** Whether this coordinator thinks that it leads, paused or not: then the entry with which it began. */
-export function reignOf(who: Address, run: Chronicle, beforeId = Number.POSITIVE_INFINITY): TraceEntry | undefined {
-  const isBefore = ({ address, id }: TraceEntry) => address === who && id < beforeId;
+export function reignOf(
+  who: Address,
+  run: Run,
+  beforeId = Number.POSITIVE_INFINITY,
+): Entry<'leadershipBegan'> | undefined {
+  const isBefore = ({ address, id }: Entry) => address === who && id < beforeId;
   const last = run.last(['leadershipBegan', 'leadershipEnded', 'crashed'], isBefore);
   return last?.kind === 'leadershipBegan' ? last : undefined;
 }
 
 /** All that think that they lead, paused or not, in the order in which they began. */
-export function reignsAt(run: Chronicle, beforeId = Number.POSITIVE_INFINITY): readonly TraceEntry[] {
+export function reignsAt(run: Run, beforeId = Number.POSITIVE_INFINITY): readonly Entry<'leadershipBegan'>[] {
   const all = new Set(run.all('leadershipBegan', ({ id }) => id < beforeId).map(({ address }) => address));
   return [...all].flatMap((who) => reignOf(who, run, beforeId) ?? []).sort((one, other) => one.id - other.id);
 }
 
 /** All times without a leader. One that is paused does not lead; one that only continues to step down at once has not led. */
-export function gapsOf(run: Chronicle): readonly Gap[] {
+export function gapsOf(run: Run): readonly Gap[] {
   const gaps: Gap[] = [{ began: undefined, ended: undefined }];
   const leading = new Set<Address>();
   const paused = new Set<Address>();
-  for (const entry of TURNS.flatMap((kind) => run.all(kind)).sort((one, other) => one.id - other.id)) {
+  for (const entry of LEADERSHIP_CHANGES.flatMap((kind) => run.all(kind)).sort((one, other) => one.id - other.id)) {
     const { kind, address } = entry;
     if (kind === 'leadershipBegan') leading.add(address);
     if (kind === 'leadershipEnded' || kind === 'crashed') leading.delete(address);
@@ -48,7 +53,7 @@ export function gapsOf(run: Chronicle): readonly Gap[] {
   return gaps.filter(({ began, ended }) => ended === undefined || ended.atMicros > (began?.atMicros ?? 0));
 }
 
-export const gapAt = (run: Chronicle, atMicros: Micros): Gap | undefined =>
+export const gapAt = (run: Run, atMicros: Micros): Gap | undefined =>
   gapsOf(run).find(
     ({ began, ended }) => (began?.atMicros ?? 0) <= atMicros && (ended === undefined || ended.atMicros > atMicros),
   );

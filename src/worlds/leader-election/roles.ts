@@ -1,5 +1,5 @@
-import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
-import type { Coordinator } from './protocol/types.ts';
+import type { Address, ProcessOf } from '../../kernel/types.ts';
+import type { LeaderElection, View } from './types.ts';
 
 /** The roles that a command can name as its target. */
 export const leaderElectionRoles = [
@@ -17,51 +17,52 @@ export const leaderElectionRoles = [
   { name: 'any-producer', sentence: 'A random producer that is up.' },
 ] as const;
 
-const ANY = 'any-';
+const ANY_PREFIX = 'any-';
 
-const dataOf = (process: ProcessView): Coordinator | undefined => process.data as Coordinator | undefined;
-const leads = (process: ProcessView): boolean => dataOf(process)?.isLeading === true;
+type CoordinatorProcess = ProcessOf<LeaderElection, 'coordinator'>;
+
+const isLeading = ({ data }: CoordinatorProcess): boolean => data?.isLeading === true;
 
 /** The address that a role means now. If several fit equally, it is the first in natural order. */
-export function resolveRoleOfLeaderElection(role: string, view: WorldView, random: () => number): Address | undefined {
+export function resolveRoleOfLeaderElection(role: string, view: View, random: () => number): Address | undefined {
   const up = view
     .addresses()
     .map((address) => view.process(address)!)
     .filter((process) => process.status !== 'crashed');
   const coordinators = up.filter((process) => process.kind === 'coordinator');
-  if (role === 'leader') return leaderOf(coordinators)?.address;
-  if (role === 'old-leader') return oldLeaderOf(coordinators)?.address;
-  if (!role.startsWith(ANY)) return undefined;
-  const kind = role.slice(ANY.length);
+  if (role === 'leader') return findLeader(coordinators)?.address;
+  if (role === 'old-leader') return findOldLeader(coordinators)?.address;
+  if (!role.startsWith(ANY_PREFIX)) return undefined;
+  const kind = role.slice(ANY_PREFIX.length);
   const candidates =
     kind === 'standby'
-      ? coordinators.filter((process) => !leads(process))
+      ? coordinators.filter((process) => !isLeading(process))
       : up.filter((process) => process.address.startsWith(`${kind}-`));
   return candidates.length === 0 ? undefined : candidates[Math.floor(random() * candidates.length)]!.address;
 }
 
 /** Of the coordinators that think that they lead, the one with the highest token. */
-export function leaderOf(coordinators: readonly ProcessView[]): ProcessView | undefined {
-  let leader: ProcessView | undefined;
+function findLeader(coordinators: readonly CoordinatorProcess[]): CoordinatorProcess | undefined {
+  let leader: CoordinatorProcess | undefined;
   for (const process of coordinators) {
-    if (!leads(process)) continue;
-    if (leader === undefined || (dataOf(process)!.token ?? 0) > (dataOf(leader)!.token ?? 0)) leader = process;
+    if (!isLeading(process)) continue;
+    if (leader === undefined || (process.data!.token ?? 0) > (leader.data!.token ?? 0)) leader = process;
   }
   return leader;
 }
 
 /** A coordinator that still leads with an older token; without one, the coordinator that led last. */
-function oldLeaderOf(coordinators: readonly ProcessView[]): ProcessView | undefined {
-  const leader = leaderOf(coordinators);
-  let old: ProcessView | undefined;
+function findOldLeader(coordinators: readonly CoordinatorProcess[]): CoordinatorProcess | undefined {
+  const leader = findLeader(coordinators);
+  let old: CoordinatorProcess | undefined;
   for (const process of coordinators) {
-    if (process === leader || (dataOf(process)?.lastLedToken ?? 0) === 0) continue;
-    if (old === undefined || isLater(process, old)) old = process;
+    if (process === leader || (process.data?.lastLedToken ?? 0) === 0) continue;
+    if (old === undefined || ledMoreRecently(process, old)) old = process;
   }
   return old;
 }
 
-function isLater(process: ProcessView, other: ProcessView): boolean {
-  if (leads(process) !== leads(other)) return leads(process);
-  return dataOf(process)!.lastLedToken > dataOf(other)!.lastLedToken;
+function ledMoreRecently(process: CoordinatorProcess, other: CoordinatorProcess): boolean {
+  if (isLeading(process) !== isLeading(other)) return isLeading(process);
+  return process.data!.lastLedToken > other.data!.lastLedToken;
 }

@@ -1,16 +1,18 @@
-import type { Message, TraceEntry } from '../../kernel/types.ts';
+import type { DropReason } from '../../kernel/trace.ts';
+import type { Address } from '../../kernel/types.ts';
 import { spoken } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
 import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
 import { leaderElectionParameters } from './parameters.ts';
+import type { ElectionMessage } from './protocol/messages.ts';
+import type { EndOfLeadership } from './protocol/types.ts';
+import type { Entry, LeaderElection } from './types.ts';
 
-type Data = { readonly [field: string]: unknown };
-
-const kernelSentence = kernelSentences({ cast, parameters: leaderElectionParameters, ofMessage });
+const kernelSentence = kernelSentences<LeaderElection>({ cast, parameters: leaderElectionParameters, ofMessage });
 
 /** The names of the messages in the log. */
-const MESSAGE_WORDS: { readonly [kind: string]: string } = {
+const MESSAGE_WORDS: { readonly [kind in ElectionMessage['kind']]?: string } = {
   submit: 'a new job',
   submitted: 'confirmation of a job',
   jobAdded: 'notice of a new job',
@@ -54,15 +56,24 @@ const MESSAGE_WORDS: { readonly [kind: string]: string } = {
  * Losing one of these is worth a warning, and so is every message that you removed by hand. Elections send many messages, and
  * losing one of them rarely matters.
  */
-const WORTH_A_WARNING = ['submit', 'write', 'assignment', 'store', 'renewed', 'granted'];
+const WORTH_A_WARNING: readonly ElectionMessage['kind'][] = [
+  'submit',
+  'write',
+  'assignment',
+  'store',
+  'renewed',
+  'granted',
+];
 
-function ofMessage(message: Message, reason: string): DroppedMessage {
-  const { kind, jobId, itemId, item } = message as Message & {
-    readonly jobId?: number;
-    readonly itemId?: number;
-    readonly item?: { readonly id: number };
-  };
-  const id = jobId ?? itemId ?? item?.id;
+function getJobId(message: ElectionMessage): number | undefined {
+  if (message.kind === 'submit') return message.item.id;
+  if ('jobId' in message) return message.jobId;
+  return 'itemId' in message ? message.itemId : undefined;
+}
+
+function ofMessage(message: ElectionMessage, reason: DropReason): DroppedMessage {
+  const { kind } = message;
+  const id = getJobId(message);
   const level = reason === 'byHand' || WORTH_A_WARNING.includes(kind) ? 'trouble' : 'detail';
   return {
     level,
@@ -73,40 +84,39 @@ function ofMessage(message: Message, reason: string): DroppedMessage {
 }
 
 /** The name of a process in a sentence: "coordinator 1", "the lock service". */
-function name(address: unknown): string {
-  return spoken({ cast }, String(address));
+function name(address: Address): string {
+  return spoken({ cast }, address);
 }
 
 /** An entry of this world as a plain sentence; undefined if it is not worth a row in the log. */
-export function tellLeaderElection(entry: TraceEntry): Sentence | undefined {
+export function tellLeaderElection(entry: Entry): Sentence | undefined {
   return ofLeadership(entry) ?? ofJob(entry) ?? kernelSentence(entry);
 }
 
-function ofLeadership(entry: TraceEntry): Sentence | undefined {
+function ofLeadership(entry: Entry): Sentence | undefined {
   const who = name(entry.address);
-  const data = entry.data as Data;
-  const token = String(data.token);
-  switch (entry.kind) {
+  const { kind, data } = entry;
+  switch (kind) {
     case 'crashed':
       // A coordinator may have been shut down cleanly, and this entry cannot tell.
       return entry.address.startsWith('coordinator') ? say('trouble', `${who} goes down`) : undefined;
     case 'campaigned':
       return say('detail', `${who} tries to become the leader`);
     case 'leadershipBegan':
-      return say('milestone', `${who} is the leader now, with token ${token}`);
+      return say('milestone', `${who} is the leader now, with token ${data.token}`);
     case 'leadershipEnded':
       return say(
         data.because === 'released' ? 'milestone' : 'trouble',
-        `${who} no longer leads (token ${token}): ${REASONS[String(data.because)] ?? String(data.because)}`,
+        `${who} no longer leads (token ${data.token}): ${REASONS[data.because]}`,
       );
     case 'leaderSuspected': {
-      const phi = data.phi === undefined ? '' : ` (suspicion φ ${String(data.phi)})`;
+      const phi = data.phi === undefined ? '' : ` (suspicion φ ${data.phi})`;
       return say('trouble', `${who} thinks that ${name(data.who)} has crashed${phi}`);
     }
     case 'suspicionWrong':
       return say('milestone', `${who} was wrong: ${name(data.who)} has not crashed`);
     case 'leaseGranted':
-      return say('milestone', `${who} grants the lease to ${name(data.holder)}, with token ${token}`);
+      return say('milestone', `${who} grants the lease to ${name(data.holder)}, with token ${data.token}`);
     case 'leaseRenewed':
       return say('detail', `${who} renews the lease of ${name(data.holder)}`);
     case 'leaseReleased':
@@ -126,7 +136,7 @@ function ofLeadership(entry: TraceEntry): Sentence | undefined {
   }
 }
 
-const REASONS: { readonly [because: string]: string } = {
+const REASONS: { readonly [because in EndOfLeadership]: string } = {
   deadline: 'its renewals were not answered in time',
   rule: 'the rule says that it may no longer act',
   lost: 'it has heard that it no longer holds the lease',
@@ -135,50 +145,52 @@ const REASONS: { readonly [because: string]: string } = {
   learned: 'it has heard of another leader',
 };
 
-function ofJob(entry: TraceEntry): Sentence | undefined {
+function ofJob(entry: Entry): Sentence | undefined {
   const who = name(entry.address);
-  const data = entry.data as Data;
-  const jobId = (data.jobId ?? data.itemId) as number | undefined;
-  const job = `job ${String(jobId)}`;
-  switch (entry.kind) {
+  const { kind, data } = entry;
+  switch (kind) {
     case 'itemCreated':
-      return say('detail', `${who} submits ${job} (${String(data.imageName)})`, jobId);
+      return say('detail', `${who} submits job ${data.itemId} (${data.imageName})`, data.itemId);
     case 'submissionFailed':
-      return say('trouble', `${who} gives up submitting ${job}: ${String(data.reason)}`, jobId);
+      return say('trouble', `${who} gives up submitting job ${data.itemId}: ${data.reason}`, data.itemId);
     case 'jobAdded':
-      return say('detail', `${job} is on the job list`, jobId);
+      return say('detail', `job ${data.jobId} is on the job list`, data.jobId);
     case 'jobAssigned':
-      return say('detail', `${job} is assigned, and leaves the job list`, jobId);
+      return say('detail', `job ${data.jobId} is assigned, and leaves the job list`, data.jobId);
     case 'assignmentPrepared':
-      return say('detail', `${who} assigns ${job}, with token ${String(data.token)}`, jobId);
+      return say('detail', `${who} assigns job ${data.jobId}, with token ${data.token}`, data.jobId);
     case 'writeAccepted':
       return say(
         'detail',
-        `${who} accepts ${job} from ${name(data.from)} with token ${String(data.token)}, for ${name(data.worker)}`,
-        jobId,
+        `${who} accepts job ${data.jobId} from ${name(data.from)} with token ${data.token}, for ${name(data.worker)}`,
+        data.jobId,
       );
     case 'writeRefused': {
       const why = data.byRule
         ? 'the rule says no'
-        : (data.token as number) < (data.highestToken as number)
-          ? `it has already seen token ${String(data.highestToken)}`
+        : data.token < data.highestToken
+          ? `it has already seen token ${data.highestToken}`
           : 'it was not made under the latest grant';
       return say(
         'trouble',
-        `${who} refuses ${job} from ${name(data.from)} with token ${String(data.token)}: ${why}`,
-        jobId,
+        `${who} refuses job ${data.jobId} from ${name(data.from)} with token ${data.token}: ${why}`,
+        data.jobId,
       );
     }
     case 'workStarted':
-      return say('detail', `${who} starts ${job}`, jobId);
+      return say('detail', `${who} starts job ${data.jobId}`, data.jobId);
     case 'workSucceeded':
-      return say('detail', `${who} has finished ${job}`, jobId);
+      return say('detail', `${who} has finished job ${data.jobId}`, data.jobId);
     case 'effectApplied':
-      return (data.times as number) > 1
-        ? say('trouble', `${job} is done again, this time by ${name(data.by)}`, jobId)
-        : say('milestone', `${job} is done: its result is stored`, jobId);
+      return data.times > 1
+        ? say('trouble', `job ${data.itemId} is done again, this time by ${name(data.by)}`, data.itemId)
+        : say('milestone', `job ${data.itemId} is done: its result is stored`, data.itemId);
     case 'duplicateRecognised':
-      return say('milestone', `the result store already has ${job}, and ignores the second result`, jobId);
+      return say(
+        'milestone',
+        `the result store already has job ${data.itemId}, and ignores the second result`,
+        data.itemId,
+      );
     default:
       return undefined;
   }

@@ -1,7 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
 import {
   bodyWords,
-  dataOf,
   jobsHeld,
   membersOf,
   nameOf,
@@ -10,10 +9,10 @@ import {
   SHOWN_MOST,
   storedFace,
 } from '../../jobs/readings.ts';
-import type { ResultStoreData } from '../../jobs/resultStore.ts';
 import { parseAddress } from '../../kernel/addresses.ts';
 import { instantOf } from '../../kernel/clock.ts';
-import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
+import type { Address, ProcessOf, ProcessView } from '../../kernel/types.ts';
 import { type DiscLooks, disc } from '../../stage/figures/disc.ts';
 import { type LedgerLooks, ledger } from '../../stage/figures/ledger.ts';
 import { type LockLooks, lock } from '../../stage/figures/lock.ts';
@@ -23,12 +22,13 @@ import { hueOfTerm } from '../../stage/parts/hue.ts';
 import type { Face } from '../../stage/picture.ts';
 import { group, type Spoken, type StageWorld } from '../../stage/stageWorld.ts';
 import { type LookedLine, lookedLines } from './ledgerLines.ts';
+import { getLeaderData } from './protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';
 import { isJudgedByService } from './protocol/timing.ts';
-import type { AssignedWorker, Coordinator, JobBoard, LockService, Storage } from './protocol/types.ts';
+import type { LeaderElection, View } from './types.ts';
 
 /** The stage of the leader election: a leader assigns jobs by writing to storage, which can compare tokens. */
-export const stage: StageWorld = {
+export const stage: StageWorld<LeaderElection> = {
   id: 'leader-election',
   lostMicros: 400_000,
 
@@ -36,17 +36,25 @@ export const stage: StageWorld = {
     const coordinators = membersOf(view, 'coordinator');
     return [
       { goes: 2, groups: [group(board, [BROKER], (_, { view }) => boardLooks(view))] },
-      { groups: [group(disc, coordinators, (address, { view }) => discLooks(view.process(address)!, view))] },
+      {
+        groups: [
+          group(disc, coordinators, (address, { view }) => discLooks(getProcess(view, 'coordinator', address)!, view)),
+        ],
+      },
       {
         groups: [
           ...(hasLockService(view.parameters.strategy)
-            ? [group(lock, [LOCK_SERVICE], (_, { view }) => lockLooks(view))]
+            ? [group<LockLooks, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => lockLooks(view))]
             : []),
           group(ledger, [STORAGE], (_, { view }) => ledgerLooks(view)),
         ],
       },
       {
-        groups: [group(worker, membersOf(view, 'worker'), (address, { view }) => workerLooks(view.process(address)!))],
+        groups: [
+          group(worker, membersOf(view, 'worker'), (address, { view }) =>
+            workerLooks(getProcess(view, 'worker', address)!),
+          ),
+        ],
       },
       { goes: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => albumLooks(view))] },
     ];
@@ -66,7 +74,7 @@ export const stage: StageWorld = {
   },
 
   watches({ view }) {
-    const { nodes = [], watches = [] } = dataOf<LockService>(view, LOCK_SERVICE) ?? {};
+    const { nodes = [], watches = [] } = getDataOrDisk(getProcess(view, LOCK_SERVICE)) ?? {};
     return watches.flatMap(({ by, of }) => {
       const watched = nodes.find(({ number }) => number === of);
       return watched === undefined ? [] : [[by, watched.owner] as const];
@@ -74,24 +82,23 @@ export const stage: StageWorld = {
   },
 
   faceOf(message, _from, view): Face {
-    const job = { id: (message.jobId ?? message.itemId) as number };
-    const label = String(message.token);
-    const hue = typeof message.token === 'number' ? hueOfTerm(message.token) : undefined;
+    const hue = 'token' in message ? hueOfTerm(message.token) : undefined;
     switch (message.kind) {
       case 'submit':
-        return { form: 'card', job: { id: (message.item as { readonly id: number }).id } };
+        return { form: 'card', job: { id: message.item.id } };
       case 'write':
-        return { form: 'card', job, label, hue };
+        return { form: 'card', job: { id: message.jobId }, label: String(message.token), hue };
       case 'written':
         // An accepted write is in the ledger. A refused one flies back as a card.
         return message.accepted
           ? { form: 'dot', hue, isHollow: true, isCourtesy: true }
-          : { form: 'card', job, label, hue, isRefused: true };
+          : { form: 'card', job: { id: message.jobId }, label: String(message.token), hue, isRefused: true };
       case 'stored':
         return storedFace(message, view);
       case 'assignment':
+        return { form: 'card', job: { id: message.jobId } };
       case 'store':
-        return { form: 'card', job };
+        return { form: 'card', job: { id: message.itemId } };
       default:
         return { form: 'dot', hue, isCourtesy: true };
     }
@@ -102,7 +109,7 @@ export const stage: StageWorld = {
 
   spoken(address, { view }) {
     const process = view.process(address)!;
-    const { state, ...more } = saidOf(process, view);
+    const { state, ...more } = describeProcess(process, view);
     // One that was shut down has not crashed.
     const isDown = process.kind === 'coordinator' && process.status === 'crashed';
     return { name: NAMES[address] ?? nameOf(address), state: isDown ? state : bodyWords(process, state), ...more };
@@ -111,22 +118,22 @@ export const stage: StageWorld = {
 
 const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assign', [RESULT_STORE]: 'Album' };
 
-const shortOf = (address: Address): string => `C${parseAddress(address).number}`;
+const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
 
-function boardLooks(view: WorldView): ShelfLooks {
-  const waiting = dataOf<JobBoard>(view, BROKER)?.waiting ?? [];
+function boardLooks(view: View): ShelfLooks {
+  const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const jobs = waiting.slice(0, SHOWN_MOST).map((id) => ({ id }));
   return { title: 'to assign', jobs, count: waiting.length, emptyWords: 'none' };
 }
 
-function albumLooks(view: WorldView): ShelfLooks {
-  const jobs = [...(dataOf<ResultStoreData>(view, RESULT_STORE)?.ledger.values() ?? [])]
+function albumLooks(view: View): ShelfLooks {
+  const jobs = [...(getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.values() ?? [])]
     .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
     .toSorted((a, b) => a.id - b.id);
   return { title: 'album', says: String(jobs.length), jobs: jobs.slice(0, SHOWN_MOST), count: jobs.length };
 }
 
-const TURNS = {
+const ROLE_LABELS = {
   standingBy: ['standby'],
   campaigning: ['asks to lead', 'asks'],
   leading: ['leads'],
@@ -134,26 +141,21 @@ const TURNS = {
 } as const;
 
 /** The newest token that a leader has, or that storage has seen. */
-const newestToken = (view: WorldView): number =>
+const getNewestToken = (view: View): number =>
   Math.max(
-    dataOf<Storage>(view, STORAGE)?.highestToken ?? 0,
-    ...membersOf(view, 'coordinator')
-      .map((address) => view.process(address)!)
-      .filter(({ status }) => status !== 'crashed')
-      .map(({ data }) => data as Coordinator)
-      .map(({ role, token }) => (role === 'leading' ? (token ?? 0) : 0)),
+    getDataOrDisk(getProcess(view, STORAGE))?.highestToken ?? 0,
+    ...getProcesses(view, 'coordinator').map((process) => getLeaderData(process)?.token ?? 0),
   );
 
-function discLooks(process: ProcessView, view: WorldView): DiscLooks {
-  const { address, status, data, timers } = process;
-  const own = status === 'crashed' ? undefined : (data as Coordinator);
+function discLooks(process: ProcessOf<LeaderElection, 'coordinator'>, view: View): DiscLooks {
+  const { address, status, data: own, timers } = process;
   const isLeader = own?.role === 'leading';
-  const isOld = isLeader && (own.token ?? 0) < newestToken(view);
+  const isOld = isLeader && (own.token ?? 0) < getNewestToken(view);
   const lease = timers.find(({ name }) => name === `deadline:${own?.renewedBy}`);
   const standbyWait = timers.find(({ name }) => name === 'observed');
   const ring = own && runningOf(process, isLeader ? lease : standbyWait);
   const token = own?.role === 'leading' || own?.role === 'steppedDown' ? own.token : undefined;
-  // Whoever led until it went down has crashed; others may have been shut down.
+  // A coordinator that led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
   const says =
     status === 'crashed' && !isCrashed
@@ -162,9 +164,9 @@ function discLooks(process: ProcessView, view: WorldView): DiscLooks {
         ? [status]
         : isOld
           ? ['thinks it leads', 'leads?']
-          : TURNS[own.role];
+          : ROLE_LABELS[own.role];
   return {
-    name: shortOf(address),
+    name: getShortName(address),
     isLeader,
     isDead: status === 'crashed',
     wasLeader: isCrashed,
@@ -178,21 +180,23 @@ function discLooks(process: ProcessView, view: WorldView): DiscLooks {
   };
 }
 
-function lockLooks(view: WorldView): LockLooks {
+function lockLooks(view: View): LockLooks {
   const title = 'lock service';
   const { status, clock } = view.process(LOCK_SERVICE)!;
   if (status !== 'up') return { title, says: [status], isDead: status === 'crashed' };
-  const grant = dataOf<LockService>(view, LOCK_SERVICE)?.grant;
+  const grant = getDataOrDisk(getProcess(view, LOCK_SERVICE))?.grant;
   if (grant === undefined) return { title, says: ['nobody holds it'], isDead: false };
   const { token, holder, renewedMicros, expiryMicros } = grant;
   // If each standby counts by its own clock, the ring that runs down is drawn at the standby.
   const lease = isJudgedByService(view.parameters)
     ? { startMicros: instantOf(clock, renewedMicros), endMicros: instantOf(clock, expiryMicros) }
     : undefined;
-  return { title, says: [`${shortOf(holder)} holds ${token}`], hue: hueOfTerm(token), lease, isDead: false };
+  return { title, says: [`${getShortName(holder)} holds ${token}`], hue: hueOfTerm(token), lease, isDead: false };
 }
 
-const SAYS: { readonly [look in LookedLine['look']]: (token: number, highest: number, worker: number) => string[] } = {
+const LEDGER_LABELS: {
+  readonly [look in LookedLine['look']]: (token: number, highest: number, worker: number) => string[];
+} = {
   accepted: (_token, _highest, worker) => [`→ worker ${worker}`, `→ W${worker}`],
   refused: (token, highest) => {
     // Storage may have another reason than the token.
@@ -202,8 +206,8 @@ const SAYS: { readonly [look in LookedLine['look']]: (token: number, highest: nu
   stale: (token, _, worker) => [`too late: ${token} → W${worker}`, `late: ${token}`],
 };
 
-function ledgerLooks(view: WorldView): LedgerLooks {
-  const { highestToken = 0, ledger: lines = [] } = dataOf<Storage>(view, STORAGE) ?? {};
+function ledgerLooks(view: View): LedgerLooks {
+  const { highestToken = 0, ledger: lines = [] } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
   return {
     title: 'storage',
     highest: highestToken,
@@ -215,20 +219,19 @@ function ledgerLooks(view: WorldView): LedgerLooks {
         token,
         isRefused: look === 'refused',
         isStale: look === 'stale',
-        says: SAYS[look](token, highest, parseAddress(by).number ?? 0),
+        says: LEDGER_LABELS[look](token, highest, parseAddress(by).number ?? 0),
       })),
   };
 }
 
-const WORDS: { readonly [state: string]: string } = { idle: 'idle', processing: 'works', storing: 'saves' };
+const WORKER_LABELS: { readonly [state: string]: string } = { idle: 'idle', processing: 'works', storing: 'saves' };
 
-function workerLooks(process: ProcessView): WorkerLooks {
-  const { address, status, state, data, timers } = process;
-  const own = status === 'crashed' ? undefined : (data as AssignedWorker);
+function workerLooks(process: ProcessOf<LeaderElection, 'worker'>): WorkerLooks {
+  const { address, status, state, data: own, timers } = process;
   const work = timers.find((timer) => timer.work);
   return {
     name: `worker ${parseAddress(address).number}`,
-    says: status === 'up' ? (WORDS[state] ?? state) : status,
+    says: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : own?.task ? 'working' : 'soft',
     job: own?.task && { id: own.task.jobId },
     work: own?.task && runningOf(process, work),
@@ -237,9 +240,9 @@ function workerLooks(process: ProcessView): WorkerLooks {
   };
 }
 
-function saidOf(process: ProcessView, view: WorldView): Omit<Spoken, 'name'> {
-  const { address, kind } = process;
-  switch (kind) {
+function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit<Spoken, 'name'> {
+  const { address } = process;
+  switch (process.kind) {
     case 'coordinator': {
       const { says, number } = discLooks(process, view);
       const state = number ? `${says[0]}, ${number}` : says[0]!;

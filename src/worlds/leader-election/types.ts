@@ -1,6 +1,8 @@
 import type { ProducerSpec } from '../../jobs/producer.ts';
 import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
 import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../kernel/types.ts';
+import type { Chronicle, JobLostFact } from '../../telling/chronicle.ts';
+import type { OpenedFact } from '../../telling/commentator.ts';
 import type { Params } from './parameters.ts';
 import type { ElectionFact } from './protocol/facts.ts';
 import type { ElectionCommand, ElectionMessage } from './protocol/messages.ts';
@@ -9,7 +11,7 @@ import type { CoordinatorSpec, JobBoardSpec, LockServiceSpec, StorageSpec, Worke
 export type LeaderElection = DefineWorld<{
   params: Params;
   messages: ElectionMessage;
-  facts: ElectionFact;
+  facts: ElectionFact | JobLostFact | OpenedFact;
   commands: ElectionCommand;
   processes: {
     producer: ProducerSpec;
@@ -29,3 +31,6 @@ export type Kind = EntryKind<LeaderElection>;
 export type Entry<K extends Kind = Kind> = EntryOf<LeaderElection, K>;
 
 export type View = WorldView<LeaderElection>;
+
+/** A recorded run that explanations can query. */
+export type Run = Chronicle<LeaderElection>;

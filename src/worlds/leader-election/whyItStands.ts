@@ -1,27 +1,29 @@
 import { ofProducer, ofResults } from '../../jobs/submission.ts';
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
-import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
+import type { Address, Micros } from '../../kernel/types.ts';
+import { type Because, because } from '../../telling/chronicle.ts';
 import { hindrance, isOut, type Obstacle } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
 import { jobs, moment, span } from '../../telling/wording.ts';
 import { getLeaseTiming, isJudgedByService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import { type Gap, gapAt, reignOf, reignsAt } from './reigns.ts';
+import type { Entry, LeaderElection, Run } from './types.ts';
 import { howItEnded, nobodyCan, whyNobodyLed } from './whyNobodyLeads.ts';
 import { between, clockOf, holding, isElectedByService, whyTwoLead } from './whyTwoLead.ts';
 
 /** What a process does or waits for at a moment. */
-export function whyItStands(address: Address, run: Chronicle, atMicros: Micros): Reason | undefined {
+export function whyItStands(address: Address, run: Run, atMicros: Micros): Reason<LeaderElection> | undefined {
   if (address === LOCK_SERVICE) return ofLockService(run);
   if (address === STORAGE) return ofStorage(run);
   if (address === 'broker') return ofJobBoard(run, atMicros);
   if (address.startsWith('worker-')) return ofWorker(address, run, atMicros);
   if (address.startsWith('coordinator-')) return ofCoordinator(address, run, atMicros);
   const process = run.run.end.process(address);
-  return process && (process.kind === 'producer' ? ofProducer : ofResults)(process, run);
+  if (process?.kind === 'producer') return ofProducer(process, run);
+  return process?.kind === 'result-store' ? ofResults(process, run) : undefined;
 }
 
-function ofCoordinator(address: Address, run: Chronicle, atMicros: Micros): Reason | undefined {
+function ofCoordinator(address: Address, run: Run, atMicros: Micros): Reason<LeaderElection> | undefined {
   const reign = reignOf(address, run);
   if (reign !== undefined) return ofLeader(reign, run, atMicros);
   const question = `What does ${run.name(address)} wait for?`;
@@ -49,7 +51,7 @@ function ofCoordinator(address: Address, run: Chronicle, atMicros: Micros): Reas
 }
 
 /** What keeps this coordinator and the lock service apart since it last heard from it. */
-function awayFromService(address: Address, run: Chronicle, atMicros: Micros): Because | undefined {
+function awayFromService(address: Address, run: Run, atMicros: Micros): Because | undefined {
   const heard = run.last(
     ['messageDelivered', 'started', 'restarted'],
     (one) => one.address === address && (one.kind !== 'messageDelivered' || one.data.from === LOCK_SERVICE),
@@ -60,23 +62,23 @@ function awayFromService(address: Address, run: Chronicle, atMicros: Micros): Be
 /** "every second", "every 500 ms". */
 const every = (ms: number): string => (ms === 1_000 ? 'every second' : `every ${span(ms)}`);
 
-const byItsClock = (address: Address, run: Chronicle): string =>
+const byItsClock = (address: Address, run: Run): string =>
   clockOf(address, run).ppm === TRUE_RATE_PPM ? '' : ' by its own clock';
 
 /** It leads, or thinks so. */
-function ofLeader(reign: TraceEntry, run: Chronicle, atMicros: Micros): Reason {
+function ofLeader(reign: Entry<'leadershipBegan'>, run: Run, atMicros: Micros): Reason<LeaderElection> {
   const { address } = reign;
   const rival = reignsAt(run).findLast((one) => one.id > reign.id);
   if (rival !== undefined)
     return { ...whyTwoLead(address, rival, run), question: `Why does ${run.name(address)} still lead?`, remedies: [] };
   const began = because(
-    `${run.nameFirst(address)} has led since {${reign.atMicros}}, with token ${String(reign.data.token)}, and assigns the jobs.`,
+    `${run.nameFirst(address)} has led since {${reign.atMicros}}, with token ${reign.data.token}, and assigns the jobs.`,
     reign,
   );
   const question = `What does ${run.name(address)} do?`;
   if (!isElectedByService(run)) {
     const { strategy, heartbeatIntervalMs } = run.story.parameters;
-    const beats = `It tells the others that it is there, ${every(heartbeatIntervalMs as number)}.`;
+    const beats = `It tells the others that it is there, ${every(heartbeatIntervalMs)}.`;
     return { question, because: [began, strategy === 'static' ? undefined : because(beats)] };
   }
   const { deadlineMs, renewEveryMs } = getLeaseTiming(run.story.parameters);
@@ -86,7 +88,7 @@ function ofLeader(reign: TraceEntry, run: Chronicle, atMicros: Micros): Reason {
     because: [
       began,
       fault ?? because(`It renews its ${holding(run)} ${every(renewEveryMs)}.`),
-      run.story.parameters.leaderStopsAtDeadline === false
+      !run.story.parameters.leaderStopsAtDeadline
         ? because('It doesn’t step down, even if no answer comes.')
         : because(`If it gets no answer for ${span(deadlineMs)}${byItsClock(address, run)}, it steps down.`),
     ],
@@ -94,10 +96,11 @@ function ofLeader(reign: TraceEntry, run: Chronicle, atMicros: Micros): Reason {
 }
 
 /** Without a lock service: it listens for the leader's heartbeats. */
-function ofListener(address: Address, run: Chronicle, atMicros: Micros): readonly (Because | undefined)[] {
+function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Because | undefined)[] {
   const beat = run.last(
     'messageDelivered',
-    (one) => one.address === address && ['heartbeat', 'victory'].includes((one.data.message as { kind: string }).kind),
+    ({ address: to, data: { message } }) =>
+      to === address && (message.kind === 'heartbeat' || message.kind === 'victory'),
   );
   const { strategy, coordinators, failureTimeoutMs, detector } = run.story.parameters;
   const state = run.last('stateEntered', (one) => one.address === address);
@@ -111,12 +114,10 @@ function ofListener(address: Address, run: Chronicle, atMicros: Micros): readonl
         ? 'it takes over'
         : 'one of the standbys takes over';
   const patient =
-    detector === 'fixed'
-      ? `If no heartbeat comes for ${span(failureTimeoutMs as number)}`
-      : 'If the silence lasts too long';
+    detector === 'fixed' ? `If no heartbeat comes for ${span(failureTimeoutMs)}` : 'If the silence lasts too long';
   if (beat === undefined)
     return [because(`${run.nameFirst(address)} has not heard from a leader yet.`), because(`${patient}, ${then}.`)];
-  const from = beat.data.from as Address;
+  const from = beat.data.from;
   const missing = between(address, from, beat.atMicros, atMicros, run);
   return [
     {
@@ -132,7 +133,7 @@ function ofListener(address: Address, run: Chronicle, atMicros: Micros): readonl
 }
 
 /** A lease or lock: it waits until the holder no longer renews it. */
-function besideTheHolder(address: Address, run: Chronicle, atMicros: Micros): readonly (Because | undefined)[] {
+function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly (Because | undefined)[] {
   const last = run.last([
     'leaseGranted',
     'leaseRenewed',
@@ -146,9 +147,9 @@ function besideTheHolder(address: Address, run: Chronicle, atMicros: Micros): re
   if (last?.kind === 'lockDelayBegan')
     return [
       because(`The lock is free, but since {${last.atMicros}} nobody may take it: the lock delay runs.`, last),
-      because(`It lasts ${span(last.data.forMs as number)}, so that late writes can finish.`),
+      because(`It lasts ${span(last.data.forMs)}, so that late writes can finish.`),
     ];
-  const holder = last?.data.holder as Address | undefined;
+  const holder = last?.kind === 'lockDelayEnded' ? undefined : last?.data.holder;
   if (
     last === undefined ||
     holder === undefined ||
@@ -172,14 +173,16 @@ function besideTheHolder(address: Address, run: Chronicle, atMicros: Micros): re
   ];
 }
 
+function positionIn({ data: { message } }: Entry<'messageDelivered'>) {
+  return (message.kind === 'standing' || message.kind === 'pong') && message.node !== null ? message : undefined;
+}
+
 /** Sessions with numbers: it waits until those before it are gone. */
-function inQueue(address: Address, run: Chronicle): readonly (Because | undefined)[] {
-  const standing = run.last('messageDelivered', (one) => {
-    const { node, leader } = one.data.message as { node?: number | null; leader?: Address | null };
-    return one.address === address && node != null && leader != null;
-  });
-  if (standing === undefined) return [because(`${run.nameFirst(address)} has asked the lock service for a number.`)];
-  const { node, leader } = standing.data.message as unknown as { node: number; leader: Address };
+function inQueue(address: Address, run: Run): readonly (Because | undefined)[] {
+  const standing = run.last('messageDelivered', (one) => one.address === address && positionIn(one) !== undefined);
+  const position = standing && positionIn(standing);
+  if (position === undefined) return [because(`${run.nameFirst(address)} has asked the lock service for a number.`)];
+  const { node, leader } = position;
   const { watchesPredecessorOnly } = run.story.parameters;
   return [
     because(
@@ -187,14 +190,14 @@ function inQueue(address: Address, run: Chronicle): readonly (Because | undefine
       standing,
     ),
     because(
-      watchesPredecessorOnly === true
+      watchesPredecessorOnly
         ? 'The lock service tells it when the one just before it is gone.'
         : `The lock service tells it when ${run.name(leader)} is gone.`,
     ),
   ];
 }
 
-function ofLockService(run: Chronicle): Reason {
+function ofLockService(run: Run): Reason<LeaderElection> {
   const question = 'What does the lock service do?';
   const last = run.last([
     'leaseGranted',
@@ -209,10 +212,7 @@ function ofLockService(run: Chronicle): Reason {
       question,
       because: [
         because(`The session of the last leader ran out ${moment(last)}.`, last),
-        because(
-          `Since then nobody gets the lock, for ${span(last.data.forMs as number)}, so that late writes can finish.`,
-          last,
-        ),
+        because(`Since then nobody gets the lock, for ${span(last.data.forMs)}, so that late writes can finish.`, last),
       ],
     };
   if (last?.kind !== 'leaseGranted' && last?.kind !== 'leaseRenewed') {
@@ -236,27 +236,27 @@ function ofLockService(run: Chronicle): Reason {
   };
 }
 
-function ofStorage(run: Chronicle): Reason {
+function ofStorage(run: Run): Reason<LeaderElection> {
   const write = run.last(['writeAccepted', 'writeRefused']);
   const { storageRemembersToken } = run.story.parameters;
-  const restart = storageRemembersToken === true ? undefined : run.last('restarted', (one) => one.address === STORAGE);
+  const restart = storageRemembersToken ? undefined : run.last('restarted', (one) => one.address === STORAGE);
   const seen = run.all('writeAccepted', ({ id }) => id > (restart?.id ?? 0));
-  const highest = Math.max(0, ...seen.map(({ data }) => data.token as number));
+  const highest = Math.max(0, ...seen.map(({ data }) => data.token));
   return {
     question: 'What does storage do?',
     because: [
       write === undefined
         ? because('It waits for the first write of a leader.')
         : because(
-            `It ${write.kind === 'writeAccepted' ? 'accepted' : 'refused'} job ${String(write.data.jobId)} from ${run.name(write.data.from)} ${moment(write)}.`,
+            `It ${write.kind === 'writeAccepted' ? 'accepted' : 'refused'} job ${write.data.jobId} from ${run.name(write.data.from)} ${moment(write)}.`,
             write,
           ),
       because(
-        run.story.parameters.storageChecksTokens === true
+        run.story.parameters.storageChecksTokens
           ? highest > 0
             ? `It has seen token ${highest}, and refuses every write with a lower one.`
             : ''
-          : run.story.parameters.storageComparesRevision === true
+          : run.story.parameters.storageComparesRevision
             ? 'It accepts only writes under the latest grant.'
             : 'It compares no tokens, so it accepts the writes of every coordinator.',
       ),
@@ -264,22 +264,20 @@ function ofStorage(run: Chronicle): Reason {
   };
 }
 
-function ofJobBoard(run: Chronicle, atMicros: Micros): Reason {
-  const assigned = new Set(
-    ['writeAccepted', 'jobAssigned'].flatMap((kind) => run.all(kind)).map(({ data }) => data.jobId),
-  );
-  const waiting = run.all('jobAdded', ({ data }) => !assigned.has(data.jobId as number));
+function ofJobBoard(run: Run, atMicros: Micros): Reason<LeaderElection> {
+  const assigned = new Set([...run.all('writeAccepted'), ...run.all('jobAssigned')].map(({ data }) => data.jobId));
+  const waiting = run.all('jobAdded', ({ data }) => !assigned.has(data.jobId));
   if (waiting.length === 0)
     return {
       question: 'What does the job board do?',
       because: [because('It keeps jobs until they are assigned. Now there are none.')],
     };
-  const ids = waiting.map(({ data }) => data.jobId as number);
+  const ids = waiting.map(({ data }) => data.jobId);
   const question = `Why ${ids.length === 1 ? 'does' : 'do'} ${jobs(ids)} wait?`;
   const gap = gapAt(run, atMicros);
   if (gap !== undefined) return { question, because: nobodyAssigns(gap, run) };
   const leader = reignsAt(run).at(-1);
-  const looks = every(run.story.parameters.assignIntervalMs as number);
+  const looks = every(run.story.parameters.assignIntervalMs);
   const who = leader?.address ?? 'any-coordinator';
   return {
     question,
@@ -293,22 +291,22 @@ function ofJobBoard(run: Chronicle, atMicros: Micros): Reason {
 }
 
 /** What keeps jobs from a worker, whoever leads: they are on the job board, and storage sends them on. */
-const noWayFor = (worker: Address, run: Chronicle): Obstacle | undefined =>
+const noWayFor = (worker: Address, run: Run): Obstacle | undefined =>
   isOut('broker', run) ?? hindrance(worker, STORAGE, run);
 
-const nobodyAssigns = (gap: Gap, run: Chronicle) => [
+const nobodyAssigns = (gap: Gap, run: Run) => [
   because('Nobody leads, so nobody assigns jobs.'),
   ...whyNobodyLed(gap, run).because,
 ];
 
-function ofWorker(address: Address, run: Chronicle, atMicros: Micros): Reason {
+function ofWorker(address: Address, run: Run, atMicros: Micros): Reason<LeaderElection> {
   const last = run.last(['workStarted', 'workSucceeded'], (one) => one.address === address);
   if (last?.kind === 'workStarted') {
     const write = run.last('writeAccepted', ({ data, id }) => data.jobId === last.data.jobId && id < last.id);
     return {
       question: `Why is ${run.name(address)} busy?`,
       because: [
-        write && because(`${run.nameFirst(write.data.from)} assigned job ${String(last.data.jobId)} to it.`, write),
+        write && because(`${run.nameFirst(write.data.from)} assigned job ${last.data.jobId} to it.`, write),
         because(`It has worked on it since {${last.atMicros}}.`, last),
       ],
     };

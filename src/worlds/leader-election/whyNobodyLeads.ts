@@ -1,20 +1,22 @@
-import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
+import type { Micros } from '../../kernel/types.ts';
+import { type Because, because } from '../../telling/chronicle.ts';
 import { ending, isOut } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, later, moment, span, them } from '../../telling/wording.ts';
 import { getCoordinators, LOCK_SERVICE } from './protocol/index.ts';
+import type { StrategyId } from './protocol/types.ts';
 import { type Gap, gapAt, gapMs, gapsOf } from './reigns.ts';
+import type { Entry, LeaderElection, Run } from './types.ts';
 import { between, type Change, holding, isElectedByService, quietMs, silenceBefore, withA } from './whyTwoLead.ts';
 
-export function noLeader(run: Chronicle, atMicros: Micros): Reason | undefined {
+export function noLeader(run: Run, atMicros: Micros): Reason<LeaderElection> | undefined {
   const gap = gapAt(run, atMicros);
   return gap && whyNobodyLed(gap, run);
 }
 
 /** Why nobody can be elected now: the lock service is down or paused, or all coordinators are. */
-export function nobodyCan(run: Chronicle): Omit<Reason, 'question'> | undefined {
+export function nobodyCan(run: Run): Omit<Reason<LeaderElection>, 'question'> | undefined {
   const service = isElectedByService(run) ? isOut(LOCK_SERVICE, run) : undefined;
   if (service !== undefined) {
     const text = 'Without the lock service, nobody can be elected.';
@@ -33,16 +35,16 @@ export function nobodyCan(run: Chronicle): Omit<Reason, 'question'> | undefined 
 
 /** Somebody leads again, and sooner than without that. */
 const leadsSooner =
-  (label: string): Remedy['proves'] =>
+  (label: string): Remedy<LeaderElection>['proves'] =>
   (other, asItIs) => {
     const acted = other.last('commandGiven')!;
-    const next = (one: Chronicle) => gapAt(one, acted.atMicros)?.ended;
+    const next = (one: Run) => gapAt(one, acted.atMicros)?.ended;
     const [then, without] = [next(other), next(asItIs())?.atMicros ?? Number.POSITIVE_INFINITY];
     if (then === undefined || then.atMicros > without - 100_000) return undefined;
     return `${label}, and ${other.name(then.address)} leads ${later((then.atMicros - acted.atMicros) / 1_000)}.`;
   };
 
-export function whyNobodyLed(gap: Gap, run: Chronicle): Reason {
+export function whyNobodyLed(gap: Gap, run: Run): Reason<LeaderElection> {
   const ms = gapMs(gap);
   const question = ms === undefined ? 'Why does nobody lead?' : `Why did nobody lead for ${span(ms)}?`;
   const { began } = gap;
@@ -61,7 +63,7 @@ export function whyNobodyLed(gap: Gap, run: Chronicle): Reason {
   return { question, because: [...end, whyNoOtherLed(began, gap.ended, run)], remedies: sooner(gap, end, run) };
 }
 
-function beforeTheFirst(run: Chronicle): readonly (Because | undefined)[] {
+function beforeTheFirst(run: Run): readonly (Because | undefined)[] {
   const asked = run.first('campaigned');
   const service = run.last(['crashed', 'paused', 'restarted', 'resumed'], ({ address }) => address === LOCK_SERVICE);
   return [
@@ -72,7 +74,7 @@ function beforeTheFirst(run: Chronicle): readonly (Because | undefined)[] {
 }
 
 /** Why the last leader leads no more, the fault behind it first. */
-export function howItEnded(began: TraceEntry, run: Chronicle): readonly Because[] {
+export function howItEnded(began: Entry, run: Run): readonly Because[] {
   if (began.kind !== 'leadershipEnded') return [run.fault(began)];
   const name = run.nameFirst(began.address);
   const what = holding(run);
@@ -104,17 +106,24 @@ export function howItEnded(began: TraceEntry, run: Chronicle): readonly Because[
   }
 }
 
-const strategyOf = ({ story }: Chronicle) => story.parameters.strategy as 'lease' | 'session' | 'lockDelay';
-const RELEASES = { lease: 'released its lease', session: 'closed its session', lockDelay: 'released the lock' };
-const FREE = { lease: 'the lease was free', session: 'it was the next', lockDelay: 'the lock was free' };
+const strategyOf = ({ story }: Run) => story.parameters.strategy;
+type ByStrategy = { readonly [id in StrategyId]?: string };
+const RELEASES: ByStrategy = {
+  lease: 'released its lease',
+  session: 'closed its session',
+  lockDelay: 'released the lock',
+};
+const FREE: ByStrategy = { lease: 'the lease was free', session: 'it was the next', lockDelay: 'the lock was free' };
 
-function releaseOf({ id, address, data }: TraceEntry, run: Chronicle): TraceEntry | undefined {
-  if (data.because !== 'released') return undefined;
-  return run.first('leaseReleased', (one) => one.id > id && one.data.holder === address);
+const whyEnded = (entry: Entry | undefined) => (entry?.kind === 'leadershipEnded' ? entry.data.because : undefined);
+
+function releaseOf(began: Entry, run: Run): Entry | undefined {
+  if (whyEnded(began) !== 'released') return undefined;
+  return run.first('leaseReleased', (one) => one.id > began.id && one.data.holder === began.address);
 }
 
 /** Why no other one took over at once. */
-function whyNoOtherLed(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicle): Because | undefined {
+function whyNoOtherLed(began: Entry, ended: Entry | undefined, run: Run): Because | undefined {
   const { strategy, coordinators } = run.story.parameters;
   if (strategy === 'static')
     return because(
@@ -136,10 +145,10 @@ function whyNoOtherLed(began: TraceEntry, ended: TraceEntry | undefined, run: Ch
 }
 
 /** All others had crashed or were paused when the last leader went. */
-function othersDown(began: TraceEntry, run: Chronicle): Because | undefined {
+function othersDown(began: Entry, run: Run): Because | undefined {
   const others = getCoordinators(run.story.parameters).filter((one) => one !== began.address);
   const faults = others.flatMap((other) => {
-    const kinds = ['crashed', 'restarted', 'paused', 'resumed'];
+    const kinds = ['crashed', 'restarted', 'paused', 'resumed'] as const;
     const last = run.last(kinds, ({ id, address }) => address === other && id < began.id);
     return last?.kind === 'crashed' || last?.kind === 'paused' ? [last] : [];
   });
@@ -148,8 +157,8 @@ function othersDown(began: TraceEntry, run: Chronicle): Because | undefined {
 }
 
 /** The last renewal of a leader that has stepped down. The one by which it leads again does not count, nor any on its way. */
-function keptFor(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicle): TraceEntry | undefined {
-  if (began.data.because !== 'deadline' && began.data.because !== 'rule') return undefined;
+function keptFor(began: Entry, ended: Entry | undefined, run: Run): Entry | undefined {
+  if (whyEnded(began) !== 'deadline' && whyEnded(began) !== 'rule') return undefined;
   const itsReturn = ended === undefined ? [] : run.chain(ended);
   return run.last('leaseRenewed', (one) => {
     if (one.data.holder !== began.address || one.id < began.id || one.id > (ended?.id ?? one.id)) return false;
@@ -159,7 +168,7 @@ function keptFor(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicl
 }
 
 /** Without a lock service the others notice only that the heartbeats are missing. */
-function whenTheyMissedIt(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicle): Because {
+function whenTheyMissedIt(began: Entry, ended: Entry | undefined, run: Run): Because {
   const suspicion = run.first('leaderSuspected', ({ id, data }) => id > began.id && data.who === began.address);
   if (suspicion === undefined)
     return ended === undefined
@@ -173,13 +182,13 @@ function whenTheyMissedIt(began: TraceEntry, ended: TraceEntry | undefined, run:
 }
 
 /** The lock service had chosen another one, which could not lead. */
-function chosenInVain(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicle): Because | undefined {
+function chosenInVain(began: Entry, ended: Entry | undefined, run: Run): Because | undefined {
   const granted = run.last(
     'leaseGranted',
     ({ id, data }) => id > began.id && id < (ended?.id ?? Number.POSITIVE_INFINITY) && data.holder !== ended?.address,
   );
   if (granted === undefined) return undefined;
-  const chosen = granted.data.holder as Address;
+  const chosen = granted.data.holder;
   const fault = between(chosen, LOCK_SERVICE, granted.atMicros, ended?.atMicros ?? run.untilMicros, run);
   if (fault === undefined) return undefined;
   const kind = fault.on[0]?.kind;
@@ -188,9 +197,9 @@ function chosenInVain(began: TraceEntry, ended: TraceEntry | undefined, run: Chr
   return because(text, granted, ...fault.on);
 }
 
-function whatTheServiceWaitedFor(began: TraceEntry, ended: TraceEntry | undefined, run: Chronicle): Because {
+function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Run): Because {
   const { address } = began;
-  const isDuring = ({ id }: TraceEntry) => id > began.id && id < (ended?.id ?? Number.POSITIVE_INFINITY);
+  const isDuring = ({ id }: Entry) => id > began.id && id < (ended?.id ?? Number.POSITIVE_INFINITY);
   const what = holding(run);
   const next = ended === undefined ? 'one of them' : run.name(ended.address);
   const service = run.last(['crashed', 'paused'], (one) => one.address === LOCK_SERVICE && isDuring(one));
@@ -218,7 +227,7 @@ function whatTheServiceWaitedFor(began: TraceEntry, ended: TraceEntry | undefine
   const delay = run.first('lockDelayBegan', isDuring);
   if (delay !== undefined) {
     const keeps = run.first('lockDelayEnded', ({ id }) => id > delay.id) === undefined ? 'keeps' : 'kept';
-    const forMs = span(delay.data.forMs as number);
+    const forMs = span(delay.data.forMs);
     return because(
       `Its session ran out ${later} later, and then the lock delay ${keeps} the lock closed for ${forMs}.`,
       expired,
@@ -233,17 +242,17 @@ function whatTheServiceWaitedFor(began: TraceEntry, ended: TraceEntry | undefine
   );
 }
 
-const afterTheFirst = (run: Chronicle): readonly Gap[] => gapsOf(run).filter(({ began }) => began !== undefined);
+const afterTheFirst = (run: Run): readonly Gap[] => gapsOf(run).filter(({ began }) => began !== undefined);
 
 /** For how long nobody led up to a moment, in all. */
-const leaderlessMs = (run: Chronicle, untilMicros: Micros): number =>
+const leaderlessMs = (run: Run, untilMicros: Micros): number =>
   gapsOf(run)
     .filter(({ began }) => (began?.atMicros ?? 0) < untilMicros)
     .map(({ began, ended }) => Math.min(ended?.atMicros ?? untilMicros, untilMicros) - (began?.atMicros ?? 0))
     .reduce((sum, one) => sum + one, 0);
 
 /** Settings with which somebody leads again sooner after the same trouble, and no healthy leader is replaced. */
-function sooner(gap: Gap, end: readonly Because[], run: Chronicle): readonly Remedy[] {
+function sooner(gap: Gap, end: readonly Because[], run: Run): readonly Remedy<LeaderElection>[] {
   const ms = gapMs(gap);
   const troubleMicros = Math.min(...end.flatMap(({ on }) => on.map(({ atMicros }) => atMicros)));
   return changesFor(gap, run).map(({ set, label, words }) => ({
@@ -263,7 +272,7 @@ function sooner(gap: Gap, end: readonly Because[], run: Chronicle): readonly Rem
   }));
 }
 
-function changesFor({ began, ended }: Gap, run: Chronicle): readonly Change[] {
+function changesFor({ began, ended }: Gap, run: Run): readonly Change[] {
   const { parameters } = run.story;
   const { strategy } = parameters;
   if (strategy === 'static')
@@ -274,19 +283,22 @@ function changesFor({ began, ended }: Gap, run: Chronicle): readonly Change[] {
         words: 'With three coordinators and a lease',
       },
     ];
-  const isStop = began?.data.because === 'released';
-  if (ended === undefined || (isStop && parameters.releasesOnStop === true)) return [];
-  const half = (name: string) => (parameters[name] as number) / 2;
-  const release = { set: { releasesOnStop: true }, label: 'Release on shutdown', words: 'If it had released it first' };
+  const isStop = whyEnded(began) === 'released';
+  if (ended === undefined || (isStop && parameters.releasesOnStop)) return [];
+  const release: Change = {
+    set: { releasesOnStop: true },
+    label: 'Release on shutdown',
+    words: 'If it had released it first',
+  };
   if (!isElectedByService(run)) {
-    const failureTimeoutMs = half('failureTimeoutMs');
+    const failureTimeoutMs = parameters.failureTimeoutMs / 2;
     return [withA(`failure timeout of ${span(failureTimeoutMs)}`, { failureTimeoutMs })];
   }
   const first = isStop ? [release] : [];
   if (strategy === 'lease') {
-    const leaseDurationMs = half('leaseDurationMs');
+    const leaseDurationMs = parameters.leaseDurationMs / 2;
     // With a deadline that is too short even a healthy leader steps down, so a longer one is tried too.
-    const deadlines = [half('renewDeadlineMs'), 0.75 * leaseDurationMs];
+    const deadlines = [parameters.renewDeadlineMs / 2, 0.75 * leaseDurationMs];
     return [
       ...first,
       ...deadlines.map((renewDeadlineMs) =>
@@ -294,12 +306,13 @@ function changesFor({ began, ended }: Gap, run: Chronicle): readonly Change[] {
       ),
     ];
   }
-  const sessionTimeoutMs = half('sessionTimeoutMs');
+  const sessionTimeoutMs = parameters.sessionTimeoutMs / 2;
   // The delay is there for late writes. Storage refuses them if it compares tokens.
-  const isDelayNeedless = strategy === 'lockDelay' && parameters.storageChecksTokens === true;
+  const noDelay: Change = { set: { lockDelayMs: 0 }, label: 'No lock delay', words: 'Without the lock delay' };
+  const isDelayNeedless = strategy === 'lockDelay' && parameters.storageChecksTokens;
   return [
     ...first,
-    ...(isDelayNeedless ? [{ set: { lockDelayMs: 0 }, label: 'No lock delay', words: 'Without the lock delay' }] : []),
+    ...(isDelayNeedless ? [noDelay] : []),
     withA(`session timeout of ${span(sessionTimeoutMs)}`, { sessionTimeoutMs }),
   ];
 }

@@ -1,16 +1,21 @@
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
-import type { Address, Micros, Parameters, TraceEntry } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle, type Silence } from '../../telling/chronicle.ts';
+import type { Address, Micros } from '../../kernel/types.ts';
+import { type Because, because, type Silence } from '../../telling/chronicle.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, moment, span } from '../../telling/wording.ts';
+import type { Params } from './parameters.ts';
 import { getNumber, hasLockService, isJudgedByService, LOCK_SERVICE } from './protocol/index.ts';
 import { MAY_STILL_ACT } from './protocol/rules.ts';
 import { reignOf, reignsAt } from './reigns.ts';
+import type { Entry, LeaderElection, Run } from './types.ts';
+
+/** The entry with which another coordinator took over. The `address` of a grant is replaced by its holder. */
+type Takeover = Entry<'leadershipBegan' | 'leaseGranted'>;
 
 /** What runs out under this strategy if a leader doesn't renew it. */
-export const holding = (run: Chronicle): string => (run.story.parameters.strategy === 'lease' ? 'lease' : 'session');
+export const holding = (run: Run): string => (run.story.parameters.strategy === 'lease' ? 'lease' : 'session');
 
-export const isElectedByService = (run: Chronicle): boolean => hasLockService(run.story.parameters.strategy);
+export const isElectedByService = (run: Run): boolean => hasLockService(run.story.parameters.strategy);
 
 /** What kept two from talking, in either direction; undefined if nothing did. */
 export function between(
@@ -18,7 +23,7 @@ export function between(
   other: Address,
   sinceMicros: Micros,
   untilMicros: Micros,
-  run: Chronicle,
+  run: Run,
 ): Because | undefined {
   const both = [run.missing(other, one, sinceMicros, untilMicros), run.missing(one, other, sinceMicros, untilMicros)];
   for (const how of ['down', 'paused', 'apart', 'lost'])
@@ -33,20 +38,20 @@ export function between(
 /** The clock of a process, with the entry that set its speed. */
 export function clockOf(
   who: Address,
-  run: Chronicle,
+  run: Run,
   beforeId = Number.POSITIVE_INFINITY,
-): { readonly ppm: number; readonly set?: TraceEntry } {
+): { readonly ppm: number; readonly set?: Entry } {
   const set = run.last(
     'skewed',
     ({ address, data, id }) => address === who && id < beforeId && data.ratePpm !== undefined,
   );
-  return set === undefined ? { ppm: TRUE_RATE_PPM } : { ppm: set.data.ratePpm as number, set };
+  return set?.data.ratePpm === undefined ? { ppm: TRUE_RATE_PPM } : { ppm: set.data.ratePpm, set };
 }
 
 const percent = (ppm: number): string => `${Math.round(ppm / 10_000)}%`;
 
 /** Someone waited for a sign from another: since when, and until when. */
-export function silenceBefore(suspicion: TraceEntry, run: Chronicle): Silence {
+export function silenceBefore(suspicion: Entry, run: Run): Silence {
   const timer = run.get(suspicion.causeId);
   const sign = timer && run.get(timer.causeId);
   return { address: suspicion.address, sinceMicros: sign?.atMicros ?? 0, untilMicros: suspicion.atMicros };
@@ -55,36 +60,36 @@ export function silenceBefore(suspicion: TraceEntry, run: Chronicle): Silence {
 export const quietMs = ({ sinceMicros, untilMicros }: Silence): number => (untilMicros - sinceMicros) / 1_000;
 
 /** Why the old leader did not know that another one had taken over. */
-export function unaware(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
+export function unaware(old: Address, rival: Takeover, run: Run): Because | undefined {
   const body = run.last(['paused', 'resumed'], ({ address, id }) => address === old && id < rival.id);
   if (body?.kind === 'paused') return run.fault(body);
   return isElectedByService(run) ? unrenewed(old, rival, run) : unheard(old, rival, run);
 }
 
 /** The others heard no heartbeat: what kept it away, if anything did, or that they heard none. */
-function unheard(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
+function unheard(old: Address, rival: Takeover, run: Run): Because | undefined {
   const suspicion = suspicionOf(old, rival, run);
   return awayFrom(old, rival, run) ?? (suspicion && heardNothing(old, rival, suspicion, run));
 }
 
 /** What kept the heartbeats of the old leader from the next one. */
-function awayFrom(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
+function awayFrom(old: Address, rival: Takeover, run: Run): Because | undefined {
   const suspicion = suspicionOf(old, rival, run);
   if (suspicion === undefined) return undefined;
   return between(old, rival.address, silenceBefore(suspicion, run).sinceMicros, rival.atMicros, run);
 }
 
 /** The suspicion that ended in another leader; undefined if nobody missed the old one. */
-function suspicionOf(old: Address, rival: TraceEntry, run: Chronicle): TraceEntry | undefined {
+function suspicionOf(old: Address, rival: Takeover, run: Run): Entry | undefined {
   const began = reignOf(old, run, rival.id);
-  const isIt = ({ data, id }: TraceEntry) => data.who === old && id < rival.id && id > (began?.id ?? 0);
+  const isIt = ({ data, id }: Entry<'leaderSuspected'>) => data.who === old && id < rival.id && id > (began?.id ?? 0);
   return (
     run.last('leaderSuspected', (one) => isIt(one) && one.address === rival.address) ??
     run.last('leaderSuspected', isIt)
   );
 }
 
-function heardNothing(old: Address, rival: TraceEntry, suspicion: TraceEntry, run: Chronicle): Because {
+function heardNothing(old: Address, rival: Takeover, suspicion: Entry, run: Run): Because {
   const { address } = suspicion;
   const told = run.get(suspicion.causeId);
   if (told?.kind === 'commanded') {
@@ -99,7 +104,7 @@ function heardNothing(old: Address, rival: TraceEntry, suspicion: TraceEntry, ru
 }
 
 /** Its renewals failed, or came too late, and it did not stop in time. */
-function unrenewed(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
+function unrenewed(old: Address, rival: Takeover, run: Run): Because | undefined {
   const { leaderStopsAtDeadline } = run.story.parameters;
   const renewed = run.last('leaseRenewed', ({ data, id }) => data.holder === old && id < rival.id);
   const fault = between(old, LOCK_SERVICE, renewed?.atMicros ?? 0, rival.atMicros, run);
@@ -119,32 +124,36 @@ function unrenewed(old: Address, rival: TraceEntry, run: Chronicle): Because | u
       `The clock of ${run.name(rival.address)} runs at ${percent(other.ppm)} speed: by it, the lease had run out.`,
       other.set,
     );
-  if (leaderStopsAtDeadline === false && began !== undefined)
+  if (!leaderStopsAtDeadline && began !== undefined)
     return because(`${failed}, but it didn’t step down at the deadline.`, began);
   return fault;
 }
 
 /** Other settings, as a remedy begins to speak of them: "With a lease from a lock service". */
-export type Change = { readonly set: Parameters; readonly label: string; readonly words: string };
+export type Change = { readonly set: Partial<Params>; readonly label: string; readonly words: string };
 
 /** "Lease of 2 seconds" on the button, "With a lease of 2 seconds" in the sentence. */
-export const withA = (what: string, set: Parameters): Change => ({
+export const withA = (what: string, set: Partial<Params>): Change => ({
   set,
   label: capital(what),
   words: `With a ${what}`,
 });
 
 /** What may keep a second one from leading. */
-export function changesAgainstTwo(old: Address, rival: TraceEntry, run: Chronicle): readonly Change[] {
+export function changesAgainstTwo(old: Address, rival: Takeover, run: Run): readonly Change[] {
   const { failureTimeoutMs, leaderStopsAtDeadline, leaseDurationMs } = run.story.parameters;
   if (!isElectedByService(run)) {
-    const lease = { set: { strategy: 'lease' }, label: 'With a lease', words: 'With a lease from a lock service' };
+    const lease: Change = {
+      set: { strategy: 'lease' },
+      label: 'With a lease',
+      words: 'With a lease from a lock service',
+    };
     // More time helps against late heartbeats. Behind a broken link it only puts off the trouble.
     if (awayFrom(old, rival, run) !== undefined) return [lease];
-    const timeoutMs = 1_000 * Math.ceil((2 * (failureTimeoutMs as number)) / 1_000);
+    const timeoutMs = 1_000 * Math.ceil((2 * failureTimeoutMs) / 1_000);
     return [withA(`failure timeout of ${span(timeoutMs)}`, { failureTimeoutMs: timeoutMs }), lease];
   }
-  if (leaderStopsAtDeadline === false)
+  if (!leaderStopsAtDeadline)
     return [
       {
         set: { leaderStopsAtDeadline: true },
@@ -153,13 +162,13 @@ export function changesAgainstTwo(old: Address, rival: TraceEntry, run: Chronicl
       },
     ];
   const { ppm } = clockOf(old, run, rival.id);
-  const renewDeadlineMs = Math.floor(((leaseDurationMs as number) * ppm) / TRUE_RATE_PPM / 500) * 500;
+  const renewDeadlineMs = Math.floor((leaseDurationMs * ppm) / TRUE_RATE_PPM / 500) * 500;
   if (ppm === TRUE_RATE_PPM || renewDeadlineMs === 0) return [];
   return [withA(`renew deadline of ${span(renewDeadlineMs)}`, { renewDeadlineMs })];
 }
 
 /** Only one leader at a time: the other run has a leader too, and never two. */
-const onlyOne = (rival: TraceEntry, { set, label, words }: Change): Remedy => ({
+const onlyOne = (rival: Takeover, { set, label, words }: Change): Remedy<LeaderElection> => ({
   set,
   label,
   proves: (other) =>
@@ -170,24 +179,22 @@ const onlyOne = (rival: TraceEntry, { set, label, words }: Change): Remedy => ({
 });
 
 /** How another one came to lead although the old leader was there. */
-export function tookOver(rival: TraceEntry, run: Chronicle, withToken = false): Because {
+export function tookOver(rival: Takeover, run: Run, withToken = false): Because {
   const name = run.name(rival.address);
-  const token = withToken ? `, with token ${String(rival.data.token)}` : '';
-  const text = isGrant(rival) ? `the lock service gave the lease to ${name}` : `${name} took the lead`;
+  const token = withToken ? `, with token ${rival.data.token}` : '';
+  const text = rival.kind === 'leaseGranted' ? `the lock service gave the lease to ${name}` : `${name} took the lead`;
   return because(`Meanwhile ${text} ${moment(rival)}${token}.`, rival);
 }
 
-const isGrant = ({ data }: TraceEntry): boolean => data.holder !== undefined;
-
 /** Bully algorithm: the highest number takes over as soon as it is back. */
-function outranks(old: Address, rival: TraceEntry, run: Chronicle): Because | undefined {
+function outranks(old: Address, rival: Takeover, run: Run): Because | undefined {
   if (run.story.parameters.strategy !== 'bully' || getNumber(rival.address) < getNumber(old)) return undefined;
   const name = run.nameFirst(rival.address);
   return because(`${name} has a higher number than ${run.name(old)}, so it took over ${moment(rival)}.`, rival);
 }
 
 /** Two coordinators think that they lead: the old one, and the one that has taken over. */
-export function whyTwoLead(old: Address, rival: TraceEntry, run: Chronicle): Reason {
+export function whyTwoLead(old: Address, rival: Takeover, run: Run): Reason<LeaderElection> {
   const question = `Why did both ${run.name(old)} and ${run.name(rival.address)} lead?`;
   const why = unaware(old, rival, run);
   if (why?.on[0]?.kind === 'paused')
@@ -209,11 +216,11 @@ export function whyTwoLead(old: Address, rival: TraceEntry, run: Chronicle): Rea
 }
 
 /** This coordinator begins or continues to lead while another one leads. */
-export function clashAt(entry: TraceEntry, run: Chronicle): Reason | undefined {
+export function clashAt(entry: Takeover | Entry<'resumed'>, run: Run): Reason<LeaderElection> | undefined {
   const others = reignsAt(run, entry.id).filter(({ address }) => address !== entry.address);
   const newest = others.at(-1);
   if (newest === undefined) return undefined;
-  if (entry.kind === 'leadershipBegan') return whyTwoLead(newest.address, entry, run);
+  if (entry.kind !== 'resumed') return whyTwoLead(newest.address, entry, run);
   const own = reignsAt(run, entry.id).find(({ address }) => address === entry.address);
   return own !== undefined && own.id < newest.id ? whyTwoLead(entry.address, newest, run) : undefined;
 }

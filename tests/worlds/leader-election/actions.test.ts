@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { leaderElectionActions } from '../../../src/worlds/leader-election/actions.ts';
+import type { View } from '../../../src/worlds/leader-election/types.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 const PRESSED_MS = 10_000;
@@ -8,7 +9,7 @@ const PRESSED_MS = 10_000;
 function pauseIn(parameters: ConstructorParameters<typeof ElectionRun>[0]) {
   const pause = leaderElectionActions.find(({ id }) => id === 'pause-leader');
   if (pause?.kind !== 'press') throw new Error('There is no button for a pause.');
-  return pause.command(new ElectionRun(parameters).runUntil(PRESSED_MS).simulation.view)!;
+  return pause.command(new ElectionRun(parameters).runUntil(PRESSED_MS).simulation.view as View)!;
 }
 
 test.each([

@@ -4,8 +4,10 @@ import { TRUE_RATE_PPM } from '../../../src/kernel/clock.ts';
 import { defaultsOf } from '../../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../../src/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../src/worlds/leader-election/index.ts';
+import type { Params } from '../../../src/worlds/leader-election/parameters.ts';
 import { randomFaultsOfLeaderElection } from '../../../src/worlds/leader-election/randomFaults.ts';
 import { resolveRoleOfLeaderElection } from '../../../src/worlds/leader-election/roles.ts';
+import type { Entry, View } from '../../../src/worlds/leader-election/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
@@ -47,22 +49,22 @@ describe('roles', () => {
     const parameters = { strategy: 'heartbeat', coordinators: 2, storageChecksTokens: false };
     const cut = { atMs: 1_000, do: 'cut', from: 'coordinator-1', to: 'coordinator-2' };
     const { view } = new ElectionRun(parameters, [cut]).runUntil(6_000).simulation;
-    const of = (role: string) => resolveRoleOfLeaderElection(role, view, () => 0);
+    const of = (role: string) => resolveRoleOfLeaderElection(role, view as View, () => 0);
     expect([of('leader'), of('old-leader'), of('any-standby')]).toEqual(['coordinator-2', 'coordinator-1', undefined]);
   });
 
   test('after a change the old leader is who led last before', () => {
     const crash = { atMs: 3_000, do: 'pause', target: 'leader', forMs: 9_000 };
     const { view } = new ElectionRun({}, [crash]).runUntil(14_000).simulation;
-    const leader = resolveRoleOfLeaderElection('leader', view, () => 0);
+    const leader = resolveRoleOfLeaderElection('leader', view as View, () => 0);
     expect(leader).not.toBe('coordinator-1');
-    expect(resolveRoleOfLeaderElection('old-leader', view, () => 0)).toBe('coordinator-1');
-    expect(resolveRoleOfLeaderElection('any-standby', view, () => 0)).not.toBe(leader);
+    expect(resolveRoleOfLeaderElection('old-leader', view as View, () => 0)).toBe('coordinator-1');
+    expect(resolveRoleOfLeaderElection('any-standby', view as View, () => 0)).not.toBe(leader);
   });
 });
 
 describe('faults by chance', () => {
-  const parameters = { ...defaultsOf(leaderElection), faultIntervalMs: 1_000, faultsUntilMs: 20_000 };
+  const parameters = { ...(defaultsOf(leaderElection) as Params), faultIntervalMs: 1_000, faultsUntilMs: 20_000 };
 
   test('are the seed’s, sorted, and over at the end', () => {
     const script = randomFaultsOfLeaderElection(parameters, 5);
@@ -115,7 +117,7 @@ test('every message has words of its own', () => {
     for (const entry of run.entries('messageDropped')) {
       const { kind } = entry.data.message as { kind: string };
       // What has no words is called by its kind, in one piece: `grantAnnounced`.
-      expect(leaderElection.tell(entry)!.text, kind).not.toMatch(/\([a-z]+[A-Z][a-zA-Z]*\)/);
+      expect(leaderElection.tell(entry as Entry)!.text, kind).not.toMatch(/\([a-z]+[A-Z][a-zA-Z]*\)/);
     }
   }
   expect(kinds.size).toBeGreaterThan(20);

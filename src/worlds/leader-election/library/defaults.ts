@@ -1,5 +1,6 @@
-import type { Parameters, Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../scenarios/types.ts';
 import { secondsOf } from '../../../words/inWords.ts';
+import type { Params } from '../parameters.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const crashAtMs = 5_000;
@@ -25,7 +26,7 @@ type Lane = {
   /** What the question calls the settings. */
   readonly settings: string;
   readonly title: string;
-  readonly parameters: Parameters;
+  readonly parameters: Partial<Params>;
   readonly rule: string;
   /** The services whose gaps are offered as answers, in this order. They must not overlap. */
   readonly offers: readonly Service[];
@@ -59,9 +60,11 @@ function lane(id: string, { service, settings, title, parameters, rule, offers }
 }
 
 const kubernetes = {
-  ...{ leaseDurationMs: 15_000, renewDeadlineMs: 10_000, retryPeriodMs: 2_000 },
+  leaseDurationMs: 15_000,
+  renewDeadlineMs: 10_000,
+  retryPeriodMs: 2_000,
   retryJitterFactor: 1.2,
-} as const;
+} satisfies Partial<Params>;
 const longestRetryMs = kubernetes.retryPeriodMs * (1 + kubernetes.retryJitterFactor);
 
 export const defaultsKubernetes = lane('defaults-kubernetes', {
@@ -74,7 +77,7 @@ export const defaultsKubernetes = lane('defaults-kubernetes', {
 });
 
 /** The defaults of Consul's API for locks. Its server ends a session after twice the TTL (`SessionTTLMultiplier`). */
-const consul = { sessionTimeoutMs: 15_000, sessionGraceFactor: 2, lockDelayMs: 15_000 } as const;
+const consul = { sessionTimeoutMs: 15_000, sessionGraceFactor: 2, lockDelayMs: 15_000 } satisfies Partial<Params>;
 
 export const defaultsConsul = lane('defaults-consul', {
   service: 'Consul',
@@ -86,7 +89,7 @@ export const defaultsConsul = lane('defaults-consul', {
   offers: ['ZooKeeper', 'Kubernetes', 'Consul'],
 });
 
-const etcd = { sessionTimeoutMs: 60_000 } as const;
+const etcd = { sessionTimeoutMs: 60_000 } satisfies Partial<Params>;
 
 export const defaultsEtcd = lane('defaults-etcd', {
   service: 'etcd',
@@ -98,7 +101,7 @@ export const defaultsEtcd = lane('defaults-etcd', {
 });
 
 /** ZooKeeper has no default session: the client asks for a time, and the server allows 2 to 20 of its ticks. */
-const zooKeeper = { sessionTimeoutMs: 10_000 } as const;
+const zooKeeper = { sessionTimeoutMs: 10_000 } satisfies Partial<Params>;
 
 export const defaultsZooKeeper = lane('defaults-zookeeper', {
   service: 'ZooKeeper',

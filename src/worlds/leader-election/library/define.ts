@@ -1,5 +1,6 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { LeaderElection } from '../types.ts';
 
 /** The first moment that is shown. By then coordinator 1 leads with the first token. */
 const OPENS_AT_MS = 1_000;
@@ -8,7 +9,7 @@ const OPENS_AT_MS = 1_000;
 const HOUSE = { seed: 7, opensAtMs: OPENS_AT_MS, untilMs: 20_000, speed: 1, headline: 'leaderless' } as const;
 
 /** Completes a leader-election scenario. */
-export function leaderElectionScenario(id: string, preset: Preset): Scenario {
+export function leaderElectionScenario(id: string, preset: Preset<LeaderElection>): Scenario {
   const parameters = preset.parameters ?? {};
   return { ...HOUSE, script: [], ...preset, format: 1, world: 'leader-election', preset: id, parameters };
 }
@@ -21,7 +22,7 @@ export const SECOND_TOKEN = FIRST_TOKEN + 1;
 export const FAULT_AT_MS = 3_000;
 
 /** The leader crashes. With `restartAtMs`, it restarts then. */
-export function crashLeader(restartAtMs?: number): readonly ScenarioEntry[] {
+export function crashLeader(restartAtMs?: number): readonly ScenarioEntry<LeaderElection>[] {
   const crash = { atMs: FAULT_AT_MS, do: 'crash', target: 'leader' } as const;
   return restartAtMs === undefined ? [crash] : [crash, { atMs: restartAtMs, do: 'restart', target: 'coordinator-1' }];
 }
@@ -31,6 +32,6 @@ export function cutOff(
   atMs: number,
   others: readonly string[],
   verb: 'cut' | 'mend' = 'cut',
-): readonly ScenarioEntry[] {
+): readonly ScenarioEntry<LeaderElection>[] {
   return others.map((to) => ({ atMs, do: verb, from: 'coordinator-1', to }));
 }

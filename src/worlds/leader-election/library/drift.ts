@@ -1,6 +1,7 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
 import { inWords, secondsOf } from '../../../words/inWords.ts';
+import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const leaseDurationMs = 4_000;
@@ -10,13 +11,13 @@ const slowPpm = 300_000;
 const safePpm = 800_000;
 const hourMs = 3_600_000;
 
-const cut: ScenarioEntry = { atMs: cutAtMs, do: 'cut', from: 'coordinator-1', to: 'lock-service' };
-const skew = (changed: { readonly ratePpm?: number; readonly offsetMs?: number }): readonly ScenarioEntry[] => [
-  { atMs: 0, do: 'skew', target: 'coordinator-1', ...changed },
-  cut,
-];
+const cut: ScenarioEntry<LeaderElection> = { atMs: cutAtMs, do: 'cut', from: 'coordinator-1', to: 'lock-service' };
+const skew = (changed: {
+  readonly ratePpm?: number;
+  readonly offsetMs?: number;
+}): readonly ScenarioEntry<LeaderElection>[] => [{ atMs: 0, do: 'skew', target: 'coordinator-1', ...changed }, cut];
 
-const shared: Pick<Preset, 'parameters' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
+const shared: Pick<Preset<LeaderElection>, 'parameters' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
   // What a leader writes too late is another question.
   parameters: { leaseDurationMs, renewDeadlineMs, storageChecksTokens: false },
   stops: [

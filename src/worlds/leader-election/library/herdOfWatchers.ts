@@ -1,5 +1,7 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import { capital, inWords } from '../../../words/inWords.ts';
+import type { Params } from '../parameters.ts';
+import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const coordinators = 9;
@@ -9,9 +11,9 @@ const secondAtMs = 11_000;
 const settledAtMs = secondAtMs - 1_000;
 const untilMs = 17_000;
 
-const line = { strategy: 'session', coordinators, sessionTimeoutMs } as const;
+const line = { strategy: 'session', coordinators, sessionTimeoutMs } satisfies Partial<Params>;
 
-const shared: Pick<Preset, 'script' | 'headline' | 'panels' | 'untilMs'> = {
+const shared: Pick<Preset<LeaderElection>, 'script' | 'headline' | 'panels' | 'untilMs'> = {
   script: [
     { atMs: firstAtMs, do: 'crash', target: 'leader' },
     { atMs: secondAtMs, do: 'crash', target: 'leader' },

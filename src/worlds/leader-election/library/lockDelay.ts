@@ -1,4 +1,5 @@
 import type { Preset } from '../../../scenarios/preset.ts';
+import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const endAtMs = 2_000;
@@ -7,7 +8,7 @@ const lockDelayMs = 5_000;
 /** A clean stop takes less than this. */
 const cleanMostMs = 2_000;
 
-const shared: Pick<Preset, 'parameters' | 'panels' | 'untilMs'> = {
+const shared: Pick<Preset<LeaderElection>, 'parameters' | 'panels' | 'untilMs'> = {
   parameters: { strategy: 'lockDelay', sessionTimeoutMs, lockDelayMs },
   panels: ['leadership', 'promises', 'jobs', 'log'],
   untilMs: 15_000,

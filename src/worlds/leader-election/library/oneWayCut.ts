@@ -1,11 +1,12 @@
 import type { Preset } from '../../../scenarios/preset.ts';
+import type { LeaderElection } from '../types.ts';
 import { FAULT_AT_MS, leaderElectionScenario } from './define.ts';
 
 const mendAtMs = 16_000;
 /** The time limit for a new leader in the second run, which it misses. */
 const someoneLeadsWithinMs = 8_000;
 
-const shared: Pick<Preset, 'panels'> = { panels: ['leadership', 'promises', 'jobs', 'log'] };
+const shared: Pick<Preset<LeaderElection>, 'panels'> = { panels: ['leadership', 'promises', 'jobs', 'log'] };
 
 export const oneWayCut = leaderElectionScenario('one-way-cut', {
   ...shared,

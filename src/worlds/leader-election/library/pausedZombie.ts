@@ -1,19 +1,21 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { LeaderElection } from '../types.ts';
 import { FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';
 
 /** A round begins at 4.0 s, and writes at 4.7 s. If the leader asks the lock service first, it prepares from 4.4 s and writes at 5.1 s. */
 const pauseAtMs = 4_600;
 const resumeAtMs = 13_600;
 
-const script: readonly ScenarioEntry[] = [
+const script: readonly ScenarioEntry<LeaderElection>[] = [
   { atMs: pauseAtMs, do: 'pause', target: 'leader' },
   { atMs: resumeAtMs, do: 'resume', target: 'coordinator-1' },
 ];
 
-const unfenced = { prepareMs: 700, storageChecksTokens: false } as const;
+const unfenced = { prepareMs: 700, storageChecksTokens: false } satisfies Partial<Params>;
 
-const shared: Pick<Preset, 'script' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
+const shared: Pick<Preset<LeaderElection>, 'script' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
   script,
   stops: [{ when: { atMs: resumeAtMs - 100 }, why: 'Coordinator 1 is about to continue, in the middle of a write.' }],
   headline: 'stale',
@@ -94,7 +96,7 @@ export const checkBeforeWrite = leaderElectionScenario('check-before-write', {
 const storageDownAtMs = 13_000;
 const storageUpAtMs = 13_400;
 
-const restarted: Pick<Preset, 'script'> = {
+const restarted: Pick<Preset<LeaderElection>, 'script'> = {
   script: [
     script[0]!,
     { atMs: storageDownAtMs, do: 'crash', target: 'storage' },

@@ -1,19 +1,24 @@
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { ElectionMessage } from '../protocol/messages.ts';
+import type { LeaderElection } from '../types.ts';
 import { crashLeader, leaderElectionScenario } from './define.ts';
 
-const pairOfThem = { strategy: 'heartbeat', coordinators: 2, heartbeatIntervalMs: 1_000 } as const;
+const pairOfThem = { strategy: 'heartbeat', coordinators: 2, heartbeatIntervalMs: 1_000 } satisfies Partial<Params>;
 const shortMs = 1_300;
 const longMs = 9_000;
 const delayedAtMs = [4_000, 8_000, 12_000];
 const late = 1_200;
 
-const delays: readonly ScenarioEntry[] = delayedAtMs.map((atMs) => ({
-  atMs,
-  do: 'delay',
-  kind: 'heartbeat',
-  from: 'leader',
-  byMs: late,
-}));
+const delays = delayedAtMs.map(
+  (atMs): ScenarioEntry<LeaderElection> => ({
+    atMs,
+    do: 'delay',
+    kind: 'heartbeat' satisfies ElectionMessage['kind'],
+    from: 'leader',
+    byMs: late,
+  }),
+);
 
 export const timeoutTooShort = leaderElectionScenario('timeout-too-short', {
   title: 'A short timeout',

@@ -1,6 +1,7 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
-import type { Acting } from '../protocol/actingLeaders.ts';
+import type { ActingLeader } from '../protocol/actingLeaders.ts';
+import type { Entry, Kind } from '../types.ts';
 
 /** How soon the others notice that a leader is gone, and how many times they are wrong. */
 export type Detection = {
@@ -16,12 +17,17 @@ export function noDetection(): Detection {
   return { unnoticed: [], timeToDetect: noDurations(), lastMicros: undefined, falseSuspicions: 0 };
 }
 
-export const DETECTION_KINDS: readonly string[] = [
-  ...['crashed', 'paused', 'restarted', 'resumed', 'leaderSuspected', 'leaseExpired'],
+export const DETECTION_KINDS: readonly Kind[] = [
+  'crashed',
+  'paused',
+  'restarted',
+  'resumed',
+  'leaderSuspected',
+  'leaseExpired',
 ];
 
 /** After an entry; `acting` has the leaders before it. */
-export function followDetection(before: Detection, entry: TraceEntry, acting: readonly Acting[]): Detection {
+export function followDetection(before: Detection, entry: Entry, acting: readonly ActingLeader[]): Detection {
   const { kind, address, atMicros, data } = entry;
   switch (kind) {
     case 'crashed':
@@ -34,10 +40,10 @@ export function followDetection(before: Detection, entry: TraceEntry, acting: re
     case 'resumed':
       return without(before, address);
     case 'leaderSuspected':
-      return noticed(before, data.who as Address, entry, acting);
+      return noticed(before, data.who, entry, acting);
     case 'leaseExpired':
       // A standby that ends a lease by its own clock has already reported its suspicion.
-      return data.judgedBy === 'service' ? noticed(before, data.holder as Address, entry, acting) : before;
+      return data.judgedBy === 'service' ? noticed(before, data.holder, entry, acting) : before;
     default:
       return before;
   }
@@ -48,7 +54,7 @@ function without(detection: Detection, who: Address): Detection {
   return unnoticed.length === detection.unnoticed.length ? detection : { ...detection, unnoticed };
 }
 
-function noticed(before: Detection, who: Address, { atMicros }: TraceEntry, acting: readonly Acting[]): Detection {
+function noticed(before: Detection, who: Address, { atMicros }: Entry, acting: readonly ActingLeader[]): Detection {
   if (acting.some((one) => one.who === who)) return { ...before, falseSuspicions: before.falseSuspicions + 1 };
   const gone = before.unnoticed.find((one) => one.who === who);
   if (gone === undefined) return before;

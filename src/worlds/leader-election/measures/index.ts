@@ -3,6 +3,7 @@ import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
 import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { LeaderElection } from '../types.ts';
 import { jobPlacesOfLeaderElection } from './jobPlaces.ts';
 import { BUCKET_MICROS, type LeaderElectionLedger, leaderElectionLedger, type Totals, totalsOf } from './ledger.ts';
 import { presentMicros, type Spells } from './reign.ts';
@@ -35,7 +36,7 @@ const LABELS: { readonly [name in keyof Totals]: string } = {
 type Add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window?: Figure['window']) => void;
 
 /** Every figure and chart of the leader-election world. */
-export const leaderElectionMeasure: Measure<LeaderElectionLedger> = {
+export const leaderElectionMeasure: Measure<LeaderElectionLedger, LeaderElection> = {
   ...leaderElectionLedger,
   figures,
   series: (ledger) => seriesOfLeaderElection(ledger.buckets),
@@ -64,7 +65,8 @@ function addCounts(add: Add, { books, messages, buckets }: LeaderElectionLedger,
   // Buckets close with the next entry. If there is none, nothing has happened since.
   const earlier = ended <= 0 ? undefined : (buckets.get(ended - 1)?.totals ?? totals);
   const windowSeconds = (nowMicros - Math.max(0, ended) * BUCKET_MICROS) / MICROS_PER_SECOND;
-  for (const name of Object.keys(LABELS) as (keyof Totals)[]) {
+  let name: keyof Totals;
+  for (name in LABELS) {
     add(name, LABELS[name], 'count', totals[name]);
     const perSecond = windowSeconds > 0 ? (totals[name] - (earlier?.[name] ?? 0)) / windowSeconds : undefined;
     add(`${name}PerSecond`, `${LABELS[name]}, a second`, 'perSecond', perSecond, 'sliding');

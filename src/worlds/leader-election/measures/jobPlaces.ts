@@ -1,16 +1,16 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
-import type { WorldView } from '../../../kernel/types.ts';
-import { inOnePlace, type JobPlace, type JobThere, kept, lostJobs } from '../../../measures/jobPlaces.ts';
+import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
+import { inOnePlace, type JobPlace, type JobThere, lostJobs } from '../../../measures/jobPlaces.ts';
 import { STORAGE } from '../protocol/addresses.ts';
-import type { JobBoard, Storage } from '../protocol/types.ts';
+import type { View } from '../types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';
 
 /** Where the jobs are: waiting, assigned, lost or done. */
-export function jobPlacesOfLeaderElection(view: WorldView, { books }: LeaderElectionLedger): readonly JobPlace[] {
+export function jobPlacesOfLeaderElection(view: View, { books }: LeaderElectionLedger): readonly JobPlace[] {
   const { lost, losses } = books.work.book;
-  const waiting = kept<JobBoard>(view.process(BROKER))?.waiting ?? [];
-  const assigned = (kept<Storage>(view.process(STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
+  const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
+  const assigned = (getDataOrDisk(getProcess(view, STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
   const open = [...books.work.book.open.keys()].sort((a, b) => a - b);
   const places = [
     { title: 'On the way', rank: 0, jobs: open.map(named), isRare: true },

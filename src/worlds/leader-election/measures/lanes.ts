@@ -1,8 +1,16 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
-import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Band, Measure } from '../../../measures/measure.ts';
-import { ACTING_KINDS, type Acting, followActing, isCoordinator, leadingData } from '../protocol/actingLeaders.ts';
-import type { Coordinator, EndOfLeadership, Token } from '../protocol/types.ts';
+import {
+  ACTING_KINDS,
+  type ActingLeader,
+  getLeaderData,
+  isCoordinator,
+  updateActingLeaders,
+} from '../protocol/actingLeaders.ts';
+import type { EndOfLeadership, Token } from '../protocol/types.ts';
+import type { Entry, LeaderElection, View } from '../types.ts';
 
 /** A span of true simulated time; `toMicros` is undefined while it lasts. */
 export type Span = { readonly fromMicros: Micros; readonly toMicros: Micros | undefined };
@@ -26,14 +34,14 @@ export type Overlap = Span & { readonly who: readonly Address[] };
 export type Lanes = {
   readonly beliefs: readonly Belief[];
   readonly overlaps: readonly Overlap[];
-  readonly acting: readonly Acting[];
+  readonly acting: readonly ActingLeader[];
 };
 
 /** Keyframes contain them, so their number has a limit. */
 export const SPANS_KEPT = 64;
 
 /** When each coordinator thought that it leads, with which token, and when leaders overlapped. Only the last ones are kept. */
-export const leadershipLanes: Measure<Lanes> = {
+export const leadershipLanes: Measure<Lanes, LeaderElection> = {
   id: 'leadershipLanes',
   hears: ACTING_KINDS,
   start: { beliefs: [], overlaps: [], acting: [] },
@@ -107,7 +115,7 @@ function leaderless(reigns: readonly Reign[]): readonly Band[] {
   return gaps;
 }
 
-function step(lanes: Lanes, entry: TraceEntry, view: WorldView): Lanes {
+function step(lanes: Lanes, entry: Entry, view: View): Lanes {
   return isCoordinator(entry.address) ? followBelief(followOverlap(lanes, entry, view), entry, view) : lanes;
 }
 
@@ -115,15 +123,15 @@ function kept<T>(spans: readonly T[]): readonly T[] {
   return spans.length > SPANS_KEPT ? spans.slice(-SPANS_KEPT) : spans;
 }
 
-function followBelief(lanes: Lanes, entry: TraceEntry, view: WorldView): Lanes {
+function followBelief(lanes: Lanes, entry: Entry, view: View): Lanes {
   const { address: who, atMicros, id } = entry;
-  const process = view.process(who);
-  const data = leadingData(process);
+  const process = getProcess(view, 'coordinator', who);
+  const data = getLeaderData(process);
   const open = lanes.beliefs.find((one) => one.who === who && one.toMicros === undefined);
   if (data === undefined) {
     if (open === undefined) return lanes;
     const hasCrashed = process === undefined || process.status === 'crashed';
-    const because = hasCrashed ? 'crashed' : ((process.data as Coordinator).lastEnd ?? 'lost');
+    const because = hasCrashed ? 'crashed' : (process.data?.lastEnd ?? 'lost');
     const ended = { ...open, toMicros: atMicros, because, pauses: closed(open.pauses, atMicros) } as const;
     return { ...lanes, beliefs: replaced(lanes.beliefs, open, ended) };
   }
@@ -162,8 +170,8 @@ function closed(pauses: readonly Span[], atMicros: Micros): readonly Span[] {
 }
 
 /** An overlap without duration does not count: one leader stopped in the instant in which the other began. */
-function followOverlap(lanes: Lanes, entry: TraceEntry, view: WorldView): Lanes {
-  const acting = followActing(lanes.acting, entry, view);
+function followOverlap(lanes: Lanes, entry: Entry, view: View): Lanes {
+  const acting = updateActingLeaders(lanes.acting, entry, view);
   if (acting === lanes.acting) return lanes;
   const { atMicros } = entry;
   const { overlaps } = lanes;

@@ -1,7 +1,9 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { Address, Fold, Micros, Parameters, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address, Fold, Micros } from '../../../kernel/types.ts';
 import { slide } from '../../../measures/window.ts';
+import type { Params } from '../parameters.ts';
 import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
+import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { DETECTION_KINDS, type Detection, followDetection, noDetection } from './detection.ts';
 import { countMessage, type Messages, NO_MESSAGES } from './messages.ts';
 import { followObservers, OBSERVER_KINDS, type Observers, type Phi, phiAtMicros } from './phi.ts';
@@ -63,16 +65,18 @@ export type LeaderElectionLedger = {
 /** Width of a chart's bucket. */
 export const BUCKET_MICROS: Micros = 100_000;
 
-const KINDS: readonly string[] = [
+const KINDS: readonly Kind[] = [
   ...ACTING_KINDS,
   ...OBSERVER_KINDS,
   ...DETECTION_KINDS,
   ...WRITE_KINDS,
   ...WORK_KINDS,
-  ...['messageSent', 'leadershipBegan', 'watchFired'],
+  'messageSent',
+  'leadershipBegan',
+  'watchFired',
 ];
 
-export const leaderElectionLedger: Fold<LeaderElectionLedger> = {
+export const leaderElectionLedger: Fold<LeaderElectionLedger, LeaderElection> = {
   id: 'leaderElectionLedger',
   hears: [...new Set(KINDS)],
   start: {
@@ -92,7 +96,7 @@ export const leaderElectionLedger: Fold<LeaderElectionLedger> = {
   step,
 };
 
-function step(before: LeaderElectionLedger, entry: TraceEntry, view: WorldView): LeaderElectionLedger {
+function step(before: LeaderElectionLedger, entry: Entry, view: View): LeaderElectionLedger {
   const ledger = closeBuckets(before, entry.atMicros, view.parameters);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
@@ -101,7 +105,7 @@ function step(before: LeaderElectionLedger, entry: TraceEntry, view: WorldView):
 }
 
 /** Closes every bucket that ended at or before this instant, with the values that held until now. */
-function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters: Parameters): LeaderElectionLedger {
+function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters: Params): LeaderElectionLedger {
   let { buckets, books } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
@@ -159,7 +163,7 @@ function changed(books: Books, change: Partial<Books>): Books {
 
 const WORK = new Set(WORK_KINDS);
 
-function keepBooks(before: Books, entry: TraceEntry, view: WorldView): Books {
+function keepBooks(before: Books, entry: Entry, view: View): Books {
   const { kind, address } = entry;
   if (kind === 'watchFired') return changed(before, { watchesFired: before.watchesFired + 1 });
   if (kind === 'leadershipBegan') {
@@ -172,7 +176,8 @@ function keepBooks(before: Books, entry: TraceEntry, view: WorldView): Books {
     : before.detection;
   const reign = followReign(before.reign, entry, view);
   const observers = followObservers(before.observers, entry, view);
-  const writes = WRITE_KINDS.includes(kind) ? countWrite(before.writes, entry) : before.writes;
+  const writes =
+    entry.kind === 'writeAccepted' || entry.kind === 'writeRefused' ? countWrite(before.writes, entry) : before.writes;
   const work = WORK.has(kind) ? followWork(before.work, entry, view) : before.work;
   const isSame =
     detection === before.detection &&

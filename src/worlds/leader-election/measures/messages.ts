@@ -1,4 +1,5 @@
-import type { Message, TraceEntry } from '../../../kernel/types.ts';
+import type { ElectionMessage } from '../protocol/messages.ts';
+import type { Entry } from '../types.ts';
 
 /** How many messages were sent, by purpose. */
 export type Messages = {
@@ -12,20 +13,39 @@ export type Messages = {
 
 export const NO_MESSAGES: Messages = { election: 0, upkeep: 0, work: 0 };
 
-const PURPOSES: { readonly [purpose in 'election' | 'upkeep']: readonly string[] } = {
+const PURPOSES: { readonly [purpose in 'election' | 'upkeep']: readonly ElectionMessage['kind'][] } = {
   election: [
-    ...['acquire', 'granted', 'denied', 'release', 'join', 'look', 'standing', 'leave', 'watchFired'],
-    ...['election', 'answer', 'victory'],
+    'acquire',
+    'granted',
+    'denied',
+    'release',
+    'join',
+    'look',
+    'standing',
+    'leave',
+    'watchFired',
+    'election',
+    'answer',
+    'victory',
   ],
   upkeep: [
-    ...['observe', 'record', 'renew', 'renewed', 'lost', 'ping', 'pong', 'check', 'checked'],
-    ...['heartbeat', 'grantAnnounced'],
+    'observe',
+    'record',
+    'renew',
+    'renewed',
+    'lost',
+    'ping',
+    'pong',
+    'check',
+    'checked',
+    'heartbeat',
+    'grantAnnounced',
   ],
 };
 
 /** Counts one more message under its purpose. */
-export function countMessage(messages: Messages, { data }: TraceEntry): Messages {
-  const { kind } = data.message as Message;
+export function countMessage(messages: Messages, { data }: Entry<'messageSent'>): Messages {
+  const { kind } = data.message;
   const purpose = PURPOSES.election.includes(kind) ? 'election' : PURPOSES.upkeep.includes(kind) ? 'upkeep' : 'work';
   const { election, upkeep, work } = messages;
   const next = { election, upkeep, work };

@@ -1,8 +1,11 @@
 import { readElapsed } from '../../../kernel/clock.ts';
-import type { Address, Clock, Micros, Parameters, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address, Clock, Micros } from '../../../kernel/types.ts';
+import type { Params } from '../parameters.ts';
 import { ACTING_KINDS, isCoordinator } from '../protocol/actingLeaders.ts';
 import { getPhi } from '../protocol/detector.ts';
 import type { Coordinator, Detector } from '../protocol/types.ts';
+import type { Entry, Kind, View } from '../types.ts';
 
 /** Coordinators that are listening for a leader's heartbeats, each with its failure detector and its own clock. */
 export type Observers = { readonly [observer: Address]: { readonly detector: Detector; readonly clock: Clock } };
@@ -11,14 +14,14 @@ export type Observers = { readonly [observer: Address]: { readonly detector: Det
 export type Phi = { readonly [observer: Address]: number };
 
 /** Entries after which a coordinator may have heard a heartbeat, or may have stopped listening. */
-export const OBSERVER_KINDS: readonly string[] = [...ACTING_KINDS, 'skewed'];
+export const OBSERVER_KINDS: readonly Kind[] = [...ACTING_KINDS, 'skewed'];
 
 /** After an entry. Only the coordinator that the entry is about can have changed. */
-export function followObservers(before: Observers, entry: TraceEntry, view: WorldView): Observers {
+export function followObservers(before: Observers, entry: Entry, view: View): Observers {
   const { address } = entry;
   if (!isCoordinator(address)) return before;
-  const process = view.process(address);
-  const data = process?.status === 'up' ? (process.data as Coordinator | undefined) : undefined;
+  const process = getProcess(view, 'coordinator', address);
+  const data = process?.status === 'up' ? process.data : undefined;
   const known = before[address];
   if (process === undefined || data === undefined || !isListening(data)) {
     if (known === undefined) return before;
@@ -37,7 +40,7 @@ function isListening({ role, detector }: Coordinator): boolean {
 }
 
 /** φ of every observer at a true instant. */
-export function phiAtMicros(observers: Observers, atMicros: Micros, parameters: Parameters): Phi {
+export function phiAtMicros(observers: Observers, atMicros: Micros, parameters: Params): Phi {
   const phi: { [observer: Address]: number } = {};
   for (const observer of Object.keys(observers)) {
     const { detector, clock } = observers[observer]!;

@@ -1,5 +1,6 @@
-import type { Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { type Acting, followActing } from '../protocol/actingLeaders.ts';
+import type { Micros } from '../../../kernel/types.ts';
+import { type ActingLeader, updateActingLeaders } from '../protocol/actingLeaders.ts';
+import type { Entry, View } from '../types.ts';
 
 /** How long a state lasted, in spells: the finished ones, and the present one. */
 export type Spells = {
@@ -24,7 +25,7 @@ const NO_SPELLS: Spells = {
 
 /** Which coordinators act as leader, by true simulated time. */
 export type Reign = {
-  readonly acting: readonly Acting[];
+  readonly acting: readonly ActingLeader[];
   /** Spells without a leader. The first one begins with the run; it counts only in the total. */
   readonly leaderless: Spells;
   /** Spells with two or more leaders. */
@@ -34,8 +35,8 @@ export type Reign = {
 export const NO_REIGN: Reign = { acting: [], leaderless: { ...NO_SPELLS, sinceMicros: 0 }, split: NO_SPELLS };
 
 /** After an entry at a coordinator. */
-export function followReign(before: Reign, entry: TraceEntry, view: WorldView): Reign {
-  const acting = followActing(before.acting, entry, view);
+export function followReign(before: Reign, entry: Entry, view: View): Reign {
+  const acting = updateActingLeaders(before.acting, entry, view);
   if (acting === before.acting) return before;
   const { atMicros } = entry;
   const isFirst = before.leaderless.totalMicros === 0 && before.leaderless.sinceMicros === 0;

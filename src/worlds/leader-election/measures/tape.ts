@@ -1,25 +1,26 @@
 import type { Measure } from '../../../measures/measure.ts';
 import { addMoment, EMPTY_TAPE, type MomentKind, type Tape } from '../../../measures/tape.ts';
+import type { Kind, LeaderElection } from '../types.ts';
 
-const MOMENTS: { readonly [kind: string]: MomentKind } = {
-  campaigned: 'election',
-  leaderSuspected: 'election',
-  leadershipBegan: 'leader',
-  leadershipEnded: 'stepDown',
-  writeRefused: 'refusal',
-  messageDropped: 'drop',
-  crashed: 'fault',
-  paused: 'fault',
-  resumed: 'fault',
-  partitioned: 'fault',
-  healed: 'fault',
-};
+const MOMENTS = new Map<Kind, MomentKind>([
+  ['campaigned', 'election'],
+  ['leaderSuspected', 'election'],
+  ['leadershipBegan', 'leader'],
+  ['leadershipEnded', 'stepDown'],
+  ['writeRefused', 'refusal'],
+  ['messageDropped', 'drop'],
+  ['crashed', 'fault'],
+  ['paused', 'fault'],
+  ['resumed', 'fault'],
+  ['partitioned', 'fault'],
+  ['healed', 'fault'],
+]);
 
 /** The moments that the timeline marks. */
-export const electionTape: Measure<Tape> = {
+export const electionTape: Measure<Tape, LeaderElection> = {
   id: 'termTape',
-  hears: Object.keys(MOMENTS),
+  hears: [...MOMENTS.keys()],
   start: EMPTY_TAPE,
-  step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MOMENTS[kind]! }),
+  step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MOMENTS.get(kind)! }),
   figures: () => [],
 };

@@ -1,6 +1,5 @@
-import type { Address, TraceEntry } from '../../../kernel/types.ts';
 import { type Fence, isStale, NO_FENCE, passFence } from '../protocol/fence.ts';
-import type { Token } from '../protocol/types.ts';
+import type { Entry, Kind } from '../types.ts';
 
 /** How many writes reached storage, and how many of them were stale (see `isStale`). */
 export type Writes = {
@@ -13,12 +12,11 @@ export type Writes = {
 
 export const NO_WRITES: Writes = { fence: NO_FENCE, accepted: 0, refused: 0, staleAccepted: 0, staleRefused: 0 };
 
-export const WRITE_KINDS: readonly string[] = ['writeAccepted', 'writeRefused'];
+export const WRITE_KINDS: readonly Kind[] = ['writeAccepted', 'writeRefused'];
 
 /** One more write that was accepted or refused. */
-export function countWrite(before: Writes, { kind, data }: TraceEntry): Writes {
-  const token = data.token as Token;
-  const from = data.from as Address;
+export function countWrite(before: Writes, { kind, data }: Entry<'writeAccepted' | 'writeRefused'>): Writes {
+  const { token, from } = data;
   const stale = isStale(before.fence, token, from) ? 1 : 0;
   if (kind === 'writeRefused') {
     return { ...before, refused: before.refused + 1, staleRefused: before.staleRefused + stale };

@@ -1,6 +1,7 @@
-import type { Address, Micros, TraceEntry } from '../../../kernel/types.ts';
-import type { Acting } from '../protocol/actingLeaders.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
+import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import { type Fence, NO_FENCE } from '../protocol/fence.ts';
+import type { Entry } from '../types.ts';
 
 /** How a promise was broken first. */
 export type Broken = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
@@ -19,7 +20,7 @@ export type Fault = {
 
 /** The state of the promises about leaders and their writes. They share one fold (`watch.ts`). */
 export type ElectionHistory = {
-  readonly acting: readonly Acting[];
+  readonly acting: readonly ActingLeader[];
   /** The present faults, by promise. */
   readonly faults: { readonly [promise: string]: Fault };
   readonly fence: Fence;
@@ -42,7 +43,7 @@ export function setFault(
   history: ElectionHistory,
   promise: string,
   fault: Omit<Fault, 'atMicros' | 'entryId'> | undefined,
-  { atMicros, id }: TraceEntry,
+  { atMicros, id }: Entry,
 ): ElectionHistory {
   const known = history.faults[promise];
   if (fault === undefined) {

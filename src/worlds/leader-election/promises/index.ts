@@ -1,5 +1,6 @@
 import { eachJobTakesEffectOnce } from '../../../jobs/eachJobTakesEffectOnce.ts';
 import type { Watcher } from '../../../promises/promise.ts';
+import type { LeaderElection } from '../types.ts';
 import { type ElectionHistory, letTimePass, NO_HISTORY } from './history.ts';
 import { noJobLost } from './noJobLost.ts';
 import { someoneLeadsEventually } from './someoneLeads.ts';
@@ -8,7 +9,7 @@ import { HEARD, watchElection } from './watch.ts';
 export type { ElectionHistory } from './history.ts';
 
 /** A promise about leaders and their writes. All of them share one fold, so each event is looked at once. */
-function promise(id: string, title: string, sentence: string): Watcher<ElectionHistory> {
+function promise(id: string, title: string, sentence: string): Watcher<ElectionHistory, LeaderElection> {
   return {
     id,
     title,

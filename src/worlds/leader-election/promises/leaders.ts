@@ -1,13 +1,14 @@
 import { spokenAddress } from '../../../kernel/addresses.ts';
-import type { Address, TraceEntry, WorldView } from '../../../kernel/types.ts';
-import type { Acting } from '../protocol/actingLeaders.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address } from '../../../kernel/types.ts';
+import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import { isJudgedByService } from '../protocol/timing.ts';
-import type { LockService } from '../protocol/types.ts';
+import type { Entry, View } from '../types.ts';
 import { breaks, type ElectionHistory, setFault } from './history.ts';
 
 /** By true simulated time, at most one coordinator acts as leader. */
-export function checkOne(history: ElectionHistory, entry: TraceEntry): ElectionHistory {
+export function checkOne(history: ElectionHistory, entry: Entry): ElectionHistory {
   const { acting } = history;
   if (acting.length < 2) return setFault(history, 'atMostOneLeader', undefined, entry);
   const names = acting.map(({ who, token }) => `${spokenAddress(who)} (token ${token})`);
@@ -20,7 +21,7 @@ export function checkOne(history: ElectionHistory, entry: TraceEntry): ElectionH
  * disk has the new grant: before, a crash could still lose it. Without a lock service a standby takes over by itself, so it is the
  * moment at which it begins to act.
  */
-export function checkKnows(history: ElectionHistory, entry: TraceEntry, view: WorldView): ElectionHistory {
+export function checkKnows(history: ElectionHistory, entry: Entry, view: View): ElectionHistory {
   const { acting } = history;
   const because = hasLockService(view.parameters.strategy) ? givenByService(acting, view) : takenByAnother(acting);
   return setFault(history, 'leaderKnowsItLeads', because, entry);
@@ -28,9 +29,9 @@ export function checkKnows(history: ElectionHistory, entry: TraceEntry, view: Wo
 
 type Ignorance = { readonly because: string; readonly by: readonly Address[] } | undefined;
 
-function givenByService(acting: readonly Acting[], view: WorldView): Ignorance {
+function givenByService(acting: readonly ActingLeader[], view: View): Ignorance {
   if (acting.length === 0) return undefined;
-  const grant = (view.process(LOCK_SERVICE)?.disk as LockService | undefined)?.grant;
+  const grant = getProcess(view, LOCK_SERVICE)?.disk?.grant;
   if (grant === undefined) return undefined;
   const ignorant = acting.filter(({ who }) => who !== grant.holder);
   const [first] = ignorant;
@@ -41,7 +42,7 @@ function givenByService(acting: readonly Acting[], view: WorldView): Ignorance {
   return { because, by: ignorant.map(({ who }) => who) };
 }
 
-function takenByAnother(acting: readonly Acting[]): Ignorance {
+function takenByAnother(acting: readonly ActingLeader[]): Ignorance {
   const ignorant = acting.slice(0, -1);
   const [first] = ignorant;
   if (first === undefined) return undefined;
@@ -52,9 +53,8 @@ function takenByAnother(acting: readonly Acting[]): Ignorance {
 }
 
 /** A coordinator that writes to storage acts as leader, even if it steps down in the same instant. */
-export function checkWriting(before: ElectionHistory, entry: TraceEntry): ElectionHistory {
-  const { kind } = entry.data.message as { kind: string };
-  if (kind !== 'write') return before;
+export function checkWriting(before: ElectionHistory, entry: Entry<'messageSent'>): ElectionHistory {
+  if (entry.data.message.kind !== 'write') return before;
   let history = before;
   for (const promise of Object.keys(before.faults)) {
     const fault = before.faults[promise]!;

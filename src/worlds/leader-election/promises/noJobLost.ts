@@ -1,14 +1,15 @@
 import type { Watcher } from '../../../promises/promise.ts';
-import { type JobBook, jobBookFold } from '../protocol/jobTracker.ts';
+import { type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
+import type { LeaderElection } from '../types.ts';
 
 /** Every job that the job board has confirmed is done in the end, or some process still has it. */
-export const noJobLost: Watcher<JobBook> = {
+export const noJobLost: Watcher<JobTracker, LeaderElection> = {
   id: 'noJobLost',
   title: 'No job is lost',
   sentence: 'Every job that was accepted is done, or still on the job list, assigned or on its way.',
-  hears: jobBookFold.hears,
-  start: jobBookFold.start,
-  step: jobBookFold.step,
+  hears: jobTrackerFold.hears,
+  start: jobTrackerFold.start,
+  step: jobTrackerFold.step,
   verdict: ({ losses, lost }) => {
     const [first] = losses;
     if (first === undefined) return { kind: 'kept' };

@@ -1,10 +1,11 @@
 import { TRUE_RATE_PPM } from '../../../kernel/clock.ts';
 import { blockedBy } from '../../../kernel/network.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
-import type { Address, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Ending, Verdict, Watcher } from '../../../promises/promise.ts';
-import { ACTING_KINDS, type Acting, followActing, isCoordinator } from '../protocol/actingLeaders.ts';
+import { ACTING_KINDS, type ActingLeader, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
+import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { leadsWithinMs } from './bound.ts';
 import type { Broken } from './history.ts';
 
@@ -14,7 +15,7 @@ import type { Broken } from './history.ts';
  */
 
 type Waiting = {
-  readonly acting: readonly Acting[];
+  readonly acting: readonly ActingLeader[];
   /** Since when nobody acts as leader; undefined while a coordinator does. */
   readonly leaderlessSinceMicros: Micros | undefined;
   /** The last fault, repair, command or change of a parameter. */
@@ -27,21 +28,36 @@ type Waiting = {
 };
 
 /** Entries that break or repair the network, or change a parameter. */
-const AROUND = [
-  ...['partitioned', 'healed', 'linkCut', 'linkMended', 'linkSlowed', 'messageAwaited', 'parameterChanged'],
+const GLOBAL_DISTURBANCES: readonly Kind[] = [
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'linkSlowed',
+  'messageAwaited',
+  'parameterChanged',
 ];
 
 /** Entries that break, repair or command a coordinator or the lock service. */
-const AT_ONE = [
-  ...['started', 'crashed', 'restarted', 'paused', 'resumed', 'skewed', 'slowed', 'diskWiped', 'left', 'commanded'],
+const PROCESS_DISTURBANCES: readonly Kind[] = [
+  'started',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+  'skewed',
+  'slowed',
+  'diskWiped',
+  'left',
+  'commanded',
 ];
 
 /** Once the faults are over, a new leader is in place within the time limit. */
-export const someoneLeadsEventually: Watcher<Waiting> = {
+export const someoneLeadsEventually: Watcher<Waiting, LeaderElection> = {
   id: 'someoneLeadsEventually',
   title: 'A new leader in time',
   sentence: 'Once the faults are over, a new leader is in place within the time limit.',
-  hears: [...new Set([...AROUND, ...AT_ONE, ...ACTING_KINDS])],
+  hears: [...new Set([...GLOBAL_DISTURBANCES, ...PROCESS_DISTURBANCES, ...ACTING_KINDS])],
   start: {
     acting: [],
     leaderlessSinceMicros: 0,
@@ -54,9 +70,9 @@ export const someoneLeadsEventually: Watcher<Waiting> = {
   verdict,
 };
 
-function step(state: Waiting, entry: TraceEntry, view: WorldView): Waiting {
+function step(state: Waiting, entry: Entry, view: View): Waiting {
   const { atMicros, id } = entry;
-  const acting = followActing(state.acting, entry, view);
+  const acting = updateActingLeaders(state.acting, entry, view);
   const isDisturbed = disturbs(entry);
   const broken = state.broken ?? overdue(state, atMicros);
   if (acting === state.acting && !isDisturbed && broken === state.broken) return state;
@@ -71,9 +87,9 @@ function step(state: Waiting, entry: TraceEntry, view: WorldView): Waiting {
   };
 }
 
-function disturbs({ kind, address }: TraceEntry): boolean {
-  if (AROUND.includes(kind)) return true;
-  return (isCoordinator(address) || address === LOCK_SERVICE) && AT_ONE.includes(kind);
+function disturbs({ kind, address }: Entry): boolean {
+  if (GLOBAL_DISTURBANCES.includes(kind)) return true;
+  return (isCoordinator(address) || address === LOCK_SERVICE) && PROCESS_DISTURBANCES.includes(kind);
 }
 
 function verdict(state: Waiting, { atMicros }: Ending): Verdict {
@@ -95,7 +111,7 @@ function overdue(state: Waiting, nowMicros: Micros): Broken | undefined {
   return { atMicros, entryId, because };
 }
 
-function dueWithinMs(view: WorldView): number | undefined {
+function dueWithinMs(view: View): number | undefined {
   return someoneCanLead(view) ? leadsWithinMs(view.parameters) : undefined;
 }
 
@@ -103,7 +119,7 @@ function dueWithinMs(view: WorldView): number | undefined {
  * Whether at least one coordinator could lead: it is up and its clock is right. If there is a lock service, the same holds for it,
  * and messages between the two can arrive in both directions.
  */
-function someoneCanLead(view: WorldView): boolean {
+function someoneCanLead(view: View): boolean {
   const { strategy, messageLossProbability } = view.parameters;
   const needsService = hasLockService(strategy);
   if (needsService && (messageLossProbability === 1 || !isSound(LOCK_SERVICE, view))) return false;
@@ -113,13 +129,13 @@ function someoneCanLead(view: WorldView): boolean {
   return candidates.some((one) => isSound(one, view) && !(needsService && isHindered(one, view)));
 }
 
-function isSound(address: Address, view: WorldView): boolean {
+function isSound(address: Address, view: View): boolean {
   const process = view.process(address);
   return process?.status === 'up' && process.clock.ratePpm === TRUE_RATE_PPM && process.slowFactor === 1;
 }
 
 /** Whether the network blocks or slows messages between this coordinator and the lock service. */
-function isHindered(one: Address, view: WorldView): boolean {
+function isHindered(one: Address, view: View): boolean {
   const rules = view.rules();
   const isBlocked =
     blockedBy(rules, one, LOCK_SERVICE) !== undefined || blockedBy(rules, LOCK_SERVICE, one) !== undefined;

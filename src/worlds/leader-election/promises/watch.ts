@@ -1,24 +1,24 @@
-import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
-import { ACTING_KINDS, followActing, isCoordinator } from '../protocol/actingLeaders.ts';
+import { ACTING_KINDS, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { LOCK_SERVICE, STORAGE } from '../protocol/addresses.ts';
+import type { Entry, Kind, View } from '../types.ts';
 import { type ElectionHistory, letTimePass } from './history.ts';
 import { checkKnows, checkOne, checkWriting } from './leaders.ts';
 import { checkLedger } from './writes.ts';
 
 /** Entries after which a coordinator may have begun or ceased to act as leader, or a disk has changed. */
-export const HEARD: readonly string[] = [...ACTING_KINDS, 'messageSent', 'diskSynced', 'diskWiped', 'parameterChanged'];
+export const HEARD: readonly Kind[] = [...ACTING_KINDS, 'messageSent', 'diskSynced', 'diskWiped', 'parameterChanged'];
 
 /** Checks one event for all promises about leaders and their writes. */
-export function watchElection(before: ElectionHistory, entry: TraceEntry, view: WorldView): ElectionHistory {
+export function watchElection(before: ElectionHistory, entry: Entry, view: View): ElectionHistory {
   const history = letTimePass(before, entry.atMicros);
   const { kind, address } = entry;
-  if (kind === 'messageSent') return entry.data.to === STORAGE ? checkWriting(history, entry) : history;
+  if (entry.kind === 'messageSent') return entry.data.to === STORAGE ? checkWriting(history, entry) : history;
   const isDisk = kind === 'diskSynced' || kind === 'diskWiped';
   if (isDisk && address === STORAGE) return checkLedger(history, entry, view);
   if (isDisk && address === LOCK_SERVICE) return checkKnows(history, entry, view);
   if (kind === 'parameterChanged') return checkKnows(history, entry, view);
   if (!isCoordinator(address)) return history;
-  const acting = followActing(history.acting, entry, view);
+  const acting = updateActingLeaders(history.acting, entry, view);
   if (acting === history.acting) return history;
   return checkKnows(checkOne({ ...history, acting }, entry), entry, view);
 }

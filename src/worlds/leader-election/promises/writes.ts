@@ -1,16 +1,17 @@
 import { spokenAddress } from '../../../kernel/addresses.ts';
-import type { TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import { isStale, passFence } from '../protocol/fence.ts';
-import type { LedgerLine, Storage } from '../protocol/types.ts';
+import type { LedgerLine } from '../protocol/types.ts';
+import type { Entry, View } from '../types.ts';
 import { breaks, type ElectionHistory } from './history.ts';
 
 /**
  * Storage's disk has changed. Each newly accepted write is compared with all that were accepted before, also before a restart or a
  * wipe. A write that was lost in a crash before it was on disk does not count as accepted.
  */
-export function checkLedger(before: ElectionHistory, entry: TraceEntry, view: WorldView): ElectionHistory {
-  const disk = view.process(STORAGE)?.disk as Storage | undefined;
+export function checkLedger(before: ElectionHistory, entry: Entry, view: View): ElectionHistory {
+  const disk = getProcess(view, STORAGE)?.disk;
   const written = disk?.written ?? 0;
   if (written === before.written) return before;
   let history: ElectionHistory = { ...before, written };
@@ -27,7 +28,7 @@ function linesSince(ledger: readonly LedgerLine[], written: number): readonly Le
   return ledger.filter(({ number }) => number > written);
 }
 
-function breakBy(history: ElectionHistory, { jobId, token, from }: LedgerLine, entry: TraceEntry): ElectionHistory {
+function breakBy(history: ElectionHistory, { jobId, token, from }: LedgerLine, entry: Entry): ElectionHistory {
   const { fence } = history;
   const accepted = `Storage accepted job ${jobId} from ${spokenAddress(from)} with token ${token}`;
   const because =

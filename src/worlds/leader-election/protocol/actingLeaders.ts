@@ -1,12 +1,14 @@
-import type { Address, Micros, ProcessView, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getProcess } from '../../../kernel/processLookup.ts';
+import type { Address, Micros, ProcessOf } from '../../../kernel/types.ts';
+import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import type { Coordinator, Token } from './types.ts';
 
 /*
- * Which coordinators act as leader, by true simulated time, for promises and measures. No process reads this.
+ * Which coordinators act as leader, by true simulated time, for invariants and metrics. No process reads this.
  */
 
 /** A coordinator that acts as leader: since when, with which token, and the entry with which it began. */
-export type Acting = {
+export type ActingLeader = {
   readonly who: Address;
   readonly token: Token;
   readonly sinceMicros: Micros;
@@ -14,9 +16,19 @@ export type Acting = {
 };
 
 /** Entries after which a coordinator may have begun or ceased to act as leader. */
-export const ACTING_KINDS: readonly string[] = [
-  ...['started', 'restarted', 'crashed', 'paused', 'resumed', 'left'],
-  ...['messageDelivered', 'timerFired', 'diskSyncHeard', 'commanded', 'parameterHeard', 'stateEntered'],
+export const ACTING_KINDS: readonly Kind[] = [
+  'started',
+  'restarted',
+  'crashed',
+  'paused',
+  'resumed',
+  'left',
+  'messageDelivered',
+  'timerFired',
+  'diskSyncHeard',
+  'commanded',
+  'parameterHeard',
+  'stateEntered',
 ];
 
 /** Whether an address is a coordinator's. */
@@ -24,11 +36,9 @@ export function isCoordinator(address: Address): boolean {
   return address.startsWith('coordinator-');
 }
 
-/** A coordinator's data if it thinks that it leads, paused or not; otherwise undefined. */
-export function leadingData(process: ProcessView | undefined): Coordinator | undefined {
-  if (process === undefined || process.status === 'crashed') return undefined;
-  const data = process.data as Coordinator | undefined;
-  return data?.role === 'leading' ? data : undefined;
+/** A coordinator's data if it thinks that it leads, paused or not. */
+export function getLeaderData(process: ProcessOf<LeaderElection, 'coordinator'> | undefined): Coordinator | undefined {
+  return process?.data?.role === 'leading' ? process.data : undefined;
 }
 
 /**
@@ -36,11 +46,15 @@ export function leadingData(process: ProcessView | undefined): Coordinator | und
  * would write if a job came. While it is paused it can do nothing, so it acts again from the instant at which it continues. Only the
  * coordinator of the entry is checked, and the same list is returned if nothing has changed.
  */
-export function followActing(before: readonly Acting[], entry: TraceEntry, view: WorldView): readonly Acting[] {
+export function updateActingLeaders(
+  before: readonly ActingLeader[],
+  entry: Entry,
+  view: View,
+): readonly ActingLeader[] {
   const who = entry.address;
   if (!isCoordinator(who)) return before;
-  const process = view.process(who);
-  const data = process?.status === 'up' ? leadingData(process) : undefined;
+  const process = getProcess(view, 'coordinator', who);
+  const data = process?.status === 'up' ? getLeaderData(process) : undefined;
   const known = before.find((one) => one.who === who);
   if (known?.token === data?.token && (known === undefined) === (data === undefined)) return before;
   if (data === undefined) return before.filter((one) => one !== known);

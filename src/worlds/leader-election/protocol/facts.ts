@@ -1,4 +1,4 @@
-import type { ProducerFact, ResultStoreFact } from '../../../jobs/messages.ts';
+import type { JobFact } from '../../../jobs/world.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { EndOfLeadership, ExpiryJudge, Token } from './types.ts';
 
@@ -57,11 +57,4 @@ export type WorkerFact =
   | { readonly kind: 'workStarted'; readonly jobId: number }
   | { readonly kind: 'workSucceeded'; readonly jobId: number };
 
-export type ElectionFact =
-  | CoordinatorFact
-  | LockServiceFact
-  | StorageFact
-  | JobBoardFact
-  | WorkerFact
-  | ProducerFact
-  | ResultStoreFact;
+export type ElectionFact = CoordinatorFact | LockServiceFact | StorageFact | JobBoardFact | WorkerFact | JobFact;

@@ -8,6 +8,7 @@ import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
+import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
 import { besideXState } from '../../../support/besideXState.ts';
 
 /** Kinds whose machines are this world's own. */
@@ -19,7 +20,7 @@ const RUN_MS = 16_000;
 const doubled: KernelWorld = {
   ...leaderElection.kernel,
   cast: (parameters) =>
-    leaderElection.kernel.cast(parameters).map((member) => {
+    leaderElection.kernel.cast(parameters as Params).map((member) => {
       if (!OWN.includes(parseAddress(member.address).kind)) return member;
       const { machine } = member.process as Process & MachineProcess<unknown>;
       return { ...member, process: besideXState(member.process, machine, () => undefined) };

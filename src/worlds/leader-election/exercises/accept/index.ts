@@ -1,20 +1,19 @@
 import { spokenAddress } from '../../../../kernel/addresses.ts';
-import type { TraceEntry } from '../../../../kernel/types.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { capital, moment, plainText } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { tokenOf } from '../../entries.ts';
 import { ACCEPT } from '../../protocol/rules.ts';
+import type { Entry, LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const tokenOf = ({ data }: TraceEntry): number => data.token as number;
-
 /** "At 13.8 s you accepted job 3 from coordinator 1" */
-const told = (write: TraceEntry, did: string): string =>
-  `${capital(plainText(moment(write)))} you ${did} job ${write.data.jobId} from ${spokenAddress(write.data.from as string)}`;
+const told = (write: Entry<'writeAccepted' | 'writeRefused'>, did: string): string =>
+  `${capital(plainText(moment(write)))} you ${did} job ${write.data.jobId} from ${spokenAddress(write.data.from)}`;
 
-function lateWrite({ entries }: RecordedRun): Fault | undefined {
+function lateWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
   let highest = 0;
   for (const write of entries) {
     if (write.kind !== 'writeAccepted') continue;
@@ -29,7 +28,7 @@ function lateWrite({ entries }: RecordedRun): Fault | undefined {
 }
 
 /** A write with the token that was granted last comes from the present leader. */
-function refusedLeader({ entries }: RecordedRun): Fault | undefined {
+function refusedLeader({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
   let newest = 0;
   for (const entry of entries) {
     if (entry.kind === 'leaseGranted') newest = tokenOf(entry);
@@ -39,7 +38,7 @@ function refusedLeader({ entries }: RecordedRun): Fault | undefined {
   return undefined;
 }
 
-export const accept: Exercise = {
+export const accept: Exercise<LeaderElection> = {
   id: 'accept',
   workshop: 3,
   rule: ACCEPT.name,

@@ -7,6 +7,7 @@ import type { Fault } from '../../../../telling/entries.ts';
 import { listed, plainText, span } from '../../../../telling/wording.ts';
 import { type Check, type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { MAY_STILL_ACT } from '../../protocol/rules.ts';
+import type { LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
@@ -16,10 +17,16 @@ const HOUR_MS = 3_600_000;
 const LEADERLESS_MOST_MS = 6_000;
 
 const [leader, service] = ['coordinator-1', 'lock-service'];
-const slowClock: ScenarioEntry = { atMs: 0, do: 'skew', target: leader, ratePpm: 800_000, offsetMs: -HOUR_MS };
-const linkDown: ScenarioEntry = { atMs: BROKEN_FROM_MS, do: 'cut', from: leader, to: service };
+const slowClock: ScenarioEntry<LeaderElection> = {
+  atMs: 0,
+  do: 'skew',
+  target: leader,
+  ratePpm: 800_000,
+  offsetMs: -HOUR_MS,
+};
+const linkDown: ScenarioEntry<LeaderElection> = { atMs: BROKEN_FROM_MS, do: 'cut', from: leader, to: service };
 
-const situation = (own: Omit<Situation, 'preset' | 'rough'>): Situation => ({
+const situation = (own: Omit<Situation<LeaderElection>, 'preset' | 'rough'>): Situation<LeaderElection> => ({
   ...own,
   preset: 'drift',
   parameters: {
@@ -34,13 +41,13 @@ const situation = (own: Omit<Situation, 'preset' | 'rough'>): Situation => ({
   rough: { linkJitterMs: 60 },
 });
 
-function twoLead({ broken, entries }: RecordedRun): Fault | undefined {
+function twoLead({ broken, entries }: RecordedRun<LeaderElection>): Fault | undefined {
   const fault = broken.find(({ id }) => id === 'atMostOneLeader');
   if (fault === undefined) return undefined;
   const tokens = new Map<Address, number>();
   for (const { kind, address, atMicros, data } of entries) {
     if (atMicros > fault.atMicros) break;
-    if (kind === 'leadershipBegan') tokens.set(address, data.token as number);
+    if (kind === 'leadershipBegan') tokens.set(address, data.token);
     if (kind === 'leadershipEnded' || kind === 'crashed') tokens.delete(address);
   }
   const leaders = [...tokens].map(([address, token]) => `${spokenAddress(address)} (token ${token})`);
@@ -48,14 +55,14 @@ function twoLead({ broken, entries }: RecordedRun): Fault | undefined {
   return { atMicros: fault.atMicros, because };
 }
 
-const neverTwo = (id: string, what: string): Check => ({
+const neverTwo = (id: string, what: string): Check<LeaderElection> => ({
   id,
   title: `Never two leaders: ${what}`,
   situations: [id],
   judge: twoLead,
 });
 
-function leaderless({ bands, entries, scenario }: RecordedRun): Fault | undefined {
+function leaderless({ bands, entries, scenario }: RecordedRun<LeaderElection>): Fault | undefined {
   const mostMicros = microsOfMs(LEADERLESS_MOST_MS);
   let sum = 0;
   let atMicros: number | undefined;
@@ -72,7 +79,7 @@ function leaderless({ bands, entries, scenario }: RecordedRun): Fault | undefine
   return { atMicros, because };
 }
 
-export const mayStillAct: Exercise = {
+export const mayStillAct: Exercise<LeaderElection> = {
   id: 'may-still-act',
   workshop: 3,
   rule: MAY_STILL_ACT.name,

@@ -78,7 +78,7 @@ const config: ConfigOf<typeof bullySetup> = {
             guard: 'isRestart',
             target: 'campaigning',
             actions: ['boot', 'recordFirstToken'],
-            description: 'restarts',
+            description: 'starts up again',
             meta: { isRare: true },
           },
           {

@@ -1,0 +1,22 @@
+import type { Entry } from './types.ts';
+
+/** An entry about one job. The shared producer and result store call its number `itemId`. */
+export type JobEntry = Entry<
+  | 'jobAdded'
+  | 'jobAssigned'
+  | 'assignmentPrepared'
+  | 'writeAccepted'
+  | 'writeRefused'
+  | 'workStarted'
+  | 'workSucceeded'
+  | 'effectApplied'
+  | 'jobLost'
+>;
+
+export function jobOf(entry: JobEntry): number {
+  return entry.kind === 'effectApplied' || entry.kind === 'jobLost' ? entry.data.itemId : entry.data.jobId;
+}
+
+export const tokenOf = ({
+  data,
+}: Entry<'leadershipBegan' | 'leaseGranted' | 'writeAccepted' | 'writeRefused'>): number => data.token;

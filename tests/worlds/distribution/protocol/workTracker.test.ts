@@ -5,7 +5,7 @@ import type { AnyEntry, View } from '../../../../src/worlds/distribution/types.t
 /** Its client waits for job 1, and may ask for it twice. */
 const view = {
   parameters: { maxAttempts: 2, clientTimeoutMs: 1_000 },
-  process: () => ({ data: { waiting: new Map([[1, {}]]) } }),
+  process: () => ({ kind: 'clients', data: { waiting: new Map([[1, {}]]) } }),
 } as unknown as View;
 
 /** How many jobs are lost after these entries. */

@@ -1,4 +1,5 @@
 import type { RulePlace } from '../machines/ruled.ts';
+import { isObject, type JsonObject } from '../scenarios/json.ts';
 
 /*
  * What a learner's rule may decide when a worker hands in a result: `onResult(result, album)`. A question holds the arguments of
@@ -30,7 +31,7 @@ export type OnResultAnswer =
 export const ON_RESULT: RulePlace<OnResultAnswer> = {
   name: 'onResult',
   refuse(decision) {
-    const { do: what, key } = (decision ?? {}) as { readonly do?: unknown; readonly key?: unknown };
+    const { do: what, key }: JsonObject = isObject(decision) ? decision : {};
     return what === 'ignore' || (what === 'save' && typeof key === 'string')
       ? undefined
       : 'save(key) with a text as key, or ignore()';

@@ -47,7 +47,7 @@ export function scenarioOfGoal(challenge: Challenge, goal: Goal, preset: Scenari
     parameters: { ...preset.parameters, ...goal.changes, ...chosen },
     // What the script would set of these later is left out: what was chosen holds from beginning to end.
     script: (goal.script ?? preset.script).filter(
-      (entry) => !(entry.do === 'set' && set.includes(entry.parameter as string)),
+      (entry) => !(entry.do === 'set' && set.some((name) => name === entry.parameter)),
     ),
   };
   return endingAt(situation, goal.untilMs);

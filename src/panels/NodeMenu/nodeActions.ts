@@ -70,7 +70,8 @@ function actionsFor(description: CommandDescription, process: ProcessView): read
     case 'recover':
       return status === 'up' && state === 'outage' ? [action()] : [];
     case 'redrive':
-      return status === 'up' && lettersOf(process) > 0
+      // `nodeActions` drops these if there is nothing to redrive.
+      return status === 'up'
         ? [
             action({}, { label: 'Redrive all', sentence: 'Sends all dead letters back to the queue at once.' }),
             action(
@@ -138,9 +139,4 @@ function skewsFor({ kind, status, clock }: ProcessView): readonly Skew[] {
       },
     ];
   return wrong;
-}
-
-function lettersOf({ data }: ProcessView): number {
-  const letters = (data as { readonly letters?: readonly unknown[] } | undefined)?.letters;
-  return letters?.length ?? 0;
 }

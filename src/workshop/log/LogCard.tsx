@@ -196,14 +196,14 @@ function Answers({
   readonly words: Choices['words'];
   readonly onAnswer: (choices: Choices) => void;
 }) {
-  const choose = (answer: string): Choices => {
-    if (question.about === 'word') return { words: { ...words, [question.word]: answer as never } };
-    return { [question.about]: answer };
-  };
+  const options: readonly (readonly [answer: string, choices: Choices])[] =
+    question.about === 'word'
+      ? question.answers.map((answer) => [answer, { words: { ...words, [question.word]: answer } }])
+      : question.answers.map((answer) => [answer, { [question.about]: answer }]);
   return (
     <p className={styles.answers}>
-      {question.answers.map((answer) => (
-        <Button key={answer} onClick={() => onAnswer(choose(answer))}>
+      {options.map(([answer, choices]) => (
+        <Button key={answer} onClick={() => onAnswer(choices)}>
           {answer.charAt(0).toUpperCase() + answer.slice(1)}
         </Button>
       ))}
@@ -242,7 +242,12 @@ function Columns({
                   { value: NOTHING, label: 'Not needed' },
                   ...mayMean.map((one) => ({ value: one, label: meanings[one] })),
                 ]}
-                onChange={(next) => onMean(place, next === NOTHING ? undefined : (next as Meaning))}
+                onChange={(next) =>
+                  onMean(
+                    place,
+                    mayMean.find((one) => one === next),
+                  )
+                }
               />
             </td>
             <td className={styles.values}>{values.join(' · ')}</td>

@@ -13,7 +13,7 @@ export const playablePartOf = (log: Log): Log => (isTooLarge(log) ? worstHour(lo
 /** The run that a log makes. Loads its world, and what packs its link. */
 export async function runOfLog(log: Log, wishes: Wishes): Promise<Checked<Scenario>> {
   const [catalogue] = await Promise.all([arrivalOf('work-queue')!.load(), packing.load()]);
-  return checkScenario(scenarioOf(log, settingsOf(log), wishes) as never, catalogue);
+  return checkScenario(scenarioOf(log, settingsOf(log), wishes), catalogue);
 }
 
 /** Plays a run at its own address, or where the last one stood if no link can carry it. */

@@ -29,7 +29,7 @@ test('a good rule holds in every run', async () => {
 test.each([afterFailure, onResult])(
   '$id: the run that breaks a rule has only the faults that it takes',
   async (exercise) => {
-    const { randomFaults, starter } = exercise;
+    const { randomFaults, starter }: Exercise = exercise;
     const { runs, held: heldInAll, checks, broken } = await attacked(exercise, starter.code, 2);
     expect(new Set(broken.map(([run]) => run)).size).toBe(runs - heldInAll);
     const { held, first } = checks.find(({ id }) => id === randomFaults.check.id)!;

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { TraceEntry } from '../../src/kernel/types.ts';
 import { spoken, spokenFirst } from '../../src/scenarios/names.ts';
 import type { ScenarioEntry } from '../../src/scenarios/types.ts';
 import { library } from '../../src/worlds/released.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
+import type { WorkQueue } from '../../src/worlds/work-queue/types.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 
 /** Whatever only a link or a file should say. */
@@ -46,7 +48,7 @@ describe('no sentence of a run says an address', () => {
   test.each(ours.map((scenario) => [scenario.preset, scenario] as const))('%s', (_, scenario) => {
     for (const script of [scenario.script, ACTIONS]) {
       const run = new WorkQueueRun(scenario.parameters, script, scenario.seed).runUntil(20_000);
-      const told = run.entries.flatMap((entry) => workQueue.tell(entry)?.text ?? []);
+      const told = run.entries.flatMap((entry) => workQueue.tell(entry as TraceEntry<WorkQueue>)?.text ?? []);
       expect(told.length).toBeGreaterThan(0);
       expect(told.filter((text) => ADDRESS.test(text))).toEqual([]);
     }

@@ -1,20 +1,22 @@
-import type { Address, WorldView } from '../../kernel/types.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
+import type { Address, ParamName, WorldView } from '../../kernel/types.ts';
 import { pressToSet } from '../../scenarios/pressToSet.ts';
 import type { StageAction } from '../../scenarios/types.ts';
 import { workQueueKernelWorld } from './kernelWorld.ts';
 import { workQueueParameters } from './parameters.ts';
+import type { WorkQueue } from './types.ts';
 
-/** Who is meant, by name: beside another run, the same worker is hit there. */
-const whoIs = (role: string, view: WorldView): Address | undefined =>
+/** Actions target an address, not a role, so that a comparison hits the same worker on both sides. */
+const resolveRole = (role: string, view: WorldView<WorkQueue>): Address | undefined =>
   workQueueKernelWorld.resolveRole(role, view, () => 0);
 
-const workers = workQueueParameters.find(({ name }) => name === 'workers')!;
-const workersMost = workers.kind === 'number' ? workers.max : 0;
+const workers = workQueueParameters.find(({ name }) => name === ('workers' satisfies ParamName<WorkQueue>))!;
+const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 
-const isStoreOut = (view: WorldView): boolean => view.process('photo-store')?.state === 'outage';
+const isStoreOut = (view: WorldView<WorkQueue>): boolean => getProcess(view, 'photo-store')?.state === 'outage';
 
 /** Your actions on the stage of the work queue. */
-export const workQueueActions: readonly StageAction[] = [
+export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'kill-worker',
     kind: 'press',
@@ -25,7 +27,7 @@ export const workQueueActions: readonly StageAction[] = [
     key: 'K',
     isMain: true,
     command(view) {
-      const target = whoIs('busy-worker', view) ?? whoIs('idle-worker', view);
+      const target = resolveRole('busy-worker', view) ?? resolveRole('idle-worker', view);
       return target === undefined ? undefined : { do: 'crash', target };
     },
   },
@@ -36,8 +38,8 @@ export const workQueueActions: readonly StageAction[] = [
     icon: 'add',
     sentence: 'Adds one more worker.',
     command({ parameters }) {
-      const value = (parameters.workers as number) + 1;
-      return value > workersMost ? undefined : { do: 'set', parameter: 'workers', value };
+      const value = parameters.workers + 1;
+      return value > MAX_WORKERS ? undefined : { do: 'set', parameter: 'workers', value };
     },
   },
   {
@@ -57,7 +59,7 @@ export const workQueueActions: readonly StageAction[] = [
     sentence: 'While it is down, the photo store refuses every call.',
     labelNow: (view) => (isStoreOut(view) ? 'Photo store back' : 'Photo store down'),
     command(view) {
-      if (view.process('photo-store')?.status !== 'up') return undefined;
+      if (getProcess(view, 'photo-store')?.status !== 'up') return undefined;
       return { do: isStoreOut(view) ? 'recover' : 'outage' };
     },
   },
@@ -68,7 +70,7 @@ export const workQueueActions: readonly StageAction[] = [
     icon: 'redrive',
     sentence: 'Sends all dead letters back to the queue.',
     command(view) {
-      const command = { do: 'redrive' };
+      const command = { do: 'redrive' } as const;
       return 'missed' in workQueueKernelWorld.perform(command, view, () => 0) ? undefined : command;
     },
   },

@@ -1,66 +1,65 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import type { Address, TraceEntry, WorldTypes } from '../../kernel/types.ts';
-import { type Line, line } from '../../telling/commentator.ts';
+import { getDataOrDisk, getProcess } from '../../kernel/processLookup.ts';
+import type { Address, EntryOf } from '../../kernel/types.ts';
+import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
 import { capital, jobs, nth, span, times } from '../../telling/wording.ts';
-import {
-  type BrokerDisk,
-  DEAD_LETTER_QUEUE,
-  type DeadLetterQueue,
-  type ImageWorker,
-  NEW_WORKER,
-} from './protocol/index.ts';
+import { about, itemOf, type JobEntry } from './here.ts';
+import { type BrokerDisk, DEAD_LETTER_QUEUE } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
 
-const itemOf = ({ data }: TraceEntry): number => data.itemId as number;
-const itemsOf = (entries: readonly TraceEntry[]): number[] => [...new Set(entries.map(itemOf))];
-const about = (itemId: number) => (entry: TraceEntry) => itemOf(entry) === itemId;
+const line = createLineBuilder<WorkQueue>();
+
+const itemsOf = (entries: readonly JobEntry[]): number[] => [...new Set(entries.map(itemOf))];
 const isAre = (count: number): string => (count === 1 ? 'is' : 'are');
 
 /** The job that a worker has in hand; a crashed one has none. */
-const inHand = (worker: Address, { view }: LiveStory): number | undefined =>
-  (view.process(worker)?.data as ImageWorker | undefined)?.holding?.item.id;
+const inHand = (worker: Address, { view }: LiveStory<WorkQueue>): number | undefined =>
+  getProcess(view, 'worker', worker)?.data?.holding?.item.id;
 
 /** The job that a worker had in hand when it crashed. */
-function lostFromHand(worker: Address, story: LiveStory): number | undefined {
+function lostFromHand(worker: Address, story: LiveStory<WorkQueue>): number | undefined {
   const last = story.last(['workStarted', 'workFinished', 'workFailed', 'restarted'], (one) => one.address === worker);
   return last?.kind === 'workStarted' ? itemOf(last) : undefined;
 }
 
 /** The jobs that a crashed worker had fetched and not done, besides the one that it worked on. */
-const alsoLostFromHand = (worker: Address, job: number, story: LiveStory): readonly number[] =>
+const alsoLostFromHand = (worker: Address, job: number, story: LiveStory<WorkQueue>): readonly number[] =>
   [...(queueNow(story)?.messages.values() ?? [])]
     .filter(({ state, holder }) => state === 'inFlight' && holder === worker)
     .map(({ item }) => item.id)
     .filter((id) => id !== job && story.last('effectApplied', about(id)) === undefined);
 
 /** The jobs that a worker was given in the same answer as this one. */
-const fetchedWith = ({ atMicros, data }: TraceEntry, story: Story): readonly number[] =>
+const fetchedWith = (
+  { atMicros, data }: EntryOf<WorkQueue, 'itemDelivered'>,
+  story: Story<WorkQueue>,
+): readonly number[] =>
   itemsOf(story.all('itemDelivered', (one) => one.atMicros === atMicros && one.data.to === data.to));
 
 /** The queue also delivers to a worker that has crashed, is paused, or is cut off. That worker takes nothing. */
-const canTake = ({ data }: TraceEntry, story: Story): boolean =>
-  story.body(data.to as Address) === 'up' && story.isConnected(BROKER, data.to as Address);
+const canTake = ({ data }: EntryOf<WorkQueue, 'itemDelivered'>, story: Story<WorkQueue>): boolean =>
+  story.body(data.to) === 'up' && story.isConnected(BROKER, data.to);
 
 /** Jobs whose result took effect, and those of them that were done more than once. */
-const done = (story: Story): number => itemsOf(story.all('effectApplied')).length;
-const doneTwice = (story: Story): number =>
-  itemsOf(story.all('effectApplied', ({ data }) => (data.times as number) > 1)).length;
+const done = (story: Story<WorkQueue>): number => itemsOf(story.all('effectApplied')).length;
+const doneTwice = (story: Story<WorkQueue>): number =>
+  itemsOf(story.all('effectApplied', ({ data }) => data.times > 1)).length;
 
 /** How many called the photo store in the same instant. */
-const callers = (entry: TraceEntry, story: Story): number =>
+const callers = (entry: EntryOf<WorkQueue, 'callArrived'>, story: Story<WorkQueue>): number =>
   story.all('callArrived', ({ atMicros }) => atMicros === entry.atMicros).length;
 
-function queueNow({ view }: LiveStory): BrokerDisk | undefined {
-  const broker = view.process(BROKER);
-  return (broker?.data ?? broker?.disk) as BrokerDisk | undefined;
+function queueNow({ view }: LiveStory<WorkQueue>): BrokerDisk | undefined {
+  return getDataOrDisk(getProcess(view, BROKER));
 }
 
 /** Jobs that stand in the queue and that no worker has. */
-const waitingIn = (story: LiveStory): number => queueNow(story)?.line.size ?? 0;
+const waitingIn = (story: LiveStory<WorkQueue>): number => queueNow(story)?.line.size ?? 0;
 
 /** The workers that are there, those of them that are up, and those that have a job. */
-function workersNow(story: LiveStory): { readonly all: number; readonly up: number; readonly busy: number } {
+function workersNow(story: LiveStory<WorkQueue>): { readonly all: number; readonly up: number; readonly busy: number } {
   const { view } = story;
   const all = view.addresses().filter((address) => view.process(address)!.kind === 'worker');
   const up = all.filter((address) => view.process(address)!.status === 'up');
@@ -74,31 +73,29 @@ function workersNow(story: LiveStory): { readonly all: number; readonly up: numb
 type Ends = { readonly done: number; readonly lost: number; readonly dead: number };
 
 /** What became of the jobs: each counts once. */
-function endsOf(story: LiveStory): Ends {
-  const letters = story.view.process(DEAD_LETTER_QUEUE);
+function endsOf(story: LiveStory<WorkQueue>): Ends {
+  const deadLetters = getDataOrDisk(getProcess(story.view, DEAD_LETTER_QUEUE));
   const finished = new Set(itemsOf(story.all('effectApplied')));
-  const dead = new Set(
-    ((letters?.data ?? letters?.disk) as DeadLetterQueue | undefined)?.letters.map(({ item }) => item.id) ?? [],
-  );
+  const dead = new Set(deadLetters?.letters.map(({ item }) => item.id) ?? []);
   const lost = itemsOf(story.all('jobLost')).filter((id) => !finished.has(id) && !dead.has(id));
   return { done: finished.size, lost: lost.length, dead: [...dead].filter((id) => !finished.has(id)).length };
 }
 
 /** Whether all jobs of a run that submits only so many have come to an end. */
-function isAllOver(story: LiveStory): boolean {
-  const count = story.parameters.itemCount as number;
+function isAllOver(story: LiveStory<WorkQueue>): boolean {
+  const count = story.parameters.itemCount;
   const queue = queueNow(story);
   const { done, lost, dead } = endsOf(story);
   return count > 1 && done + lost + dead >= count && queue?.messages.size === 0 && queue.outgoing.size === 0;
 }
 
-const arrivedMs = (itemId: number, story: Story): number | undefined => {
+const arrivedMs = (itemId: number, story: Story<WorkQueue>): number | undefined => {
   const created = story.last('itemCreated', about(itemId));
   return created && msOf(created);
 };
 
 /** Since when a job was hidden that has just come back: since its delivery, or since its worker asked for more time. */
-function hiddenMs(expired: TraceEntry, story: Story): number {
+function hiddenMs(expired: EntryOf<WorkQueue, 'visibilityExpired'>, story: Story<WorkQueue>): number {
   const since = story.last(
     ['itemDelivered', 'visibilityChanged'],
     ({ data, id }) => data.messageId === expired.data.messageId && id < expired.id,
@@ -107,7 +104,7 @@ function hiddenMs(expired: TraceEntry, story: Story): number {
 }
 
 /** How the first of these jobs was lost, and how many attempts all of them had. */
-function howLost(ids: readonly number[], lostBy: Address, story: LiveStory) {
+function howLost(ids: readonly number[], lostBy: Address, story: LiveStory<WorkQueue>) {
   const failures = ids.map((id) => story.all('workFailed', about(id)));
   const [first, last] = [failures[0]![0], failures[0]!.at(-1)];
   const tries = failures.map(({ length }) => length);
@@ -115,7 +112,7 @@ function howLost(ids: readonly number[], lostBy: Address, story: LiveStory) {
   const enqueued = story.last('itemEnqueued', about(ids[0]!));
   return {
     ...(expired && enqueued && { tooOldFor: expired.address, ageMs: msOf(expired) - msOf(enqueued) }),
-    file: String(story.last('itemCreated', about(ids[0]!))?.data.imageName),
+    file: story.last('itemCreated', about(ids[0]!))?.data.imageName ?? '',
     isIgnored: story.last('resultIgnored', about(ids[0]!)) !== undefined,
     isWithWorker: last === undefined && story.body(lostBy) !== 'up',
     by: last?.address ?? null,
@@ -128,7 +125,7 @@ function howLost(ids: readonly number[], lostBy: Address, story: LiveStory) {
 
 /** What may be said of a work queue. `jobLost` comes from the book of all jobs: no process notes that a job is gone. */
 export const lines: readonly Line[] = [
-  ...faultLines<WorldTypes, { readonly job?: number; readonly more?: readonly number[] }>({
+  ...faultLines<WorkQueue, { readonly job?: number; readonly more?: readonly number[] }>({
     crash: {
       claim(address, story) {
         if (address === BROKER) return {};
@@ -185,7 +182,7 @@ export const lines: readonly Line[] = [
       const { all, up } = workersNow(story);
       // Whether somebody looks for the jobs of a real queue, its log doesn't say.
       const isReal =
-        story.parameters.asRecorded === true ||
+        story.parameters.asRecorded ||
         story.last('parameterChanged', ({ data }) => data.name === 'asRecorded') !== undefined;
       return up === all && !isReal ? { up } : undefined;
     },
@@ -196,13 +193,13 @@ export const lines: readonly Line[] = [
     hears: ['effectApplied'],
     figures: ['duplicates', 'effects', 'deliveries'],
     most: 2,
-    weight: ({ data }) => ((data.times as number) > 1 ? 4 : 0),
+    weight: ({ data }) => (data.times > 1 ? 4 : 0),
     keeps: true,
     count: doneTwice,
     claim(entries, story, told) {
       const { data } = entries.at(-1)!;
       return told === 0
-        ? { job: data.itemId as number, time: data.times as number, by: data.by as Address }
+        ? { job: data.itemId, time: data.times, by: data.by }
         : { twice: doneTwice(story), of: done(story) };
     },
     say({ job, time, by, twice, of }, name) {
@@ -220,19 +217,19 @@ export const lines: readonly Line[] = [
     weight(entry, story) {
       if (entry.kind === 'visibilityExpired') return 4;
       const expired = story.last('visibilityExpired', about(itemOf(entry)));
-      return (entry.data.receiveCount as number) > 1 && expired && story.nowMs - msOf(expired) < 50 ? 3 : 0;
+      return entry.data.receiveCount > 1 && expired && story.nowMs - msOf(expired) < 50 ? 3 : 0;
     },
     claim(entries, story) {
-      const expired = entries.find(({ kind }) => kind === 'visibilityExpired');
+      const expired = entries.find((entry) => entry.kind === 'visibilityExpired');
       if (expired === undefined) return undefined;
-      const to = entries.find(({ kind, id }) => kind === 'itemDelivered' && id > expired.id)?.data.to as Address;
-      const [holder, job] = [expired.data.holder as Address, itemOf(expired)];
+      const to = entries.filter((entry) => entry.kind === 'itemDelivered').find(({ id }) => id > expired.id)?.data.to;
+      const [holder, job] = [expired.data.holder, itemOf(expired)];
       const isDone = story.last('effectApplied', (one) => about(job)(one) && one.id > expired.id) !== undefined;
       // Where a job was never hidden, only a second worker is news.
       const afterMs = hiddenMs(expired, story);
       if (isDone || (afterMs === 0 && to === undefined)) return undefined;
       // It may have finished, and the queue not have heard of it; or have lost the job in a crash, and be back.
-      const { fetched } = (story.view.process(holder)?.data ?? NEW_WORKER) as ImageWorker;
+      const fetched = getProcess(story.view, 'worker', holder)?.data?.fetched ?? [];
       const holderIs =
         story.body(holder) !== 'up'
           ? ('gone' as const)
@@ -260,16 +257,18 @@ export const lines: readonly Line[] = [
     hears: ['workFailed'],
     most: 1,
     gatherMs: 200,
-    key: ({ data }) => `${String(data.decision)} ${(data.delayMs as number) > 0}`,
+    key: ({ data }) => `${data.decision} ${(data.delayMs ?? 0) > 0}`,
     weight: ({ data }) => (data.decision === 'again' || data.decision === 'release' ? 3 : 0),
     claim(entries, story) {
       const { address, id, data } = entries.at(-1)!;
       const ids = itemsOf(entries);
       const hasChanged = story.last(['outageBegan', 'outageEnded'], (one) => one.id > id) !== undefined;
-      const settled = ['effectApplied', 'itemDeadLettered', 'jobLost'].flatMap((kind) => itemsOf(story.all(kind)));
+      const settled = (['effectApplied', 'itemDeadLettered', 'jobLost'] as const).flatMap((kind) =>
+        itemsOf(story.all(kind)),
+      );
       if (ids.some((one) => settled.includes(one)) || (ids.length > 1 && hasChanged)) return undefined;
       if (ids.length === 1 && story.all('workFailed', about(ids[0]!)).length > 1) return undefined;
-      const { reason, decision, delayMs = 0 } = data as { reason: string; decision: string; delayMs?: number };
+      const { reason, decision, delayMs = 0 } = data;
       return { ids, by: address, reason, isAtOnce: decision === 'again', delayMs };
     },
     say({ ids, by, reason, isAtOnce, delayMs }, name) {
@@ -309,7 +308,7 @@ export const lines: readonly Line[] = [
       callers(entry, story) >= 4 && story.last(['outageBegan', 'outageEnded'])?.kind !== 'outageBegan' ? 4 : 0,
     claim: (entries, story) => ({
       calls: Math.max(...entries.map((entry) => callers(entry, story))),
-      capacity: story.parameters.dependencyConcurrency as number,
+      capacity: story.parameters.dependencyConcurrency,
     }),
     say: ({ calls, capacity }) => `${calls} workers call the photo store at the same moment. It can serve ${capacity}.`,
   }),
@@ -323,7 +322,7 @@ export const lines: readonly Line[] = [
     claim(entries, story, told) {
       const ids = itemsOf(entries);
       const before = (id: number) => story.all('itemDeadLettered', about(id)).length > entries.filter(about(id)).length;
-      return { ids, isAgain: ids.every(before), told, receives: entries[0]!.data.receives as number };
+      return { ids, isAgain: ids.every(before), told, receives: entries[0]!.data.receives };
     },
     say({ ids, isAgain, told, receives }) {
       if (ids.length > 1) return `${capital(jobs(ids))} go to the dead-letter queue${isAgain ? ' again' : ''}.`;
@@ -335,7 +334,7 @@ export const lines: readonly Line[] = [
   line({
     id: 'redriven',
     hears: ['itemEnqueued'],
-    weight: ({ data }) => (data.redriven === true ? 4 : 0),
+    weight: ({ data }) => (data.redriven ? 4 : 0),
     gatherMs: 300,
     claim: (entries) => ({ ids: itemsOf(entries) }),
     say: ({ ids }) => `${capital(jobs(ids))} ${isAre(ids.length)} back in the queue, for another try.`,
@@ -386,7 +385,7 @@ export const lines: readonly Line[] = [
     hears: ['itemDelivered'],
     most: 1,
     weight: (entry, story) => (fetchedWith(entry, story).length === 2 && canTake(entry, story) ? 4 : 0),
-    claim: ([entry], story) => ({ ids: fetchedWith(entry!, story), by: entry!.data.to as Address }),
+    claim: ([entry], story) => ({ ids: fetchedWith(entry!, story), by: entry!.data.to }),
     say: ({ ids, by }, name) =>
       `${capital(name(by))} takes ${jobs(ids)} at once. Their visibility timeouts all begin now.`,
   }),
@@ -397,7 +396,7 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: (entry, story) => (story.all('itemDelivered').length === 1 && canTake(entry, story) ? 3 : 0),
     claim: ([entry], story) =>
-      story.all('itemDelivered').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to as Address },
+      story.all('itemDelivered').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to },
     say: ({ job, to }, name) => `Job ${job} arrives. ${capital(name(to))} takes it.`,
   }),
   line({
@@ -406,7 +405,7 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: ({ data }, story) =>
       data.times !== 1 || story.all('effectApplied').length > 1 ? 0 : story.parameters.itemCount === 1 ? 3 : 2,
-    claim: ([entry]) => ({ job: itemOf(entry!), by: entry!.data.by as Address }),
+    claim: ([entry]) => ({ job: itemOf(entry!), by: entry!.data.by }),
     say: ({ job, by }, name) => `${capital(name(by))} has done job ${job}. Its result is stored.`,
   }),
   // A job that was asked about, or had trouble, is followed to the end.
@@ -419,8 +418,7 @@ export const lines: readonly Line[] = [
       const since = arrivedMs(itemOf(entry), story);
       const isAskedAbout = story.isAskedAbout(entry);
       const hadTrouble =
-        isAskedAbout ||
-        story.last('itemDelivered', (one) => about(itemOf(entry))(one) && (one.data.receiveCount as number) > 1);
+        isAskedAbout || story.last('itemDelivered', (one) => about(itemOf(entry))(one) && one.data.receiveCount > 1);
       return entry.data.times === 1 && since !== undefined && hadTrouble && msOf(entry) - since > 5_000
         ? isAskedAbout
           ? 4

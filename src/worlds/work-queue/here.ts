@@ -1,44 +1,45 @@
 import { BROKER } from '../../jobs/addresses.ts';
 import type { ImageWorkItem } from '../../jobs/workItem.ts';
-import type { Address, ProcessView, TraceEntry } from '../../kernel/types.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
+import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../kernel/types.ts';
 import type { Chronicle } from '../../telling/chronicle.ts';
 import { emptyQueue } from './protocol/broker.ts';
 import type { BrokerDisk, ImageWorker, QueueMessage } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
 
-/* How a work queue stands at the end of a run: read from its processes, as the stage shows them. */
+/* Helpers for the explanations: they read trace entries, and the processes at the end of a run. */
 
-export const itemOf = ({ data }: TraceEntry): number => data.itemId as number;
-export const about = (itemId: number) => (entry: TraceEntry) => itemOf(entry) === itemId;
+/** A trace entry about one job. */
+export type JobEntry = Extract<TraceEntry<WorkQueue>, { data: { itemId: number } }>;
 
-/** The queue; of a crashed one, what its disk has kept. */
-export function queueOf({ run }: Chronicle): BrokerDisk {
-  const { data, disk } = run.end.process(BROKER)!;
-  return ((data ?? disk) as BrokerDisk | undefined) ?? emptyQueue();
-}
+export type WorkerProcess = ProcessOf<WorkQueue, 'worker'>;
 
-export const workersOf = ({ run }: Chronicle): readonly ProcessView[] =>
-  run.end.addresses().flatMap((address) => {
-    const process = run.end.process(address)!;
-    return process.kind === 'worker' ? [process] : [];
-  });
+export const itemOf = ({ data }: JobEntry): number => data.itemId;
+export const about = (itemId: number) => (entry: JobEntry) => itemOf(entry) === itemId;
+
+/** The queue, from the broker's disk while it is crashed. */
+export const queueOf = ({ run }: Chronicle<WorkQueue>): BrokerDisk =>
+  getDataOrDisk(getProcess(run.end, BROKER)) ?? emptyQueue();
+
+export const workersOf = ({ run }: Chronicle<WorkQueue>): readonly WorkerProcess[] => getProcesses(run.end, 'worker');
 
 /** The delivery that a worker works on; undefined if it has none, or is down. */
-export function holdingOf(worker: ProcessView | undefined): ImageWorker['holding'] {
+export function holdingOf(worker: WorkerProcess | undefined): ImageWorker['holding'] {
   if (worker === undefined || worker.status === 'crashed' || !worker.state.startsWith('working')) return undefined;
-  return (worker.data as ImageWorker).holding;
+  return worker.data?.holding;
 }
 
 /** The jobs that can be delivered, the next one first. */
 export const readyIn = (queue: BrokerDisk): readonly QueueMessage[] =>
   [...queue.line].map((messageId) => queue.messages.get(messageId)!);
 
-export const groupOf = ({ item }: QueueMessage, { run }: Chronicle): number | undefined => {
-  const groups = run.end.parameters.fifoGroups as number;
+export const groupOf = ({ item }: QueueMessage, { run }: Chronicle<WorkQueue>): number | undefined => {
+  const groups = run.end.parameters.fifoGroups;
   return groups === 0 ? undefined : item.id % groups;
 };
 
 /** The job of the same FIFO group that has to be done first, because it is hidden. */
-export function blockerOf(message: QueueMessage, run: Chronicle): QueueMessage | undefined {
+export function blockerOf(message: QueueMessage, run: Chronicle<WorkQueue>): QueueMessage | undefined {
   const group = groupOf(message, run);
   if (group === undefined) return undefined;
   return [...queueOf(run).messages.values()]
@@ -47,9 +48,13 @@ export function blockerOf(message: QueueMessage, run: Chronicle): QueueMessage |
 }
 
 /** When a worker began its present attempt. */
-export const startOf = (worker: Address, itemId: number, run: Chronicle): TraceEntry | undefined =>
+export const startOf = (
+  worker: Address,
+  itemId: number,
+  run: Chronicle<WorkQueue>,
+): EntryOf<WorkQueue, 'workStarted'> | undefined =>
   run.last('workStarted', (one) => one.address === worker && itemOf(one) === itemId);
 
 /** Whether its file is broken, and the workers can't handle that. */
-export const isBroken = ({ poison }: ImageWorkItem, { run }: Chronicle): boolean =>
-  poison && run.end.parameters.poisonMended !== true;
+export const isBroken = ({ poison }: ImageWorkItem, { run }: Chronicle<WorkQueue>): boolean =>
+  poison && !run.end.parameters.poisonMended;

@@ -1,7 +1,8 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { WorkQueue } from './types.ts';
 
 /** What could have saved a run of the work queue. */
-export const hindsight: Hindsight = {
+export const hindsight: Hindsight<WorkQueue> = {
   choices: [
     { setting: 'retryStrategy', values: ['requeue', 'exponential', 'immediate'] },
     { setting: 'maxAttempts', reach: 10, unlimited: 0 },
@@ -30,11 +31,11 @@ export const hindsight: Hindsight = {
   usefulWork: { kind: 'effectApplied', data: { times: 1 } },
   // The jobs of a record are all there are. Without a dead-letter queue, each of them has to be done.
   isUnfinished: ({ start, parameters }, work) =>
-    start !== undefined && parameters.maxReceiveCount === 0 && work < (parameters.itemCount as number),
+    start !== undefined && parameters.maxReceiveCount === 0 && work < parameters.itemCount,
   replaceable: ['worker'],
   repairs: [{ words: 'Bring the photo store back', command: { do: 'recover' } }],
   prices: ['attempts', 'deadLettered'],
   breakCounts: { noJobLost: 'lost', eachJobTakesEffectOnce: 'duplicates' },
   exposed: ['broker', 'worker'],
-  waitMs: ({ visibilityTimeoutMs }) => visibilityTimeoutMs as number,
+  waitMs: ({ visibilityTimeoutMs }) => visibilityTimeoutMs,
 };

@@ -1,14 +1,14 @@
 import { ANSWER, JOB, shortName, workOn } from '../../jobs/lanes.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
-import type { ImageWorker } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
 
 /** What stands on the lanes, where all messages are drawn. */
-export const lanes: LaneDescription = {
+export const lanes: LaneDescription<WorkQueue> = {
   shortName,
   standing({ kind, state, data }) {
     if (state === 'outage') return { says: ['outage'], tone: 'failed', isDown: true };
     if (kind !== 'worker' || !state.startsWith('working')) return undefined;
-    return workOn((data as ImageWorker).holding?.item.id);
+    return workOn(data?.holding?.item.id);
   },
   legend: [JOB, ANSWER],
 };

@@ -1,4 +1,5 @@
 import type { MayBreak } from '../../scenarios/mayBreak.ts';
+import type { WorkQueue } from './types.ts';
 
 /**
  * A queue delivers at least once. If a delivery, a delete or a submission takes too long or arrives twice, the job is done
@@ -8,7 +9,7 @@ const TWICE = ['eachJobTakesEffectOnce'];
 const LOST = ['noJobLost'];
 
 /** The promises that each parameter can break. The others hold whatever its value. */
-export const MAY_BREAK: MayBreak = {
+export const MAY_BREAK: MayBreak<WorkQueue> = {
   retryStrategy: [...LOST, ...TWICE],
   maxAttempts: LOST,
   retentionMs: LOST,

@@ -1,3 +1,4 @@
+import type { CommandOf } from '../../kernel/types.ts';
 import { troubles } from '../../measures/troubles.ts';
 import { naming } from '../../scenarios/mayBreak.ts';
 import type { CommandDescription, WorldOnStage } from '../../scenarios/types.ts';
@@ -10,8 +11,9 @@ import { workQueueMeasure } from './measures/index.ts';
 import { workQueueParameters } from './parameters.ts';
 import { noJobLost } from './promises/noJobLost.ts';
 import { checkStartOfWorkQueue } from './start.ts';
+import type { WorkQueue } from './types.ts';
 
-const commands: readonly CommandDescription[] = [
+const commands: readonly (CommandDescription & Pick<CommandOf<WorkQueue>, 'do'>)[] = [
   {
     do: 'submit',
     label: 'Submit a job',
@@ -54,7 +56,7 @@ const commands: readonly CommandDescription[] = [
 ];
 
 /** What runs and is drawn: the page has it before the library, which brings what is promised and told (`index.ts`). */
-export const onStage: WorldOnStage = {
+export const onStage: WorldOnStage<WorkQueue> = {
   id: 'work-queue',
   title: 'Work queue',
   teaches: 'Failed work, retries, backoff, dead letters, visibility timeouts, idempotent results.',

@@ -1,17 +1,18 @@
 import type { Reasons } from '../../telling/why.ts';
 import { about } from './here.ts';
+import type { WorkQueue } from './types.ts';
 import { deadLettered, jobLost, workFailed } from './whyItEnded.ts';
 import { whyItStands } from './whyItStands.ts';
 import { whereIs } from './whyItWaits.ts';
 import { doneAgain } from './whyTwice.ts';
 
 /** What a work queue can explain. */
-export const reasons: Reasons = {
+export const reasons: Reasons<WorkQueue> = {
   entry: { jobLost, itemDeadLettered: deadLettered, effectApplied: doneAgain, workFailed },
   job(itemId, run) {
     const lost = run.last('jobLost', about(itemId));
     if (lost !== undefined) return jobLost(lost, run);
-    const again = run.last('effectApplied', (one) => about(itemId)(one) && (one.data.times as number) > 1);
+    const again = run.last('effectApplied', (one) => about(itemId)(one) && one.data.times > 1);
     if (again !== undefined) return doneAgain(again, run);
     const letter = run.last(['itemDeadLettered', 'itemEnqueued'], about(itemId));
     const isDone = run.last('effectApplied', about(itemId)) !== undefined;

@@ -1,162 +1,165 @@
-import type { Message, TraceEntry } from '../../kernel/types.ts';
+import type { Address, EntryOf, TraceEntry } from '../../kernel/types.ts';
 import { spoken } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
 import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
 import { jobs } from '../../telling/wording.ts';
 import { cast } from './cast.ts';
 import { workQueueParameters } from './parameters.ts';
+import {
+  type DeleteReason,
+  getCarriedItem,
+  getOtherDeliveries,
+  type LeaseRequest,
+  type WorkQueueMessage,
+} from './protocol/messages.ts';
+import type { WorkQueue } from './types.ts';
 
-type Data = { readonly [field: string]: unknown };
-
-function job(data: Data): string {
-  return `job ${String(data.itemId)}`;
+function job(data: { readonly itemId: number }): string {
+  return `job ${data.itemId}`;
 }
 
-const kernelSentence = kernelSentences({
+const kernelSentence = kernelSentences<WorkQueue>({
   cast,
   parameters: workQueueParameters,
   ofMessage,
   settings: {
     asRecorded: (value) =>
-      value === true ? 'from now on all is as it was' : 'up to here all is as it was, from now on the settings decide',
+      value ? 'from now on all is as it was' : 'up to here all is as it was, from now on the settings decide',
     // An outage, whatever its cause, and its end.
     failureProbability: (value) =>
-      Number(value) >= 0.8
+      value >= 0.8
         ? 'an outage begins: nearly every attempt fails'
         : value === 0
           ? 'attempts no longer fail by chance'
           : undefined,
     itemCount: (most) => (most === 0 ? 'from now on, jobs keep coming' : `no more jobs come after ${most}`),
-    poisonMended: (isFixed) => `the workers can ${isFixed === true ? 'now' : 'no longer'} handle the broken files`,
+    poisonMended: (isFixed) => `the workers can ${isFixed ? 'now' : 'no longer'} handle the broken files`,
   },
 });
 
 /** The job that a message is about. */
-function ofMessage(message: Message): DroppedMessage {
-  const { item, letter, itemId, others } = message as Message & {
-    item?: { id: number };
-    others?: readonly { item: { id: number } }[];
-    letter?: { item: { id: number } };
-    itemId?: number;
-  };
-  const id = item?.id ?? letter?.item.id ?? itemId;
-  const about = id === undefined ? '' : ` about ${jobs([id, ...(others ?? []).map((one) => one.item.id)])}`;
+function ofMessage(message: WorkQueueMessage): DroppedMessage {
+  const id = 'itemId' in message ? message.itemId : getCarriedItem(message)?.id;
+  const others = getOtherDeliveries(message).map(({ item }) => item.id);
+  const about = id === undefined ? '' : ` about ${jobs([id, ...others])}`;
   return { level: 'trouble', words: message.kind, about, itemId: id };
 }
 
 /** An address as people say it: "worker 1", "the queue". */
-function name(address: unknown): string {
-  return spoken({ cast }, String(address));
+function name(address: Address): string {
+  return spoken({ cast }, address);
 }
 
-function deliveries(count: unknown): string {
-  return count === 1 ? 'one delivery' : `${String(count)} deliveries`;
+function deliveries(count: number): string {
+  return count === 1 ? 'one delivery' : `${count} deliveries`;
 }
 
-function times(count: unknown): string {
-  return count === 1 ? 'once' : count === 2 ? 'twice' : `${String(count)} times`;
+function times(count: number): string {
+  return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
 /** A row of the log in plain words; undefined for entries that get no row. */
-export function tellWorkQueue(entry: TraceEntry): Sentence | undefined {
-  const { kind } = entry;
+export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefined {
+  const { kind, data } = entry;
   const address = name(entry.address);
-  const data = entry.data as Data;
-  const { itemId } = data;
   switch (kind) {
     case 'itemCreated':
       return say(
         'detail',
-        `${address} creates ${job(data)}${data.imageName ? ` (${String(data.imageName)})` : ''}`,
-        itemId,
+        `${address} creates ${job(data)}${data.imageName ? ` (${data.imageName})` : ''}`,
+        data.itemId,
       );
     case 'itemEnqueued':
-      return data.redriven === true
-        ? say('milestone', `${job(data)} is back in the queue, as message ${String(data.messageId)}`, itemId)
-        : say('detail', `${job(data)} is in the queue`, itemId);
+      return data.redriven
+        ? say('milestone', `${job(data)} is back in the queue, as message ${data.messageId}`, data.itemId)
+        : say('detail', `${job(data)} is in the queue`, data.itemId);
     case 'submissionDeduplicated':
-      return say('detail', `the queue has seen ${job(data)} before and drops the copy`, itemId);
+      return say('detail', `the queue has seen ${job(data)} before and drops the copy`, data.itemId);
     case 'itemRefused':
-      return say('trouble', `the queue is full and refuses ${job(data)}`, itemId);
+      return say('trouble', `the queue is full and refuses ${job(data)}`, data.itemId);
     case 'submissionFailed':
-      return say('trouble', `${address} stops trying to submit ${job(data)}: ${String(data.reason)}`, itemId);
+      return say('trouble', `${address} stops trying to submit ${job(data)}: ${data.reason}`, data.itemId);
     case 'itemDelivered': {
-      const again = (data.receiveCount as number) > 1 ? ` (delivery ${String(data.receiveCount)})` : '';
+      const again = data.receiveCount > 1 ? ` (delivery ${data.receiveCount})` : '';
       const level = again === '' ? 'detail' : 'milestone';
-      return say(level, `the queue delivers ${job(data)} to ${name(data.to)}${again}`, itemId);
+      return say(level, `the queue delivers ${job(data)} to ${name(data.to)}${again}`, data.itemId);
     }
     case 'workStarted':
-      return say('detail', `${address} starts ${job(data)}, attempt ${String(data.attempt)}`, itemId);
+      return say('detail', `${address} starts ${job(data)}, attempt ${data.attempt}`, data.itemId);
     case 'workFailed':
       return say(
         'trouble',
-        `${address} fails at ${job(data)}, attempt ${String(data.attempt)}: ${String(data.reason)}${whatFollows(data)}`,
-        itemId,
+        `${address} fails at ${job(data)}, attempt ${data.attempt}: ${data.reason}${whatFollows(data)}`,
+        data.itemId,
       );
     case 'workFinished':
-      return say('detail', `${address} finishes ${job(data)}`, itemId);
+      return say('detail', `${address} finishes ${job(data)}`, data.itemId);
     case 'effectApplied':
-      return (data.times as number) > 1
-        ? say('trouble', `${job(data)} has now been done ${times(data.times)}, this time by ${name(data.by)}`, itemId)
-        : say('milestone', `${job(data)} is done: its result is stored`, itemId);
+      return data.times > 1
+        ? say(
+            'trouble',
+            `${job(data)} has now been done ${times(data.times)}, this time by ${name(data.by)}`,
+            data.itemId,
+          )
+        : say('milestone', `${job(data)} is done: its result is stored`, data.itemId);
     case 'duplicateRecognised':
-      return say('milestone', `the result store already has ${job(data)} and ignores the new result`, itemId);
+      return say('milestone', `the result store already has ${job(data)} and ignores the new result`, data.itemId);
     case 'resultIgnored':
-      return say('trouble', `the result store ignores the result of ${job(data)}, and has no other`, itemId);
+      return say('trouble', `the result store ignores the result of ${job(data)}, and has no other`, data.itemId);
     case 'itemDeleted':
-      return say('detail', `${job(data)} is deleted from the queue${DELETED_WHY[String(data.why)] ?? ''}`, itemId);
+      return say('detail', `${job(data)} is deleted from the queue${DELETED_WHY[data.why] ?? ''}`, data.itemId);
     case 'itemReleased':
       return say(
         'detail',
-        (data.delayMs as number) > 0
+        data.delayMs > 0
           ? `${job(data)} is back in the queue, which hides it for ${seconds(data.delayMs)}`
           : `${job(data)} is back in the queue`,
-        itemId,
+        data.itemId,
       );
     case 'itemVisible':
-      return say('detail', `the wait of ${job(data)} is over: the queue can deliver it again`, itemId);
+      return say('detail', `the wait of ${job(data)} is over: the queue can deliver it again`, data.itemId);
     case 'visibilityExpired':
       return say(
         'trouble',
         `${name(data.holder)} did not finish ${job(data)} before its visibility timeout ran out: the queue can deliver it again`,
-        itemId,
+        data.itemId,
       );
     case 'visibilityChanged':
       return say(
         'detail',
         `${name(data.by)} renews the visibility timeout of ${job(data)}: ${seconds(data.timeoutMs)} from now`,
-        itemId,
+        data.itemId,
       );
     case 'staleReceiptRefused':
       return say(
         'trouble',
-        `the queue does not let ${name(data.from)} ${operation(data)} ${job(data)}: the receipt is no longer valid`,
-        itemId,
+        `the queue does not let ${name(data.from)} ${operation(data.operation)} ${job(data)}: the receipt is no longer valid`,
+        data.itemId,
       );
     case 'deliveryIgnored':
-      return say('trouble', `${address} ignores ${job(data)}, because it no longer expects one`, itemId);
+      return say('trouble', `${address} ignores ${job(data)}, because it no longer expects one`, data.itemId);
     case 'deliveryAbandoned':
       return say(
         'trouble',
         `${address} drops ${job(data)}, because the queue did not confirm that it has deleted it`,
-        itemId,
+        data.itemId,
       );
     case 'itemDeadLettered':
       return say(
         'trouble',
-        `${job(data)} goes to the dead-letter queue after ${deliveries(data.receives)}: ${String(data.reason)}`,
-        itemId,
+        `${job(data)} goes to the dead-letter queue after ${deliveries(data.receives)}: ${data.reason}`,
+        data.itemId,
       );
     case 'letterArrived':
-      return say('detail', `${job(data)} is in the dead-letter queue`, itemId);
+      return say('detail', `${job(data)} is in the dead-letter queue`, data.itemId);
     case 'letterRedriven':
-      return say('detail', `${job(data)} has left the dead-letter queue`, itemId);
+      return say('detail', `${job(data)} has left the dead-letter queue`, data.itemId);
     case 'letterExpired':
-      return say('trouble', `${job(data)} is too old: the dead-letter queue throws it away`, itemId);
+      return say('trouble', `${job(data)} is too old: the dead-letter queue throws it away`, data.itemId);
     case 'itemExpired':
-      return say('trouble', `${job(data)} is too old: the queue throws it away`, itemId);
+      return say('trouble', `${job(data)} is too old: the queue throws it away`, data.itemId);
     case 'callRefused':
-      return say('trouble', `the photo store refuses a call from ${name(data.from)} for ${job(data)}`, itemId);
+      return say('trouble', `the photo store refuses a call from ${name(data.from)} for ${job(data)}`, data.itemId);
     case 'outageBegan':
       return say('trouble', 'the photo store is down: it refuses every call');
     case 'outageEnded':
@@ -166,18 +169,18 @@ export function tellWorkQueue(entry: TraceEntry): Sentence | undefined {
   }
 }
 
-const DELETED_WHY: { readonly [why: string]: string } = {
+const DELETED_WHY: { readonly [Why in DeleteReason]?: string } = {
   beforeWork: ', before the work begins',
   givenUp: ' after its last attempt',
 };
 
-function whatFollows(data: Data): string {
-  switch (data.decision) {
+function whatFollows({ decision, delayMs = 0 }: EntryOf<WorkQueue, 'workFailed'>['data']): string {
+  switch (decision) {
     case 'again':
       return '; it tries again at once';
     case 'release':
-      return (data.delayMs as number) > 0
-        ? `; the job goes back to the queue, which hides it for ${seconds(data.delayMs)}`
+      return delayMs > 0
+        ? `; the job goes back to the queue, which hides it for ${seconds(delayMs)}`
         : '; the job goes back to the queue';
     case 'giveUp':
       return '; that was the last attempt';
@@ -186,8 +189,8 @@ function whatFollows(data: Data): string {
   }
 }
 
-function operation(data: Data): string {
-  switch (data.operation) {
+function operation(kind: LeaseRequest['kind']): string {
+  switch (kind) {
     case 'delete':
       return 'delete';
     case 'release':

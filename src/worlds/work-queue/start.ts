@@ -1,23 +1,26 @@
+import type { ProducerDisk } from '../../jobs/producer.ts';
 import { oddsOf, type RecordText, readRecord } from '../../jobs/recordedJobs.ts';
 import { addressOf } from '../../kernel/addresses.ts';
-import type { Address, Json, Parameters } from '../../kernel/types.ts';
+import type { Address, Json } from '../../kernel/types.ts';
 import { isObject } from '../../scenarios/json.ts';
 import { show } from '../../scenarios/sentences.ts';
+import type { Params } from './parameters.ts';
 
 /*
  * A run can begin with the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers, names } }`
  * (`jobs/recordedJobs.ts`). It lies on the producers' disks, and they submit its jobs instead of their own.
  */
 
-const NEEDED = ['arrivals', 'attempts', 'works', 'ends'] as const;
-const COLUMNS: readonly string[] = [...NEEDED, 'waits', 'workers', 'names'];
-const JOBS_MOST = 20_000;
+const REQUIRED_COLUMNS = ['arrivals', 'attempts', 'works', 'ends'] as const;
+const COLUMNS: readonly string[] = [...REQUIRED_COLUMNS, 'waits', 'workers', 'names'];
+const MAX_JOBS = 20_000;
 const NUMBERS = /^(\d{1,9}( \d{1,9})*)?$/;
 
-export function startDisksOfWorkQueue(start: Json, parameters: Parameters): ReadonlyMap<Address, unknown> {
+/** `start` has passed `checkStartOfWorkQueue`. */
+export function startDisksOfWorkQueue(start: Json, parameters: Params): ReadonlyMap<Address, unknown> {
   const jobs = readRecord((start as { readonly record: RecordText }).record);
-  const disk = { made: 0, madeByHand: 0, record: { jobs, odds: oddsOf(jobs) } };
-  const producers = Array.from({ length: parameters.producers as number }, (_, k) => addressOf('producer', k + 1));
+  const disk: ProducerDisk = { made: 0, madeByHand: 0, record: { jobs, odds: oddsOf(jobs) } };
+  const producers = Array.from({ length: parameters.producers }, (_, k) => addressOf('producer', k + 1));
   return new Map(producers.map((address) => [address, disk]));
 }
 
@@ -30,8 +33,8 @@ export function checkStartOfWorkQueue(start: Json): string | undefined {
       return `start.record has the unknown column ${show(name)}: expected ${COLUMNS.join(', ')}`;
     if (typeof column !== 'string') return `start.record.${name} is ${show(column)}: expected text`;
   }
-  const missing = NEEDED.find((name) => record[name] === undefined);
-  if (missing !== undefined) return `start.record has no ${missing}: expected ${NEEDED.join(', ')}`;
+  const missing = REQUIRED_COLUMNS.find((name) => record[name] === undefined);
+  if (missing !== undefined) return `start.record has no ${missing}: expected ${REQUIRED_COLUMNS.join(', ')}`;
   return checkColumns(record as RecordText);
 }
 
@@ -42,7 +45,7 @@ function checkColumns(record: RecordText): string | undefined {
       return `start.record.${name} is ${show(column)}: expected whole numbers with a space between them`;
   if (!/^[.!~?]*$/.test(ends)) return `start.record.ends is ${show(ends)}: expected only . ! ~ and ?`;
   const jobs = countOf(record.arrivals);
-  if (jobs === 0 || jobs > JOBS_MOST) return `start.record has ${jobs} jobs: expected 1 to ${JOBS_MOST}`;
+  if (jobs === 0 || jobs > MAX_JOBS) return `start.record has ${jobs} jobs: expected 1 to ${MAX_JOBS}`;
   const attempts = record.attempts.split(' ').reduce((sum, count) => sum + Number(count), 0);
   const expected: readonly (readonly [name: string, count: number | undefined, most: number, of: string])[] = [
     ['attempts', countOf(record.attempts), jobs, 'job'],

@@ -1,14 +1,22 @@
 import { VISIBILITY_RAN_OUT } from '../../jobs/workItem.ts';
-import type { Address, Parameters, TraceEntry } from '../../kernel/types.ts';
+import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, moment, span, times } from '../../telling/wording.ts';
-import { about, itemOf } from './here.ts';
+import { about, itemOf, type JobEntry } from './here.ts';
 import { REFUSED_REASON } from './protocol/worker.ts';
+import type { WorkQueue } from './types.ts';
+
+type Failure = EntryOf<WorkQueue, 'workFailed'>;
 
 /** Settings with which this job gets done, and only once. */
-export const doneIf = (itemId: number, set: Parameters, label: string, words: string): Remedy => ({
+export const doneIf = (
+  itemId: number,
+  set: ParamOverrides<WorkQueue>,
+  label: string,
+  words: string,
+): Remedy<WorkQueue> => ({
   set,
   label,
   proves(other) {
@@ -17,21 +25,21 @@ export const doneIf = (itemId: number, set: Parameters, label: string, words: st
   },
 });
 
-const requeued = (itemId: number): Remedy =>
+const requeued = (itemId: number): Remedy<WorkQueue> =>
   doneIf(itemId, { retryStrategy: 'requeue' }, 'Work, then delete', 'If the queue deleted a job only after the work');
 
 /** A broken file can be fixed: then the workers run new code. */
-const repaired = (itemId: number, run: Chronicle): readonly Remedy[] =>
+const repaired = (itemId: number, run: Chronicle<WorkQueue>): readonly Remedy<WorkQueue>[] =>
   brokenFile(itemId, run) === undefined
     ? []
     : [doneIf(itemId, { poisonMended: true }, 'With a fix', 'With a fix for the broken file')];
 
 /** The call to the photo store that this attempt made. */
-const callOf = (failure: TraceEntry, run: Chronicle): TraceEntry | undefined =>
+const callOf = (failure: Failure, run: Chronicle<WorkQueue>): TraceEntry<WorkQueue> | undefined =>
   run.last('callArrived', (one) => itemOf(one) === itemOf(failure) && one.id < failure.id);
 
 /** The photo store was down when this attempt failed: since when, and until when. */
-function outageAt(failure: TraceEntry, run: Chronicle): readonly TraceEntry[] {
+function outageAt(failure: Failure, run: Chronicle<WorkQueue>): readonly TraceEntry<WorkQueue>[] {
   if (failure.data.reason !== REFUSED_REASON) return [];
   const call = callOf(failure, run);
   const last = run.last(['outageBegan', 'outageEnded'], ({ id }) => id < (call ?? failure).id);
@@ -40,7 +48,7 @@ function outageAt(failure: TraceEntry, run: Chronicle): readonly TraceEntry[] {
   return end === undefined ? [last] : [last, end];
 }
 
-function duringOutage(failure: TraceEntry, run: Chronicle): Because | undefined {
+function duringOutage(failure: Failure, run: Chronicle<WorkQueue>): Because | undefined {
   const [began, ended] = outageAt(failure, run);
   if (began === undefined) return undefined;
   const lasted = ended === undefined ? 'has been down' : `was down for ${span(msOf(ended) - msOf(began))}`;
@@ -48,41 +56,41 @@ function duringOutage(failure: TraceEntry, run: Chronicle): Because | undefined 
   return because(`The photo store ${lasted}${ended === undefined ? ' ' : ''}${from}.`, began, ended);
 }
 
-const brokenFile = (itemId: number, run: Chronicle): TraceEntry | undefined => {
+const brokenFile = (itemId: number, run: Chronicle<WorkQueue>): EntryOf<WorkQueue, 'itemCreated'> | undefined => {
   const created = run.last('itemCreated', about(itemId));
-  return created?.data.poison === true ? created : undefined;
+  return created?.data.poison ? created : undefined;
 };
 
 /** Why an attempt failed. */
-export function whyItFailed(failure: TraceEntry, run: Chronicle): Because {
+export function whyItFailed(failure: Failure, run: Chronicle<WorkQueue>): Because {
   const itemId = itemOf(failure);
   const file = brokenFile(itemId, run);
-  if (file !== undefined && run.setting('poisonMended', failure.id) !== true)
-    return because(`The file ${String(file.data.imageName)} is broken, so every attempt fails.`, file, failure);
+  if (file !== undefined && !run.setting('poisonMended', failure.id))
+    return because(`The file ${file.data.imageName} is broken, so every attempt fails.`, file, failure);
   const call = failure.data.reason === REFUSED_REASON ? callOf(failure, run) : undefined;
-  const most = String(run.setting('dependencyConcurrency', failure.id));
+  const most = run.setting('dependencyConcurrency', failure.id);
   const full =
     call && because(`The photo store refused the call, because it can serve only ${most} at the same time.`, call);
-  return duringOutage(failure, run) ?? full ?? because(`The reason: ${String(failure.data.reason)}.`, failure);
+  return duringOutage(failure, run) ?? full ?? because(`The reason: ${failure.data.reason}.`, failure);
 }
 
-export function workFailed(failure: TraceEntry, run: Chronicle): Reason {
+export function workFailed(failure: Failure, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   const who = run.name(failure.address);
   return { question: `Why did ${who} fail job ${itemOf(failure)}?`, because: [whyItFailed(failure, run)] };
 }
 
-export function jobLost(entry: TraceEntry, run: Chronicle): Reason {
+export function jobLost(entry: EntryOf<WorkQueue, 'jobLost'>, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   const itemId = itemOf(entry);
   const cause = run.get(entry.causeId);
   return { question: `Why is job ${itemId} lost?`, ...lostBy(cause, entry, itemId, run) };
 }
 
 function lostBy(
-  cause: TraceEntry | undefined,
-  entry: TraceEntry,
+  cause: TraceEntry<WorkQueue> | undefined,
+  entry: EntryOf<WorkQueue, 'jobLost'>,
   itemId: number,
-  run: Chronicle,
-): Omit<Reason, 'question'> {
+  run: Chronicle<WorkQueue>,
+): Omit<Reason<WorkQueue>, 'question'> {
   const who = run.name(entry.address);
   const said = because(`${capital(run.name(entry.data.because))}.`, cause);
   const deleted = run.last('itemDeleted', about(itemId));
@@ -99,7 +107,7 @@ function lostBy(
     case 'workFailed':
       return {
         because: [
-          because(`${capital(who)} failed job ${itemId} ${moment(cause)}: ${String(cause.data.reason)}.`, cause),
+          because(`${capital(who)} failed job ${itemId} ${moment(cause)}: ${cause.data.reason}.`, cause),
           because('The queue had deleted it already, and nobody tries again.', deleted),
         ],
         remedies: [requeued(itemId), ...repaired(itemId, run)],
@@ -108,7 +116,7 @@ function lostBy(
       if (cause.data.why === 'givenUp') return givenUp(itemId, run);
       return { because: [ignored(itemId, run) ?? said] };
     case 'itemExpired': {
-      const retentionMs = run.setting('retentionMs', cause.id) as number;
+      const retentionMs = run.setting('retentionMs', cause.id);
       const text = `Job ${itemId} was in the queue for ${span(retentionMs)}, and the queue keeps none longer than that.`;
       const words = 'If the queue kept jobs for ever';
       return { because: [because(text, cause)], remedies: [doneIf(itemId, { retentionMs: 0 }, 'No limit', words)] };
@@ -131,7 +139,10 @@ function lostBy(
 }
 
 /** The fault by which a message was lost. */
-export function lostTo({ kind, id, address, data }: TraceEntry, run: Chronicle): Because | undefined {
+export function lostTo(
+  { kind, id, address, data }: TraceEntry<WorkQueue>,
+  run: Chronicle<WorkQueue>,
+): Because | undefined {
   if (kind !== 'messageDropped') return undefined;
   const fault =
     data.reason === 'recipientDown'
@@ -140,7 +151,7 @@ export function lostTo({ kind, id, address, data }: TraceEntry, run: Chronicle):
   return fault && run.fault(fault);
 }
 
-function ignored(itemId: number, run: Chronicle): Because | undefined {
+function ignored(itemId: number, run: Chronicle<WorkQueue>): Because | undefined {
   const result = run.last('resultIgnored', about(itemId));
   if (result === undefined) return undefined;
   const text = `${run.nameFirst(result.data.by)} did job ${itemId}, but the result store ignored the result ${moment(result)}.`;
@@ -148,7 +159,7 @@ function ignored(itemId: number, run: Chronicle): Because | undefined {
 }
 
 /** A worker has used up its attempts, and there is no dead-letter queue. */
-function givenUp(itemId: number, run: Chronicle): Omit<Reason, 'question'> {
+function givenUp(itemId: number, run: Chronicle<WorkQueue>): Omit<Reason<WorkQueue>, 'question'> {
   const failures = run.all('workFailed', about(itemId));
   const [first, last] = [failures[0]!, failures.at(-1)!];
   const within = `within ${span(msOf(last) - msOf(first))}`;
@@ -165,14 +176,17 @@ function givenUp(itemId: number, run: Chronicle): Omit<Reason, 'question'> {
   };
 }
 
-export function deadLettered(entry: TraceEntry, run: Chronicle): Reason {
+export function deadLettered(
+  entry: EntryOf<WorkQueue, 'itemDeadLettered'>,
+  run: Chronicle<WorkQueue>,
+): Reason<WorkQueue> {
   const itemId = itemOf(entry);
-  const receives = entry.data.receives as number;
+  const receives = entry.data.receives;
   const failure = run.last('workFailed', (one) => itemOf(one) === itemId && one.id < entry.id);
   const hasGivenUp = failure?.data.decision === 'giveUp' && failure.data.reason === entry.data.reason;
   const expired = run.last('visibilityExpired', (one) => itemOf(one) === itemId && one.id < entry.id);
-  const limit = String(run.setting('maxReceiveCount', entry.id));
-  const attempts = failure === undefined ? 0 : (failure.data.attempt as number);
+  const limit = run.setting('maxReceiveCount', entry.id);
+  const attempts = failure === undefined ? 0 : failure.data.attempt;
   return {
     question: `Why is job ${itemId} in the dead-letter queue?`,
     because: [
@@ -192,13 +206,14 @@ export function deadLettered(entry: TraceEntry, run: Chronicle): Reason {
 }
 
 /** Why a worker had not finished a job when its visibility timeout ran out. */
-export function whyItRanOut(expired: TraceEntry, run: Chronicle): Because {
+export function whyItRanOut(expired: EntryOf<WorkQueue, 'visibilityExpired'>, run: Chronicle<WorkQueue>): Because {
   const itemId = itemOf(expired);
-  const holder = expired.data.holder as Address;
+  const holder = expired.data.holder;
   const name = run.nameFirst(holder);
-  const isBefore = (one: TraceEntry) => itemOf(one) === itemId && one.id < expired.id;
+  const isBefore = (one: JobEntry) => itemOf(one) === itemId && one.id < expired.id;
   const given = run.last('itemDelivered', isBefore);
-  const isDuring = ({ address, id }: TraceEntry) => address === holder && id > (given?.id ?? 0) && id < expired.id;
+  const isDuring = ({ address, id }: TraceEntry<WorkQueue>) =>
+    address === holder && id > (given?.id ?? 0) && id < expired.id;
   const body = run.last(['crashed', 'paused'], isDuring);
   if (body !== undefined) return run.fault(body, `which had job ${itemId}`);
   const hidden = run.last(['itemDelivered', 'visibilityChanged'], isBefore) ?? expired;

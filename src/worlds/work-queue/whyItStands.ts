@@ -1,33 +1,37 @@
-import { BROKER, DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
+import { BROKER } from '../../jobs/addresses.ts';
 import { ofProducer, ofResults } from '../../jobs/submission.ts';
-import type { Address, ProcessView } from '../../kernel/types.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
+import type { Address, ProcessOf } from '../../kernel/types.ts';
 import { because, type Chronicle } from '../../telling/chronicle.ts';
 import { hindrance } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
 import { jobs, moment } from '../../telling/wording.ts';
-import { holdingOf, itemOf, queueOf, readyIn, workersOf } from './here.ts';
-import { type BrokerData, DEAD_LETTER_QUEUE, type DeadLetterQueue, type PhotoStoreData } from './protocol/index.ts';
+import { holdingOf, itemOf, queueOf, readyIn, type WorkerProcess, workersOf } from './here.ts';
+import type { DeadLetterQueue } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
 import { nobodyFree, whereIs, withWorker } from './whyItWaits.ts';
 
 /** What a process does or waits for. */
-export function whyItStands(address: Address, run: Chronicle): Reason | undefined {
+export function whyItStands(address: Address, run: Chronicle<WorkQueue>): Reason<WorkQueue> | undefined {
   const process = run.run.end.process(address);
   if (process === undefined) return undefined;
-  switch (address) {
-    case BROKER:
+  switch (process.kind) {
+    case 'producer':
+      return ofProducer(process, run);
+    case 'broker':
       return ofQueue(run);
-    case DEAD_LETTER_QUEUE:
-      return ofDeadLetters(process.data as DeadLetterQueue, run);
-    case RESULT_STORE:
-      return ofResults(process, run);
-    case DEPENDENCY:
+    case 'dead-letter-queue':
+      return ofDeadLetters(process.data!, run);
+    case 'worker':
+      return ofWorker(process, run);
+    case 'photo-store':
       return ofPhotoStore(process, run);
-    default:
-      return process.kind === 'worker' ? ofWorker(process, run) : ofProducer(process, run);
+    case 'result-store':
+      return ofResults(process, run);
   }
 }
 
-function ofWorker(worker: ProcessView, run: Chronicle): Reason {
+function ofWorker(worker: WorkerProcess, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   const { address, state } = worker;
   const holding = holdingOf(worker);
   if (holding !== undefined) {
@@ -39,7 +43,7 @@ function ofWorker(worker: ProcessView, run: Chronicle): Reason {
   const inTheWay = hindrance(address, BROKER, run);
   if (inTheWay !== undefined)
     return { question, because: [inTheWay, because(`So ${run.name(address)} gets no jobs.`)] };
-  const queue = run.run.end.process(BROKER)!.data as BrokerData;
+  const queue = getProcess(run.run.end, BROKER)!.data!;
   const isAsking = queue.waiters.some(({ from }) => from === address);
   const isUnheard = !isAsking && state === 'asking' && !isOnItsWay(address, run);
   if (isUnheard)
@@ -79,11 +83,11 @@ function ofWorker(worker: ProcessView, run: Chronicle): Reason {
 }
 
 /** Whether the question of a worker, or the answer to it, is on its way. */
-const isOnItsWay = (worker: Address, { run }: Chronicle): boolean =>
+const isOnItsWay = (worker: Address, { run }: Chronicle<WorkQueue>): boolean =>
   run.end.inFlight().some(({ from, to }) => [from, to].includes(worker) && [from, to].includes(BROKER));
 
 /** What the question of a worker was lost to. */
-function lostAsking(worker: Address, run: Chronicle) {
+function lostAsking(worker: Address, run: Chronicle<WorkQueue>) {
   const asked = run.last('messageSent', (one) => one.address === worker && one.data.to === BROKER);
   const crash = run.last('crashed', ({ address, id }) => address === BROKER && id > (asked?.id ?? 0));
   if (crash !== undefined) return run.fault(crash);
@@ -91,7 +95,7 @@ function lostAsking(worker: Address, run: Chronicle) {
   return lost && because(`Its message got lost ${moment(lost)}.`, lost);
 }
 
-function ofQueue(run: Chronicle): Reason {
+function ofQueue(run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   const queue = queueOf(run);
   const ready = readyIn(queue);
   if (ready.length > 0) {
@@ -122,7 +126,7 @@ function ofQueue(run: Chronicle): Reason {
   };
 }
 
-function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle): Reason {
+function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   const ids = letters.map(({ item }) => item.id);
   const last = run.last('letterArrived');
   return {
@@ -132,14 +136,17 @@ function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle): Reason {
         ? [because('It keeps jobs that the queue has given up. Now there are none.')]
         : [
             because(`It keeps ${jobs(ids)}, until somebody sends ${ids.length === 1 ? 'it' : 'them'} back.`, last),
-            because(`The last one to come here was job ${itemOf(last!)}: ${String(last!.data.reason)}.`, last),
+            because(`The last one to come here was job ${itemOf(last!)}: ${last!.data.reason}.`, last),
           ],
   };
 }
 
-function ofPhotoStore({ data, state }: ProcessView, run: Chronicle): Reason {
-  const { serving } = data as PhotoStoreData;
-  const most = run.run.end.parameters.dependencyConcurrency as number;
+function ofPhotoStore(
+  { data, state }: ProcessOf<WorkQueue, 'photo-store'>,
+  run: Chronicle<WorkQueue>,
+): Reason<WorkQueue> {
+  const { serving } = data!;
+  const most = run.run.end.parameters.dependencyConcurrency;
   const outage = run.last('outageBegan');
   if (state === 'outage')
     return {

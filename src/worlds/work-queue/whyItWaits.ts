@@ -1,18 +1,32 @@
 import { BROKER, DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
 import { endings, notQueued } from '../../jobs/submission.ts';
-import type { Parameters, ProcessView, TraceEntry } from '../../kernel/types.ts';
+import { getProcess } from '../../kernel/processLookup.ts';
+import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
-import { apart, hindrance, isOut } from '../../telling/obstacles.ts';
+import { apart, hindrance, isOut, type Obstacle } from '../../telling/obstacles.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capital, jobs, moment, span, them } from '../../telling/wording.ts';
-import { about, blockerOf, holdingOf, isBroken, itemOf, queueOf, readyIn, startOf, workersOf } from './here.ts';
-import type { ImageWorker, QueueMessage } from './protocol/index.ts';
+import {
+  about,
+  blockerOf,
+  holdingOf,
+  isBroken,
+  itemOf,
+  queueOf,
+  readyIn,
+  startOf,
+  type WorkerProcess,
+  workersOf,
+} from './here.ts';
+import type { QueueMessage } from './protocol/index.ts';
+import type { WorkQueueMessage } from './protocol/messages.ts';
+import type { WorkQueue } from './types.ts';
 import { lostTo } from './whyItEnded.ts';
 
-type Waits = Pick<Reason, 'because' | 'remedies'>;
+type Waits = Pick<Reason<WorkQueue>, 'because' | 'remedies'>;
 
 /** What became of a job, where it is, or what it waits for. */
-export function whereIs(itemId: number, run: Chronicle): Reason | undefined {
+export function whereIs(itemId: number, run: Chronicle<WorkQueue>): Reason<WorkQueue> | undefined {
   const done = run.first('effectApplied', about(itemId));
   if (done !== undefined) return { question: `What became of job ${itemId}?`, because: wasDone(itemId, done, run) };
   const worker = workersOf(run).find((one) => holdingOf(one)?.item.id === itemId);
@@ -21,7 +35,7 @@ export function whereIs(itemId: number, run: Chronicle): Reason | undefined {
   const message = messages.find(({ state }) => state !== 'ready') ?? messages[0];
   const question = `Why does job ${itemId} wait?`;
   if (message !== undefined) return { question, ...inQueue(message, run) };
-  const flying = run.run.end.inFlight().find((one) => (one.message.item as { id?: number } | undefined)?.id === itemId);
+  const flying = run.run.end.inFlight().find(({ message }) => carries(message, itemId));
   if (flying !== undefined) {
     const out = isOut(flying.to, run);
     const text = `Its message ${flying.held ? 'has arrived at' : 'is on its way to'} ${run.name(flying.to)}.`;
@@ -30,18 +44,28 @@ export function whereIs(itemId: number, run: Chronicle): Reason | undefined {
   return notQueued(itemId, run);
 }
 
-function wasDone(itemId: number, done: TraceEntry, run: Chronicle): readonly (Because | undefined)[] {
+function wasDone(
+  itemId: number,
+  done: EntryOf<WorkQueue, 'effectApplied'>,
+  run: Chronicle<WorkQueue>,
+): readonly (Because | undefined)[] {
   const failures = run.all('workFailed', (one) => itemOf(one) === itemId && one.id < done.id);
   const last = failures.at(-1);
   const tries = failures.length === 1 ? 'One attempt' : `${failures.length} attempts`;
   return [
-    last && because(`${tries} failed before, the last one ${moment(last)}: ${String(last.data.reason)}.`, ...failures),
+    last && because(`${tries} failed before, the last one ${moment(last)}: ${last.data.reason}.`, ...failures),
     because(`${run.nameFirst(done.data.by)} did it, and its result was stored ${moment(done)}.`, done),
   ];
 }
 
 /** With these settings it would be done by now, and nothing else would be broken. */
-const doneByNow = (itemId: number, run: Chronicle, set: Parameters, label: string, words: string): Remedy => ({
+const doneByNow = (
+  itemId: number,
+  run: Chronicle<WorkQueue>,
+  set: ParamOverrides<WorkQueue>,
+  label: string,
+  words: string,
+): Remedy<WorkQueue> => ({
   set,
   label,
   proves(other) {
@@ -55,11 +79,11 @@ const doneByNow = (itemId: number, run: Chronicle, set: Parameters, label: strin
 });
 
 /** The file can be fixed: the workers run new code. */
-const fixedFile = (itemId: number, run: Chronicle): Remedy =>
+const fixedFile = (itemId: number, run: Chronicle<WorkQueue>): Remedy<WorkQueue> =>
   doneByNow(itemId, run, { poisonMended: true }, 'With a fix', 'With a fix for the broken file');
 
 /** Somebody works on it, or waits for a store. */
-export function withWorker(worker: ProcessView, run: Chronicle): Waits {
+export function withWorker(worker: WorkerProcess, run: Chronicle<WorkQueue>): Waits {
   const { address, state, slowFactor } = worker;
   const itemId = holdingOf(worker)!.item.id;
   const started = startOf(address, itemId, run);
@@ -81,10 +105,10 @@ export function withWorker(worker: ProcessView, run: Chronicle): Waits {
   return { because: [begun, slowed && because(slow, slowed)] };
 }
 
-const sinceOrAt = ({ atMicros }: TraceEntry, out: unknown): string =>
+const sinceOrAt = ({ atMicros }: TraceEntry<WorkQueue>, out: Obstacle | undefined): string =>
   out ? `at {${atMicros}}` : `since {${atMicros}}`;
 
-function inQueue(message: QueueMessage, run: Chronicle): Waits {
+function inQueue(message: QueueMessage, run: Chronicle<WorkQueue>): Waits {
   const { item, state } = message;
   const out = isOut(BROKER, run);
   if (out !== undefined) return { because: [out, because('Only the queue has it.')], remedies: endings(item.id, out) };
@@ -93,29 +117,27 @@ function inQueue(message: QueueMessage, run: Chronicle): Waits {
 }
 
 /** How long the queue still hides a job. */
-function hides({ messageId }: QueueMessage, run: Chronicle): string {
+function hides({ messageId }: QueueMessage, run: Chronicle<WorkQueue>): string {
   const { timers } = run.run.end.process(BROKER)!;
   const timer = timers.find(({ name }) => name === `hidden:${messageId}`);
   return timer === undefined ? '' : ` for another ${span((timer.dueMicros - run.run.end.nowMicros) / 1_000)}`;
 }
 
-function delayed(message: QueueMessage, run: Chronicle): Waits {
+function delayed(message: QueueMessage, run: Chronicle<WorkQueue>): Waits {
   const { item } = message;
   const failure = run.last('workFailed', about(item.id));
   return {
     because: [
       failure &&
-        because(`${run.nameFirst(failure.address)} failed it ${moment(failure)}: ${reasonOf(failure)}.`, failure),
+        because(`${run.nameFirst(failure.address)} failed it ${moment(failure)}: ${failure.data.reason}.`, failure),
       because(`The queue hides it${hides(message, run)}, before the next attempt.`),
     ],
     remedies: isBroken(item, run) ? [fixedFile(item.id, run)] : [],
   };
 }
 
-const reasonOf = ({ data }: TraceEntry): string => String(data.reason);
-
 /** The queue has delivered it, but nobody works on it. */
-function delivered(message: QueueMessage, run: Chronicle): Waits {
+function delivered(message: QueueMessage, run: Chronicle<WorkQueue>): Waits {
   const { item, holder } = message;
   const given = run.last('itemDelivered', about(item.id));
   const name = run.nameFirst(holder);
@@ -124,14 +146,17 @@ function delivered(message: QueueMessage, run: Chronicle): Waits {
     const others = ahead === 1 ? 'one other job' : `${ahead} other jobs`;
     return { because: [because(`${name} has fetched it, and does ${others} first.`, given), isOut(holder, run)] };
   }
-  const isLater = ({ id, address }: TraceEntry) => address === holder && id > (given?.id ?? 0);
+  const isLater = ({ id, address }: TraceEntry<WorkQueue>) => address === holder && id > (given?.id ?? 0);
   const crash = run.last('crashed', isLater);
   const ended = run.last(
     ['workFinished', 'workFailed', 'deliveryIgnored'],
     (one) => isLater(one) && itemOf(one) === item.id,
   );
-  const lost = run.last('messageDropped', (one) => isLater(one) && one.id > (given?.id ?? 0) && carries(one, item.id));
-  const timeoutMs = run.run.end.parameters.visibilityTimeoutMs as number;
+  const lost = run.last(
+    'messageDropped',
+    (one) => isLater(one) && one.id > (given?.id ?? 0) && carries(one.data.message, item.id),
+  );
+  const timeoutMs = run.run.end.parameters.visibilityTimeoutMs;
   const hidden = because(`The queue hides it${hides(message, run)}, then it can deliver it again.`);
   const shorter = Math.max(100, Math.ceil(timeoutMs / 200) * 100);
   const words = `With a visibility timeout of ${span(shorter)}`;
@@ -147,9 +172,8 @@ function delivered(message: QueueMessage, run: Chronicle): Waits {
   if (ended !== undefined) {
     const did = { workFinished: 'has done it', workFailed: 'has failed it', deliveryIgnored: 'did not expect it' };
     const isComing = run.run.end.inFlight().some(({ from, to }) => from === holder && to === BROKER);
-    if (isComing)
-      return { because: [because(`${name} ${did[ended.kind as keyof typeof did]}, and is telling the queue.`, ended)] };
-    const text = `${name} ${did[ended.kind as keyof typeof did]}, but the queue has not heard so.`;
+    if (isComing) return { because: [because(`${name} ${did[ended.kind]}, and is telling the queue.`, ended)] };
+    const text = `${name} ${did[ended.kind]}, but the queue has not heard so.`;
     return { because: [because(text, ended), hindrance(BROKER, holder, run), hidden] };
   }
   const text = `The queue delivered it to ${run.name(holder)} ${given ? moment(given) : ''}, and it has not arrived yet.`;
@@ -157,17 +181,16 @@ function delivered(message: QueueMessage, run: Chronicle): Waits {
 }
 
 /** How many jobs its worker does first, where that has fetched several; undefined where this one is not among them. */
-function fetchedBefore({ messageId, holder }: QueueMessage, { run }: Chronicle): number | undefined {
-  const { holding, fetched = [] } = (run.end.process(holder)?.data ?? {}) as Partial<ImageWorker>;
+function fetchedBefore({ messageId, holder }: QueueMessage, { run }: Chronicle<WorkQueue>): number | undefined {
+  const { holding, fetched = [] } = getProcess(run.end, 'worker', holder)?.data ?? {};
   const place = fetched.findIndex((one) => one.messageId === messageId);
   return place < 0 ? undefined : place + (holding === undefined ? 0 : 1);
 }
 
-const carries = ({ data }: TraceEntry, itemId: number): boolean =>
-  (data.message as { item?: { id: number } }).item?.id === itemId;
+const carries = (message: WorkQueueMessage, itemId: number): boolean => 'item' in message && message.item.id === itemId;
 
 /** It could be delivered, but nobody takes it. */
-function ready(message: QueueMessage, run: Chronicle): Waits {
+function ready(message: QueueMessage, run: Chronicle<WorkQueue>): Waits {
   const { item } = message;
   const blocker = blockerOf(message, run);
   if (blocker !== undefined) return behindItsGroup(message, blocker, run);
@@ -181,7 +204,7 @@ function ready(message: QueueMessage, run: Chronicle): Waits {
   return { because: [...nobodyFree(workers, run), ahead], remedies: [...free(item.id, workers, run)] };
 }
 
-function behindItsGroup(message: QueueMessage, blocker: QueueMessage, run: Chronicle): Waits {
+function behindItsGroup(message: QueueMessage, blocker: QueueMessage, run: Chronicle<WorkQueue>): Waits {
   const { item } = blocker;
   const first = because(`Job ${item.id} is in the same FIFO group, and has to leave the queue first.`);
   if (!isBroken(item, run)) return { because: [first, ...(whereIs(item.id, run)?.because ?? [])] };
@@ -193,7 +216,7 @@ function behindItsGroup(message: QueueMessage, blocker: QueueMessage, run: Chron
 const counted = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
 /** A job that goes back to the front of the queue whenever it fails. */
-function alwaysFirst(message: QueueMessage, run: Chronicle): Waits | undefined {
+function alwaysFirst(message: QueueMessage, run: Chronicle<WorkQueue>): Waits | undefined {
   if (run.run.end.parameters.returnTo !== 'front') return undefined;
   const since = run.last('itemEnqueued', about(message.item.id));
   const failures = run.all('workFailed', ({ id, data }) => id > (since?.id ?? 0) && data.decision === 'release');
@@ -225,12 +248,15 @@ function alwaysFirst(message: QueueMessage, run: Chronicle): Waits | undefined {
 }
 
 /** Why no worker takes a job that is ready. */
-export function nobodyFree(workers: readonly ProcessView[], run: Chronicle): readonly (Because | undefined)[] {
+export function nobodyFree(
+  workers: readonly WorkerProcess[],
+  run: Chronicle<WorkQueue>,
+): readonly (Because | undefined)[] {
   if (workers.length === 0) return [because('There are no workers.')];
   const out = workers.filter(({ status }) => status !== 'up');
   const cutOff = workers.filter((one) => !out.includes(one) && apart(one.address, BROKER, run) !== undefined);
   const busy = workers.filter((one) => !out.includes(one) && holdingOf(one) !== undefined);
-  const who = (some: readonly ProcessView[]) =>
+  const who = (some: readonly WorkerProcess[]) =>
     capital(
       them(
         some.map(({ address }) => address),
@@ -249,7 +275,7 @@ export function nobodyFree(workers: readonly ProcessView[], run: Chronicle): rea
   return [working, missing, gone.length > 1 ? last : undefined];
 }
 
-function busyOnes(busy: readonly ProcessView[], all: readonly ProcessView[], run: Chronicle): Because {
+function busyOnes(busy: readonly WorkerProcess[], all: readonly WorkerProcess[], run: Chronicle<WorkQueue>): Because {
   const starts = busy.map((one) => startOf(one.address, holdingOf(one)!.item.id, run));
   const ids = jobs(busy.map((one) => holdingOf(one)!.item.id));
   const [one] = busy;
@@ -259,14 +285,18 @@ function busyOnes(busy: readonly ProcessView[], all: readonly ProcessView[], run
   return because(`${who} are busy.`, ...starts);
 }
 
-const outWords = (out: readonly ProcessView[]): string => {
+const outWords = (out: readonly WorkerProcess[]): string => {
   const is = out.length === 1 ? 'is' : 'are';
   if (out.every(({ status }) => status === 'crashed')) return `${is} down`;
   return out.every(({ status }) => status === 'paused') ? `${is} paused` : `${is} down or paused`;
 };
 
 /** What would have a worker free. */
-function free(itemId: number, workers: readonly ProcessView[], run: Chronicle): readonly Remedy[] {
+function free(
+  itemId: number,
+  workers: readonly WorkerProcess[],
+  run: Chronicle<WorkQueue>,
+): readonly Remedy<WorkQueue>[] {
   const obstacles = workers.map(({ address }) => hindrance(BROKER, address, run));
   const [first] = obstacles.filter((one) => one !== undefined);
   const more = Math.min(100, 2 * Math.max(1, workers.length));

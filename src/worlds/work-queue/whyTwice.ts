@@ -1,15 +1,21 @@
 import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
-import type { Address, TraceEntry } from '../../kernel/types.ts';
+import type { EntryOf, ParamOverrides } from '../../kernel/types.ts';
 import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { moment, span, times } from '../../telling/wording.ts';
-import { about, itemOf } from './here.ts';
+import { about, itemOf, type JobEntry } from './here.ts';
+import type { WorkQueue } from './types.ts';
 import { lostTo, whyItRanOut } from './whyItEnded.ts';
 
+type Delivered = EntryOf<WorkQueue, 'itemDelivered'>;
+
 /** Why a result took effect although there was one. */
-export function doneAgain(entry: TraceEntry, run: Chronicle): Reason | undefined {
-  const count = entry.data.times as number;
+export function doneAgain(
+  entry: EntryOf<WorkQueue, 'effectApplied'>,
+  run: Chronicle<WorkQueue>,
+): Reason<WorkQueue> | undefined {
+  const count = entry.data.times;
   if (count < 2) return undefined;
   const itemId = itemOf(entry);
   const isIt = about(itemId);
@@ -41,8 +47,12 @@ export function doneAgain(entry: TraceEntry, run: Chronicle): Reason | undefined
 }
 
 /** One delivery, two results: a message arrived twice, or the worker had no answer and tried again. */
-function storedTwice(given: TraceEntry, entry: TraceEntry, run: Chronicle): readonly Because[] {
-  const worker = given.data.to as Address;
+function storedTwice(
+  given: Delivered,
+  entry: EntryOf<WorkQueue, 'effectApplied'>,
+  run: Chronicle<WorkQueue>,
+): readonly Because[] {
+  const worker = given.data.to;
   const itemId = itemOf(given);
   const again = run.first(
     'workFailed',
@@ -67,9 +77,13 @@ function storedTwice(given: TraceEntry, entry: TraceEntry, run: Chronicle): read
 }
 
 /** The queue could deliver it again, because nobody had deleted it. */
-function deliveredAgain(first: TraceEntry, second: TraceEntry, run: Chronicle): readonly (Because | undefined)[] {
+function deliveredAgain(
+  first: Delivered,
+  second: Delivered,
+  run: Chronicle<WorkQueue>,
+): readonly (Because | undefined)[] {
   const itemId = itemOf(first);
-  const isBetween = (one: TraceEntry) => about(itemId)(one) && one.id > first.id && one.id < second.id;
+  const isBetween = (one: JobEntry) => about(itemId)(one) && one.id > first.id && one.id < second.id;
   const shown = run.first(['visibilityExpired', 'itemReleased', 'itemVisible'], isBetween);
   const lost = run.last(
     'messageDropped',
@@ -86,12 +100,12 @@ function deliveredAgain(first: TraceEntry, second: TraceEntry, run: Chronicle): 
   }
   if (shown?.kind === 'visibilityExpired') return [whyItRanOut(shown, run), lost && lostTo(lost, run)];
   const worker = run.nameFirst(first.data.to);
-  const reason = String(shown?.data.reason ?? 'it had failed');
+  const reason = shown?.kind === 'itemReleased' ? shown.data.reason : 'it had failed';
   return [because(`${worker} gave job ${itemId} back to the queue: ${reason}.`, shown)];
 }
 
 /** A worker took several jobs in one go, and this one had to wait for its turn there. */
-function fetchedEarly(given: TraceEntry, run: Chronicle) {
+function fetchedEarly(given: Delivered, run: Chronicle<WorkQueue>) {
   const worker = given.data.to;
   const count = run.all('itemDelivered', (one) => one.atMicros === given.atMicros && one.data.to === worker).length;
   const isIt = about(itemOf(given));
@@ -100,17 +114,17 @@ function fetchedEarly(given: TraceEntry, run: Chronicle) {
 }
 
 /** The queue had the job twice. */
-function queuedAgain(second: TraceEntry, run: Chronicle): readonly (Because | undefined)[] {
+function queuedAgain(second: Delivered, run: Chronicle<WorkQueue>): readonly (Because | undefined)[] {
   const itemId = itemOf(second);
   const queued = run.last('itemEnqueued', (one) => about(itemId)(one) && one.data.messageId === second.data.messageId);
-  if (queued?.data.redriven === true)
+  if (queued?.data.redriven)
     return [because(`Job ${itemId} was sent back from the dead-letter queue ${moment(queued)}.`, queued)];
   const created = run.first('itemCreated', about(itemId));
   const producer = created?.address ?? 'producer-1';
   const lost = run.first(
     'messageDropped',
     ({ address, data }) =>
-      address === producer && data.from === BROKER && (data.message as { itemId?: number }).itemId === itemId,
+      address === producer && data.from === BROKER && 'itemId' in data.message && data.message.itemId === itemId,
   );
   return [
     because(
@@ -122,8 +136,13 @@ function queuedAgain(second: TraceEntry, run: Chronicle): readonly (Because | un
   ];
 }
 
-function remedies(itemId: number, first: TraceEntry, second: TraceEntry, run: Chronicle): readonly Remedy[] {
-  const once = (set: Remedy['set'] & object, label: string, words: string): Remedy => ({
+function remedies(
+  itemId: number,
+  first: Delivered,
+  second: Delivered,
+  run: Chronicle<WorkQueue>,
+): readonly Remedy<WorkQueue>[] {
+  const once = (set: ParamOverrides<WorkQueue>, label: string, words: string): Remedy<WorkQueue> => ({
     set,
     label,
     proves(other) {
@@ -132,9 +151,9 @@ function remedies(itemId: number, first: TraceEntry, second: TraceEntry, run: Ch
       return isOnce ? `${words}, job ${itemId} would have been done only once.` : undefined;
     },
   });
-  const isIt = (one: TraceEntry) => about(itemId)(one) && one.address === first.data.to && one.id > first.id;
+  const isIt = (one: JobEntry) => about(itemId)(one) && one.address === first.data.to && one.id > first.id;
   const settled = run.first('workFinished', isIt);
-  const timeoutMs = run.setting('visibilityTimeoutMs', second.id) as number;
+  const timeoutMs = run.setting('visibilityTimeoutMs', second.id);
   const enoughMs =
     settled === undefined ? 2 * timeoutMs : Math.ceil((msOf(settled) - msOf(first) + 1_000) / 1_000) * 1_000;
   const longer = `isibility timeout of ${span(enoughMs)}`;

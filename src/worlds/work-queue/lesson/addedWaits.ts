@@ -1,6 +1,7 @@
 import { valueWords } from '../../../lessons/value.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { formatNumber } from '../../../words/format.ts';
+import type { Params } from '../parameters.ts';
 import { waitsBetweenAttempts } from '../protocol/waits.ts';
 
 /** More waits than this are shortened to the first ones and the last. */
@@ -8,10 +9,11 @@ const LISTED = 6;
 
 /** "Waits: 1 + 2 + 4 + 8 = 15 seconds. The outage lasts 6 seconds." */
 export function addedWaits(scenario: Scenario): string {
-  return `${waitsInWords(scenario)} The outage lasts ${valueWords(scenario, 'script.outage..recover')}.`;
+  // The lesson's scenarios are validated, so they have all parameters of this world.
+  return `${waitsInWords(scenario.parameters as Params)} The outage lasts ${valueWords(scenario, 'script.outage..recover')}.`;
 }
 
-function waitsInWords({ parameters }: Scenario): string {
+function waitsInWords(parameters: Params): string {
   const { waitsMs, isEndless } = waitsBetweenAttempts(parameters);
   if (waitsMs.length === 0) return 'There is only one attempt.';
   const totalMs = waitsMs.reduce((sum, ms) => sum + ms, 0);

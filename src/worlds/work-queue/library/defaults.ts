@@ -1,5 +1,7 @@
+import type { ParamOverrides } from '../../../kernel/types.ts';
 import type { Preset } from '../../../scenarios/preset.ts';
 import { secondsOf } from '../../../words/inWords.ts';
+import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** One long job (1) and one broken file (2), enough workers, and nobody renews the timeout. */
@@ -11,7 +13,7 @@ const shared = {
   failAfterMs: 5_000,
   poisonItems: [2],
   lateDeleteAccepted: true,
-} as const;
+} as const satisfies ParamOverrides<WorkQueue>;
 
 /** Amazon SQS: visibility timeout 30 s by default (API reference, ChangeMessageVisibility); no dead letters unless set up. */
 const SQS_HIDES_MS = 30_000;

@@ -1,5 +1,8 @@
+import type { ParamOverrides } from '../../../kernel/types.ts';
 import { momentOf } from '../../../scenarios/scenario.ts';
+import type { ScenarioEntry } from '../../../scenarios/types.ts';
 import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
+import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** What both twins share: twelve workers, twelve jobs at once, a photo store that serves three at a time. */
@@ -19,12 +22,12 @@ export const herdParameters = {
   backoffCapMs: 4_000,
   maxAttempts: 12,
   visibilityTimeoutMs: 30_000,
-} as const;
+} as const satisfies ParamOverrides<WorkQueue>;
 
 export const herdScript = [
   { atMs: 0, do: 'outage' },
   { atMs: 3_500, do: 'recover' },
-] as const;
+] as const satisfies readonly ScenarioEntry<WorkQueue>[];
 
 const all = inWords(herdParameters.itemCount);
 const served = inWords(herdParameters.dependencyConcurrency);

@@ -1,6 +1,9 @@
+import type { ParamOverrides } from '../../../kernel/types.ts';
 import { moreComeFrom } from '../../../scenarios/preset.ts';
 import { momentOf } from '../../../scenarios/scenario.ts';
+import type { ScenarioEntry } from '../../../scenarios/types.ts';
 import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
+import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** What both runs share: the photo store is down from 4 to 10 seconds. */
@@ -15,13 +18,13 @@ export const outageParameters = {
   linkMs: 150,
   storeLinkMs: 50,
   maxAttempts: 5,
-} as const;
+} as const satisfies ParamOverrides<WorkQueue>;
 
 export const outageScript = [
   { atMs: 4_000, do: 'outage' },
   { atMs: 10_000, do: 'recover' },
   moreComeFrom(26_000),
-] as const;
+] as const satisfies readonly ScenarioEntry<WorkQueue>[];
 
 const outAtMs = momentOf(outageScript, 'outage');
 export const outForMs = momentOf(outageScript, 'recover') - outAtMs;

@@ -1,4 +1,6 @@
+import type { ParamOverrides } from '../../../kernel/types.ts';
 import { secondsOf } from '../../../words/inWords.ts';
+import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** What the three twins share: the work takes longer than the visibility timeout. */
@@ -10,7 +12,7 @@ export const shortVisibilityParameters = {
   lateDeleteAccepted: true,
   linkMs: 200,
   storeLinkMs: 100,
-} as const;
+} as const satisfies ParamOverrides<WorkQueue>;
 
 const { processingMs, visibilityTimeoutMs } = shortVisibilityParameters;
 

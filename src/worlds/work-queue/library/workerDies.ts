@@ -1,3 +1,6 @@
+import type { ParamOverrides } from '../../../kernel/types.ts';
+import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** What both twins share: a worker crashes in the middle of a job. */
@@ -6,12 +9,12 @@ export const deathParameters = {
   arrivalRatePerSecond: 0.25,
   processingMs: 4_000,
   visibilityTimeoutMs: 6_000,
-} as const;
+} as const satisfies ParamOverrides<WorkQueue>;
 
 export const deathScript = [
   { atMs: 6_000, do: 'crash', target: 'busy-worker' },
   { atMs: 18_000, do: 'restart', target: 'worker-1' },
-] as const;
+] as const satisfies readonly ScenarioEntry<WorkQueue>[];
 
 export const workerDies = workQueueScenario('worker-dies', {
   title: 'A worker crashes',

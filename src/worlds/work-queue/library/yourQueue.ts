@@ -1,4 +1,6 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { ParamOverrides } from '../../../kernel/types.ts';
+import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { WorkQueue } from '../types.ts';
 
 /**
  * The log of somebody's queue plays as this scenario, with its own record and settings. Without them it is an example: the service
@@ -23,11 +25,11 @@ export const yourQueue: Scenario = {
     failAfterMs: 250,
     linkMs: 2,
     storeLinkMs: 0,
-  },
+  } satisfies ParamOverrides<WorkQueue>,
   script: [
     { atMs: 11_971, do: 'set', parameter: 'failureProbability', value: 1 },
     { atMs: 16_986, do: 'set', parameter: 'failureProbability', value: 0 },
-  ],
+  ] satisfies ScenarioEntry<WorkQueue>[],
   actions: ['add-worker', 'backoff', 'kill-worker'],
   start: {
     record: {

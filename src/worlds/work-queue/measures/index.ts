@@ -5,31 +5,40 @@ import type { Band, Figure, FigureUnit, Measure } from '../../../measures/measur
 import { type Chart, chartsOver, inMs } from '../../../measures/series.ts';
 import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
 import type { Loss } from '../protocol/index.ts';
+import type { WorkQueue } from '../types.ts';
 import { jobPlacesOfWorkQueue } from './jobPlaces.ts';
-import { BUCKET_MICROS, type Bucket, type Busy, type Totals, type WorkQueueLedger, workQueueLedger } from './ledger.ts';
+import {
+  BUCKET_MICROS,
+  type Bucket,
+  type Busy,
+  type LedgerKind,
+  type Totals,
+  type WorkQueueLedger,
+  workQueueLedger,
+} from './ledger.ts';
 
 /** Buckets in the sliding window. */
 const WINDOW_BUCKETS = WINDOW_MICROS / BUCKET_MICROS;
 
-const LABELS: { readonly [name in keyof Totals]: string } = {
-  arrivals: 'Submitted',
-  completions: 'Done',
-  attempts: 'Attempts',
-  retries: 'Retries',
-  failures: 'Failed attempts',
-  deliveries: 'Deliveries',
-  deadLettered: 'Moved to the dead-letter queue',
-  duplicates: 'Duplicate results',
-  recognised: 'Duplicates ignored',
-  lost: 'Lost',
-  refused: 'Refused by the queue',
-  submissionsFailed: 'Failed submissions',
-  calls: 'Calls to the photo store',
-  callsRefused: 'Refused calls',
-};
+const COUNTERS: readonly (readonly [name: keyof Totals, label: string])[] = [
+  ['arrivals', 'Submitted'],
+  ['completions', 'Done'],
+  ['attempts', 'Attempts'],
+  ['retries', 'Retries'],
+  ['failures', 'Failed attempts'],
+  ['deliveries', 'Deliveries'],
+  ['deadLettered', 'Moved to the dead-letter queue'],
+  ['duplicates', 'Duplicate results'],
+  ['recognised', 'Duplicates ignored'],
+  ['lost', 'Lost'],
+  ['refused', 'Refused by the queue'],
+  ['submissionsFailed', 'Failed submissions'],
+  ['calls', 'Calls to the photo store'],
+  ['callsRefused', 'Refused calls'],
+];
 
 /** Every figure and chart of the work-queue world. */
-export const workQueueMeasure: Measure<WorkQueueLedger> = {
+export const workQueueMeasure: Measure<WorkQueueLedger, WorkQueue, LedgerKind> = {
   ...workQueueLedger,
   figures,
   series: ({ buckets }) => chartsOfWorkQueue(buckets),
@@ -51,10 +60,10 @@ function figures(ledger: WorkQueueLedger, nowMicros: Micros): readonly Figure[] 
   const { before, startMicros } = windowStart(ledger, nowMicros);
   const earlier = before?.totals;
   const windowSeconds = (nowMicros - startMicros) / MICROS_PER_SECOND;
-  for (const name of Object.keys(LABELS) as (keyof Totals)[]) {
-    add(name, LABELS[name], 'count', totals[name], 'run');
+  for (const [name, label] of COUNTERS) {
+    add(name, label, 'count', totals[name], 'run');
     const rate = windowSeconds > 0 ? (totals[name] - (earlier?.[name] ?? 0)) / windowSeconds : undefined;
-    add(`${name}PerSecond`, `${LABELS[name]} per second`, 'perSecond', rate, 'sliding');
+    add(`${name}PerSecond`, `${label} per second`, 'perSecond', rate, 'sliding');
   }
   const amplification = (attempts: number, started: number) => (started > 0 ? attempts / started : undefined);
   add(

@@ -1,30 +1,23 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
-import type { Address, WorldView } from '../../../kernel/types.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../../kernel/processLookup.ts';
+import type { WorldView } from '../../../kernel/types.ts';
 import {
   type Candidates,
   inOnePlace,
   type JobPlace,
   type JobThere,
-  kept,
   lostJobs,
   times,
 } from '../../../measures/jobPlaces.ts';
-import {
-  type BrokerDisk,
-  DEAD_LETTER_QUEUE,
-  type DeadLetter,
-  type DeadLetterQueue,
-  getDeadLetters,
-  type ImageWorker,
-  type ProducerData,
-  type QueueMessage,
-} from '../protocol/index.ts';
+import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
+import type { RedriveCommand } from '../protocol/messages.ts';
+import type { WorkQueue } from '../types.ts';
 import type { WorkQueueLedger } from './ledger.ts';
 
 /** Where the jobs of the work queue are. */
-export function jobPlacesOfWorkQueue(view: WorldView, { tracker }: WorkQueueLedger): readonly JobPlace[] {
-  const queue = kept<BrokerDisk>(view.process(BROKER));
+export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: WorkQueueLedger): readonly JobPlace[] {
+  const queue = getDataOrDisk(getProcess(view, BROKER));
   const messages = queue === undefined ? [] : [...queue.messages.values()];
   const line = [...(queue?.line ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
   const hidden = (state: QueueMessage['state']): readonly JobThere[] =>
@@ -73,23 +66,21 @@ function jobOf({ item, receiveCount }: QueueMessage): JobThere {
 }
 
 /** Jobs that their producer had to submit again: the queue was full, or did not answer. */
-const submittedAgain = (view: WorldView): readonly JobThere[] =>
-  view.addresses().flatMap((who: Address) => {
-    const { kind, data } = view.process(who)!;
-    const pending = kind === 'producer' ? ((data as ProducerData | undefined)?.pending ?? []) : [];
+const submittedAgain = (view: WorldView<WorkQueue>): readonly JobThere[] =>
+  getProcesses(view, 'producer').flatMap(({ address: who, data }) => {
+    const pending = data?.pending ?? [];
     return pending.flatMap(({ item, tries }) => (tries > 1 ? [{ id: item.id, isPoison: item.poison, who }] : []));
   });
 
 /** Jobs that only their worker has: its strategy deletes them before the work. */
-const deletedBeforeWork = (view: WorldView): readonly JobThere[] =>
-  view.addresses().flatMap((who: Address) => {
-    const { kind, data } = view.process(who)!;
-    const item = kind === 'worker' ? (data as ImageWorker | undefined)?.holding?.item : undefined;
+const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly JobThere[] =>
+  getProcesses(view, 'worker').flatMap(({ address: who, data }) => {
+    const item = data?.holding?.item;
     return item === undefined ? [] : [{ id: item.id, isPoison: item.poison, who }];
   });
 
-function deadLetters(view: WorldView, queue: BrokerDisk | undefined): readonly Candidates[] {
-  const letters = getDeadLetters(kept<DeadLetterQueue>(view.process(DEAD_LETTER_QUEUE)), queue);
+function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly Candidates[] {
+  const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue);
   // Those on their way there are in no other place any more.
   const all = [...letters, ...(queue?.outgoing.values() ?? [])];
   // Without a maximum number of deliveries there are no dead letters.
@@ -98,15 +89,15 @@ function deadLetters(view: WorldView, queue: BrokerDisk | undefined): readonly C
     {
       title: 'Dead letters',
       rank: 2,
-      jobs: all.map(({ item, reason, receives }: DeadLetter) => ({
+      jobs: all.map(({ item, reason, receives }) => ({
         id: item.id,
         isPoison: item.poison,
         words: `${reason}; delivered ${times(receives)}`,
-        action: { label: 'Redrive', command: { do: 'redrive', item: item.id } },
+        action: { label: 'Redrive', command: { do: 'redrive', item: item.id } satisfies RedriveCommand },
       })),
       actions: [
-        { label: 'Redrive all', command: { do: 'redrive' } },
-        { label: 'Redrive one per second', command: { do: 'redrive', ratePerSecond: 1 } },
+        { label: 'Redrive all', command: { do: 'redrive' } satisfies RedriveCommand },
+        { label: 'Redrive one per second', command: { do: 'redrive', ratePerSecond: 1 } satisfies RedriveCommand },
       ],
     },
   ];

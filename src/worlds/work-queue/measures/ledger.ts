@@ -2,16 +2,19 @@ import { BROKER } from '../../../jobs/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
+import type { Address, EntryOf, Fold, Micros, WorldView } from '../../../kernel/types.ts';
 import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
 import {
-  type BrokerDisk,
   DEAD_LETTER_QUEUE,
-  type DeadLetterQueue,
   getDeadLetters,
+  isTracked,
+  TRACKED_KINDS,
+  type TrackedKind,
   type WorkTracker,
   workTrackerFold,
 } from '../protocol/index.ts';
+import type { WorkQueue } from '../types.ts';
 
 /** Counts since the start of the run. */
 export type Totals = {
@@ -62,7 +65,7 @@ export type Bucket = {
   readonly busy: PersistentMap<Address, Busy>;
 };
 
-/** Everything that the figures and charts of the work-queue world are calculated from. */
+/** Everything that the metrics and charts of the work-queue world are calculated from. */
 export type WorkQueueLedger = {
   readonly tracker: WorkTracker;
   readonly totals: Totals;
@@ -93,7 +96,7 @@ const NO_TOTALS: Totals = {
   callsRefused: 0,
 };
 
-function copyOfTotals(totals: Totals): Fresh<Totals> {
+function copyTotals(totals: Totals): Fresh<Totals> {
   return {
     arrivals: totals.arrivals,
     completions: totals.completions,
@@ -127,11 +130,14 @@ const ALSO_HEARS = [
   'stateEntered',
   'started',
   'restarted',
-];
+] as const;
 
-export const workQueueLedger: Fold<WorkQueueLedger> = {
+export type LedgerKind = TrackedKind | (typeof ALSO_HEARS)[number];
+type LedgerEntry = EntryOf<WorkQueue, LedgerKind>;
+
+export const workQueueLedger: Fold<WorkQueueLedger, WorkQueue, LedgerKind> = {
   id: 'workQueueLedger',
-  hears: [...(workTrackerFold.hears as readonly string[]), ...ALSO_HEARS],
+  hears: [...TRACKED_KINDS, ...ALSO_HEARS],
   start: {
     tracker: workTrackerFold.start,
     totals: NO_TOTALS,
@@ -144,32 +150,30 @@ export const workQueueLedger: Fold<WorkQueueLedger> = {
   step,
 };
 
-function copyOf(ledger: WorkQueueLedger): Fresh<WorkQueueLedger> {
+function copyLedger(ledger: WorkQueueLedger): Fresh<WorkQueueLedger> {
   const { tracker, totals, gauge, timeInSystem, waiting, busy, buckets } = ledger;
   return { tracker, totals, gauge, timeInSystem, waiting, busy, buckets };
 }
 
-const TRACKED: ReadonlySet<string> = new Set(workTrackerFold.hears as readonly string[]);
-
-function step(ledger: WorkQueueLedger, entry: TraceEntry, view: WorldView): WorkQueueLedger {
+function step(ledger: WorkQueueLedger, entry: LedgerEntry, view: WorldView<WorkQueue>): WorkQueueLedger {
   let next = closeBuckets(ledger, entry.atMicros);
   next = countEntry(next, entry);
-  if (TRACKED.has(entry.kind)) {
+  if (isTracked(entry)) {
     const tracker = workTrackerFold.step(next.tracker, entry, view);
     if (tracker !== next.tracker) {
-      next = tracked(next, tracker);
+      next = withTracker(next, tracker);
     }
   }
-  if (entry.address === BROKER || entry.address === DEAD_LETTER_QUEUE) next = gauged(next, view);
+  if (entry.address === BROKER || entry.address === DEAD_LETTER_QUEUE) next = updateGauge(next, view);
   return next;
 }
 
-function tracked(ledger: WorkQueueLedger, tracker: WorkTracker): WorkQueueLedger {
-  const next = copyOf(ledger);
+function withTracker(ledger: WorkQueueLedger, tracker: WorkTracker): WorkQueueLedger {
+  const next = copyLedger(ledger);
   next.tracker = tracker;
   const { lostCount: lost, acknowledged: arrivals } = tracker;
   if (lost === ledger.totals.lost && arrivals === ledger.totals.arrivals) return next;
-  const totals = copyOfTotals(ledger.totals);
+  const totals = copyTotals(ledger.totals);
   totals.lost = lost;
   totals.arrivals = arrivals;
   next.totals = totals;
@@ -181,16 +185,16 @@ function closeBuckets(ledger: WorkQueueLedger, atMicros: Micros): WorkQueueLedge
   let { buckets, timeInSystem } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
     timeInSystem = slide(timeInSystem, end);
-    buckets = buckets.append(bucketOf(ledger, timeInSystem));
+    buckets = buckets.append(createBucket(ledger, timeInSystem));
   }
   if (buckets === ledger.buckets) return ledger;
-  const next = copyOf(ledger);
+  const next = copyLedger(ledger);
   next.buckets = buckets;
   next.timeInSystem = timeInSystem;
   return next;
 }
 
-function bucketOf(ledger: WorkQueueLedger, timeInSystem: Durations): Bucket {
+function createBucket(ledger: WorkQueueLedger, timeInSystem: Durations): Bucket {
   const { sliding } = timeInSystem;
   return {
     totals: ledger.totals,
@@ -202,36 +206,34 @@ function bucketOf(ledger: WorkQueueLedger, timeInSystem: Durations): Bucket {
   };
 }
 
-function plus(ledger: WorkQueueLedger, ...names: readonly (keyof Totals)[]): Fresh<WorkQueueLedger> {
-  const totals = copyOfTotals(ledger.totals);
+function increment(ledger: WorkQueueLedger, ...names: readonly (keyof Totals)[]): Fresh<WorkQueueLedger> {
+  const totals = copyTotals(ledger.totals);
   for (const name of names) totals[name]++;
-  const next = copyOf(ledger);
+  const next = copyLedger(ledger);
   next.totals = totals;
   return next;
 }
 
-function countEntry(ledger: WorkQueueLedger, entry: TraceEntry): WorkQueueLedger {
-  const { data, atMicros, address } = entry;
-  const item = data.itemId === undefined ? undefined : ledger.tracker.open.get(data.itemId as number);
-  switch (entry.kind) {
+function countEntry(ledger: WorkQueueLedger, entry: LedgerEntry): WorkQueueLedger {
+  const { kind, data, atMicros, address } = entry;
+  switch (kind) {
     case 'itemDelivered':
-      return plus(ledger, 'deliveries');
+      return increment(ledger, 'deliveries');
     case 'workStarted': {
-      const counted = plus(
-        ledger,
-        ...(((data.attempt as number) > 1 ? ['attempts', 'retries'] : ['attempts']) as (keyof Totals)[]),
-      );
+      const counted = data.attempt > 1 ? increment(ledger, 'attempts', 'retries') : increment(ledger, 'attempts');
+      const item = ledger.tracker.open.get(data.itemId);
       if (item === undefined || item.firstStartMicros !== undefined) return counted;
       counted.waiting = addDuration(slide(counted.waiting, atMicros), atMicros, atMicros - item.submittedMicros);
       return counted;
     }
     case 'workFailed':
-      return plus(ledger, 'failures');
+      return increment(ledger, 'failures');
     case 'itemDeadLettered':
-      return plus(ledger, 'deadLettered');
+      return increment(ledger, 'deadLettered');
     case 'effectApplied': {
-      if ((data.times as number) > 1) return plus(ledger, 'duplicates');
-      const counted = plus(ledger, 'completions');
+      if (data.times > 1) return increment(ledger, 'duplicates');
+      const counted = increment(ledger, 'completions');
+      const item = ledger.tracker.open.get(data.itemId);
       if (item === undefined) return counted;
       counted.timeInSystem = addDuration(
         slide(counted.timeInSystem, atMicros),
@@ -241,22 +243,20 @@ function countEntry(ledger: WorkQueueLedger, entry: TraceEntry): WorkQueueLedger
       return counted;
     }
     case 'duplicateRecognised':
-      return plus(ledger, 'recognised');
+      return increment(ledger, 'recognised');
     case 'itemRefused':
-      return plus(ledger, 'refused');
+      return increment(ledger, 'refused');
     case 'submissionFailed':
-      return plus(ledger, 'submissionsFailed');
+      return increment(ledger, 'submissionsFailed');
     case 'callArrived':
-      return plus(ledger, 'calls');
+      return increment(ledger, 'calls');
     case 'callRefused':
-      return plus(ledger, 'callsRefused');
+      return increment(ledger, 'callsRefused');
     case 'started':
     case 'restarted':
       return data.process === 'worker' ? setBusy(ledger, address, atMicros, false) : ledger;
     case 'stateEntered':
-      return ledger.busy.has(address)
-        ? setBusy(ledger, address, atMicros, String(data.state).startsWith('working'))
-        : ledger;
+      return ledger.busy.has(address) ? setBusy(ledger, address, atMicros, data.state.startsWith('working')) : ledger;
     case 'crashed':
       return ledger.busy.has(address) ? setBusy(ledger, address, atMicros, false) : ledger;
     case 'left':
@@ -284,16 +284,14 @@ function setBusy(
     presentMicros: known.presentMicros + (presentSinceMicros === undefined ? 0 : atMicros - presentSinceMicros),
     presentSinceMicros: isPresent ? atMicros : undefined,
   };
-  const next = copyOf(ledger);
+  const next = copyLedger(ledger);
   next.busy = ledger.busy.set(address, after);
   return next;
 }
 
-function gauged(ledger: WorkQueueLedger, view: WorldView): WorkQueueLedger {
-  const broker = view.process(BROKER);
-  const queue = (broker?.data ?? broker?.disk) as BrokerDisk | undefined;
-  const deadLetters = view.process(DEAD_LETTER_QUEUE);
-  const letters = getDeadLetters((deadLetters?.data ?? deadLetters?.disk) as DeadLetterQueue | undefined, queue).length;
+function updateGauge(ledger: WorkQueueLedger, view: WorldView<WorkQueue>): WorkQueueLedger {
+  const queue = getDataOrDisk(getProcess(view, BROKER));
+  const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue).length;
   // A wiped disk holds nothing.
   const ready = queue?.line.size ?? 0;
   const delayed = queue?.delayed ?? 0;
@@ -302,7 +300,7 @@ function gauged(ledger: WorkQueueLedger, view: WorldView): WorkQueueLedger {
   const isSame =
     ready === before.ready && delayed === before.delayed && inFlight === before.inFlight && letters === before.letters;
   if (isSame) return ledger;
-  const next = copyOf(ledger);
+  const next = copyLedger(ledger);
   next.gauge = { ready, delayed, inFlight, letters };
   return next;
 }

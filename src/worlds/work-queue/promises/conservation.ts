@@ -1,17 +1,19 @@
 import { BROKER } from '../../../jobs/addresses.ts';
+import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Watcher } from '../../../promises/promise.ts';
 import type { BrokerDisk } from '../protocol/index.ts';
+import type { WorkQueue } from '../types.ts';
 
 type State = {
   readonly first: { readonly atMicros: Micros; readonly entryId: number; readonly because: string } | undefined;
 };
 
 /** Everything that can change the queue. */
-const HEARS = ['started', 'restarted', 'messageDelivered', 'timerFired', 'diskSynced', 'crashed'];
+const HEARS = ['started', 'restarted', 'messageDelivered', 'timerFired', 'diskSynced', 'crashed'] as const;
 
 /** Enqueued = ready + delayed + in flight + deleted + dead-lettered + expired, after every event at the broker. */
-export const conservation: Watcher<State> = {
+export const conservation: Watcher<State, WorkQueue> = {
   id: 'conservation',
   title: 'The queue accounts for every job',
   sentence:
@@ -20,8 +22,7 @@ export const conservation: Watcher<State> = {
   start: { first: undefined },
   step: (state, entry, view) => {
     if (state.first !== undefined || entry.address !== BROKER) return state;
-    const process = view.process(BROKER);
-    const queue = (process?.data ?? process?.disk) as BrokerDisk | undefined;
+    const queue = getDataOrDisk(getProcess(view, BROKER));
     const wrong = queue === undefined ? undefined : imbalance(queue);
     return wrong === undefined ? state : { first: { atMicros: entry.atMicros, entryId: entry.id, because: wrong } };
   },

@@ -1,13 +1,15 @@
+import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Watcher } from '../../../promises/promise.ts';
-import { DEAD_LETTER_QUEUE, type DeadLetterQueue } from '../protocol/index.ts';
+import { DEAD_LETTER_QUEUE } from '../protocol/index.ts';
+import type { WorkQueue } from '../types.ts';
 
 type State = {
   readonly first: { readonly atMicros: Micros; readonly entryId: number; readonly because: string } | undefined;
 };
 
 /** A person has to be able to see from a dead letter what went wrong. */
-export const deadLetterKeepsReason: Watcher<State> = {
+export const deadLetterKeepsReason: Watcher<State, WorkQueue, 'letterArrived'> = {
   id: 'deadLetterKeepsReason',
   title: 'A dead letter keeps its reason',
   sentence:
@@ -16,7 +18,7 @@ export const deadLetterKeepsReason: Watcher<State> = {
   start: { first: undefined },
   step: (state, entry, view) => {
     if (state.first !== undefined) return state;
-    const queue = view.process(DEAD_LETTER_QUEUE)?.data as DeadLetterQueue | undefined;
+    const queue = getProcess(view, DEAD_LETTER_QUEUE)?.data;
     const letter = queue?.letters.find((one) => one.messageId === entry.data.messageId);
     const wrong =
       letter === undefined
@@ -29,7 +31,7 @@ export const deadLetterKeepsReason: Watcher<State> = {
               ? 'its first failure is after its last'
               : undefined;
     if (wrong === undefined) return state;
-    const because = `Job ${String(entry.data.itemId)} became a dead letter, but ${wrong}.`;
+    const because = `Job ${entry.data.itemId} became a dead letter, but ${wrong}.`;
     return { first: { atMicros: entry.atMicros, entryId: entry.id, because } };
   },
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),

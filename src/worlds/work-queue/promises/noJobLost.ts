@@ -1,18 +1,19 @@
 import type { Watcher } from '../../../promises/promise.ts';
-import { type WorkTracker, workTrackerFold } from '../protocol/index.ts';
+import { type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
+import type { WorkQueue } from '../types.ts';
 
 /** Every submitted job is completed, dead-lettered, or still on its way. */
-export const noJobLost: Watcher<WorkTracker> = {
+export const noJobLost: Watcher<WorkTracker, WorkQueue, TrackedKind> = {
   id: 'noJobLost',
   title: 'No job is lost',
   sentence: 'Every submitted job is done, in the dead-letter queue, or still on its way.',
   hears: workTrackerFold.hears,
   start: workTrackerFold.start,
   step: workTrackerFold.step,
-  verdict: (book) => {
-    const first = book.losses[0];
+  verdict: (tracker) => {
+    const first = tracker.losses[0];
     if (first === undefined) return { kind: 'kept' };
-    const others = book.lostCount === 1 ? '' : ` (the first of ${book.lostCount} lost jobs so far)`;
+    const others = tracker.lostCount === 1 ? '' : ` (the first of ${tracker.lostCount} lost jobs so far)`;
     return {
       kind: 'broken',
       atMicros: first.atMicros,

@@ -10,6 +10,7 @@ import { ruleOf } from '../../../../src/worlds/work-queue/exercises/afterFailure
 import { afterFailure } from '../../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { giveUp, retryAfter, retryNow } from '../../../../src/worlds/work-queue/exercises/afterFailure/versions.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
+import type { Params } from '../../../../src/worlds/work-queue/parameters.ts';
 import { retryStrategyOf } from '../../../../src/worlds/work-queue/protocol/retries/index.ts';
 import type { AfterFailure } from '../../../../src/worlds/work-queue/protocol/retryStrategy.ts';
 import { AFTER_FAILURE } from '../../../../src/worlds/work-queue/protocol/rules.ts';
@@ -55,7 +56,7 @@ it('turns green step by step', async () => {
 
 it('begins with what the settings of the outage say', () => {
   const { parameters } = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
-  const { code, csharp } = ruleOf(parameters);
+  const { code, csharp } = ruleOf(parameters as Params);
   expect(code).toBe(afterFailure.starter.code);
   const program = readFileSync('docs/csharp/after-failure/Program.cs', 'utf8');
   expect(program).toContain(csharp.map((line) => `        ${line}\n`).join(''));
@@ -83,8 +84,8 @@ const named = (settings: readonly Parameters[]) =>
 
 describe('the code that says the same as the settings', () => {
   test.each(named(SETTINGS))('decides the same: %s', async (_, some) => {
-    const parameters = { ...some, maxAttempts: 9 };
-    const strategy = retryStrategyOf(some.retryStrategy as string);
+    const parameters = { ...some, maxAttempts: 9 } as Params;
+    const strategy = retryStrategyOf(parameters.retryStrategy);
     const decide = await functionOf(ruleOf(parameters).code, words);
     for (let job = 1; job <= 50; job++) {
       let waited = 0;
@@ -101,10 +102,10 @@ describe('the code that says the same as the settings', () => {
 
   // What deletes a job before the work does more than decide after a failure.
   const deciding = SETTINGS.filter(
-    ({ retryStrategy }) => retryStrategyOf(retryStrategy as string).deletes === 'afterWork',
+    ({ retryStrategy }) => retryStrategyOf(retryStrategy as Params['retryStrategy']).deletes === 'afterWork',
   );
   test.each(named(deciding))('gives the same run: %s', async (_, some) => {
-    const settings = { ...some, maxAttempts: 5 };
+    const settings = { ...some, maxAttempts: 5 } as Params;
     const decider = { rule: afterFailure.rule, decide: await functionOf(ruleOf(settings).code, words) };
     let givenUp = 0;
     for (const situation of afterFailure.situations) {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Parameters } from '../../../../src/scenarios/types.ts';
 import { addedWaits } from '../../../../src/worlds/work-queue/lesson/addedWaits.ts';
+import type { Params } from '../../../../src/worlds/work-queue/parameters.ts';
 import { waitsBetweenAttempts } from '../../../../src/worlds/work-queue/protocol/index.ts';
 import { presetNamed } from '../../../lessons/support/library.ts';
 import { WorkQueueRun } from '../../../support/workQueue.ts';
@@ -29,7 +30,7 @@ it.each<Parameters>([
 ])('names the waits of a real run with %j', (changes) => {
   const run = new WorkQueueRun({ itemCount: 1, poisonItems: [1], retryStrategy: 'exponential', ...changes });
   run.runUntil(60_000);
-  const { waitsMs } = waitsBetweenAttempts(run.simulation.view.parameters);
+  const { waitsMs } = waitsBetweenAttempts(run.simulation.view.parameters as Params);
   const released = run.entries.filter(({ kind }) => kind === 'itemReleased').map(({ data }) => data.delayMs);
   const starts = run.entries.filter(({ kind }) => kind === 'workStarted');
   expect(waitsMs).toEqual(released.slice(0, starts.length - 1));

@@ -1,9 +1,9 @@
-import type { Parameters } from '../../../../kernel/types.ts';
 import type { GeneratedRule } from '../../../exercise.ts';
+import type { Params } from '../../parameters.ts';
 import type { Jitter } from '../../protocol/retries/exponential.ts';
 
 /** The rule that does the same as these settings of the work queue: the way from sliders to code. */
-export function ruleOf(settings: Parameters): GeneratedRule {
+export function ruleOf(settings: Params): GeneratedRule {
   const lines = linesOf(settings);
   return {
     code: `export function afterFailure(failed: Failed): Decision {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`,
@@ -11,24 +11,22 @@ export function ruleOf(settings: Parameters): GeneratedRule {
   };
 }
 
-function linesOf(settings: Parameters): readonly string[] {
+function linesOf(settings: Params): readonly string[] {
   const { retryStrategy, maxAttempts, jitter } = settings;
-  const end = (maxAttempts as number) > 0 ? [`if (failed.attempt >= ${maxAttempts}) return giveUp();`] : [];
-  const ways: { readonly [strategy: string]: readonly string[] } = {
+  const end = maxAttempts > 0 ? [`if (failed.attempt >= ${maxAttempts}) return giveUp();`] : [];
+  const byStrategy: { readonly [Id in Params['retryStrategy']]: readonly string[] } = {
     none: ['// These settings lose the job. Your rule can only give it up.', 'return giveUp();'],
     immediate: [...end, 'return retryNow();'],
     requeue: [...end, 'return retryAfter(0);'],
-    exponential: [...end, ...backoff(settings)[jitter as Jitter]],
+    exponential: [...end, ...backoff(settings)[jitter]],
   };
-  const lines = ways[retryStrategy as string];
-  if (lines === undefined) throw new Error(`no code says what the retry strategy ${retryStrategy} does`);
-  return lines;
+  return byStrategy[retryStrategy];
 }
 
 /** `backoffDelayMs`, as a learner would write it with these numbers. */
-function backoff(settings: Parameters): { readonly [jitter in Jitter]: readonly string[] } {
+function backoff(settings: Params): { readonly [jitter in Jitter]: readonly string[] } {
   const { backoffBaseMs: base, backoffFactor: factor, backoffCapMs: cap } = settings;
-  const doublings = settings.backoffMaxDoublings as number;
+  const doublings = settings.backoffMaxDoublings;
   const grown =
     doublings > 0
       ? `${base} * ${factor} ** Math.min(failed.attempt, ${doublings + 1}) * Math.max(1, failed.attempt - ${doublings})`

@@ -1,5 +1,5 @@
 import { firstUndone, jobOf } from '../../../../jobs/undone.ts';
-import type { TraceEntry } from '../../../../kernel/types.ts';
+import type { EntryOf, ParamOverrides } from '../../../../kernel/types.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
@@ -7,22 +7,26 @@ import { nth } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { AFTER_FAILURE } from '../../protocol/rules.ts';
 import { REFUSED_REASON } from '../../protocol/worker.ts';
+import type { WorkQueue } from '../../types.ts';
 import { ruleOf } from './fromSettings.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
+type Failure = EntryOf<WorkQueue, 'workFailed'>;
+type Call = EntryOf<WorkQueue, 'callArrived'>;
+
 /** The worker deletes a job after its work, and only the rule ends its attempts. */
-const ruleDecides = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
-const rough = { arrivals: 'poisson', failureProbability: 0.1 };
+const ruleDecides: ParamOverrides<WorkQueue> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
+const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', failureProbability: 0.1 };
 
 /** More calls than this, this close to each other, are a herd. Waits that are spread well lead to seven at most. */
-const CALLS_MOST = 8;
+const MAX_CALLS_TOGETHER = 8;
 const TOGETHER_MICROS = 200_000;
 
-const gaveUp = ({ data }: TraceEntry): boolean => data.decision === 'giveUp';
+const gaveUp = ({ data }: Failure): boolean => data.decision === 'giveUp';
 
 /** The first job that the rule gave up. */
-function firstGivenUp(run: RecordedRun): Fault | undefined {
+function firstGivenUp(run: RecordedRun<WorkQueue>): Fault | undefined {
   const last = all(run, 'workFailed').find(gaveUp);
   if (last === undefined) return undefined;
   const [down] = all(run, 'outageBegan');
@@ -36,11 +40,11 @@ function firstGivenUp(run: RecordedRun): Fault | undefined {
   return { atMicros: last.atMicros, because: `${givenUp(last)} ${why}` };
 }
 
-const givenUp = (last: TraceEntry): string =>
+const givenUp = (last: Failure): string =>
   `Job ${jobOf(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${at(last)}.`;
 
-function brokenFileIsSetAside(run: RecordedRun): Fault | undefined {
-  const broken = run.scenario.parameters.poisonItems as readonly number[];
+function brokenFileIsSetAside(run: RecordedRun<WorkQueue>): Fault | undefined {
+  const broken = run.scenario.parameters.poisonItems;
   const failures = all(run, 'workFailed');
   const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(jobOf(entry)));
   if (wrongOne !== undefined)
@@ -59,12 +63,12 @@ function brokenFileIsSetAside(run: RecordedRun): Fault | undefined {
 }
 
 /** The first moment after the outage at which too many jobs call the store at the same time. */
-function firstHerd(run: RecordedRun): Fault | undefined {
+function firstHerd(run: RecordedRun<WorkQueue>): Fault | undefined {
   const [back] = all(run, 'outageEnded');
   const calls = all(run, 'callArrived').filter(({ id }) => id > back!.id);
-  const isWith = (first: TraceEntry) => (call: TraceEntry) =>
+  const isWith = (first: Call) => (call: Call) =>
     call.id >= first.id && call.atMicros < first.atMicros + TOGETHER_MICROS;
-  const first = calls.find((call) => calls.filter(isWith(call)).length > CALLS_MOST);
+  const first = calls.find((call) => calls.filter(isWith(call)).length > MAX_CALLS_TOGETHER);
   if (first === undefined) return undefined;
   const count = new Set(calls.filter(isWith(first)).map(jobOf)).size;
   const { itemCount } = run.scenario.parameters;
@@ -79,7 +83,7 @@ function firstHerd(run: RecordedRun): Fault | undefined {
 const earliest = (...faults: readonly (Fault | undefined)[]): Fault | undefined =>
   faults.filter((fault) => fault !== undefined).sort((a, b) => a.atMicros - b.atMicros)[0];
 
-export const afterFailure: Exercise = {
+export const afterFailure: Exercise<WorkQueue> = {
   id: 'after-failure',
   workshop: 1,
   rule: AFTER_FAILURE.name,

@@ -1,30 +1,32 @@
 import { ON_RESULT } from '../../../../jobs/onResult.ts';
 import { firstUndone, jobOf } from '../../../../jobs/undone.ts';
 import { customersNameOfPhoto } from '../../../../jobs/workItem.ts';
+import type { Address, ParamOverrides } from '../../../../kernel/types.ts';
 import { spoken, spokenFirst } from '../../../../scenarios/names.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { Fault } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
+import type { WorkQueue } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const many = { itemCount: 16 };
-const rough = { arrivals: 'poisson', linkJitterMs: 100 };
+const many: ParamOverrides<WorkQueue> = { itemCount: 16 };
+const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 100 };
 
 /** The first job that the album has twice. */
-function firstSavedTwice(run: RecordedRun): Fault | undefined {
+function firstSavedTwice(run: RecordedRun<WorkQueue>): Fault | undefined {
   const saved = all(run, 'effectApplied');
-  const again = saved.find(({ data }) => (data.times as number) > 1);
+  const again = saved.find(({ data }) => data.times > 1);
   if (again === undefined) return undefined;
-  const name = (address: unknown) => spoken(run.world, String(address));
+  const name = (address: Address) => spoken(run.world, address);
   const job = jobOf(again);
   const { by } = again.data;
   const resumed = all(run, 'resumed').findLast(({ address, id }) => address === by && id < again.id);
   const { by: first } = saved.find((entry) => jobOf(entry) === job)!.data;
   const because =
     resumed !== undefined
-      ? `${spokenFirst(run.world, String(by))} went on ${at(resumed)}, and saved job ${job} again.`
+      ? `${spokenFirst(run.world, by)} went on ${at(resumed)}, and saved job ${job} again.`
       : first === by
         ? `Job ${job} was saved twice, both times by ${name(by)}.`
         : `Job ${job} was saved twice: by ${name(first)} and by ${name(by)}.`;
@@ -32,7 +34,7 @@ function firstSavedTwice(run: RecordedRun): Fault | undefined {
 }
 
 /** The first job of which the album has nothing, although a worker did it. */
-function firstIgnored(run: RecordedRun): Fault | undefined {
+function firstIgnored(run: RecordedRun<WorkQueue>): Fault | undefined {
   const saved = new Set(all(run, 'effectApplied').map(jobOf));
   const ignored = all(run, 'resultIgnored').find((entry) => !saved.has(jobOf(entry)));
   if (ignored === undefined) return firstUndone(run);
@@ -45,7 +47,7 @@ function firstIgnored(run: RecordedRun): Fault | undefined {
   return { atMicros: ignored.atMicros, because: `Job ${job} was ignored: ${why}.` };
 }
 
-export const onResult: Exercise = {
+export const onResult: Exercise<WorkQueue> = {
   id: 'on-result',
   workshop: 1,
   rule: ON_RESULT.name,

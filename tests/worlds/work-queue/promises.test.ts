@@ -11,13 +11,14 @@ const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 1_000 };
 /** A view in which one process has other data than it really has: how a lie would look to a watcher. */
 function viewWith(run: WorkQueueRun, address: string, data: unknown): WorldView {
   const { view } = run.simulation;
+  const real = view.process(address)!;
   return {
     nowMicros: view.nowMicros,
     parameters: view.parameters,
     addresses: () => view.addresses(),
     inFlight: () => view.inFlight(),
     rules: () => view.rules(),
-    process: (asked) => (asked === address ? ({ ...view.process(asked)!, data } as never) : view.process(asked)),
+    process: (asked) => (asked === address ? { ...real, kind: real.kind, data } : view.process(asked)),
   };
 }
 
@@ -97,7 +98,10 @@ describe('watchers read the data, not what a process says of itself', () => {
   it('deadLetterKeepsReason sees a letter without its reason', () => {
     const letters = run.letters.map((letter) => ({ ...letter, reason: '' }));
     const view = viewWith(run, 'dead-letter-queue', { letters });
-    expect(verdictAfter(deadLetterKeepsReason as never, arrived, view)).toMatchObject({ kind: 'broken' });
+    expect(verdictAfter(deadLetterKeepsReason as never, arrived, view)).toMatchObject({
+      kind: 'broken',
+      because: 'Job 1 became a dead letter, but it has no reason.',
+    });
     expect(verdictAfter(deadLetterKeepsReason as never, arrived, run.simulation.view).kind).toBe('kept');
   });
 

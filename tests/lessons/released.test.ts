@@ -40,6 +40,18 @@ const REWRITTEN: { readonly [why: string]: readonly string[] } = {
 };
 const starts = Object.values(REWRITTEN).flat();
 
+describe('the cards that open the States view', () => {
+  // The wall stores its position as a card index. `count` is the number of cards that the stage had in 1.1.0.
+  it.each([
+    ['01-work-queues', 'observe', 8],
+    ['03-leader-election', 'observe', 15],
+    ['04-consensus', 'context', 8],
+  ] as const)('move no card of 1.1.0 in %s', async (id, stage, count) => {
+    const { words } = await lessons.find((lesson) => lesson.id === id)!.loadWords();
+    expect(words.stages[stage].cards.findIndex(({ runs }) => runs?.[0]?.view === 'states')).toBe(count);
+  });
+});
+
 describe('what the lessons of 1.0.0 said', () => {
   it.each(lessons.flatMap((lesson) => lesson.stages.map((stage) => [`${lesson.id}/${stage.id}`, stage] as const)))(
     'still stands there, in its order: %s',

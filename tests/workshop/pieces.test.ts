@@ -7,12 +7,23 @@ import { worldOfPreset } from '../../src/worlds/worldIndex.ts';
 
 /** What lessons of people name by these ids, beside the scenarios of runs. They stay. */
 const IDS: { readonly [lesson: string]: readonly string[] } = {
-  '01-work-queues': ['a-photo', 'discuss', 'rule', 'designed', 'attack', 'strategies', 'monday', 'this-week'],
+  '01-work-queues': [
+    'a-photo',
+    'worker-states',
+    'discuss',
+    'rule',
+    'designed',
+    'attack',
+    'strategies',
+    'monday',
+    'this-week',
+  ],
   '02-sharing-work': ['all-day', 'fair', 'discuss', 'rule', 'attack', 'policies', 'this-week'],
-  '03-leader-election': ['who-chooses', 'discuss', 'rule', 'designed', 'attack', 'this-week'],
+  '03-leader-election': ['who-chooses', 'coordinator-states', 'discuss', 'rule', 'designed', 'attack', 'this-week'],
   '04-consensus': [
     'two-copies',
     'safe',
+    'server-states',
     'weak',
     'discuss',
     'rule',

@@ -64,6 +64,14 @@ export const observe: StageWords = {
       notes:
         'This is the most important step of the day. Let the room suggest cures before you show any, and write them all down: ask first, shorter leases, better garbage collection. For each one, ask when the pause would have to happen to defeat it. Then show the tokens. The sentence to leave in the room: **the lock service can’t protect storage. Storage can.**',
     },
+    {
+      id: 'coordinator-states',
+      heading: 'Inside a coordinator',
+      say: 'Here is the same pause in the *States* view. Each box is a state, and each circle is a coordinator. A message or a timer moves it to another state, but a paused coordinator notices neither. Watch the box *Leader*. How many coordinators are in that state at once?',
+      runs: [{ preset: 'paused-zombie-fenced', view: 'states', label: 'The coordinators’ states' }],
+      notes:
+        'The run stops by itself while two coordinators are in the state *Leader*. A state is only what one process believes about itself. Play on, and read aloud the arrow by which the old leader leaves.',
+    },
   ],
   deeper: [
     {

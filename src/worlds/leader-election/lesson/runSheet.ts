@@ -31,7 +31,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
   {
     fromMinute: 16,
-    minutes: 5,
+    minutes: 4,
     stage: 'observe',
     do: 'Bet, play. Compare the ring of the old leader with those of the others.',
     say: 'Your clock is a minute off. Does that matter here?',
@@ -39,12 +39,13 @@ export const runSheet: readonly RunSheetRow[] = [
     slack: 'Leave it out.',
   },
   {
-    fromMinute: 21,
-    minutes: 11,
+    fromMinute: 20,
+    minutes: 12,
     stage: 'observe',
-    do: 'Play the pause. Collect cures from the room, and write them all down. Play the one that everybody names, ask the page what would have saved it, then play that.',
+    do: 'Play the pause. Collect cures from the room, and write them all down. Play the one that everybody names, ask the page what would have saved it, then play that. The last card plays it again in the States view: count the leaders.',
     say: 'When would the pause have to come to defeat this cure?',
     presets: ['paused-zombie', 'check-before-write', 'paused-zombie-fenced'],
+    slack: 'Leave out the States view.',
   },
   {
     fromMinute: 32,

@@ -39,6 +39,16 @@ export const context: StageWords = {
     {
       say: 'A client submits a job. The leader adds it to the end of its log and sends it to the others. As soon as a majority has it on disk, the entry is **committed**, and the client is told “done”. From then on it must never be lost, whatever crashes. On the stage, an entry is filled when its server knows that it is committed. Before that, it is dashed.',
     },
+    {
+      id: 'server-states',
+      heading: 'Follower, candidate, leader',
+      say: 'A running server is always in one of these states. The *States* view shows them as Figure 4 of the [Raft paper](https://raft.github.io/raft.pdf) does, and each circle is a server. Press *Kill the leader*, and follow the server whose ring runs out first. Which arrows does it take?',
+      runs: [
+        { preset: 'kill-the-leader', parameters: { preVote: false }, view: 'states', label: 'The servers’ states' },
+      ],
+      notes:
+        'This run has no pre-vote, like the paper. With pre-vote the chart has one more state, the pre-candidate. *Down* is not in the paper’s figure: crashed servers wait there. Ask why no arrow leads from follower straight to leader.',
+    },
   ],
   deeper: [
     {

@@ -6,20 +6,20 @@ export { questions } from './questions.ts';
 export const runSheet: readonly RunSheetRow[] = [
   {
     fromMinute: 0,
-    minutes: 6,
+    minutes: 5,
     stage: 'context',
     do: 'Show the QR code. Everyone comes in and bets. Press “Show the bets”. The room calls out the moment: kill the leader. Pause before the vote.',
     say: 'Who will win, and why?',
     presets: ['kill-the-leader'],
   },
   {
-    fromMinute: 6,
-    minutes: 6,
+    fromMinute: 5,
+    minutes: 7,
     stage: 'context',
-    do: 'Draw two boxes and a broken cable. Let the room find out why two copies are not enough. Then show a committed entry and a dashed one.',
+    do: 'Draw two boxes and a broken cable. Let the room find out why two copies are not enough. Then show a committed entry and a dashed one. On the last card, kill the leader again in the States view.',
     say: 'Should they carry on, or stop?',
     presets: [],
-    slack: 'Say it yourself: more than half.',
+    slack: 'Say it yourself: more than half. Leave out the States view.',
   },
   {
     fromMinute: 12,

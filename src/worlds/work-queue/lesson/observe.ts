@@ -40,6 +40,14 @@ export const observe: StageWords = {
       waits: true,
       say: 'No delay fixes a broken file, and everything behind it waits. At {poison.script.set.atMs} the queue gets a limit: after {poison.script.set.value} deliveries, a job goes to the [dead-letter queue](dead-letter-queues). There it is safe, together with the reason, until a person has looked at it.',
     },
+    {
+      id: 'worker-states',
+      heading: 'Inside a worker',
+      say: 'A worker is a *state machine*: it is always in one state, and an event moves it along an arrow to the next. Here is the broken file again, in the *States* view. The circle is the worker. Which arrow does it take only with the broken file? Press that arrow to see when.',
+      runs: [{ preset: 'poison', view: 'states', label: 'The worker’s states' }],
+      notes:
+        'The chart is drawn from the code that runs the worker. Point at the count on the arrow for a failed attempt: it grows until the queue gets its limit. The rule that everyone writes in Implement decides what happens after that arrow.',
+    },
   ],
   deeper: [
     {

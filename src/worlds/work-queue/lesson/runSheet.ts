@@ -22,7 +22,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
   {
     fromMinute: 12,
-    minutes: 10,
+    minutes: 9,
     stage: 'observe',
     do: 'Bet, play, and collect ideas. Ask the page what would have saved it, then play backoff.',
     say: 'The same number of attempts. What is different?',
@@ -30,12 +30,13 @@ export const runSheet: readonly RunSheetRow[] = [
     slack: 'Don’t collect ideas.',
   },
   {
-    fromMinute: 22,
-    minutes: 5,
+    fromMinute: 21,
+    minutes: 6,
     stage: 'observe',
-    do: 'Bet, and play until it stops by itself. Collect ideas, then play on.',
+    do: 'Bet, and play until it stops by itself. Collect ideas, then play on. The last card plays it again in the States view: follow the worker.',
     say: 'What would you do with passport-3.jpg?',
     presets: ['poison'],
+    slack: 'Leave out the States view.',
   },
   {
     fromMinute: 27,

@@ -8,6 +8,11 @@ test('a stranger’s title stays text in the HTML that one pastes', () => {
   expect(html).toContain('src="https://example.org/#/play?ui=stage&amp;s=naive&amp;e=2"');
 });
 
+test('the frame of a statechart is taller than that of the picture', () => {
+  expect(embedHtml('x', '#/play?s=naive&e=2')).toContain('height="430"');
+  expect(embedHtml('x', '#/play?s=naive&view=states&e=2')).toContain('height="560"');
+});
+
 test.for([
   [{}, undefined],
   [{ 'X-Frame-Options': 'DENY' }, 'X-Frame-Options: DENY'],

@@ -1,10 +1,15 @@
 /** What the frame may do. Without `allow-same-origin`, nothing of the page would load. What *Open* leads to is a page like any other. */
 const SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
 
+const HEIGHT_PX = 430;
+/** In a narrow frame, a statechart is a column. */
+const STATES_HEIGHT_PX = 560;
+
 /** A run as HTML for another page: the stage alone, as wide as there is room. The title may be a stranger's: it stays text. */
 export function embedHtml(title: string, address: string): string {
   const alone = address.replace('#/play?', '#/play?ui=stage&');
-  return `<iframe src="${escaped(alone)}" title="${escaped(title)}" width="100%" height="430" loading="lazy" sandbox="${SANDBOX}" style="border:0"></iframe>`;
+  const height = address.includes('&view=states&') ? STATES_HEIGHT_PX : HEIGHT_PX;
+  return `<iframe src="${escaped(alone)}" title="${escaped(title)}" width="100%" height="${height}" loading="lazy" sandbox="${SANDBOX}" style="border:0"></iframe>`;
 }
 
 const escaped = (text: string): string =>

@@ -1,4 +1,4 @@
-import type { Page } from 'playwright';
+import type { Locator, Page } from 'playwright';
 import {
   action,
   button,
@@ -89,23 +89,41 @@ test('the arrows and Space drive the run after a click on the switch, and the sw
 test('“Show its states” opens the chart of that process, and so do its link, a reload and an embed', async ({
   open,
 }) => {
-  const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
+  const { page } = await open('#/play?s=naive&t=600', LAPTOP);
   await ready(page);
-  await node(page, 'client-1').click();
+  await node(page, 'producer-1').click();
   await menuItem(page, /^Show its states/).click();
-  await token(page, /^Client 1:/).waitFor();
+  await token(page, /^Producer/).waitFor();
   const link = await linkOf(page);
-  expect(link).toMatch(/sel=client-1&view=states/);
+  expect(link).toMatch(/sel=producer-1&view=states/);
 
   await expect.poll(() => page.url()).toContain('view=states');
   await page.reload();
-  await token(page, /^Client 1:/).waitFor();
+  await token(page, /^Producer/).waitFor();
 
-  const { page: phone } = await open(`#/play?s=kill-the-leader&${link.slice(link.indexOf('t=600'))}`, PHONE);
-  await token(phone, /^Client 1:/).waitFor();
+  const { page: phone } = await open(`#/play?s=naive&${link.slice(link.indexOf('t=600'))}`, PHONE);
+  await token(phone, /^Producer/).waitFor();
 
-  const { page: embed } = await open('#/play?ui=stage&s=kill-the-leader&sel=client-1&view=states', LAPTOP);
-  await token(embed, /^Client 1:/).waitFor();
+  const { page: embed } = await open('#/play?ui=stage&s=naive&sel=producer-1&view=states', LAPTOP);
+  await token(embed, /^Producer/).waitFor();
+});
+
+test('a process with a single state offers no chart', async ({ open }) => {
+  const { page } = await open('#/play?s=poison&t=15000', LAPTOP);
+  await ready(page);
+  await node(page, 'dead-letter-queue').press('Enter');
+  await menuItem(page, /^Inspect/).waitFor();
+  expect(await menuItem(page, /^Show its states/).count()).toBe(0);
+});
+
+test('a self-learner opens a card in the States view, and the next stage shows the picture', async ({ open }) => {
+  const { page } = await open('#/learn/01-work-queues?stage=observe', PHONE);
+  await button(page, 'The worker’s states').tap();
+  await token(page, /^Worker 1:/).waitFor();
+  await button(page, 'Lesson').tap();
+  await button(page, 'Next: Discuss').tap();
+  await stageOf(page).waitFor();
+  expect(page.url()).not.toContain('view=');
 });
 
 test.for([
@@ -139,21 +157,21 @@ liveTest(
     const wall = await room.openWall();
     await wall.getByRole('dialog').waitFor();
     await wall.keyboard.press('Escape');
-    await wall.evaluate(() => location.assign('#/play?s=kill-the-leader&t=600'));
+    await wall.evaluate(() => location.assign('#/play?s=naive&t=600'));
     await playable(wall);
     const phone = await room.openPhone();
     await expectSameRun(wall, [phone]);
 
-    await node(wall, 'client-1').click();
+    await node(wall, 'producer-1').click();
     await menuItem(wall, /^Show its states/).click();
-    await token(phone, /^Client 1:/).waitFor();
+    await token(phone, /^Producer/).waitFor();
     const late = await room.openPhone();
-    await token(late, /^Client 1:/).waitFor();
+    await token(late, /^Producer/).waitFor();
 
     await room.killServer();
     await room.startServer();
     const afterRestart = await room.openPhone();
-    await token(afterRestart, /^Client 1:/).waitFor();
+    await token(afterRestart, /^Producer/).waitFor();
 
     await button(phone, 'On my own').tap();
     await clickView(wall, 'Picture');
@@ -171,3 +189,26 @@ liveTest(
     await state(phone, 'Candidate').waitFor();
   },
 );
+
+liveTest('a card takes the wall and its phones to States, and the cards beside it to the picture', async ({ room }) => {
+  const wall = await room.openWall(PROJECTOR);
+  await wall.getByRole('dialog').waitFor();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate(() =>
+    location.assign('#/learn/03-leader-election?stage=observe&s=paused-zombie-fenced&theme=projector'),
+  );
+  await wall.getByText('Only one party can close the gap').waitFor();
+  const phone = await room.openPhone();
+  const turn = async (key: string, shown: (page: Page) => Locator) => {
+    await wall.keyboard.press(key);
+    for (const page of [wall, phone]) await shown(page).waitFor();
+  };
+  const leaderState = (page: Page) => state(page, 'Leader');
+  await wall.keyboard.press('PageDown');
+  await wall.getByText('The old leader still wakes up').waitFor();
+  await turn('PageDown', leaderState);
+  await turn('PageUp', stageOf);
+  await turn('PageDown', leaderState);
+  await turn('PageDown', stageOf);
+  expect(wall.url()).toContain('stage=discuss');
+});

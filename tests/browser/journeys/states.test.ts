@@ -93,19 +93,19 @@ test('“Show its states” opens the chart of that process, and so do its link,
   await ready(page);
   await node(page, 'producer-1').click();
   await menuItem(page, /^Show its states/).click();
-  await token(page, /^Producer/).waitFor();
+  await token(page, /^Producer 1:/).waitFor();
   const link = await linkOf(page);
   expect(link).toMatch(/sel=producer-1&view=states/);
 
   await expect.poll(() => page.url()).toContain('view=states');
   await page.reload();
-  await token(page, /^Producer/).waitFor();
+  await token(page, /^Producer 1:/).waitFor();
 
   const { page: phone } = await open(`#/play?s=naive&${link.slice(link.indexOf('t=600'))}`, PHONE);
-  await token(phone, /^Producer/).waitFor();
+  await token(phone, /^Producer 1:/).waitFor();
 
   const { page: embed } = await open('#/play?ui=stage&s=naive&sel=producer-1&view=states', LAPTOP);
-  await token(embed, /^Producer/).waitFor();
+  await token(embed, /^Producer 1:/).waitFor();
 });
 
 test('a process with a single state offers no chart', async ({ open }) => {
@@ -164,14 +164,14 @@ liveTest(
 
     await node(wall, 'producer-1').click();
     await menuItem(wall, /^Show its states/).click();
-    await token(phone, /^Producer/).waitFor();
+    await token(phone, /^Producer 1:/).waitFor();
     const late = await room.openPhone();
-    await token(late, /^Producer/).waitFor();
+    await token(late, /^Producer 1:/).waitFor();
 
     await room.killServer();
     await room.startServer();
     const afterRestart = await room.openPhone();
-    await token(afterRestart, /^Producer/).waitFor();
+    await token(afterRestart, /^Producer 1:/).waitFor();
 
     await button(phone, 'On my own').tap();
     await clickView(wall, 'Picture');
@@ -197,6 +197,8 @@ liveTest('a card takes the wall and its phones to States, and the cards beside i
   await wall.evaluate(() =>
     location.assign('#/learn/03-leader-election?stage=observe&s=paused-zombie-fenced&theme=projector'),
   );
+  await wall.getByText('What would still have helped').waitFor();
+  await wall.keyboard.press('PageDown');
   await wall.getByText('Only one party can close the gap').waitFor();
   const phone = await room.openPhone();
   const turn = async (key: string, shown: (page: Page) => Locator) => {

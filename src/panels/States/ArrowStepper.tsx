@@ -31,7 +31,7 @@ export function ArrowStepper({ model, arrow, onJump, onClose }: ArrowStepperProp
       <p>
         <b>{model.getArrowName(arrow)}:</b> {causes}
       </p>
-      <div>
+      <div className={styles.steps}>
         {onJump && (
           <>
             <Button

@@ -5,7 +5,7 @@ import { CHARACTER_WIDTH, formatCauses } from './arrowLabel.ts';
 import { getArrowPaths } from './arrowPath.ts';
 import styles from './Chart.module.css';
 import type { ChartModel } from './chartModel.ts';
-import type { Box, Layout } from './layout.ts';
+import { type Box, getNameWidth, type Layout } from './layout.ts';
 import { getStateId } from './processState.ts';
 import { Tokens } from './Tokens.tsx';
 
@@ -16,10 +16,6 @@ type ChartProps = {
   readonly selectedArrowId: string | undefined;
   readonly onArrowClick: (arrow: ChartArrow) => void;
 };
-
-/** In a column: the width of a character of a state's name, and the room around the name. */
-const NAME_CHARACTER_WIDTH = 8.4;
-const NAME_PADDING = 12;
 
 const toStyle = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top: y, width, height });
 
@@ -46,12 +42,13 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
     );
     return { arrow, route, count, badge, causes, isBadgeBelow, text, className };
   });
-  const getLoop = (stateId: string) => arrows.find(({ arrow }) => arrow.from === stateId && arrow.to === stateId);
+  const getInnerLabel = (stateId: string) =>
+    arrows.find(({ arrow, route }) => arrow.from === stateId && route.label.isInState);
   const textWidths = new Map(
     chart.states.map(({ id, label }) => {
-      const loop = getLoop(id);
-      const loopWidth = loop === undefined ? 0 : `${loop.text} ${loop.badge}`.length * CHARACTER_WIDTH.column;
-      return [id, NAME_PADDING + Math.max(label.length * NAME_CHARACTER_WIDTH, loopWidth)];
+      const loop = getInnerLabel(id);
+      const loopWidth = loop === undefined ? 0 : `${loop.text} ${loop.badge}`.length * CHARACTER_WIDTH.column + 12;
+      return [id, Math.max(getNameWidth(label, direction), loopWidth)];
     }),
   );
 
@@ -88,7 +85,7 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
               styles.state,
               id === OFF && styles.off,
               isTransient && styles.transient,
-              getLoop(id) && styles.looped,
+              getInnerLabel(id) && styles.looped,
               id === getStateId(focused) && styles.current,
             )}
             style={toStyle(layout.states.get(id)!)}
@@ -108,7 +105,9 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
             onClick={() => onArrowClick(arrow)}
           >
             <span className={styles.text}>
-              {text} {count > 0 && <b className={cx(isBadgeBelow && styles.badgeBelow)}>{badge}</b>}
+              <span>
+                {text} {count > 0 && <b className={cx(isBadgeBelow && styles.badgeBelow)}>{badge}</b>}
+              </span>
             </span>
           </button>
         ))}

@@ -56,18 +56,18 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
 
   return (
     <section className={cx(styles.details, styles[placement])} aria-label="The selected process">
+      <MenuButton
+        kind="plain"
+        className={styles.picker}
+        label="Choose a process"
+        menu={(props) => <Menu {...props} items={getMenuItems()} />}
+      >
+        <span className={styles.name}>{model.getName(focused.address)}</span>{' '}
+        <span className={styles.stateName}>{model.describeState(focused)}</span>
+        <ChevronDownIcon size={14} />
+      </MenuButton>
       {/* A screen reader follows single steps, but not a run that plays. */}
       <div className={styles.summary} aria-live={isPlaying ? 'off' : 'polite'}>
-        <MenuButton
-          kind="plain"
-          className={styles.picker}
-          label="Choose a process"
-          menu={(props) => <Menu {...props} items={getMenuItems()} />}
-        >
-          <span className={styles.name}>{model.getName(focused.address)}</span>{' '}
-          <span className={styles.stateName}>{model.describeState(focused)}</span>
-          <ChevronDownIcon size={14} />
-        </MenuButton>
         {(!isCompact || lastStep === undefined) && (
           <p className={styles.description}>{stateId === OFF ? CRASHED : model.getState(stateId).description}</p>
         )}
@@ -83,28 +83,26 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
           </p>
         )}
       </div>
-      <div className={styles.side}>
-        {stepper ?? <KeyFacts process={focused} className={styles.facts} />}
-        {!isCompact && (
-          <div className={styles.links}>
-            {kinds.length > 1 &&
-              kinds.map((other) => (
-                <Button
-                  key={other.kind}
-                  kind="plain"
-                  size="small"
-                  pressed={other.kind === model.kind}
-                  onClick={() => showKind(other)}
-                >
-                  {getKindName(other)}
-                </Button>
-              ))}
-            <Button kind="plain" size="small" className={styles.inspect} onClick={inspect}>
-              Inspect it
-            </Button>
-          </div>
-        )}
-      </div>
+      {stepper ?? <KeyFacts process={focused} className={styles.facts} />}
+      {!isCompact && (
+        <div className={styles.links}>
+          {kinds.length > 1 &&
+            kinds.map((other) => (
+              <Button
+                key={other.kind}
+                kind="plain"
+                size="small"
+                pressed={other.kind === model.kind}
+                onClick={() => showKind(other)}
+              >
+                {getKindName(other)}
+              </Button>
+            ))}
+          <Button kind="plain" size="small" className={styles.inspect} onClick={inspect}>
+            Inspect it
+          </Button>
+        </div>
+      )}
     </section>
   );
 }

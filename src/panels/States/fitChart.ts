@@ -8,7 +8,7 @@ export type DetailsPlacement = 'below' | 'beside' | 'compact';
 export type FittedChart = { readonly layout: Layout; readonly scale: number; readonly details: DetailsPlacement };
 
 /** `Details.module.css` gives the details the same sizes. */
-const DETAILS = { belowHeight: 120, besideShare: 0.4, compactHeight: 92 };
+const DETAILS = { belowHeight: 120, besideShare: 0.34, compactHeight: 92 };
 const ROW_MARGIN = 16;
 const COLUMN_MARGIN = 4;
 const MIN_WIDTH_FOR_BESIDE = 520;

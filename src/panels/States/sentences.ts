@@ -11,7 +11,7 @@ const formatTimerName = (name: string): string =>
   humanize(name.replace(/^after:xstate\.after\./, '').split(/[.:]/)[0]!);
 
 function formatTrigger(world: World, entry: TraceEntry): string | undefined {
-  if (isKind(entry, 'timerFired')) return `timer “${formatTimerName(entry.data.name)}”`;
+  if (isKind(entry, 'timerFired')) return `“${formatTimerName(entry.data.name)}” timer`;
   if (isKind(entry, 'messageDelivered'))
     return `“${humanize(entry.data.message.kind)}” from ${spoken(world, entry.data.from)}`;
   if (entry.kind === 'commanded') return 'on command';
@@ -30,8 +30,8 @@ export function describeTimer(
   { name, dueMicros }: RunningTimer,
   nowMicros: Micros,
 ): { when: string; sentence: string } {
-  const timer = `Its timer “${formatTimerName(name)}”`;
-  if (dueMicros <= nowMicros) return { when: 'due', sentence: `${timer} has run out.` };
+  const timer = `Its “${formatTimerName(name)}” timer`;
+  if (dueMicros <= nowMicros) return { when: 'late', sentence: `${timer} has run out.` };
   const when = `in ${formatDuration(Math.ceil((dueMicros - nowMicros) / 1_000) * 1_000)}`;
-  return { when, sentence: `${timer} runs out, unless something comes first.` };
+  return { when, sentence: `${timer} is due.` };
 }

@@ -105,7 +105,7 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
             onClick={() => onArrowClick(arrow)}
           >
             <span className={styles.text}>
-              <span>
+              <span className={cx(direction === 'row' && !isBadgeBelow && styles.backdrop)}>
                 {text} {count > 0 && <b className={cx(isBadgeBelow && styles.badgeBelow)}>{badge}</b>}
               </span>
             </span>

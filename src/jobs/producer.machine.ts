@@ -26,7 +26,6 @@ const producerSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof producerSetup> = {
   id: 'producer',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_PRODUCER, outbox: [] },
   initial: 'off',
   on: {

@@ -16,7 +16,6 @@ const resultStoreSetup = setup({
 
 const config: ConfigOf<typeof resultStoreSetup> = {
   id: 'result-store',
-  meta: { takesWholeMessages: true },
   context: { ...EMPTY_RESULT_STORE, outbox: [] },
   initial: 'off',
   states: {

@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import type { Parameters, StateTransition } from '../kernel/types.ts';
-import { type FlatNode, type FlatTransition, flatMachine, leavesOf } from './flatMachine.ts';
-import type { StateMeta } from './typedMachine.ts';
+import { compileMachine, type FlatNode, type FlatTransition, getLeaves, getPath } from './flatMachine.ts';
+import type { StateMeta } from './types.ts';
 
 /*
  * A machine as a diagram. It is read from the flat table that runs the machine, where inherited transitions are already
@@ -53,7 +53,7 @@ export function createStatechart(
   params: Parameters,
   takenIds: readonly string[] = [],
 ): Statechart {
-  const { initial } = flatMachine(machine);
+  const { initial } = compileMachine(machine);
   const all = collectTransitions(machine, initial.node, (candidates) => candidates);
   const usual = collectTransitions(machine, initial.node, (candidates) =>
     filterByParams(candidates, params).filter(
@@ -75,8 +75,8 @@ export function createStatechart(
 
 /** All states without children, in the order of their definition. */
 export function listStates(machine: AnyStateMachine): readonly ChartState[] {
-  return leavesOf(machine.root).map((leaf) => ({
-    id: leaf.path.join('.'),
+  return getLeaves(machine.root).map((leaf) => ({
+    id: getPath(leaf),
     label: leaf.key === OFF ? 'down' : getLabel(leaf),
     description: leaf.description,
     parent: leaf.path.length > 1 ? getLabel(machine.root.states[leaf.path[0]!]!) : undefined,
@@ -93,10 +93,10 @@ type Candidates = readonly FlatTransition<unknown>[];
 
 /** A parameter guard that fails removes its transition. One that passes removes all later candidates for the same event. */
 function filterByParams(candidates: Candidates, params: Parameters): Candidates {
-  const certain = candidates.findIndex(({ paramTest }) => paramTest?.(params) === true);
+  const certain = candidates.findIndex(({ paramGuard }) => paramGuard?.(params) === true);
   return candidates
     .slice(0, certain < 0 ? undefined : certain + 1)
-    .filter(({ paramTest, meta }) => paramTest?.(params) !== false && isShown(meta, params));
+    .filter(({ paramGuard, meta }) => paramGuard?.(params) !== false && isShown(meta, params));
 }
 
 /** The transitions that are reachable from `start`. A state's own transitions come before those that it inherits. */

@@ -1,7 +1,7 @@
 import { addressOf } from '../kernel/addresses.ts';
 import type { CastMember, Parameters, Process } from '../kernel/types.ts';
-import { leavesOf } from '../machines/flatMachine.ts';
-import { describeStates, type MachineProcess } from '../machines/machineProcess.ts';
+import { getLeaves } from '../machines/flatMachine.ts';
+import type { MachineProcess } from '../machines/machineProcess.ts';
 import type { CastDescription } from './types.ts';
 
 /** Who is there under these parameters, from the rows of the cast. */
@@ -35,11 +35,4 @@ export function getCastMachine(
 }
 
 /** A machine with only one state besides `off` offers no chart. */
-export const hasStatechart = ({ machine }: CastMachine): boolean => leavesOf(machine.root).length > 2;
-
-/** What each state of a part of the cast means, in the words of its machine. */
-export function statesOf(cast: readonly CastDescription[], kind: string): ReadonlyMap<string, string> {
-  const part = cast.find((one) => one.kind === kind);
-  const machine = part && 'process' in part ? (part.process as Partial<MachineProcess<unknown>>).machine : undefined;
-  return part?.states ?? (machine === undefined ? new Map() : describeStates(machine));
-}
+export const hasStatechart = ({ machine }: CastMachine): boolean => getLeaves(machine.root).length > 2;

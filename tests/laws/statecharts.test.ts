@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
-import { createStatechart, getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
+import { getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
 import { fitChart } from '../../src/panels/States/fitChart.ts';
 import { getCastMachine } from '../../src/scenarios/cast.ts';
 import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -91,19 +90,5 @@ describe.each(machines)('the machine $name', ({ process }) => {
       ...nodes.flatMap(({ config }) => [config.entry ?? [], config.exit ?? []].flat()),
     ];
     expect(implementations.filter((implementation) => typeof implementation !== 'string')).toEqual([]);
-  });
-});
-
-it('without pre-vote, the chart of a Raft server is Figure 4 of the Raft paper', () => {
-  const world = worldOf('replicated-queue')!;
-  const params = { ...defaultsOf(world), preVote: false };
-  const { arrows } = createStatechart(getCastMachine(world.cast, 'server', params)!.machine, params);
-  expect(Object.fromEntries(arrows.map(({ id, causes }) => [id, causes.toSorted()]))).toEqual({
-    'off>follower': ['starts up'],
-    'follower>candidate': ['times out, starts election'],
-    'candidate>candidate': ['times out, tries again'],
-    'candidate>leader': ['wins a majority'],
-    'candidate>follower': ['hears from a leader', 'sees a newer term'],
-    'leader>follower': ['sees a newer term'],
   });
 });

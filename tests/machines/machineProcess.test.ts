@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { assign, createMachine, not, raise, sendTo } from 'xstate';
 import type { Effect, Env, Process } from '../../src/kernel/types.ts';
-import {
-  act,
-  describeStates,
-  lasting,
-  type MachineEvent,
-  machineProcess,
-  when,
-} from '../../src/machines/machineProcess.ts';
+import { describeStates, machineProcess } from '../../src/machines/machineProcess.ts';
+import type { MachineEvent } from '../../src/machines/types.ts';
 import { refusalOf } from '../support/refusals.ts';
+import { act, delay, when } from '../support/untypedMachine.ts';
 
 type Counter = { readonly count: number };
 
@@ -58,7 +53,7 @@ const lamp = createMachine({
     },
   },
 }).provide({
-  delays: { patience: lasting<Counter>((_, event) => event.env.parameters.answerTimeoutMs as number) },
+  delays: { patience: delay<Counter>((_, event) => event.env.parameters.answerTimeoutMs as number) },
 } as never);
 
 function booted(process: Process) {
@@ -122,8 +117,8 @@ describe('a machine as a process', () => {
   });
 
   it('tells a message by its kind and its true sender, whatever fields it has', () => {
-    const tell = (_: unknown, { type, from, env, term }: MachineEvent) => ({
-      effects: [send(`${type} ${from} ${env.nowMicros} ${term}`)],
+    const tell = (_: unknown, { type, from, env, message }: MachineEvent) => ({
+      effects: [send(`${type} ${from} ${env.nowMicros} ${(message as { term: number }).term}`)],
     });
     const listener = createMachine({
       id: 'listener',
@@ -244,6 +239,6 @@ describe('what is refused when a machine is adapted', () => {
 
   it.each([...cases, ...more])('%s', (_, make, sentence) => {
     expect(refusalOf(make() as never)).toMatch(sentence);
-    expect(() => machineProcess({ machine: make() as never })).toThrow(/uses what machines may not/);
+    expect(() => machineProcess({ machine: make() as never })).toThrow(/unsupported XState feature/);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { type AnyStateMachine, createMachine } from 'xstate';
-import { act, lasting, when } from '../../src/machines/machineProcess.ts';
+import { act, delay, when } from './untypedMachine.ts';
 
 /** What a random machine's handlers count, draw and hear. */
 type Data = { readonly count: number; readonly drawn: number };
@@ -125,7 +125,7 @@ export function randomMachine(g: fc.GeneratorValue): AnyStateMachine {
   };
   return createMachine(chart as never).provide({
     delays: {
-      drawn: lasting<Data>((data, { env }) => data.count + env.random('delay')),
+      drawn: delay<Data>((data, { env }) => data.count + env.random('delay')),
       counted: ({ context }: { context: Data }) => context.count / 7,
       fixed: 2.5,
     },

@@ -1,8 +1,8 @@
 import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor } from 'xstate';
 import { microsOfMs } from '../../src/kernel/time.ts';
 import type { Effect, Outcome, Process } from '../../src/kernel/types.ts';
-import type { Acting, MachineEvent } from '../../src/machines/acting.ts';
-import { AFTER, machineEvent, takesWholeMessages } from '../../src/machines/machineEvent.ts';
+import { AFTER_PREFIX, toMachineEvent } from '../../src/machines/machineEvent.ts';
+import type { MachineContext, MachineEvent } from '../../src/machines/types.ts';
 
 /*
  * The reference: the same machine, run by XState itself. Several times as slow as the flat table, so tests and the bench
@@ -13,7 +13,6 @@ const NO_EFFECTS: readonly Effect[] = [];
 
 /** Turns a machine into a process that XState runs. Refuses nothing: `machineProcess.ts` does. */
 export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnapshot, unknown> {
-  const isMessageWhole = takesWholeMessages(machine);
   const collected: CollectedAction[] = [];
   const scope = collectingScope(machine, collected);
   const initial = machine.getInitialSnapshot(scope);
@@ -23,7 +22,7 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
     collected.length = 0;
     const next = machine.transition(snapshot, event, scope) as AnyMachineSnapshot;
     if (next.status === 'error') throw (next as { error: unknown }).error;
-    const outbox = (next.context as Acting<unknown>).outbox;
+    const outbox = (next.context as MachineContext<unknown>).outbox;
     if (collected.length === 0 && outbox.length === 0) return { state: next, effects: NO_EFFECTS };
     const timers = collected.length === 0 ? NO_EFFECTS : collected.map(timerEffect);
     if (outbox.length === 0) return { state: next, effects: timers };
@@ -33,7 +32,7 @@ export function xstateProcess(machine: AnyStateMachine): Process<AnyMachineSnaps
 
   return {
     boot: (disk, env) => feed(initial as AnyMachineSnapshot, { type: 'boot', env, disk }),
-    handle: (state, event, env) => feed(state, machineEvent(event, env, isMessageWhole)),
+    handle: (state, event, env) => feed(state, toMachineEvent(event, env)),
     stateName: (state) => stateNameOf(state.value),
     dataOf: (state) => state.context,
     inspect: (state) => state.context,
@@ -72,8 +71,12 @@ function collectingScope(machine: AnyStateMachine, collected: CollectedAction[])
 function timerEffect(action: CollectedAction): Effect {
   const params = action.params as { event?: { type: string }; delay?: number; sendId?: string };
   if (action.type === 'xstate.raise') {
-    return { kind: 'startTimer', name: `${AFTER}${params.event?.type}`, afterMicros: microsOfMs(params.delay ?? 0) };
+    return {
+      kind: 'startTimer',
+      name: `${AFTER_PREFIX}${params.event?.type}`,
+      afterMicros: microsOfMs(params.delay ?? 0),
+    };
   }
-  if (action.type === 'xstate.cancel') return { kind: 'cancelTimer', name: `${AFTER}${params.sendId}` };
+  if (action.type === 'xstate.cancel') return { kind: 'cancelTimer', name: `${AFTER_PREFIX}${params.sendId}` };
   throw new Error(`an action ${action.type} came out of a machine; refusals should have caught it`);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { startRun } from '../../src/lab/run.ts';
-import { describe as describeState } from '../../src/panels/Inspector/describe.ts';
+import { describeState } from '../../src/panels/Inspector/describe.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
@@ -12,7 +12,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       for (const address of view.addresses()) {
         const { kind, state } = view.process(address)!;
         kinds.add(kind);
-        expect(describeState(world, kind, state), `${address}: ${state}`).not.toEqual([]);
+        expect(describeState(world, view, view.process(address)!), `${address}: ${state}`).not.toEqual([]);
       }
     }
     expect([...kinds].toSorted()).toEqual(world.cast.map(({ kind }) => kind).toSorted());

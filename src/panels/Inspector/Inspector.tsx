@@ -7,7 +7,7 @@ import { KeyFacts } from '../parts/KeyFacts.tsx';
 import { Moments, momentOf } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
-import { describe } from './describe.ts';
+import { describeState } from './describe.ts';
 import styles from './Inspector.module.css';
 import { rowsOf } from './rowsOf.ts';
 
@@ -54,7 +54,7 @@ function Process({ address }: { readonly address: string }) {
   const question = `What is ${spoken(world, address)} doing?`;
   if (process === undefined)
     return <Panel question={question} actions={<Close />} empty="It does not exist at this moment." />;
-  const { status, statusSinceMicros, state, kind, timers, disk } = process;
+  const { status, statusSinceMicros, timers, disk } = process;
   const data = status === 'crashed' ? undefined : process.inspect();
   return (
     <Panel question={question} actions={<Close />} className={styles.inspector}>
@@ -65,7 +65,7 @@ function Process({ address }: { readonly address: string }) {
       )}
       {(status === 'crashed'
         ? ['Its memory is gone. What was on its disk is still there.']
-        : describe(world, kind, state)
+        : describeState(world, view, process)
       ).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}

@@ -1,14 +1,17 @@
-import { statesOf } from '../../scenarios/cast.ts';
+import type { ProcessView, WorldView } from '../../kernel/types.ts';
+import { describeStates } from '../../machines/machineProcess.ts';
+import { getCastMachine } from '../../scenarios/cast.ts';
 import type { World } from '../../scenarios/types.ts';
 
-const known = new WeakMap<World, Map<string, ReadonlyMap<string, string>>>();
-
-/** The sentences that define a state, the outermost first; the world has them from its machines. */
-export function describe(world: World, kind: string, state: string): readonly string[] {
-  const kinds = known.get(world) ?? new Map<string, ReadonlyMap<string, string>>();
-  known.set(world, kinds);
-  const sentences = kinds.get(kind) ?? statesOf(world.cast, kind);
-  kinds.set(kind, sentences);
+/** The machine's descriptions of a process's state and of the states around it, the outermost first. */
+export function describeState(
+  world: World,
+  { parameters }: WorldView,
+  { kind, state }: ProcessView,
+): readonly string[] {
+  const process = getCastMachine(world.cast, kind, parameters);
+  if (process === undefined) return [];
+  const descriptions = describeStates(process.machine);
   const path = state.split('.');
-  return path.flatMap((_, depth) => sentences.get(path.slice(0, depth + 1).join('.')) ?? []);
+  return path.flatMap((_, depth) => descriptions.get(path.slice(0, depth + 1).join('.')) ?? []);
 }

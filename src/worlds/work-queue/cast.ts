@@ -1,8 +1,7 @@
 import { producer } from '../../jobs/producer.machine.ts';
 import { resultStore } from '../../jobs/resultStore.machine.ts';
-import { describeStates } from '../../machines/machineProcess.ts';
 import type { CastDescription } from '../../scenarios/types.ts';
-import { broker, deadLetterQueue, photoStore, photoStoreMachine, worker } from './protocol/index.ts';
+import { broker, deadLetterQueue, photoStore, worker } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 
 /** Producers → broker (queue and dead-letter queue) → workers → result store; workers call the photo store. */
@@ -14,7 +13,6 @@ export const cast: readonly CastDescription<WorkQueue>[] = [
   {
     kind: 'photo-store',
     label: 'photo store',
-    states: describeStates(photoStoreMachine),
     processUnder: ({ dependencyConcurrency }) => (dependencyConcurrency > 0 ? photoStore : undefined),
   },
   { kind: 'result-store', label: 'result store', process: resultStore },

@@ -23,7 +23,6 @@ const clientsSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof clientsSetup> = {
   id: 'clients',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_CLIENTS, outbox: [] },
   initial: 'off',
   states: {

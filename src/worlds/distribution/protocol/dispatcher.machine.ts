@@ -28,7 +28,6 @@ const dispatcherSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof dispatcherSetup> = {
   id: 'dispatcher',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_DISPATCHER, outbox: [] },
   initial: 'off',
   states: {

@@ -58,7 +58,6 @@ const resultsSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof resultsSetup> = {
   id: 'results',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_RESULTS, outbox: [] },
   initial: 'off',
   states: {

@@ -43,7 +43,6 @@ const workerSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof workerSetup> = {
   id: 'distribution-worker',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_WORKER, outbox: [] },
   initial: 'off',
   states: {

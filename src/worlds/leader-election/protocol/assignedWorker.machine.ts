@@ -35,7 +35,6 @@ const workerSetup = setup({
 // The id and the names of states and delays are part of the trace: don't rename them.
 const config: ConfigOf<typeof workerSetup> = {
   id: 'assigned-worker',
-  meta: { takesWholeMessages: true },
   context: { ...actions.NEW_WORKER, outbox: [] },
   initial: 'off',
   on: {

@@ -20,7 +20,6 @@ const jobBoardSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof jobBoardSetup> = {
   id: 'job-board',
-  meta: { takesWholeMessages: true },
   context: { ...actions.NEW_JOB_BOARD, outbox: [] },
   initial: 'off',
   states: {

@@ -36,7 +36,6 @@ const lockServiceSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof lockServiceSetup> = {
   id: 'lock-service',
-  meta: { takesWholeMessages: true },
   context: { ...actions.NEW_LOCK_SERVICE, outbox: [] },
   initial: 'off',
   on: {

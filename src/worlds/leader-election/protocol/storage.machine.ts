@@ -22,7 +22,6 @@ const storageSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof storageSetup> = {
   id: 'storage',
-  meta: { takesWholeMessages: true },
   context: { ...actions.NEW_STORAGE, outbox: [] },
   initial: 'off',
   states: {

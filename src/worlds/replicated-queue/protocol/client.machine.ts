@@ -31,7 +31,6 @@ const clientSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof clientSetup> = {
   id: 'client',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_CLIENT, outbox: [] },
   initial: 'off',
   on: {

@@ -39,7 +39,6 @@ const brokerSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof brokerSetup> = {
   id: 'broker',
-  meta: { takesWholeMessages: true },
   context: { ...emptyQueue(), waiters: [], outbox: [] },
   initial: 'off',
   states: {

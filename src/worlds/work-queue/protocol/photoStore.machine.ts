@@ -26,7 +26,6 @@ const photoStoreSetup = setup({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof photoStoreSetup> = {
   id: 'photo-store',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_PHOTO_STORE, outbox: [] },
   initial: 'off',
   states: {

@@ -66,7 +66,6 @@ const LEADER_ON_LEADER_MESSAGE = [
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof bullySetup> = {
   id: 'coordinator-bully',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_COORDINATOR, outbox: [] },
   initial: 'off',
   on: JOB_LIST_TRANSITIONS,

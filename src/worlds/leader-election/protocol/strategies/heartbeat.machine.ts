@@ -31,7 +31,6 @@ const heartbeatSetup = peerSetup.extend({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof heartbeatSetup> = {
   id: 'coordinator-heartbeat',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_COORDINATOR, outbox: [] },
   initial: 'off',
   on: JOB_LIST_TRANSITIONS,

@@ -52,7 +52,6 @@ const leaseSetup = lockClientSetup.extend({
 // The ids and the names of states are part of the trace: don't rename them.
 const createConfig = (id: string): ConfigOf<typeof leaseSetup> => ({
   id,
-  meta: { takesWholeMessages: true },
   context: { ...NEW_COORDINATOR, outbox: [] },
   initial: 'off',
   on: {

@@ -60,7 +60,6 @@ const LOSE_SESSION_AS_LEADER = { ...LOSE_SESSION, actions: ['resetSession', 'ste
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof sessionSetup> = {
   id: 'coordinator-session',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_COORDINATOR, outbox: [] },
   initial: 'off',
   on: {

@@ -25,7 +25,6 @@ const staticSetup = coordinatorSetup.extend({
 // The id and the names of states are part of the trace: don't rename them.
 const config: ConfigOf<typeof staticSetup> = {
   id: 'coordinator-static',
-  meta: { takesWholeMessages: true },
   context: { ...NEW_COORDINATOR, outbox: [] },
   initial: 'off',
   on: JOB_LIST_TRANSITIONS,

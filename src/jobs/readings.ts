@@ -16,12 +16,6 @@ import type { JobsWorld } from './world.ts';
 export const membersOf = (view: WorldView, kind: string): Address[] =>
   view.addresses().filter((address) => parseAddress(address).kind === kind);
 
-/** What it knows; of a crashed one, what is on its disk. */
-export function dataOf<Data>(view: WorldView, address: Address): Data | undefined {
-  const process = view.process(address);
-  return (process?.status === 'crashed' ? process.disk : process?.data) as Data | undefined;
-}
-
 /** "Worker 2", "Lock service". */
 export function nameOf(address: Address): string {
   const name = spokenAddress(address).replaceAll('-', ' ');

@@ -35,6 +35,8 @@ export type ProcessOfKind<Kind = string, Data = unknown, Disk = unknown> = {
   /** The part of the cast: `worker`, `broker`. */
   readonly kind: Kind;
   readonly status: ProcessStatus;
+  /** The `Process` that runs here. `getMachineProcess` finds its state machine. */
+  readonly implementation?: object;
   /** The state's name, e.g. `processing`; the last one before the crash while crashed. */
   readonly state: string;
   /** Undefined while it is crashed. */

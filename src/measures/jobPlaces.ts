@@ -1,4 +1,4 @@
-import type { Address, Command, Micros, ProcessView } from '../kernel/types.ts';
+import type { Address, Command, Micros } from '../kernel/types.ts';
 
 /** A job in its place. */
 export type JobThere = {
@@ -57,11 +57,6 @@ export function inOnePlace(places: readonly Candidates[], isDone: (id: number) =
     if (isRare && count === 0) return [];
     return [{ title, count, jobs: jobs.slice(0, JOBS_LISTED), ...(actions && { actions }) }];
   });
-}
-
-/** What a process has in its memory, or on its disk while it is down. */
-export function kept<Data>(process: ProcessView | undefined): Data | undefined {
-  return (process?.data ?? process?.disk) as Data | undefined;
 }
 
 export function times(count: number): string {

@@ -1,7 +1,5 @@
 import { addressOf } from '../kernel/addresses.ts';
-import type { CastMember, Parameters, Process } from '../kernel/types.ts';
-import { getLeaves } from '../machines/flatMachine.ts';
-import type { MachineProcess } from '../machines/machineProcess.ts';
+import type { CastMember, Parameters } from '../kernel/types.ts';
 import type { CastDescription } from './types.ts';
 
 /** Who is there under these parameters, from the rows of the cast. */
@@ -18,21 +16,3 @@ export const membersUnder =
       const length = count(countParameter) + count(spareParameter);
       return Array.from({ length }, (_, place) => ({ address: addressOf(kind, place + 1), ...member }));
     });
-
-export type CastMachine = MachineProcess<unknown>;
-
-const isMachine = (process: Process): process is CastMachine => 'machine' in process;
-
-/** The machine that runs a kind of process under these parameters. */
-export function getCastMachine(
-  cast: readonly CastDescription[],
-  kind: string,
-  parameters: Parameters,
-): CastMachine | undefined {
-  const part = cast.find((candidate) => candidate.kind === kind);
-  const process = part && ('processUnder' in part ? part.processUnder(parameters) : part.process);
-  return process && isMachine(process) ? process : undefined;
-}
-
-/** A machine with only one state besides `off` offers no chart. */
-export const hasStatechart = ({ machine }: CastMachine): boolean => getLeaves(machine.root).length > 2;

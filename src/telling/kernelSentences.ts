@@ -24,8 +24,8 @@ type WorldNames<W extends WorldTypes = WorldTypes> = {
 };
 
 /** A sentence from its words: first letter and full stop are added. */
-export function say(level: Sentence['level'], text: string, itemId?: unknown): Sentence {
-  return { text: `${capital(text)}.`, level, itemId: itemId as number | undefined };
+export function say(level: Sentence['level'], text: string, itemId?: number): Sentence {
+  return { text: `${capital(text)}.`, level, itemId };
 }
 
 function capital(text: string): string {
@@ -33,8 +33,7 @@ function capital(text: string): string {
 }
 
 /** A duration as people say it: "300 ms", "2.5 s". */
-export function seconds(value: unknown): string {
-  const ms = Number(value);
+export function seconds(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
 }
 

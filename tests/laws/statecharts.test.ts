@@ -3,13 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
 import { getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
 import { fitChart } from '../../src/panels/States/fitChart.ts';
-import { getCastMachine } from '../../src/scenarios/cast.ts';
 import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { played, storiesOf } from '../support/peopleAct.ts';
-import { recordCharts } from '../support/statecharts.ts';
+import { getMachines, recordCharts } from '../support/statecharts.ts';
 
 /** What is left for the view on a laptop, on a laptop with an open drawer, and on a phone. */
 const SIZES = [
@@ -59,20 +58,15 @@ const allNodes = (node: AnyStateNode): AnyStateNode[] => [
 
 const machines = [
   ...new Map(
-    catalogue.presets.flatMap(({ world, parameters }) => {
-      const { cast } = worldOf(world)!;
-      return cast.flatMap(({ kind }) => {
-        const process = getCastMachine(cast, kind, parameters);
-        return process === undefined
-          ? []
-          : [[process.machine, { name: `${world} ${process.machine.id}`, process }] as const];
-      });
-    }),
+    catalogue.presets.flatMap(({ world, parameters }) =>
+      [...getMachines(worldOf(world)!, parameters).values()].map(
+        (machine) => [machine, { name: `${world} ${machine.id}`, machine }] as const,
+      ),
+    ),
   ).values(),
 ];
 
-describe.each(machines)('the machine $name', ({ process }) => {
-  const { machine } = process;
+describe.each(machines)('the machine $name', ({ machine }) => {
   const nodes = allNodes(machine.root);
   const transitions = nodes.flatMap((node) => [...[...node.transitions.values()].flat(), ...(node.always ?? [])]);
 

@@ -1,13 +1,16 @@
-import type { StateTransition } from '../../src/kernel/types.ts';
+import type { AnyStateMachine } from 'xstate';
+import { parseAddress } from '../../src/kernel/addresses.ts';
+import type { Parameters } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
+import { getMachineProcess, type MachineProcess } from '../../src/machines/machineProcess.ts';
 import { createStatechart } from '../../src/machines/statechart.ts';
 import { TransitionLog, TransitionRecorder } from '../../src/panels/States/transitionLog.ts';
-import { getCastMachine } from '../../src/scenarios/cast.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 
 /** Runs a scenario, and returns for each kind of process the chart that the States view draws at its end. */
 export function recordCharts(scenario: Scenario, world: World) {
   const recorder = new TransitionRecorder();
+  const machines = new Map<string, AnyStateMachine>();
   /** The trace's own account of state changes, as `address from>to`. */
   const stateChanges: string[] = [];
   const simulation = startRun(
@@ -16,6 +19,8 @@ export function recordCharts(scenario: Scenario, world: World) {
     {
       onEntry(entry, view) {
         recorder.hear(entry, view);
+        const process = entry.kind === 'started' ? view.process(entry.address) : undefined;
+        if (process !== undefined) machines.set(process.kind, getMachineProcess(process)!.machine);
         if (entry.kind === 'stateEntered')
           stateChanges.push(`${entry.address} ${entry.data.from || 'off'}>${entry.data.state}`);
       },
@@ -23,17 +28,19 @@ export function recordCharts(scenario: Scenario, world: World) {
   );
   simulation.runUntil(scenario.untilMs * 1_000);
   const steps = [...recorder.byAddress.values()].flat().sort((a, b) => a.entry.id - b.entry.id);
-  const charts = world.cast.flatMap(({ kind }) => {
-    const { parameters } = simulation.view;
-    const process =
-      getCastMachine(world.cast, kind, parameters) ?? getCastMachine(world.cast, kind, scenario.parameters);
-    if (process === undefined) return [];
+  const charts = [...machines].map(([kind, machine]) => {
     const log = new TransitionLog([recorder], kind, simulation.entryCount);
-    const ofKind = steps.filter(({ entry }) => entry.address.replace(/-\d+$/, '') === kind);
-    const taken = new Set<StateTransition>(ofKind.flatMap(({ transitions }) => transitions));
-    return [
-      { kind, process, taken: [...taken], chart: createStatechart(process.machine, parameters, log.getTakenIds()) },
-    ];
+    const ofKind = steps.filter(({ entry }) => parseAddress(entry.address).kind === kind);
+    const taken = [...new Set(ofKind.flatMap(({ transitions }) => transitions))];
+    return { kind, machine, taken, chart: createStatechart(machine, simulation.view.parameters, log.getTakenIds()) };
   });
   return { charts, steps, stateChanges };
+}
+
+/** The machines of a world's processes under these parameters, by kind. */
+export function getMachines(world: World, parameters: Parameters): ReadonlyMap<string, AnyStateMachine> {
+  const members = world.kernel.cast(parameters);
+  return new Map(
+    members.map(({ address, process }) => [parseAddress(address).kind, (process as MachineProcess<unknown>).machine]),
+  );
 }

@@ -12,7 +12,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       for (const address of view.addresses()) {
         const { kind, state } = view.process(address)!;
         kinds.add(kind);
-        expect(describeState(world, view, view.process(address)!), `${address}: ${state}`).not.toEqual([]);
+        expect(describeState(view.process(address)!), `${address}: ${state}`).not.toEqual([]);
       }
     }
     expect([...kinds].toSorted()).toEqual(world.cast.map(({ kind }) => kind).toSorted());

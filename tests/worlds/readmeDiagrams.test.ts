@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { createStatechart } from '../../src/machines/statechart.ts';
-import { getCastMachine } from '../../src/scenarios/cast.ts';
 import { defaultsOf } from '../../src/scenarios/parameters.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { toMermaid } from '../support/mermaid.ts';
+import { getMachines } from '../support/statecharts.ts';
 
 const DIAGRAM = /(?<=```mermaid\n)[^`]*(?=```)/;
 
@@ -13,7 +13,7 @@ const DIAGRAM = /(?<=```mermaid\n)[^`]*(?=```)/;
 it.each(worlds)('the README of $id shows its main machine as the code defines it', async (world) => {
   const params = defaultsOf(world);
   const main = world.cast.find(({ isMain }) => isMain)!;
-  const chart = createStatechart(getCastMachine(world.cast, main.kind, params)!.machine, params);
+  const chart = createStatechart(getMachines(world, params).get(main.kind)!, params);
   const path = resolve(`src/worlds/${world.id}/README.md`);
   const readme = readFileSync(path, 'utf8');
   expect(readme).toMatch(DIAGRAM);

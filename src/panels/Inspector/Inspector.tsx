@@ -65,7 +65,7 @@ function Process({ address }: { readonly address: string }) {
       )}
       {(status === 'crashed'
         ? ['Its memory is gone. What was on its disk is still there.']
-        : describeState(world, view, process)
+        : describeState(process)
       ).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}

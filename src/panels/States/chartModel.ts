@@ -1,9 +1,10 @@
 import { useMemo } from 'react';
+import type { AnyStateMachine } from 'xstate';
 import { parseAddress } from '../../kernel/addresses.ts';
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '../../machines/machineProcess.ts';
 import { type ChartArrow, type ChartState, createStatechart, listStates, OFF } from '../../machines/statechart.ts';
-import { type CastMachine, getCastMachine, hasStatechart } from '../../scenarios/cast.ts';
 import { spokenFirst } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 import { capital } from '../../telling/wording.ts';
@@ -18,17 +19,15 @@ export type ChartKind = {
   readonly kind: string;
   readonly label: string;
   readonly isMain: boolean;
-  readonly machine: CastMachine;
+  readonly machine: AnyStateMachine;
   readonly processes: readonly ProcessView[];
 };
 
-export function listChartKinds({ cast }: World, view: WorldView): readonly ChartKind[] {
+function listChartKinds({ cast }: World, view: WorldView): readonly ChartKind[] {
   return cast.flatMap(({ kind, label, isMain = false }) => {
-    const machine = getCastMachine(cast, kind, view.parameters);
     const processes = getProcesses(view, kind);
-    return machine && hasStatechart(machine) && processes.length > 0
-      ? [{ kind, label, isMain, machine, processes }]
-      : [];
+    const machine = getMachineProcess(processes[0])?.machine;
+    return machine && hasStatechart(machine) ? [{ kind, label, isMain, machine, processes }] : [];
   });
 }
 
@@ -65,10 +64,10 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
   const { parameters } = view;
   const { log, isCurrent } = useTransitionLog(kind);
 
-  const states = useMemo(() => listStates(machine.machine), [machine]);
+  const states = useMemo(() => listStates(machine), [machine]);
   const takenIds = log.getTakenIds().join(' ');
   const chart = useMemo(
-    () => createStatechart(machine.machine, parameters, takenIds.split(' ')),
+    () => createStatechart(machine, parameters, takenIds.split(' ')),
     [machine, parameters, takenIds],
   );
 
@@ -81,7 +80,6 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
   return {
     world,
     kind,
-    machine,
     chart,
     processes,
     nowMicros,

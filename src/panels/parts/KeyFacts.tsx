@@ -1,6 +1,5 @@
 import type { ProcessView } from '../../kernel/types.ts';
-import type { KeyFacts as Facts } from '../../machines/machineProcess.ts';
-import { getCastMachine } from '../../scenarios/cast.ts';
+import { type KeyFacts as Facts, getMachineProcess } from '../../machines/machineProcess.ts';
 import { spoken } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 import { cx, formatNumber } from '../../ui/index.ts';
@@ -19,8 +18,7 @@ function formatFact(world: World, value: Facts[string]): string {
 /** The few values of a process that its machine names as the most important. A crashed process has none. */
 export function KeyFacts({ process, className }: { readonly process: ProcessView; readonly className?: string }) {
   const world = useSession((state) => state.world);
-  const parameters = useSession((state) => state.frame.view.parameters);
-  const machine = getCastMachine(world.cast, process.kind, parameters);
+  const machine = getMachineProcess(process);
   if (machine === undefined || process.data === undefined) return null;
   return (
     <dl className={cx(styles.facts, className)}>

@@ -2,7 +2,7 @@ import { createContext, useCallback, useContext, useRef, useSyncExternalStore } 
 import { invariant } from '../kernel/invariant.ts';
 import type { Session } from '../playback/session.ts';
 import type { Frame, SessionActions, SessionState } from '../playback/types.ts';
-import { BEAT_MS, beatOf, isMoving } from './beat.ts';
+import { isMoving, MIN_THROTTLE_MS, subscribeThrottled } from './sessionThrottle.ts';
 
 /** The session that the panels below it show. */
 export const SessionContext = createContext<Session | undefined>(undefined);
@@ -30,7 +30,8 @@ export function useSession<Part>(
     if (last.current === undefined || !isSame(last.current.part, part)) last.current = { part };
     return last.current.part;
   };
-  return useSyncExternalStore(beatOf(session), read);
+  const subscribe = useCallback((onChange: () => void) => subscribeThrottled(session, onChange), [session]);
+  return useSyncExternalStore(subscribe, read);
 }
 
 /** Whether the run plays, without waiting for the stage: for the button that says so. */
@@ -68,13 +69,13 @@ export function useFrame(everyMs = 200): Frame {
         renewedAtMs = performance.now();
         tell();
       };
-      const stop = beatOf(session)(() => {
+      const stop = subscribeThrottled(session, () => {
         const state = session.getState();
         if (state.frame === shown.current) return;
-        // All that is due at a beat is drawn with it; what is due between two beats waits for the next.
+        // Batch with the throttled updates: a frame that is due between two of them waits for the next.
         const leftMs = renewedAtMs + everyMs - performance.now();
-        if (!isMoving(state) || state.scenario !== scenario || leftMs < BEAT_MS / 2) renew();
-        else timer ??= setTimeout(renew, leftMs + BEAT_MS);
+        if (!isMoving(state) || state.scenario !== scenario || leftMs < MIN_THROTTLE_MS / 2) renew();
+        else timer ??= setTimeout(renew, leftMs + MIN_THROTTLE_MS);
       });
       renew();
       return () => {

@@ -1,4 +1,5 @@
-import { useEffect, useSyncExternalStore } from 'react';
+import { useEffect } from 'react';
+import { create } from 'zustand';
 
 /** A group of keys for the sheet that `?` opens, in the order in which things appear on the page. */
 export type HelpSection = {
@@ -6,35 +7,19 @@ export type HelpSection = {
   readonly rows: readonly { readonly keys: readonly string[]; readonly what: string }[];
 };
 
-let sections: readonly HelpSection[] = [];
-const listeners = new Set<() => void>();
-const tell = () => {
-  for (const listener of listeners) listener();
-};
+const useHelpStore = create<{ readonly sections: readonly HelpSection[] }>(() => ({ sections: [] }));
 
-/** Adds a section as long as the part is on the page. Hand in the same object each time. */
+/** Registers a section while the component is mounted. `section` must keep its identity between renders. */
 export function useHelpSection(section: HelpSection | undefined): void {
   useEffect(() => {
     if (section === undefined) return;
-    sections = [...sections, section];
-    tell();
-    return () => {
-      sections = sections.filter((other) => other !== section);
-      tell();
-    };
+    useHelpStore.setState(({ sections }) => ({ sections: [...sections, section] }));
+    return () => useHelpStore.setState(({ sections }) => ({ sections: sections.filter((other) => other !== section) }));
   }, [section]);
 }
 
-/** All sections that are on the page now. */
-export function useHelpSections(): readonly HelpSection[] {
-  return useSyncExternalStore(
-    (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    () => sections,
-  );
-}
+/** The sections of all mounted components. */
+export const useHelpSections = (): readonly HelpSection[] => useHelpStore((state) => state.sections);
 
 /** Whether a key press belongs to what is being typed or pressed, so that a shortcut must leave it alone. */
 export function isTyping(target: EventTarget | null): boolean {

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { beatOf, isMoving } from '../panels/beat.ts';
 import { scrubbing } from '../panels/scrubbing.ts';
+import { isMoving, subscribeThrottled } from '../panels/sessionThrottle.ts';
 import { useTheSession } from '../panels/useSession.ts';
 import type { SessionState } from '../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../ui/index.ts';
@@ -28,7 +28,7 @@ export default function Announcer() {
     };
     let last = session.getState();
     let known = brokenIn(last);
-    const stop = beatOf(session)(() => {
+    const stop = subscribeThrottled(session, () => {
       const [before, knownBefore, state] = [last, known, session.getState()];
       last = state;
       known = brokenIn(state);

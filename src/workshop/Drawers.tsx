@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { OpenDrawer } from '../panels/drawerStore.ts';
 import { type Drawer, type DrawerId, drawersOf } from '../panels/drawers.ts';
-import type { Opened } from '../panels/openDrawer.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { useSession } from '../panels/useSession.ts';
 import { CheckIcon, cx, isFreeEscape, isTyping } from '../ui/index.ts';
@@ -20,8 +20,8 @@ const ICONS: { readonly [icon in Drawer['icon']]: ReactNode } = {
 
 export type DrawersProps = {
   readonly isPhone: boolean;
-  readonly opened: Opened | undefined;
-  readonly onOpen: (opened: Opened | undefined) => void;
+  readonly opened: OpenDrawer | undefined;
+  readonly onOpen: (opened: OpenDrawer | undefined) => void;
   readonly lesson: ReactNode;
   /** Hears where on a phone the question has its line: in the row of the sheet, while that is down. */
   readonly onLine: (line: HTMLElement | null) => void;

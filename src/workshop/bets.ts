@@ -3,7 +3,7 @@ import { presetHere } from './catalogues.ts';
 import { isChanged } from './changed.ts';
 import { isRound } from './game/isRound.ts';
 import { gathered } from './gathered.ts';
-import { readStored, store } from './storage.ts';
+import { readStored, writeStored } from './storage.ts';
 
 const KEY = 'lockstep.bet';
 
@@ -33,7 +33,7 @@ export function readBet(scenario: Scenario): number | undefined {
 }
 
 export function keepBet(scenario: Scenario, answer: number): void {
-  if (askedBy(scenario)) store(`${KEY}.${scenario.preset}`, answer);
+  if (askedBy(scenario)) writeStored(`${KEY}.${scenario.preset}`, answer);
 }
 
 /**

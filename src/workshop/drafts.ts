@@ -1,4 +1,4 @@
-import { readStored, store } from './storage.ts';
+import { readStored, writeStored } from './storage.ts';
 
 /** A scenario that this person changed or kept: its link says everything. */
 export type Draft = { readonly key: string; readonly title: string; readonly link: string; readonly savedAtMs: number };
@@ -23,11 +23,11 @@ export function readDrafts(): readonly Draft[] {
 /** Keeps a draft under its key; only the draft of that key is replaced, and the oldest beyond twenty leaves. */
 export function keepDraft(draft: Draft): boolean {
   const others = readDrafts().filter(({ key }) => key !== draft.key);
-  return store(KEY, [draft, ...others].slice(0, DRAFTS_MOST));
+  return writeStored(KEY, [draft, ...others].slice(0, DRAFTS_MOST));
 }
 
 export function forgetDraft(key: string): void {
-  store(
+  writeStored(
     KEY,
     readDrafts().filter((draft) => draft.key !== key),
   );

@@ -1,9 +1,9 @@
 import { tapNth } from '../panels/actions.ts';
-import { askWhy } from '../panels/asked.ts';
-import { pointing } from '../panels/pointing.ts';
+import { isEditingRemark } from '../panels/remarkStore.ts';
 import { shortcutHelp, shortcutOf } from '../panels/shortcuts.ts';
 import { thingNow } from '../panels/thingNow.ts';
 import { performTransport } from '../panels/transportKeys.ts';
+import { askWhy } from '../panels/whyStore.ts';
 import type { Session } from '../playback/session.ts';
 
 /** What the room does, beside the transport. */
@@ -28,7 +28,7 @@ export function hearKey(event: KeyboardEvent, session: Session, room: RoomAction
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
   const id = shortcutOf(event, singleKeys);
   // While somebody writes a remark, a letter must never act on the run.
-  if (id === undefined || (pointing.get() !== undefined && id !== 'tap')) return;
+  if (id === undefined || (isEditingRemark() && id !== 'tap')) return;
   event.preventDefault();
   if (id === 'tap') {
     const place = Number(event.code.at(-1));

@@ -1,68 +1,71 @@
 import { useSyncExternalStore } from 'react';
+import { create } from 'zustand';
 
-/*
- * What this browser keeps for one person. All its tabs see the same: what one of them writes, the others have before anybody can
- * write there.
- */
+/* JSON values in `localStorage`. Every read goes to `localStorage` itself, so all tabs see the same data. */
 
-/** What the browser would not take (private windows, a full storage): this tab has it until it is left. */
-const unkept = new Map<string, unknown>();
+type StorageState = {
+  /** Values that the browser refused to save (private window, quota exceeded). They last until the tab is closed. */
+  readonly unsaved: ReadonlyMap<string, unknown>;
+};
 
-/** By key, so that the same text is always the same value. */
-const parsed = new Map<string, { readonly text: string; readonly value: unknown }>();
+/** Updated on every write from this tab, which the `storage` event does not report. */
+const useStorageStore = create<StorageState>(() => ({ unsaved: new Map() }));
 
-const listeners = new Set<() => void>();
+/** By key, so that unchanged text yields the identical value. */
+const parseCache = new Map<string, { readonly text: string; readonly value: unknown }>();
 
-function keptUnder(key: string): unknown {
-  if (unkept.has(key)) return unkept.get(key);
+function readValue(key: string): unknown {
+  const { unsaved } = useStorageStore.getState();
+  if (unsaved.has(key)) return unsaved.get(key);
   const text = localStorage.getItem(key);
   if (text === null) return undefined;
-  const known = parsed.get(key);
-  if (known?.text === text) return known.value;
+  const cached = parseCache.get(key);
+  if (cached?.text === text) return cached.value;
   const value: unknown = JSON.parse(text);
-  parsed.set(key, { text, value });
+  parseCache.set(key, { text, value });
   return value;
 }
 
-/** Undefined where nothing good is kept. */
-export function readStored<T>(key: string, isGood: (value: unknown) => value is T): T | undefined {
+/** Returns undefined if the value is missing or invalid. */
+export function readStored<T>(key: string, isValid: (value: unknown) => value is T): T | undefined {
   try {
-    const value = keptUnder(key);
-    return isGood(value) ? value : undefined;
+    const value = readValue(key);
+    return isValid(value) ? value : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Whether it could be kept. */
-export function store(key: string, value: unknown): boolean {
+/** `undefined` removes the key. Returns whether the browser saved the value. */
+export function writeStored(key: string, value: unknown): boolean {
+  const unsaved = new Map(useStorageStore.getState().unsaved);
   try {
     if (value === undefined) localStorage.removeItem(key);
     else localStorage.setItem(key, JSON.stringify(value));
-    unkept.delete(key);
+    unsaved.delete(key);
   } catch {
-    unkept.set(key, value);
+    unsaved.set(key, value);
   }
-  for (const listener of listeners) listener();
-  return !unkept.has(key);
+  useStorageStore.setState({ unsaved });
+  return !unsaved.has(key);
 }
 
-/** A tab in the background hears of the others' changes late, so it looks again when somebody comes back to it. */
-const EVENTS = ['storage', 'focus', 'pageshow'] as const;
+/** A background tab gets `storage` events late, so it also reads again when the user returns to it. */
+const REFRESH_EVENTS = ['storage', 'focus', 'pageshow'] as const;
 
-function subscribe(changed: () => void): () => void {
-  listeners.add(changed);
-  for (const event of EVENTS) window.addEventListener(event, changed);
+function subscribe(onChange: () => void): () => void {
+  const unsubscribe = useStorageStore.subscribe(onChange);
+  for (const event of REFRESH_EVENTS) window.addEventListener(event, onChange);
   return () => {
-    listeners.delete(changed);
-    for (const event of EVENTS) window.removeEventListener(event, changed);
+    unsubscribe();
+    for (const event of REFRESH_EVENTS) window.removeEventListener(event, onChange);
   };
 }
 
-/** What stands under a key now, also when another tab writes it. `read` gives the same value for the same text. */
+/** Re-renders when any tab writes. `read` must return the identical value while the stored text is unchanged. */
 export const useStored = <T>(read: () => T): T => useSyncExternalStore(subscribe, read);
 
-/** Whether a reload would lose what was written under a key. */
-export const useIsUnkept = (key: string): boolean => useSyncExternalStore(subscribe, () => unkept.has(key));
+/** Whether a reload would lose the value under this key. */
+export const useIsUnsaved = (key: string): boolean => useStorageStore((state) => state.unsaved.has(key));
 
-export const isText = (value: unknown): value is string => typeof value === 'string';
+export const isString = (value: unknown): value is string => typeof value === 'string';

@@ -3,14 +3,14 @@ import type { Session } from '../playback/session.ts';
 import { afterPaint } from '../ui/afterPaint.ts';
 import { arrival, useHelpSection } from '../ui/index.ts';
 import type { RoomActions } from './keyboard.ts';
-import { readStored, store } from './storage.ts';
+import { readStored, writeStored } from './storage.ts';
 
 const KEY = 'lockstep.singleKeys';
 const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
 
 /** Whether single letters are shortcuts. People who dictate can switch them off (WCAG 2.1.4). */
 export const hasSingleKeys = (): boolean => readStored(KEY, isFlag) ?? true;
-export const keepSingleKeys = (are: boolean): boolean => store(KEY, are ? undefined : false);
+export const keepSingleKeys = (are: boolean): boolean => writeStored(KEY, are ? undefined : false);
 
 /** What the keys mean: fetched as soon as the stage stands, or when somebody presses one. */
 export const keyboard = arrival(

@@ -74,8 +74,8 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
   'lockstep.projected': async (text) => {
     // The module reads the storage when it loads.
     vi.resetModules();
-    const { tabName, placeNow } = await import('../../src/workshop/lesson/projected/place.ts');
-    expect({ tab: tabName(), place: placeNow() }).toMatchObject(JSON.parse(text));
+    const { getTabId, getCardPosition } = await import('../../src/workshop/lesson/projected/projectorStore.ts');
+    expect({ tab: getTabId(), place: getCardPosition() }).toMatchObject(JSON.parse(text));
   },
   'lockstep.played': (text) => {
     const { workshop, played, bets } = JSON.parse(text);

@@ -6,9 +6,9 @@ import { rowsShownOf } from '../../src/lab/hindsight/shownRow.ts';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import type { FromWorker } from '../../src/lab/worker.ts';
-import { useAskedOfRun } from '../../src/panels/Hindsight/askedOfRun.ts';
 import { closeAsked } from '../../src/panels/Hindsight/asking.ts';
 import Hindsight from '../../src/panels/Hindsight/Hindsight.tsx';
+import { useHindsightQuery } from '../../src/panels/Hindsight/hindsightStore.ts';
 import { type SavedNews, searchSaved } from '../../src/panels/Hindsight/search.ts';
 import { workWith } from '../../src/panels/labWorker.ts';
 import { AnswersContext } from '../../src/panels/opening.ts';
@@ -22,7 +22,7 @@ import { preset, renderIn, sessionOf } from './withSession.tsx';
 const QUESTION = 'What would have saved it? No job is lost';
 
 function Sheet({ onOpen }: { readonly onOpen: (scenario: Scenario, viewMicros?: number) => void }) {
-  const asked = useAskedOfRun();
+  const asked = useHindsightQuery();
   return asked && <Hindsight asked={asked} isSheet={false} onOpen={onOpen} />;
 }
 

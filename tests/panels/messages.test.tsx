@@ -2,16 +2,16 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/types.ts';
-import { type Asked, askWhy, useAsked } from '../../src/panels/asked.ts';
-import { inSight } from '../../src/panels/inSight.ts';
 import Messages from '../../src/panels/Messages/Messages.tsx';
 import { SessionContext } from '../../src/panels/useSession.ts';
+import { getVisibleRange } from '../../src/panels/visibleRangeStore.ts';
+import { askWhy, useWhyQuery, type WhyQuery } from '../../src/panels/whyStore.ts';
 import type { Session } from '../../src/playback/session.ts';
 import type { Answer } from '../../src/telling/why.ts';
 import { giveRoom } from './Stage/support.ts';
 import { renderIn, sessionOf } from './withSession.tsx';
 
-vi.mock('../../src/panels/asked.ts');
+vi.mock('../../src/panels/whyStore.ts');
 
 const INSETS = { top: 52, bottom: 48 };
 
@@ -26,7 +26,7 @@ async function show(preset: string, atMs: number) {
   );
   const { rerender } = render(panel());
   const picture = await screen.findByRole('region', { name: 'Who said what to whom, and when?' });
-  await vi.waitFor(() => expect(inSight.now()).toBeDefined());
+  await vi.waitFor(() => expect(getVisibleRange()).toBeDefined());
   await act(() => new Promise((done) => setTimeout(done, 100)));
   return { session, picture, again: () => rerender(panel()) };
 }
@@ -39,8 +39,8 @@ function entriesFrom(session: Session, fromMicros: number): readonly TraceEntry[
 
 /** Answers whoever asks why. */
 function answer(one: Answer | undefined): void {
-  const now = { about: { kind: 'noLeader' }, answer: one, isLooking: false } as Asked;
-  vi.mocked(useAsked).mockReturnValue(one && now);
+  const now = { about: { kind: 'noLeader' }, answer: one, isLoading: false } as WhyQuery;
+  vi.mocked(useWhyQuery).mockReturnValue(one && now);
 }
 
 describe('all messages of a run', () => {
@@ -89,7 +89,7 @@ describe('all messages of a run', () => {
     const { session, picture } = await show('kill-the-leader-scripted', 1_100);
     const entries = entriesFrom(session, 650_000);
     const [crash, elected] = ['crashed', 'leaderElected'].map((kind) => entries.find((one) => one.kind === kind)!);
-    const { fromMicros, toMicros } = inSight.now()!.window;
+    const { fromMicros, toMicros } = getVisibleRange()!.window;
     expect(fromMicros).toBeLessThan(crash!.atMicros);
     expect(toMicros).toBeGreaterThan(elected!.atMicros);
     const middle = { clientX: picture.clientWidth / 2, clientY: picture.clientHeight / 2, pointerId: 1, button: 0 };
@@ -103,12 +103,12 @@ describe('all messages of a run', () => {
     vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener() {}, removeEventListener() {} }));
     const { session, picture } = await show('kill-the-leader-scripted', 900);
     picture.focus();
-    const width = () => inSight.now()!.window.toMicros - inSight.now()!.window.fromMicros;
+    const width = () => getVisibleRange()!.window.toMicros - getVisibleRange()!.window.fromMicros;
     const before = width();
     await user.keyboard('+');
     expect(width()).toBeLessThan(before);
     await user.keyboard('0');
-    expect(inSight.now()!.window).toEqual({ fromMicros: 0, toMicros: session.getState().untilMicros });
+    expect(getVisibleRange()!.window).toEqual({ fromMicros: 0, toMicros: session.getState().untilMicros });
     vi.unstubAllGlobals();
   });
 
@@ -139,8 +139,8 @@ describe('all messages of a run', () => {
   it('lets the timeline go when it is closed', async () => {
     const session = sessionOf('naive');
     const { unmount } = renderIn(session, <Messages insets={INSETS} />);
-    await vi.waitFor(() => expect(inSight.now()).toBeDefined());
+    await vi.waitFor(() => expect(getVisibleRange()).toBeDefined());
     unmount();
-    expect(inSight.now()).toBeUndefined();
+    expect(getVisibleRange()).toBeUndefined();
   });
 });

@@ -3,7 +3,6 @@ import userEvent from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { Actions } from '../../src/panels/Actions/Actions.tsx';
-import { useAsked } from '../../src/panels/asked.ts';
 import { Inspector } from '../../src/panels/Inspector/Inspector.tsx';
 import { Jobs } from '../../src/panels/Jobs/Jobs.tsx';
 import { Leadership } from '../../src/panels/Leadership/Leadership.tsx';
@@ -12,6 +11,7 @@ import { workWith } from '../../src/panels/labWorker.ts';
 import { PanelBoundary } from '../../src/panels/PanelBoundary.tsx';
 import { Promises } from '../../src/panels/Promises/Promises.tsx';
 import { Transport } from '../../src/panels/Transport/index.ts';
+import { useWhyQuery } from '../../src/panels/whyStore.ts';
 import { createSession } from '../../src/playback/session.ts';
 import type { World } from '../../src/scenarios/types.ts';
 import Why from '../../src/workshop/onStage/Why.tsx';
@@ -20,7 +20,7 @@ import { preset, renderIn, sessionOf } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const AnswerToWhy = () => {
-  const asked = useAsked();
+  const asked = useWhyQuery();
   return asked && <Why asked={asked} onOpen={() => {}} />;
 };
 const button = (name: string | RegExp) => screen.getByRole('button', { name });

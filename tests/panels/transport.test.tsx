@@ -1,10 +1,10 @@
 import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { closeWhy, useAsked } from '../../src/panels/asked.ts';
 import { workWith } from '../../src/panels/labWorker.ts';
 import Bands from '../../src/panels/Transport/Bands.tsx';
 import { Transport } from '../../src/panels/Transport/index.ts';
+import { closeWhy, useWhyQuery } from '../../src/panels/whyStore.ts';
 import { renderIn, sessionOf } from './withSession.tsx';
 
 const SECOND = 1_000_000;
@@ -163,7 +163,7 @@ describe('Transport', () => {
       fireEvent.pointerUp(range, { clientX, clientY });
       await act(() => new Promise((resolve) => requestAnimationFrame(resolve)));
     };
-    const { result } = renderHook(useAsked);
+    const { result } = renderHook(useWhyQuery);
     await press(750_000, 10);
     expect(result.current).toMatchObject({ about: { kind: 'noLeader' } });
     act(closeWhy);

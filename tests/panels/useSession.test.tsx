@@ -1,6 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { stageFirst } from '../../src/panels/beat.ts';
+import { deferPanelUpdates } from '../../src/panels/sessionThrottle.ts';
 import { SessionContext, useFrame, useIsPlaying, useSession } from '../../src/panels/useSession.ts';
 import type { Session } from '../../src/playback/session.ts';
 import { sessionOf } from './withSession.tsx';
@@ -99,9 +99,9 @@ describe('what a panel shows', () => {
     vi.spyOn(document.body, 'clientHeight', 'get').mockReturnValue(600);
     const session = show();
     const playing = screen.getByText('stands');
-    act(() => stageFirst(session.getState().play));
+    act(() => deferPanelUpdates(session.getState().play));
     expect(playing).toHaveTextContent('plays');
-    act(() => stageFirst(() => session.getState().setSpeed(2)));
+    act(() => deferPanelUpdates(() => session.getState().setSpeed(2)));
     expect(screen.getByText('0 at 1')).toBeVisible();
     act(() => void vi.advanceTimersByTime(20));
     expect(screen.getByText('0 at 2')).toBeVisible();

@@ -1,9 +1,9 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { cutPreview } from '../../src/panels/cutPreview.ts';
+import { useCutPreviewStore } from '../../src/panels/cutPreviewStore.ts';
 import { performTransport } from '../../src/panels/transportKeys.ts';
-import { allowCode } from '../../src/workshop/allowedCode.ts';
+import { allowCode } from '../../src/workshop/allowedCodeStore.ts';
 import { ActionRow } from '../../src/workshop/onStage/ActionRow.tsx';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
@@ -117,17 +117,17 @@ describe('a slider on the stage', () => {
       for (const value of values) fireEvent.change(cut, { target: { value } });
     };
     drag(1, 2);
-    expect(cutPreview.get()).toEqual(['server-1', 'server-2', 'client-1']);
+    expect(useCutPreviewStore.getState().addresses).toEqual(['server-1', 'server-2', 'client-1']);
     expect(session.getState().scenario.script).toHaveLength(1);
     fireEvent.pointerUp(cut);
-    expect(cutPreview.get()).toEqual([]);
+    expect(useCutPreviewStore.getState().addresses).toEqual([]);
     expect(session.getState().scenario.script.slice(1)).toMatchObject([{ do: 'partition' }]);
     expect(cut).toHaveAttribute('aria-valuetext', '2 of 5');
     drag(3);
     fireEvent.pointerUp(cut);
     expect(session.getState().frame.view.rules()).toHaveLength(1);
     drag(1, 0);
-    expect(cutPreview.get()).toEqual([]);
+    expect(useCutPreviewStore.getState().addresses).toEqual([]);
     fireEvent.pointerUp(cut);
     expect(
       session

@@ -1,8 +1,8 @@
 import { act, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { useAsked } from '../../src/panels/asked.ts';
 import { workWith } from '../../src/panels/labWorker.ts';
+import { useWhyQuery } from '../../src/panels/whyStore.ts';
 import type { Session } from '../../src/playback/session.ts';
 import { Caption } from '../../src/workshop/onStage/Caption.tsx';
 import { loadNarration } from '../../src/workshop/onStage/track.ts';
@@ -84,7 +84,7 @@ it('tells what broke a promise, and offers to explain it', async () => {
   for (let n = 0; n < 100 && !isBroken(); n++) playOn(session, 1);
   playOn(session, 16);
   screen.getByText(/^Worker 1 fails job 1\b.*lost/);
-  const { result } = renderHook(useAsked);
+  const { result } = renderHook(useWhyQuery);
   await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
   expect(session.getState().playing).toBe(false);
   expect(result.current).toMatchObject({ about: { kind: 'promise', id: 'noJobLost' } });
@@ -160,7 +160,7 @@ it('answers a press on a lost job with what became of it, and offers to explain 
   act(() => session.getState().seek(6_000_000));
   act(() => session.getState().select({ kind: 'item', id: 1 }));
   screen.getByText(/job 1\b.*nobody will try again/);
-  const { result } = renderHook(useAsked);
+  const { result } = renderHook(useWhyQuery);
   await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
   expect(result.current).toMatchObject({ about: { kind: 'job', id: 1 } });
 });

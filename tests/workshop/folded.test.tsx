@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { answered } from '../../src/workshop/answered.ts';
+import { markAnswered } from '../../src/workshop/answeredStore.ts';
 import { arrivalOf } from '../../src/workshop/catalogues.ts';
 import { Folded } from '../../src/workshop/lesson/parts/Folded.tsx';
 import { Question } from '../../src/workshop/onStage/Question.tsx';
@@ -61,7 +61,7 @@ it('unfolds after somebody’s own run, whoever signed it, and not after another
   const session = sessionOf('two-grab-one');
   const { scenario } = session.getState();
   const own = { ...scenario, title: 'Mine', seed: scenario.seed + 1 };
-  act(() => answered.remember({ ...own, by: 'Platform team' }));
+  act(() => markAnswered({ ...own, by: 'Platform team' }));
   for (const [after, isSeen] of [
     [own, true],
     [{ ...own, title: 'Other' }, false],

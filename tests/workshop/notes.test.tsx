@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { Told } from '../../src/workshop/lesson/projected/notes.ts';
-import { renameTab, tabName } from '../../src/workshop/lesson/projected/place.ts';
+import { getTabId, renewTabId } from '../../src/workshop/lesson/projected/projectorStore.ts';
 import { followTab, hostNotes } from '../../src/workshop/lesson/projected/remote.ts';
 import { rowNow } from '../../src/workshop/lesson/projected/rowNow.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
@@ -12,7 +12,7 @@ const STEER = { own: undefined, onStep() {}, onOpen() {} };
 it('notes whose projected tab has gone follow a new one, until their own is back', async () => {
   hostNotes(sessionOf('naive'), STEER);
   const told: Told[] = [];
-  const own = tabName();
+  const own = getTabId();
   const { stop } = followTab(own, (one) => told.push(one));
   const title = () => {
     const last = told.at(-1);
@@ -21,7 +21,7 @@ it('notes whose projected tab has gone follow a new one, until their own is back
   await vi.waitFor(() => expect(title()).toBe('Where is wedding-1.jpg?'));
   act(() => void window.dispatchEvent(new Event('pagehide')));
   await vi.waitFor(() => expect(title()).toBe('leave'));
-  renameTab();
+  renewTabId();
   hostNotes(sessionOf('poison'), STEER);
   await vi.waitFor(() => expect(title()).toBe(sessionOf('poison').getState().opened.title));
 

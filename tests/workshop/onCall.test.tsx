@@ -2,9 +2,9 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
-import { useAskedOfRun } from '../../src/panels/Hindsight/askedOfRun.ts';
 import { closeAsked } from '../../src/panels/Hindsight/asking.ts';
 import Hindsight from '../../src/panels/Hindsight/Hindsight.tsx';
+import { useHindsightQuery } from '../../src/panels/Hindsight/hindsightStore.ts';
 import { workWith } from '../../src/panels/labWorker.ts';
 import { AnswersContext } from '../../src/panels/opening.ts';
 import type { Session } from '../../src/playback/session.ts';
@@ -17,7 +17,7 @@ import { renderIn, sessionOf } from '../panels/withSession.tsx';
 beforeAll(() => arrivalOf('work-queue')!.load());
 
 function Sheet() {
-  const asked = useAskedOfRun();
+  const asked = useHindsightQuery();
   return asked && <Hindsight asked={asked} isSheet={false} onOpen={() => {}} />;
 }
 

@@ -1,20 +1,20 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
-import { setPlaceHere } from '../../src/workshop/lesson/own/here.ts';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
+import { setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
 import OwnColumn from '../../src/workshop/lesson/own/OwnColumn.tsx';
 import { packing } from '../../src/workshop/packing.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
 beforeEach(async () => {
   localStorage.clear();
-  setPlaceHere(undefined);
+  setLessonPosition(undefined);
   await packing.load();
 });
 
 // Other files share this page.
-afterAll(() => setPlaceHere(undefined));
+afterAll(() => setLessonPosition(undefined));
 
 const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }));
 const cards = () => readLessons()[0]!.lesson.cards;
@@ -26,7 +26,7 @@ function openLesson(): void {
     key: 'mine',
     lesson: { format: 1, title: 'Mine', cards: [{ say: 'One' }, { run: { preset: 'naive' } }, { say: 'Three' }] },
   });
-  setPlaceHere({ key: 'mine', card: 1 });
+  setLessonPosition({ key: 'mine', card: 1 });
   renderIn(sessionOf('naive'), <OwnColumn onClose={() => {}} />);
 }
 
@@ -78,7 +78,7 @@ test('a piece of a workshop brings its words, and they can be written anew', asy
   fireEvent.change(screen.getByLabelText('From a workshop'), { target: { value: '04-consensus/partition-3-2' } });
   await press('Add it');
   expect(cards()[2]).toBe('04-consensus/partition-3-2');
-  setPlaceHere({ key: 'mine', card: 2 });
+  setLessonPosition({ key: 'mine', card: 2 });
   await screen.findByText(/^This time nobody crashes/);
   await press('Change this card');
   await userEvent.click(await screen.findByRole('button', { name: 'Change these words' }));

@@ -1,14 +1,14 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { forReaders, linkToLesson } from '../../src/scenarios/ownLesson.ts';
-import { placeHere, setPlaceHere } from '../../src/workshop/lesson/own/here.ts';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
+import { getLessonPosition, setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
 import OwnPage from '../../src/workshop/lesson/own/OwnPage.tsx';
 import { followOwn } from '../../src/workshop/lesson/own/ofLink.ts';
 
 beforeEach(() => {
   localStorage.clear();
-  setPlaceHere(undefined);
+  setLessonPosition(undefined);
 });
 
 const LESSON = { format: 1, title: 'Where did invoice 17 go?', cards: [{ say: 'Talk about it.' }] };
@@ -49,11 +49,11 @@ test('an author who opens their own link keeps the notes that it leaves out', as
 test('a phone follows the wall’s lesson, and leaves its owner in their own', () => {
   const own = { id: 'own-a', link: linkToLesson({ ...LESSON, format: 1 })!, card: 0 };
   followOwn(own, undefined);
-  expect(placeHere()).toEqual({ key: 'link-wall-own-a', card: 0 });
+  expect(getLessonPosition()).toEqual({ key: 'link-wall-own-a', card: 0 });
   expect(readLessons()).toHaveLength(1);
   followOwn(undefined, undefined);
-  expect(placeHere()).toBeUndefined();
+  expect(getLessonPosition()).toBeUndefined();
   // The wall's next run has another address, and the owner's place would be lost with the old one.
   followOwn(own, { key: 'mine', card: 2 });
-  expect(placeHere()).toEqual({ key: 'mine', card: 2 });
+  expect(getLessonPosition()).toEqual({ key: 'mine', card: 2 });
 });

@@ -1,6 +1,6 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import type { AskedOfRun } from './askedOfRun.ts';
+import type { HindsightQuery } from './hindsightStore.ts';
 import { Saved } from './Saved.tsx';
 import { Weak } from './Weak.tsx';
 
@@ -11,6 +11,6 @@ export type HindsightProps = {
 };
 
 /** The answer to what was asked about the whole run. */
-export default function Hindsight({ asked, ...props }: HindsightProps & { readonly asked: AskedOfRun }) {
+export default function Hindsight({ asked, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
   return asked.question === 'saved' ? <Saved asked={asked} {...props} /> : <Weak asked={asked} {...props} />;
 }

@@ -4,10 +4,10 @@ import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
 import { Button, formatDuration } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
-import type { AskedSaved } from './askedOfRun.ts';
 import { besideIt } from './besideIt.ts';
 import styles from './Hindsight.module.css';
 import type { HindsightProps } from './Hindsight.tsx';
+import type { RepairQuery } from './hindsightStore.ts';
 import { LateChanges } from './LateChanges.tsx';
 import { Sheet } from './Sheet.tsx';
 import { actionLike, microsOf, triedWords } from './triedWords.ts';
@@ -16,7 +16,7 @@ import { actionLike, microsOf, triedWords } from './triedWords.ts';
 const LATE = 0.55;
 
 /** A row for each change, with a band for the time in which it helps. A press on a row shows both runs side by side. */
-export function Saved({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: AskedSaved }) {
+export function Saved({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
   const { rows, state, run, title, breaksMicros, tried } = asked;
   const world = useSession((session) => session.world);
   const untilMicros = useSession((session) => session.untilMicros);
@@ -90,7 +90,7 @@ function Row({
   );
 }
 
-function statusWords({ rows, state, title }: AskedSaved): string {
+function statusWords({ rows, state, title }: RepairQuery): string {
   if (state === 'failed') return 'The search ended with an error. Ask again.';
   if (state === 'looking') return rows.length === 0 ? 'Trying one change after another …' : 'Still trying …';
   if (rows.length === 0) return `None of the changes that we tried would have kept “${title}”.`;

@@ -3,10 +3,10 @@ import type { ShownStretch, ShownStrip } from '../../lab/hindsight/shownStrips.t
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import { formatDuration, formatShare, Segmented } from '../../ui/index.ts';
 import { useSession, useTheSession } from '../useSession.ts';
-import type { AskedWeak } from './askedOfRun.ts';
 import { askWeak } from './asking.ts';
 import styles from './Hindsight.module.css';
 import type { HindsightProps } from './Hindsight.tsx';
+import type { WeakSpotQuery } from './hindsightStore.ts';
 import { SeveralFaults } from './SeveralFaults.tsx';
 import { Sheet } from './Sheet.tsx';
 
@@ -20,7 +20,7 @@ const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[]
 const BEFORE_MICROS = 500_000;
 
 /** A strip for each process, red where one fault there breaks a promise. A press on a red moment plays that run. */
-export function Weak({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: AskedWeak }) {
+export function Weak({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
   const { fault, strips, state, run } = asked;
   const session = useTheSession();
   const untilMicros = useSession(({ untilMicros }) => untilMicros);
@@ -83,9 +83,9 @@ function shareWords({ stretches }: ShownStrip, untilMicros: number, isOver: bool
   return `${formatShare(weak / untilMicros)} of the time`;
 }
 
-const isWeak = ({ strips }: AskedWeak): boolean => strips.some(({ stretches }) => stretches.length > 0);
+const isWeak = ({ strips }: WeakSpotQuery): boolean => strips.some(({ stretches }) => stretches.length > 0);
 
-function statusWords(asked: AskedWeak): string {
+function statusWords(asked: WeakSpotQuery): string {
   const { state } = asked;
   if (state === 'failed') return 'The search ended with an error. Ask again.';
   if (state === 'looking') return 'Trying one fault after another …';

@@ -4,8 +4,14 @@ import { withTargetsOf } from '../../playback/targets.ts';
 import { sideOf } from '../../scenarios/compare.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { closeWhy } from '../asked.ts';
-import { type AskedOfRun, type AskedSaved, type AskedWeak, askedNow, tell } from './askedOfRun.ts';
+import { closeWhy } from '../whyStore.ts';
+import {
+  getHindsightQuery,
+  type HindsightQuery,
+  type RepairQuery,
+  setHindsightQuery,
+  type WeakSpotQuery,
+} from './hindsightStore.ts';
 
 let leave = () => {};
 
@@ -28,12 +34,12 @@ export function askSaved(session: Session, promise: string, isAhead = false): vo
 /** Looks for what would have kept the promise in this run. */
 export function searchRows(
   session: Session,
-  about: Pick<AskedSaved, 'promise' | 'title' | 'breaksMicros' | 'isAhead' | 'tried'>,
+  about: Pick<RepairQuery, 'promise' | 'title' | 'breaksMicros' | 'isAhead' | 'tried'>,
   run: Scenario,
 ): void {
   const { world } = session.getState();
   const { promise } = about;
-  ask<AskedSaved>(session, { ...about, question: 'saved', rows: [] }, run, async (add) => {
+  ask<RepairQuery>(session, { ...about, question: 'saved', rows: [] }, run, async (add) => {
     const { searchSaved } = await import('./search.ts');
     return searchSaved(
       run,
@@ -49,7 +55,7 @@ export function searchRows(
 export function askWeak(session: Session, fault: SingleFault): void {
   const now = { question: 'weak', fault, strips: [], isAhead: false } as const;
   const run = runIn(session);
-  ask<AskedWeak>(session, now, run, async (add) => {
+  ask<WeakSpotQuery>(session, now, run, async (add) => {
     const { askOwnLab } = await import('../labWorker.ts');
     return askOwnLab({ kind: 'weak', fault, scenario: run }, (message) => {
       if (message.kind !== 'weak') add({ state: 'failed' });
@@ -59,7 +65,7 @@ export function askWeak(session: Session, fault: SingleFault): void {
 }
 
 function isKnown(session: Session, promise: string): boolean {
-  const asked = askedNow();
+  const asked = getHindsightQuery();
   return asked?.question === 'saved' && asked.promise === promise && isSameScenario(asked.run, runIn(session));
 }
 
@@ -69,13 +75,13 @@ export function runIn(session: Session): Scenario {
   return withTargetsOf(frontier, sideOf(scenario, side));
 }
 
-function open(session: Session, news: Partial<AskedOfRun>): void {
+function open(session: Session, news: Partial<HindsightQuery>): void {
   closeWhy();
   session.getState().pause();
-  tell({ ...askedNow(), ...news } as AskedOfRun);
+  setHindsightQuery({ ...getHindsightQuery(), ...news } as HindsightQuery);
 }
 
-function ask<Asked extends AskedOfRun>(
+function ask<Asked extends HindsightQuery>(
   session: Session,
   start: Omit<Asked, 'scenario' | 'run' | 'state'>,
   run: Scenario,
@@ -84,7 +90,7 @@ function ask<Asked extends AskedOfRun>(
 ): void {
   closeAsked();
   const now = { ...start, scenario: session.getState().scenario, run, state: 'looking' } as unknown as Asked;
-  if (start.isAhead) tell(now);
+  if (start.isAhead) setHindsightQuery(now);
   else open(session, now);
   let isLeft = false;
   let end = () => {};
@@ -93,7 +99,7 @@ function ask<Asked extends AskedOfRun>(
   const stop = session.subscribe((state) => {
     const isChanged = state.opened === opened && state.scenario !== scenario;
     if (!isChanged) return;
-    if (askedNow()?.state === 'looking') closeAsked();
+    if (getHindsightQuery()?.state === 'looking') closeAsked();
     else end();
   });
   leave = () => {
@@ -102,7 +108,7 @@ function ask<Asked extends AskedOfRun>(
     end();
   };
   const add = (news: Partial<Asked>) => {
-    if (!isLeft) tell({ ...askedNow(), ...news } as Asked);
+    if (!isLeft) setHindsightQuery({ ...getHindsightQuery(), ...news } as Asked);
   };
   look(add).then(
     (endIt) => {
@@ -116,10 +122,10 @@ function ask<Asked extends AskedOfRun>(
 export function closeAsked(): void {
   leave();
   leave = () => {};
-  tell(undefined);
+  setHindsightQuery(undefined);
 }
 
 /** What nobody has asked for needs no answer. */
 export function closeAhead(): void {
-  if (askedNow()?.isAhead) closeAsked();
+  if (getHindsightQuery()?.isAhead) closeAsked();
 }

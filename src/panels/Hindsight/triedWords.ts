@@ -4,12 +4,12 @@ import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
 import { commandWords } from '../../scenarios/commandWords.ts';
 import type { ScenarioEntry, World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
-import type { Tried } from './askedOfRun.ts';
+import type { RescueAttempt } from './hindsightStore.ts';
 
 /** The action that is the same as a row's change, whatever value a setting was given. */
 export const actionLike = (
   { change }: Pick<ShownRow, 'change'>,
-  { actions }: Pick<Tried, 'actions'>,
+  { actions }: Pick<RescueAttempt, 'actions'>,
 ): ScenarioEntry | undefined => actions.find((action) => commandsOf(change).some((one) => isLike(one, action)));
 
 /** What ends a fault of the network. */
@@ -31,7 +31,7 @@ export const microsOf = ({ atMs }: ScenarioEntry): Micros => Math.round(atMs * 1
 
 /** How it went for a person who tried to save a run, as far as the rows are known: in a few words, and in a sentence. */
 export function triedWords(
-  tried: Pick<Tried, 'actions' | 'end'>,
+  tried: Pick<RescueAttempt, 'actions' | 'end'>,
   rows: readonly ShownRow[],
   world: World,
 ): { readonly title: string; readonly sentence: string } {

@@ -1,4 +1,5 @@
-import { useEffect, useId, useState, useSyncExternalStore } from 'react';
+import { useEffect, useId, useState } from 'react';
+import { useStore } from 'zustand';
 import type { TraceEntry } from '../../kernel/types.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { formatTime, VisuallyHidden } from '../../ui/index.ts';
@@ -10,7 +11,7 @@ import { wordsOf } from './words.ts';
 export function ChainList({ sheet, world }: { readonly sheet: Sheet; readonly world: LaneWorld }) {
   const session = useTheSession();
   const heading = useId();
-  const chain = useSyncExternalStore(sheet.subscribe, sheet.chain);
+  const chain = useStore(sheet.store, (state) => state.chain);
   const [entries, setEntries] = useState<readonly TraceEntry[]>([]);
   useEffect(() => {
     setEntries([]);

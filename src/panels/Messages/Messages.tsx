@@ -1,14 +1,14 @@
-import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Room } from '../../stage/picture.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { cx, VisuallyHidden } from '../../ui/index.ts';
 import { laneLoaders, stageLoaders } from '../../worlds/parts.ts';
-import { useAsked } from '../asked.ts';
-import { inSight } from '../inSight.ts';
 import type { Show } from '../Stage/index.ts';
 import { createResolve, onNewLook } from '../Stage/resolve.ts';
 import { useRoom } from '../Stage/useRoom.ts';
 import { useSession, useTheSession } from '../useSession.ts';
+import { useVisibleRangeStore } from '../visibleRangeStore.ts';
+import { useWhyQuery } from '../whyStore.ts';
 import { ChainList } from './ChainList.tsx';
 import { Legend } from './Legend.tsx';
 import styles from './Messages.module.css';
@@ -50,7 +50,7 @@ function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world:
   const [picture, chain, now] = [useCanvasRef(), useCanvasRef(), useCanvasRef()];
   const room = useRoom(box, measure, insets);
   const [sheet, setSheet] = useState<Sheet>();
-  const asked = useAsked();
+  const asked = useWhyQuery();
   const steps = asked?.answer?.steps;
   const askedId = asked?.about.kind === 'entry' ? asked.about.id : undefined;
 
@@ -76,7 +76,7 @@ function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world:
     sheet.resize({ ...room, insets: { ...insets, bottom } }, size.width > size.height ? 'x' : 'y');
     const show = () => onShow?.({ quietPlace: sheet.quietPlace });
     show();
-    return sheet.subscribe(show);
+    return sheet.store.subscribe(show);
   }, [sheet, room, onShow]);
 
   useEffect(() => sheet?.answer(steps, askedId), [sheet, steps, askedId]);
@@ -126,7 +126,7 @@ const InWords = ({ words, at }: Tip) => (
 
 /** Goes along when the picture moves. */
 function AtStop({ sheet, words }: { readonly sheet: Sheet; readonly words: string }) {
-  useSyncExternalStore(inSight.subscribe, inSight.now);
+  useVisibleRangeStore((state) => state.range);
   const stop = sheet.stop();
   const at = stop && sheet.placeOf(stop.address, stop.atMicros);
   return at && <InWords words={words} at={at} />;

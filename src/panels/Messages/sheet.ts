@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import { meanOf } from '../../kernel/distributions.ts';
 import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
 import { Retelling } from '../../playback/retelling.ts';
@@ -23,8 +24,8 @@ import {
 import { sidesIn, Told } from '../../stage/spaceTime/told.ts';
 import type { Step } from '../../telling/why.ts';
 import { bandsOf } from '../bandWords.ts';
-import { inSight } from '../inSight.ts';
 import type { Resolve } from '../Stage/paint.ts';
+import { setVisibleRange } from '../visibleRangeStore.ts';
 import { paintNow } from './paintNow.ts';
 import { Brush, paintChain, paintPicture, paintSigns } from './paintPicture.ts';
 
@@ -87,7 +88,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   /** What the canvas of the moment in view shows. */
   let drawnNow: readonly unknown[] = [];
   let frame: number | undefined;
-  const listeners = new Set<() => void>();
+  const store = createStore<{ readonly chain: Chain | undefined }>(() => ({ chain: undefined }));
 
   function usualWidth(): Micros {
     return OPENS_WITH_S * 1_000_000 * session.getState().opened.speed;
@@ -156,7 +157,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     window = next;
     isTold = false;
     isStale = true;
-    inSight.tell({ window, show });
+    setVisibleRange({ window, show });
   }
 
   /** Shows a stretch at once: somebody moves it by hand. */
@@ -165,6 +166,8 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     movedMs = performance.now();
     moveTo(next);
     arrive();
+    // An interrupted glide has not published its chain yet.
+    if (store.getState().chain !== chain) publishChain();
     wake();
   }
 
@@ -172,7 +175,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   function goTo(to: TimeWindow): void {
     if (isStill()) {
       show(to);
-      return tell();
+      return publishChain();
     }
     glide = { from: window, to, startMs: performance.now() };
     wake();
@@ -188,7 +191,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     if (share < 1) return;
     glide = undefined;
     arrive();
-    tell();
+    publishChain();
   }
 
   /** It follows the moment in view from here on, if that is in sight. */
@@ -197,8 +200,8 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     isFollowing = viewMicros >= window.fromMicros && viewMicros <= window.toMicros;
   }
 
-  function tell(): void {
-    for (const listener of listeners) listener();
+  function publishChain(): void {
+    store.setState({ chain });
   }
 
   /** Where an answer lies is known as soon as its part of the run was told. */
@@ -310,7 +313,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     if (state.viewMicros !== before.viewMicros && !state.playing) isFollowing = true;
     wake();
   });
-  inSight.tell({ window, show });
+  setVisibleRange({ window, show });
 
   return {
     resize(next: Room, along: 'x' | 'y') {
@@ -333,17 +336,11 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       chain = undefined;
       isShown &&= next !== undefined;
       isStale = true;
-      tell();
+      publishChain();
       wake();
     },
-    chain: () => chain,
-    /** Hears when there is another answer, and when it has come to its place. */
-    subscribe(listener: () => void) {
-      listeners.add(listener);
-      return () => {
-        listeners.delete(listener);
-      };
-    },
+    /** The causal chain of the current answer. Updated when the answer changes, and when the view has scrolled to it. */
+    store,
     told,
     /** Entries as they were: at once, or in a few frames. Returns a function that ends it. */
     recall(ids: readonly number[], hear: (entries: readonly TraceEntry[]) => void): () => void {
@@ -406,7 +403,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     stop: () => stop,
     destroy() {
       leave();
-      inSight.tell(undefined);
+      setVisibleRange(undefined);
       if (frame !== undefined) cancelAnimationFrame(frame);
     },
   };

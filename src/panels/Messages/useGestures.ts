@@ -4,7 +4,7 @@ import type { Point } from '../../stage/parts/box.ts';
 import type { Found } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { type TimeWindow, widthOf, windowFrom, zoomed } from '../../stage/spaceTime/timeWindow.ts';
-import { askWhy, closeWhy } from '../asked.ts';
+import { askWhy, closeWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 

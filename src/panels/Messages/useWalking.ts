@@ -4,7 +4,7 @@ import type { Session } from '../../playback/session.ts';
 import { type LaneStop, nextStop, otherEnd, stopNear } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { zoomed } from '../../stage/spaceTime/timeWindow.ts';
-import { askWhy } from '../asked.ts';
+import { askWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 

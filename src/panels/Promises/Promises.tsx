@@ -1,12 +1,12 @@
 import { useContext } from 'react';
 import type { PromiseLamp } from '../../playback/types.ts';
 import { Button, formatTime, Lamp, Panel } from '../../ui/index.ts';
-import { askWhy } from '../asked.ts';
 import { askSaved, askWeak } from '../Hindsight/asking.ts';
 import { AnswersContext } from '../opening.ts';
 import shared from '../parts/shared.module.css';
 import { useJump } from '../parts/useJump.ts';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { askWhy } from '../whyStore.ts';
 import styles from './Promises.module.css';
 
 /** Which promises hold? A lamp for each: those that break in this run first, with the way to the event. */

@@ -2,8 +2,8 @@ import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../stage/parts/box.ts';
 import type { Picture, PictureNode } from '../../stage/picture.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
-import { useAsked } from '../asked.ts';
 import { useTheSession } from '../useSession.ts';
+import { useWhyQuery } from '../whyStore.ts';
 import { createCanvas } from './canvas.ts';
 import type { FromDrawing } from './drawing.ts';
 import { createHandOver } from './handOver.ts';
@@ -79,7 +79,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
   const session = useTheSession();
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const hand = useRef<Hand>(undefined);
-  const asked = useAsked();
+  const asked = useWhyQuery();
   const isHere = asked?.about.kind === 'entry' && asked.side === session.getState().side;
   const askedId = isHere ? asked.about.id : undefined;
   const lit = useRef(askedId);

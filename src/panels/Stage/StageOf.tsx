@@ -1,10 +1,11 @@
-import { type ComponentType, useId, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
+import { type ComponentType, useEffect, useId, useLayoutEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
 import type { Room } from '../../stage/picture.ts';
 import type { StageWorld } from '../../stage/stage.ts';
 import { cx, lazyPart, VisuallyHidden } from '../../ui/index.ts';
 import { useAfterPaint } from '../../ui/useAfterPaint.ts';
-import { useCutPreview } from '../cutPreview.ts';
-import { usePointing } from '../pointing.ts';
+import { useCutPreview } from '../cutPreviewStore.ts';
+import { useRemarkTargets } from '../remarkStore.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { Marks } from './Marks.tsx';
 import type { MovingProps } from './Moving.tsx';
@@ -63,10 +64,11 @@ function Drawing({
   const session = useTheSession();
   const show = useMemo(() => createShow(session, world, room), [session, world, room]);
   useLayoutEffect(() => onShow?.(show), [onShow, show]);
-  const { size, unit, ground, furniture, nodes } = useSyncExternalStore(show.subscribe, show.elements);
+  useEffect(() => session.subscribe(show.renew), [session, show]);
+  const { size, unit, ground, furniture, nodes } = useStore(show.store);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
   const apart = useCutPreview();
-  const pointed = usePointing();
+  const pointed = useRemarkTargets();
   const stoppedFor = useSession((state) => state.meant);
   const meant = pointed ?? stoppedFor;
   const isLit = pointed === undefined && meant.length > 0;

@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import type { Address, InFlight } from '../../kernel/types.ts';
 import { recentDropsOf } from '../../playback/folds.ts';
 import type { Session } from '../../playback/session.ts';
@@ -25,15 +26,15 @@ type Seen = Pick<SessionState, 'frame' | 'selection' | 'playing' | 'speed' | 'sc
  */
 export function createShow(session: Session, world: StageWorld, room: Room) {
   let plan: { readonly key: string; readonly made: Plan } | undefined;
-  let seen: Seen | undefined;
-  let picture: Picture;
-  let elements: Elements;
-  /** From which picture they were taken, and when. */
-  let taken:
-    | (Pick<Seen, 'scenario'> & { readonly picture: Picture; readonly atMs: number; readonly isWhole: boolean })
-    | undefined;
+  let seen: Seen = session.getState();
+  let picture = draw(seen);
   let isPainted = () => false;
-  const listeners = new Set<() => void>();
+  const store = createStore<Elements>(() => {
+    const { size, unit, ground, furniture, nodes } = picture;
+    return { size, unit, ground, furniture, nodes };
+  });
+  /** Which picture the store's elements come from, and when they were taken. */
+  let taken = { scenario: session.getState().scenario, picture, atMs: performance.now(), isWhole: true };
 
   function draw(state: Seen): Picture {
     const { frame, selection, playing, speed } = state;
@@ -65,30 +66,29 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     const { frame, selection, playing, speed, scenario } = session.getState();
     const state: Seen = { frame, selection, playing, speed, scenario };
     // Of another world this stage knows nobody; it is about to be taken away.
-    if (seen !== undefined && (isSame(seen, state) || scenario.world !== world.id)) return;
+    if (isSame(seen, state) || scenario.world !== world.id) return;
     seen = state;
     picture = draw(state);
   }
 
   /** While the canvas has the figures, their elements stay as they are: only what can be pressed and heard follows the run. */
   function takeElements(): void {
-    const isWhole = taken === undefined || !isPainted();
-    if (taken?.picture === picture && (taken.isWhole || !isWhole)) return;
+    const isWhole = !isPainted();
+    if (taken.picture === picture && (taken.isWhole || !isWhole)) return;
+    const elements = store.getState();
     const { size, unit, ground } = picture;
     const atMs = performance.now();
     // After an action, the names follow at once.
-    const { scenario } = seen!;
-    const isEarly = !isWhole && scenario === taken!.scenario && atMs - taken!.atMs < SAID_EVERY_MS;
+    const { scenario } = seen;
+    const isEarly = !isWhole && scenario === taken.scenario && atMs - taken.atMs < SAID_EVERY_MS;
     if (isEarly && ground === elements.ground && standAlike(elements.nodes, picture.nodes)) return;
     taken = { scenario, picture, atMs, isWhole };
-    const furniture = isWhole ? kept(elements?.furniture, picture.furniture) : elements.furniture;
-    const nodes = isWhole ? kept(elements?.nodes, picture.nodes) : said(elements.nodes, picture.nodes);
+    const furniture = isWhole ? kept(elements.furniture, picture.furniture) : elements.furniture;
+    const nodes = isWhole ? kept(elements.nodes, picture.nodes) : said(elements.nodes, picture.nodes);
     const next = { size, unit, ground, furniture, nodes };
-    if (elements !== undefined && LISTS.every((list) => isSameList(elements[list], next[list]))) return;
-    elements = next;
-    for (const tell of listeners) tell();
+    if (LISTS.every((list) => isSameList(elements[list], next[list]))) return;
+    store.setState(next);
   }
-  renew();
 
   return {
     renew,
@@ -122,21 +122,14 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
     },
     /** What a message says, in a few words. */
     read: ({ message }: InFlight) => world.read?.(message) ?? inWords(message.kind),
-    elements: () => elements,
-    subscribe(tell: () => void): () => void {
-      listeners.add(tell);
-      const stop = session.subscribe(renew);
-      return () => {
-        listeners.delete(tell);
-        stop();
-      };
-    },
+    /** The part of the picture that React renders. `renew` updates it. */
+    store,
   };
 }
 
 /** A node that has changed only in what the canvas draws stays the same object for React. */
-function kept<One extends Furniture>(before: readonly One[] | undefined, after: readonly One[]): readonly One[] {
-  const olds = new Map(before?.map((one) => [one.key, one]));
+function kept<One extends Furniture>(before: readonly One[], after: readonly One[]): readonly One[] {
+  const olds = new Map(before.map((one) => [one.key, one]));
   return after.map((one) => {
     const old = olds.get(one.key);
     return old !== undefined && isDrawnAlike(old, one) ? old : one;

@@ -5,13 +5,13 @@ import { nodeAt, type Picked, pick } from '../../stage/picking.ts';
 import { pointAt } from '../../stage/traffic.ts';
 import type { Rect } from '../../ui/index.ts';
 import { canTap, tap } from '../actions.ts';
-import { askWhy, isLost } from '../asked.ts';
-import { stageFirst } from '../beat.ts';
-import { pointing } from '../pointing.ts';
+import { isEditingRemark, toggleRemarkTarget } from '../remarkStore.ts';
+import { deferPanelUpdates } from '../sessionThrottle.ts';
+import { askWhy, isJobLost } from '../whyStore.ts';
 import type { Show } from './show.ts';
 
 /** What a menu is open for: a node, its links, one of them, or a message at its place in the window. */
-export type Asked =
+export type WhyQuery =
   | { readonly kind: 'node'; readonly address: Address }
   | { readonly kind: 'links'; readonly address: Address }
   | { readonly kind: 'link'; readonly address: Address; readonly to: Address }
@@ -28,18 +28,18 @@ const STILL_PX = 10;
 
 /** Presses on the stage: by mouse, by finger, by a screen reader. */
 export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGElement | null>) {
-  const [asked, setAsked] = useState<Asked>();
+  const [asked, setAsked] = useState<WhyQuery>();
   const goesOn = useRef(false);
   const isTap = useRef(false);
   const finger = useRef<{ timer: ReturnType<typeof setTimeout>; x: number; y: number; isDone: boolean }>(undefined);
 
   /** One can only choose from what stands still; afterwards the run goes on. */
   const ask = useCallback(
-    (next: Asked) => {
+    (next: WhyQuery) => {
       const { playing, pause } = session.getState();
       if (playing) {
         goesOn.current = true;
-        stageFirst(pause);
+        deferPanelUpdates(pause);
       }
       setAsked(next);
     },
@@ -52,7 +52,7 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
   }, [session]);
   const askNode = useCallback(
     (address: Address) => {
-      if (pointing.get()) pointing.press(address);
+      if (isEditingRemark()) toggleRemarkTarget(address);
       else if (!tap(session, address)) ask({ kind: 'node', address });
     },
     [ask, session],
@@ -67,7 +67,7 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
     if (picked?.kind === 'address') {
       svg.current!.querySelector<SVGGElement>(`[data-address="${picked.id}"]`)?.focus({ preventScroll: true });
       askNode(picked.id);
-    } else if (pointing.get()) {
+    } else if (isEditingRemark()) {
       // Nothing else has a name in a remark.
     } else if (picked?.kind === 'message') {
       const traveller = show.picture().travellers.find(({ messageId }) => messageId === picked.id)!;
@@ -77,7 +77,7 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
       ask({ kind: 'message', id: picked.id, jobId: traveller.jobId, at });
     } else {
       session.getState().select(picked);
-      if (picked?.kind === 'item' && isLost(session, picked.id)) askWhy(session, { kind: 'job', id: picked.id });
+      if (picked?.kind === 'item' && isJobLost(session, picked.id)) askWhy(session, { kind: 'job', id: picked.id });
     }
   };
   /** While a person steers the run by hand, the whole stage is theirs: a press means the nearest that can be pressed. */

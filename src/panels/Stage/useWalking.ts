@@ -13,7 +13,7 @@ const ARROWS: { readonly [key: string]: Direction } = {
 /** The stage is one stop of the Tab key. Arrows walk from node to node, Enter opens the menu of one. */
 export function useWalking(show: Show, svg: RefObject<SVGSVGElement | null>, press: (address: Address) => void) {
   const [chosen, setStop] = useState<Address>();
-  const { nodes } = show.elements();
+  const { nodes } = show.store.getState();
   const stop = nodes.some(({ address }) => address === chosen) ? chosen : nodes[0]?.address;
 
   const onKey = useCallback(
@@ -21,7 +21,7 @@ export function useWalking(show: Show, svg: RefObject<SVGSVGElement | null>, pre
       if (event.ctrlKey || event.metaKey || event.altKey) return;
       // The mouse left the focus here: Space is for the whole run.
       if (event.key === ' ' && event.currentTarget.matches('[data-by-mouse]')) return;
-      const all = show.elements().nodes;
+      const all = show.store.getState().nodes;
       const direction = ARROWS[event.key];
       if (event.key === 'Enter' || event.key === ' ') press(address);
       else if (direction !== undefined || event.key === 'Home' || event.key === 'End') {

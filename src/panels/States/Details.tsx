@@ -3,7 +3,7 @@ import { OFF } from '../../machines/statechart.ts';
 import { capital } from '../../telling/wording.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../ui/index.ts';
 import { clockWords } from '../clockWords.ts';
-import { openDrawer } from '../openDrawer.ts';
+import { setOpenDrawer } from '../drawerStore.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
 import { useIsPlaying } from '../useSession.ts';
 import type { ChartKind, ChartModel } from './chartModel.ts';
@@ -32,7 +32,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
   const due = timer && describeTimer(timer, nowMicros);
   const inspect = () => {
     model.select(focused.address);
-    openDrawer({ drawer: 'story', panel: 'inspector' });
+    setOpenDrawer({ drawer: 'story', panel: 'inspector' });
   };
   const showKind = ({ isMain, processes }: ChartKind) => model.select(isMain ? undefined : processes[0]!.address);
   const getKindName = ({ label, processes }: ChartKind) => capital(processes.length > 1 ? `${label}s` : label);

@@ -3,9 +3,9 @@ import { spoken } from '../../scenarios/names.ts';
 import { type PlacedBand, timelineBands } from '../../stage/charts/timelineBands.ts';
 import { hueOfTerm } from '../../stage/parts/hue.ts';
 import { cx, formatDuration, VisuallyHidden } from '../../ui/index.ts';
-import { askWhy } from '../asked.ts';
 import { bandsOf, bandWords } from '../bandWords.ts';
 import { useSession, useTheSession } from '../useSession.ts';
+import { askWhy } from '../whyStore.ts';
 import styles from './Bands.module.css';
 
 /** A letter of a band's words takes so much of the page's type at most. */

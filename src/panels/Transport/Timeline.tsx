@@ -1,9 +1,9 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
 import { formatDuration, formatTime, lazyPart } from '../../ui/index.ts';
-import { useHasWindow } from '../inSight.ts';
 import { SMALL_STEP_MICROS } from '../playing.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { useSession, useTheSession } from '../useSession.ts';
+import { useHasVisibleRange } from '../visibleRangeStore.ts';
 import styles from './Transport.module.css';
 
 const Bands = lazyPart('the bands on the timeline', () => import('./Bands.tsx'), { silent: true });
@@ -27,7 +27,7 @@ export function Timeline() {
       scenario.compare !== undefined ||
       frontier.promises.some(({ verdict }) => verdict.kind === 'broken'),
   );
-  const hasWindow = useHasWindow();
+  const hasWindow = useHasVisibleRange();
   const wanted = useRef<{ micros: number } | undefined>(undefined);
 
   /** One look per picture: the latest wish counts, those before it are dropped. */

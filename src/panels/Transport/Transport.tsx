@@ -13,9 +13,9 @@ import {
   StepBackIcon,
   StepForwardIcon,
 } from '../../ui/index.ts';
-import { stageFirst } from '../beat.ts';
 import { clockWords } from '../clockWords.ts';
 import { playOrPause } from '../playing.ts';
+import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { speedWords } from '../speeds.ts';
 import { useIsPlaying, useSession, useTheSession } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
@@ -69,7 +69,7 @@ function PlayButton() {
       data-next
       title={`${label} (Space)`}
       icon={playing ? <PauseIcon size={20} /> : atEnd ? <RestartIcon size={20} /> : <PlayIcon size={20} />}
-      onClick={() => stageFirst(() => playOrPause(session))}
+      onClick={() => deferPanelUpdates(() => playOrPause(session))}
     >
       {label}
     </Button>

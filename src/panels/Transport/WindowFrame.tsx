@@ -1,7 +1,7 @@
 import { type PointerEvent, useLayoutEffect, useRef } from 'react';
 import { widthOf, windowFrom } from '../../stage/spaceTime/timeWindow.ts';
-import { inSight } from '../inSight.ts';
 import { useSession, useTheSession } from '../useSession.ts';
+import { getVisibleRange, useVisibleRangeStore } from '../visibleRangeStore.ts';
 import styles from './WindowFrame.module.css';
 
 /** So near to the moment in view, in pixels, one means that. */
@@ -27,21 +27,21 @@ export default function WindowFrame() {
 
   useLayoutEffect(() => {
     const place = () => {
-      const window = inSight.now()?.window;
+      const window = getVisibleRange()?.window;
       if (window === undefined || frame.current === null) return;
       const share = (micros: number) => `${((100 * micros) / untilMicros).toFixed(3)}%`;
       frame.current.style.insetInlineStart = share(window.fromMicros);
       frame.current.style.width = share(widthOf(window));
     };
     place();
-    return inSight.subscribe(place);
+    return useVisibleRangeStore.subscribe(place);
   }, [untilMicros]);
 
   const microsPerPx = () => untilMicros / Math.max(1, frame.current!.parentElement!.clientWidth);
   const microsAt = (x: number) => (x - frame.current!.parentElement!.getBoundingClientRect().left) * microsPerPx();
 
   const onDown = (event: PointerEvent) => {
-    const sight = inSight.now();
+    const sight = getVisibleRange();
     if (sight === undefined || event.button !== 0) return;
     event.preventDefault();
     frame.current!.setPointerCapture?.(event.pointerId);
@@ -60,7 +60,7 @@ export default function WindowFrame() {
     current.isMoved = true;
     const { what, fromMicros, toMicros } = current;
     const by = (x - current.x) * microsPerPx();
-    const show = inSight.now()!.show;
+    const show = getVisibleRange()!.show;
     if (what === 'head' || (what === 'all' && toMicros - fromMicros >= untilMicros)) look(microsAt(x));
     else if (what === 'all') show(windowFrom(fromMicros + by, toMicros - fromMicros, untilMicros));
     else if (what === 'to') show(windowFrom(fromMicros, toMicros + by - fromMicros, untilMicros));

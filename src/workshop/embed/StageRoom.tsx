@@ -1,11 +1,11 @@
 import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
-import { useAsked } from '../../panels/asked.ts';
 import { AnswersContext } from '../../panels/opening.ts';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import type { Show } from '../../panels/Stage/index.ts';
 import { Transport } from '../../panels/Transport/index.ts';
 import { useSecondSide } from '../../panels/useSecondSide.ts';
 import { useSession } from '../../panels/useSession.ts';
+import { useWhyQuery } from '../../panels/whyStore.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Scenario, SideName } from '../../scenarios/types.ts';
@@ -49,7 +49,7 @@ export function StageRoom({ session, link }: RoomProps) {
   const isNarrow = useMediaQuery('(max-width: 46rem)');
   const isLow = useMediaQuery('(max-height: 22rem)');
   const isSmall = isNarrow || isLow;
-  const asked = useAsked();
+  const asked = useWhyQuery();
   const comparison = comparisonOf(session);
   const second = useSecondSide(session);
   const [chosen, setChosen] = useState<SideName>('first');

@@ -3,7 +3,7 @@ import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';
-import { answered as seen } from '../answered.ts';
+import { markAnswered } from '../answeredStore.ts';
 import { runPolicies } from '../lesson/policies.ts';
 import { bestBefore, keepRound } from './best.ts';
 import styles from './Game.module.css';
@@ -109,7 +109,7 @@ function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs
   const best = isWatched ? undefined : bestBefore(session, scenario);
   useEffect(() => {
     if (!isWatched) keepRound(session, scenario, seconds);
-    seen.remember(opened);
+    markAnswered(opened);
   }, [session, isWatched, scenario, seconds, opened.preset]);
   return (
     <section className={cx(styles.veil, styles.score)} aria-label="The score">

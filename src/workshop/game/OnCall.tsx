@@ -2,8 +2,8 @@ import { useEffect } from 'react';
 import { breakOf } from '../../lab/breaking.ts';
 import { begin, loseRun, worthOf } from '../../lab/hindsight/trial.ts';
 import { times } from '../../measures/jobPlaces.ts';
-import type { Tried } from '../../panels/Hindsight/askedOfRun.ts';
 import { closeAsked, searchRows } from '../../panels/Hindsight/asking.ts';
+import type { RescueAttempt } from '../../panels/Hindsight/hindsightStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import { hitBy } from '../../playback/targets.ts';
@@ -123,7 +123,7 @@ function useReferee(session: Session, onClose: () => void): void {
 }
 
 /** How the round ended. A promise that is kept because nobody works any more is no rescue. */
-function endOf(state: SessionState, given: Scenario): Tried['end'] {
+function endOf(state: SessionState, given: Scenario): RescueAttempt['end'] {
   if (isBroken(state)) return 'lost';
   const { world, scenario } = state;
   const question = { world, hindsight: hindsightOf[world.id]!, promise: promiseOf(given) };

@@ -11,8 +11,8 @@ import { useStored } from '../storage.ts';
 import styles from './LessonColumn.module.css';
 import { lessonParts } from './lessonParts.ts';
 import { NextWorkshop } from './NextWorkshop.tsx';
-import { placeHere, setPlaceHere, usePlaceHere } from './own/here.ts';
 import { type KeptLesson, readLessons } from './own/kept.ts';
+import { getLessonPosition, setLessonPosition, useLessonPosition } from './own/lessonPosition.ts';
 import { StageCards } from './parts/Cards.tsx';
 import { Projected } from './projected/Projected.tsx';
 import { LessonRoom, type LessonRoomValue } from './room.ts';
@@ -58,9 +58,9 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
       notes: false,
       // What one opens from a card of somebody's own lesson stays beside it.
       onOpen(scenario, viewMicros, stageView) {
-        const place = placeHere();
+        const place = getLessonPosition();
         onOpen(scenario, viewMicros, stageView);
-        if (place) setPlaceHere(place);
+        if (place) setLessonPosition(place);
       },
     }),
     [onOpen],
@@ -73,7 +73,7 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
     top.current?.scrollIntoView?.({ block: 'start' });
     title.current?.focus({ preventScroll: true });
   }, [stageId]);
-  const ownPlace = usePlaceHere();
+  const ownPlace = useLessonPosition();
   // Asked for here, it stays until one goes to a workshop.
   const [askedAt, setAskedAt] = useState<string>();
   const workshop = `${open?.id} ${open?.stage}`;
@@ -91,7 +91,7 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
         <OwnColumn
           onClose={() => {
             setAskedAt(undefined);
-            setPlaceHere(undefined);
+            setLessonPosition(undefined);
           }}
         />
       </LessonRoom>

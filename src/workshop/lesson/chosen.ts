@@ -2,7 +2,7 @@ import { type Challenge, type Chosen, type Goal, scenarioOfGoal, scenarioOfTest 
 import { checkScenario } from '../../scenarios/schema.ts';
 import type { Json, Scenario } from '../../scenarios/types.ts';
 import { catalogueOf, presetHere } from '../catalogues.ts';
-import { readStored, store, useStored } from '../storage.ts';
+import { readStored, useStored, writeStored } from '../storage.ts';
 
 const keyOf = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
 const isRecord = (value: unknown): value is Chosen =>
@@ -38,7 +38,7 @@ function read(challenge: Challenge): Chosen {
 }
 
 export function choose(challenge: Challenge, name: string, value: Json): void {
-  store(keyOf(challenge), { ...read(challenge), [name]: value });
+  writeStored(keyOf(challenge), { ...read(challenge), [name]: value });
 }
 
 /** The settings that were chosen in Implement; Test runs the same ones. */

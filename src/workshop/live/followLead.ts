@@ -20,7 +20,7 @@ import { importAgain } from '../../ui/importAgain.ts';
 import { keepTrying } from '../../ui/keepTrying.ts';
 import { inLesson, linkOf } from '../address.ts';
 import { readBet } from '../bets.ts';
-import type { LessonPlace } from '../lesson/own/here.ts';
+import type { LessonPosition } from '../lesson/own/lessonPosition.ts';
 import { openLink } from '../opening.ts';
 import { type Chronicle, openChronicle } from './chronicle.ts';
 import { openLine } from './line.ts';
@@ -113,7 +113,7 @@ export function followLead(
   let followed = '';
   let stopFollowing = () => {};
   /** Where its owner was in a lesson, until the part that follows lessons is here. */
-  let theirPlace: LessonPlace | undefined;
+  let theirPlace: LessonPosition | undefined;
   /** The address of the wall's run, as it stands in this page. */
   let fragment: string | undefined;
   let room: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
@@ -187,7 +187,7 @@ export function followLead(
       chronicle.note(first, { opened: linkOf(first) ?? run.opened, now: run.now });
     const here = inLesson(run.opened, place?.lesson || undefined, place?.stage);
     // Somebody may be in a lesson of their own.
-    const before: LessonPlace | undefined = history.state?.lesson;
+    const before: LessonPosition | undefined = history.state?.lesson;
     if (fragment !== here) {
       fragment = here;
       location.replace(fragment);

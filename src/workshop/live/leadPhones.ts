@@ -17,9 +17,9 @@ import type { SessionState } from '../../playback/types.ts';
 import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
 import { linkOf } from '../address.ts';
 import type { Gathered } from '../gathered.ts';
-import { isOwnId, onPlaceHere, placeHere } from '../lesson/own/here.ts';
+import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../lesson/own/lessonPosition.ts';
 import type { Command, Told as ToldNotes } from '../lesson/projected/notes.ts';
-import { onPlace } from '../lesson/projected/place.ts';
+import { subscribeToCardPosition } from '../lesson/projected/projectorStore.ts';
 import { linkForRoom, obey, toldOf } from '../lesson/projected/remote.ts';
 import { packing } from '../packing.ts';
 import { openChronicle } from './chronicle.ts';
@@ -262,8 +262,8 @@ export function leadPhones(
   const line = openLine({ name, key: secret }, hear, (isUp) => isUp !== wall.get().isUp && wall.set({ isUp }));
   // Behind other windows the run stands still.
   document.addEventListener('visibilitychange', look);
-  onPlace(look);
-  onPlaceHere(look);
+  subscribeToCardPosition(look);
+  subscribeToLessonPosition(look);
   wall.subscribe(look);
 
   return {
@@ -295,9 +295,9 @@ export function leadPhones(
 function placeOf(told: ToldNotes): PlaceOnWall {
   if (told.do !== 'follow' || told.place === undefined) return { lesson: '', stage: '' };
   const { lesson, stage } = told.place;
-  if (!isOwnId(lesson)) return { lesson, stage };
+  if (!isOwnLessonId(lesson)) return { lesson, stage };
   const link = linkForRoom();
-  const own = link && { id: lesson, link, card: placeHere()?.card ?? 0 };
+  const own = link && { id: lesson, link, card: getLessonPosition()?.card ?? 0 };
   return { lesson: '', stage: '', ...(own && { own }) };
 }
 

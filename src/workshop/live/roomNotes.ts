@@ -3,9 +3,9 @@ import { exercises } from '../../worlds/exercises.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { inLesson } from '../address.ts';
 import type { Gathered } from '../gathered.ts';
-import { idOfKey, isOwnId, placeHere, setPlaceHere } from '../lesson/own/here.ts';
 import { isFromLink, readLessons } from '../lesson/own/kept.ts';
-import { placeNow } from '../lesson/projected/place.ts';
+import { getLessonPosition, isOwnLessonId, setLessonPosition, toOwnLessonId } from '../lesson/own/lessonPosition.ts';
+import { getCardPosition } from '../lesson/projected/projectorStore.ts';
 import { sayNotLoaded } from '../notLoaded.ts';
 import { saveFile } from '../share/saveFile.ts';
 import type { Chronicle } from './chronicle.ts';
@@ -17,7 +17,7 @@ import type { Told } from './told.ts';
 
 const titleOf = (id: string): string =>
   lessons.find((one) => one.id === id)?.title ??
-  readLessons().find(({ key }) => idOfKey(key) === id)?.lesson.title ??
+  readLessons().find(({ key }) => toOwnLessonId(key) === id)?.lesson.title ??
   'Lockstep';
 
 /** What the notes on the wall's computer and on the trainer's phone say of the room, and what the trainer decides there. */
@@ -38,15 +38,15 @@ export function roomNotesOf(
 
   /** Somebody's run beside the lesson. What is in the link is checked as it opens. */
   function watch(link: string): void {
-    const { lesson, stage } = placeNow();
+    const { lesson, stage } = getCardPosition();
     if (!link.startsWith('#/play?')) return;
-    const place = placeHere();
-    location.hash = inLesson(link, isOwnId(lesson) ? undefined : lesson || undefined, stage);
-    if (place) setPlaceHere(place);
+    const place = getLessonPosition();
+    location.hash = inLesson(link, isOwnLessonId(lesson) ? undefined : lesson || undefined, stage);
+    if (place) setLessonPosition(place);
   }
 
   function goTo(id: string): void {
-    const own = readLessons().find(({ key }) => idOfKey(key) === id);
+    const own = readLessons().find(({ key }) => toOwnLessonId(key) === id);
     if (own === undefined) location.hash = `#/learn/${id}`;
     else
       import('../lesson/own/cards.ts').then(
@@ -62,7 +62,7 @@ export function roomNotesOf(
     const { sentences, board } = wall.get();
     const date = new Date();
     const text = writeKeepsake({
-      title: titleOf(placeNow().lesson),
+      title: titleOf(getCardPosition().lesson),
       date,
       runs: chronicle.runs(),
       betWords: (bets) => `${bets} bet on it.`,
@@ -86,7 +86,7 @@ export function roomNotesOf(
         shown: shownSentences,
         lessons: readLessons()
           .filter((one) => !isFromLink(one))
-          .map(({ key, lesson }) => ({ id: idOfKey(key), title: lesson.title })),
+          .map(({ key, lesson }) => ({ id: toOwnLessonId(key), title: lesson.title })),
         address: `${addresses[0] ?? location.origin}/#notes=${notesKey}`,
       };
     },

@@ -1,15 +1,15 @@
 import { memo, type RefObject, useContext, useEffect, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { act, actionsOf, pressAction, startToAct } from '../../panels/actions.ts';
-import { stageFirst } from '../../panels/beat.ts';
-import { cutPreview } from '../../panels/cutPreview.ts';
+import { setCutPreview } from '../../panels/cutPreviewStore.ts';
 import { AnswersContext } from '../../panels/opening.ts';
+import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { cutOffCommand } from '../../scenarios/cutOff.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
 import { Button, cx, IconButton, lazyPart, Slider, type SliderProps } from '../../ui/index.ts';
-import { useIsAllowed } from '../allowedCode.ts';
+import { useIsCodeAllowed } from '../allowedCodeStore.ts';
 import { useIsLed } from '../gathered.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
@@ -34,7 +34,7 @@ export const ActionRow = memo(function ActionRow({
   const isRecorded = scenario.rule !== undefined;
   // Nobody knows what a rule would decide in another run, unless its code may run.
   const code = useSession(({ scenario }) => scenario.code);
-  const isAllowed = useIsAllowed(code);
+  const isAllowed = useIsCodeAllowed(code);
   const actions = isRecorded && !isAllowed ? [] : actionsOf(world, scenario);
   // Some labels change during a run, and the row must fit again then.
   const labels = useSession(({ frame }) =>
@@ -133,7 +133,7 @@ function PressAction({ action, isShort }: { readonly action: Press; readonly isS
         aria-label={isShort ? label : undefined}
         aria-keyshortcuts={action.key}
         aria-disabled={!isPossible}
-        onClick={() => stageFirst(() => pressAction(session, action))}
+        onClick={() => deferPanelUpdates(() => pressAction(session, action))}
       >
         {isShort ? (action.shortLabel ?? label) : label}
         {action.key !== undefined && (
@@ -209,7 +209,7 @@ function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; 
     ({ frame }) => action.range(frame.view),
     (a, b) => a.most === b.most && a.of === b.of && a.now === b.now,
   );
-  useEffect(() => () => cutPreview.set(), []);
+  useEffect(() => () => setCutPreview(), []);
   const viewNow = () => session.getState().frame.view;
   return (
     <SliderAction
@@ -220,9 +220,9 @@ function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; 
       max={most}
       step={1}
       say={(count) => `${count} of ${of}`}
-      onChange={(count) => cutPreview.set(count === 0 || count === now ? undefined : action.sides(viewNow(), count)[0])}
+      onChange={(count) => setCutPreview(count === 0 || count === now ? undefined : action.sides(viewNow(), count)[0])}
       onCommit={(count) => {
-        cutPreview.set();
+        setCutPreview();
         const command = cutOffCommand(action, viewNow(), count);
         if (command !== undefined) act(session, command);
       }}

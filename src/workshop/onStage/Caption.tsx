@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { askWhy } from '../../panels/asked.ts';
-import { beatOf } from '../../panels/beat.ts';
+import { subscribeThrottled } from '../../panels/sessionThrottle.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
+import { askWhy } from '../../panels/whyStore.ts';
 import { PAUSED_WHILE_AWAY } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import { sideBySide } from '../../scenarios/beside.ts';
@@ -110,7 +110,7 @@ function useLine(): Line | undefined {
     const look = () => setLine(narrator.look());
     const narrator = new Narrator(session, look);
     look();
-    const leave = beatOf(session)(look);
+    const leave = subscribeThrottled(session, look);
     return () => {
       leave();
       narrator.close();

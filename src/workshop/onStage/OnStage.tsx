@@ -1,8 +1,8 @@
 import { memo, useEffect } from 'react';
-import { useAsked } from '../../panels/asked.ts';
-import { pointing, usePointing } from '../../panels/pointing.ts';
+import { stopEditingRemark, useRemarkTargets } from '../../panels/remarkStore.ts';
 import type { Show } from '../../panels/Stage/index.ts';
 import { useSession } from '../../panels/useSession.ts';
+import { useWhyQuery } from '../../panels/whyStore.ts';
 import type { OpenedLink } from '../../scenarios/linkForm.ts';
 import { cx, lazyPart } from '../../ui/index.ts';
 import { gathered, useMayAct } from '../gathered.ts';
@@ -51,11 +51,11 @@ export const OnStage = memo(function OnStage({
   isLater,
   onOpen,
 }: OnStageProps) {
-  const asked = useAsked();
+  const asked = useWhyQuery();
   const mayAct = useMayAct();
-  const isWriting = usePointing() !== undefined;
+  const isWriting = useRemarkTargets() !== undefined;
   // Somebody who leaves the room writes no more.
-  useEffect(() => pointing.stop, []);
+  useEffect(() => stopEditingRemark, []);
   const isStill = useSession((state) => !state.playing && hasBegun(state));
   return (
     <div className={cx(styles.layer, isPhone && styles.phone)}>

@@ -3,7 +3,7 @@ import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { Button, PopoverButton } from '../../ui/index.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/protocol/rules.ts';
-import { allowCode, useIsAllowed } from '../allowedCode.ts';
+import { allowCode, useIsCodeAllowed } from '../allowedCodeStore.ts';
 import { decideAnew, recordAnew } from '../lesson/build/ownRule.ts';
 import { takeOver } from '../lesson/build/written.ts';
 import { Votes } from '../votes/Votes.tsx';
@@ -30,7 +30,7 @@ function CodeNote({ code }: { readonly code: string | undefined }) {
   const session = useTheSession();
   const name = useSession(({ scenario }) => scenario.rule?.name);
   const exercise = exercises.find(({ rule }) => rule === name);
-  const isAllowed = useIsAllowed(code);
+  const isAllowed = useIsCodeAllowed(code);
   useEffect(() => decideAnew(session), [session]);
   if (isAllowed) return null;
   if (code === undefined || exercise === undefined)

@@ -1,14 +1,14 @@
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Command, Micros, Parameters } from '../../kernel/types.ts';
 import type { ShortRun } from '../../lab/worker.ts';
-import { type Asked, closeWhy } from '../../panels/asked.ts';
-import { useSaved } from '../../panels/Hindsight/askedOfRun.ts';
 import { askSaved, closeAhead } from '../../panels/Hindsight/asking.ts';
+import { useRepairQuery } from '../../panels/Hindsight/hindsightStore.ts';
 import { askLab } from '../../panels/labWorker.ts';
 import { AnswersContext } from '../../panels/opening.ts';
 import { useJump } from '../../panels/parts/useJump.ts';
 import type { Show } from '../../panels/Stage/index.ts';
 import { useTheSession } from '../../panels/useSession.ts';
+import { closeWhy, type WhyQuery } from '../../panels/whyStore.ts';
 import { type Session, whenThere } from '../../playback/session.ts';
 import { withTargetsOf } from '../../playback/targets.ts';
 import { sideBySide } from '../../scenarios/beside.ts';
@@ -22,7 +22,7 @@ import { standQuietly } from './standQuietly.ts';
 import styles from './Why.module.css';
 
 export type WhyProps = {
-  readonly asked: Asked;
+  readonly asked: WhyQuery;
   /** The picture, of which the card hides as little as it can. */
   readonly show?: Pick<Show, 'quietPlace'> | undefined;
   /** On a phone it lies at the lower edge, over what can be done there, and leaves the stage in view. */
@@ -36,7 +36,7 @@ const WIDTHS = [27, 24, 21, 18];
 
 /** The answer to "why?": at most three sentences, each time in them a way to that moment, and what would have helped. */
 export default function Why({ asked, show, isSheet, onOpen }: WhyProps) {
-  const { about, answer, isLooking, hasFailed, scenario, side } = asked;
+  const { about, answer, isLoading, hasFailed, scenario, side } = asked;
   const mayAnswer = useContext(AnswersContext);
   const id = useId();
   const card = useRef<HTMLElement>(null);
@@ -52,17 +52,17 @@ export default function Why({ asked, show, isSheet, onOpen }: WhyProps) {
       ref={card}
       className={cx(styles.card, isSheet && styles.sheet)}
       aria-labelledby={id}
-      aria-busy={isLooking}
+      aria-busy={isLoading}
       tabIndex={-1}
       data-why=""
     >
       <div className={styles.head}>
         <h2 id={id} className={styles.question}>
-          {answer?.question ?? (isLooking ? 'Looking for the reason …' : 'No answer')}
+          {answer?.question ?? (isLoading ? 'Looking for the reason …' : 'No answer')}
         </h2>
         <IconButton label="Close the answer" size="small" icon={<CloseIcon />} onClick={closeWhy} />
       </div>
-      {answer === undefined && !isLooking && (
+      {answer === undefined && !isLoading && (
         <p>
           {hasFailed ? 'The answer could not be worked out. Ask again.' : 'Nothing went wrong here at this moment.'}
         </p>
@@ -118,7 +118,7 @@ function Reasons({
 /** One change that would have kept the promise, as soon as it is known, and the way to all of them. */
 function WhatSavesIt({ promise }: { readonly promise: string }) {
   const session = useTheSession();
-  const [first] = useSaved(promise)?.rows ?? [];
+  const [first] = useRepairQuery(promise)?.rows ?? [];
   useEffect(() => {
     askSaved(session, promise, true);
     return closeAhead;

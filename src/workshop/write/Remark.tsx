@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { pointing, usePointing } from '../../panels/pointing.ts';
+import { isEditingRemark, stopEditingRemark, toggleRemarkTarget, useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { spoken } from '../../scenarios/names.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
@@ -24,7 +24,7 @@ export default function Remark() {
     const isSame = left?.atMicros === atMicros && isSameScenario(left.scenario, scenario);
     return isSame ? left!.text : (remarkAt(scenario, atMicros)?.why ?? '');
   });
-  const meant = usePointing() ?? [];
+  const meant = useRemarkTargets() ?? [];
   // A press on the stage takes the keys there; the author goes on writing.
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -36,7 +36,7 @@ export default function Remark() {
   const finish = () => {
     const { text, meant } = written.current;
     left = undefined;
-    pointing.stop();
+    stopEditingRemark();
     putRemark(session, atMicros, text, meant);
   };
   const done = () => {
@@ -49,15 +49,15 @@ export default function Remark() {
   // Somebody who plays the run or looks elsewhere has written enough. In another run the words would be wrong: they wait for this one.
   useEffect(() => {
     return session.subscribe((state) => {
-      if (pointing.get() === undefined) return;
-      if (state.opened !== opened) pointing.stop();
+      if (!isEditingRemark()) return;
+      if (state.opened !== opened) stopEditingRemark();
       else if (state.playing || state.viewMicros !== atMicros) finish();
     });
   }, [session, atMicros, opened]);
   useEffect(() => {
     left = { scenario: session.getState().scenario, atMicros, text };
   }, [session, atMicros, text]);
-  useEscape(pointing.stop);
+  useEscape(stopEditingRemark);
   return (
     <form
       className={styles.remark}
@@ -83,7 +83,7 @@ export default function Remark() {
           type="button"
           className={styles.meant}
           aria-label={`Not about ${spoken(world, address)}`}
-          onClick={() => pointing.press(address)}
+          onClick={() => toggleRemarkTarget(address)}
         >
           {spoken(world, address)} ✕
         </button>

@@ -1,4 +1,4 @@
-import { readStored, store } from '../storage.ts';
+import { readStored, writeStored } from '../storage.ts';
 
 const KEY = 'lockstep.author';
 
@@ -6,7 +6,7 @@ const isName = (value: unknown): value is string => typeof value === 'string' &&
 
 /** How the person here signs what they write: kept in this browser, and in what they pass on. */
 export const ownName = (): string => readStored(KEY, isName) ?? '';
-export const keepOwnName = (name: string): boolean => store(KEY, name === '' ? undefined : name);
+export const keepOwnName = (name: string): boolean => writeStored(KEY, name === '' ? undefined : name);
 
 /** Words without a name are nobody's: readers still learn that they are not ours. */
 export const signed = (): { readonly by: string } => ({ by: ownName() || 'somebody' });

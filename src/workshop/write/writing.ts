@@ -1,6 +1,6 @@
 import { microsOfMs } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
-import { pointing } from '../../panels/pointing.ts';
+import { startEditingRemark } from '../../panels/remarkStore.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Scenario, Stop } from '../../scenarios/types.ts';
 import { signed } from './own.ts';
@@ -17,7 +17,7 @@ export const remarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | undef
 export function startWriting(session: Session): void {
   session.getState().pause();
   const { scenario, viewMicros } = session.getState();
-  pointing.start(remarkAt(scenario, viewMicros)?.at ?? []);
+  startEditingRemark(remarkAt(scenario, viewMicros)?.at ?? []);
 }
 
 /** Puts a remark at a moment, in the place of the one that stood there; an empty sentence only takes that away. */

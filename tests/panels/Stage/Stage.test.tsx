@@ -1,7 +1,7 @@
 import { act, configure, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { cutPreview } from '../../../src/panels/cutPreview.ts';
+import { setCutPreview } from '../../../src/panels/cutPreviewStore.ts';
 import { drawMarks } from '../../../src/panels/Stage/drawMarks.ts';
 import { stageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import type { Session } from '../../../src/playback/session.ts';
@@ -136,9 +136,9 @@ describe('the stage, once it was measured', () => {
   it('marks whom the slider would cut off, while it is dragged', () => {
     show(sessionOf('kill-the-leader'));
     const isMarked = (name: RegExp) => node(name).querySelector('[class*="apart"]') !== null;
-    act(() => cutPreview.set(['server-1', 'client-1']));
+    act(() => setCutPreview(['server-1', 'client-1']));
     expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
-    act(() => cutPreview.set());
+    act(() => setCutPreview());
     expect(isMarked(/^Server 1/)).toBe(false);
   });
 

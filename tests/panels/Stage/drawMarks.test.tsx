@@ -26,7 +26,7 @@ it.each(catalogue.worlds.map(({ id }) => id))(
     for (const share of [0, 0.3, 0.31, 0.7, 0.5, 1, 0]) {
       session.getState().seek(share * scenario.untilMs * 1_000);
       show.renew();
-      const { nodes, furniture, ground } = show.elements();
+      const { nodes, furniture, ground } = show.store.getState();
       for (const { key, marks } of [...nodes, ...furniture, { key: 'ground', marks: ground }]) {
         const over = kept.get(key) ?? group();
         const before = over.outerHTML;

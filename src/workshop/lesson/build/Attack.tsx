@@ -3,7 +3,7 @@ import type { Attacked, BrokenRun, Mistake } from '../../../exercises/news.ts';
 import { FAULT_WORDS } from '../../../lab/faults.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { gathered } from '../../gathered.ts';
 import { runCode } from '../codeTries.ts';
 import { useLessonRoom } from '../room.ts';

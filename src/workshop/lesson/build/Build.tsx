@@ -5,7 +5,7 @@ import type { Scenario } from '../../../scenarios/types.ts';
 import type { Fault } from '../../../telling/entries.ts';
 import { Button, cx, lazyPart, Segmented } from '../../../ui/index.ts';
 import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../../worlds/exercise.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { gathered } from '../../gathered.ts';
 import { NotKept } from '../parts/NotKept.tsx';
 import { useLessonRoom } from '../room.ts';

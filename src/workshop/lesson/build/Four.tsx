@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { TriedSituation } from '../../../exercises/tries.ts';
 import { Button, cx, LampGlyph, useIsPhone } from '../../../ui/index.ts';
 import { type Exercise, toWatch, type Version, versionsOf } from '../../../worlds/exercise.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { gathered } from '../../gathered.ts';
 import { useLessonRoom } from '../room.ts';
 import { tryBeside } from '../tries.ts';

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import type { SweepLine } from '../../../lab/sweep.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { exercises } from '../../../worlds/exercises.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { runCode } from '../codeTries.ts';
 import { runMany } from '../lab.ts';
 import { useWritten } from './written.ts';

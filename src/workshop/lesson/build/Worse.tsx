@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { useLessonRoom } from '../room.ts';
 import { Checks } from './Checks.tsx';
 import styles from './Four.module.css';

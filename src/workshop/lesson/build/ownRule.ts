@@ -1,7 +1,7 @@
 import type { Session } from '../../../playback/session.ts';
 import type { RecordedRule, Scenario } from '../../../scenarios/types.ts';
 import { exercises } from '../../../worlds/exercises.ts';
-import { isAllowed } from '../../allowedCode.ts';
+import { isCodeAllowed } from '../../allowedCodeStore.ts';
 import { runCode } from '../codeTries.ts';
 
 /** What decides a run beside its rule: decisions hold for one such run. */
@@ -40,7 +40,7 @@ export function decideAnew(session: Session): () => void {
 export function recordAnew(session: Session, code: string | undefined, isPlaying: boolean): () => void {
   const { scenario } = session.getState();
   const exercise = exercises.find(({ rule }) => rule === scenario.rule?.name);
-  if (exercise === undefined || code === undefined || !isAllowed(code)) return () => {};
+  if (exercise === undefined || code === undefined || !isCodeAllowed(code)) return () => {};
   return runCode({ do: 'record', exercise: exercise.id, code, scenario }, (news) => {
     if (news.kind === 'mistake') session.setState({ notice: news.mistake.sentence });
     if (news.kind !== 'recorded') return;

@@ -2,7 +2,7 @@ import type { TriedSituation } from '../../../exercises/tries.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import type { Exercise } from '../../../worlds/exercise.ts';
-import { allowCode } from '../../allowedCode.ts';
+import { allowCode } from '../../allowedCodeStore.ts';
 import { isSameRun, recordAnew } from './ownRule.ts';
 
 /** The situation of this exercise that stands on the stage, with whatever rule. */

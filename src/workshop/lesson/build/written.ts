@@ -1,5 +1,5 @@
 import type { Exercise } from '../../../worlds/exercise.ts';
-import { readStored, store, useStored } from '../../storage.ts';
+import { readStored, useStored, writeStored } from '../../storage.ts';
 
 /** What this device keeps of an exercise. */
 type Written = {
@@ -20,7 +20,7 @@ const isWritten = (value: unknown): value is Written =>
 
 const NOTHING: Written = {};
 export const readWritten = (exercise: Exercise): Written => readStored(keyOf(exercise), isWritten) ?? NOTHING;
-const write = (exercise: Exercise, written: Written): void => void store(keyOf(exercise), written);
+const write = (exercise: Exercise, written: Written): void => void writeStored(keyOf(exercise), written);
 
 /** What this person wrote, in Implement and in Test alike, in whichever tab. */
 export const useWritten = (exercise: Exercise): Written => useStored(() => readWritten(exercise));

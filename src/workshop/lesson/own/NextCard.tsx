@@ -1,16 +1,16 @@
-import { openDrawer } from '../../../panels/openDrawer.ts';
+import { setOpenDrawer } from '../../../panels/drawerStore.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
 import { asSentence } from '../../../scenarios/sentences.ts';
 import { Button, ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
 import { useStored } from '../../storage.ts';
 import { openCard } from './cards.ts';
-import { usePlaceHere } from './here.ts';
 import { readLessons } from './kept.ts';
+import { useLessonPosition } from './lessonPosition.ts';
 
 /** Beside the answer: the way on in somebody's own lesson. */
 export default function NextCard() {
   const session = useTheSession();
-  const place = usePlaceHere();
+  const place = useLessonPosition();
   const isPhone = useIsPhone();
   const here = useStored(readLessons).find(({ key }) => key === place?.key);
   const next = (place?.card ?? -1) + 1;
@@ -19,7 +19,7 @@ export default function NextCard() {
   // On a phone, what is said after the run stands with its card, and comes first.
   if (isPhone && (typeof last === 'string' || last?.after))
     return (
-      <Button kind="primary" onClick={() => openDrawer({ drawer: 'lesson' })}>
+      <Button kind="primary" onClick={() => setOpenDrawer({ drawer: 'lesson' })}>
         Read on
       </Button>
     );
@@ -28,7 +28,7 @@ export default function NextCard() {
     const trouble = await openCard(here.lesson, { key: here.key, card: next }, place?.card).catch(String);
     if (trouble) return session.setState({ notice: `The next card can’t be opened: ${asSentence(trouble)}` });
     // On a phone the words of a card lie over the stage.
-    if (isPhone && (typeof card === 'string' || card.say !== undefined)) openDrawer({ drawer: 'lesson' });
+    if (isPhone && (typeof card === 'string' || card.say !== undefined)) setOpenDrawer({ drawer: 'lesson' });
   };
   return (
     <Button kind="primary" onClick={goOn}>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { openDrawer } from '../../../panels/openDrawer.ts';
+import { setOpenDrawer } from '../../../panels/drawerStore.ts';
 import { useSession, useTheSession } from '../../../panels/useSession.ts';
 import { Button, ChevronLeftIcon, PlayIcon, PlusIcon, Select, StatusLine, useIsPhone } from '../../../ui/index.ts';
 import { UndoIcon } from '../../onStage/actionIcons.tsx';
@@ -7,8 +7,8 @@ import { AuthorTools } from './AuthorTools.tsx';
 import { cardOf } from './cards.ts';
 import { EditCard } from './EditCard.tsx';
 import { FromWorkshop } from './FromWorkshop.tsx';
-import { setPlaceHere } from './here.ts';
 import { isFromLink, type KeptLesson } from './kept.ts';
+import { setLessonPosition } from './lessonPosition.ts';
 import styles from './Own.module.css';
 import { OwnHead, OwnList } from './OwnList.tsx';
 import { type OwnWork, useOwnLesson } from './useOwnLesson.ts';
@@ -38,7 +38,7 @@ export default function OwnColumn({ onClose }: { readonly onClose: () => void })
               ...(here ? [] : [{ value: '', label: 'Your lessons …' }]),
               ...kept.map((one) => ({ value: one.key, label: nameOf(one) })),
             ]}
-            onChange={(key) => setPlaceHere({ key })}
+            onChange={(key) => setLessonPosition({ key })}
           />
         )}
       </div>
@@ -117,7 +117,7 @@ function Work({ work: { here, card, isOwn, open, change, changeCards } }: { read
               )}
               <div className={styles.buttons}>
                 {hasStage && (
-                  <Button size="small" kind="primary" icon={<PlayIcon />} onClick={() => openDrawer(undefined)}>
+                  <Button size="small" kind="primary" icon={<PlayIcon />} onClick={() => setOpenDrawer(undefined)}>
                     To the run
                   </Button>
                 )}

@@ -2,12 +2,13 @@ import { useEffect, useState } from 'react';
 import type { Card } from '../../../lessons/lesson.ts';
 import { lessonParts } from '../lessonParts.ts';
 import { Projected } from '../projected/Projected.tsx';
-import { placeNow, setPlace, turnTo } from '../projected/place.ts';
+import { turnTo } from '../projected/place.ts';
+import { getCardPosition, setCardPosition } from '../projected/projectorStore.ts';
 import { WithWords } from '../WithWords.tsx';
 import { asLesson, type OwnWords } from './asLesson.ts';
 import { openRun } from './cards.ts';
-import { setPlaceHere, usePlaceHere } from './here.ts';
 import type { KeptLesson } from './kept.ts';
+import { setLessonPosition, useLessonPosition } from './lessonPosition.ts';
 
 /** Somebody's own lesson on a projector: one card at a time, as our workshops have it. */
 export default function OwnOnWall({ kept: given }: { readonly kept: KeptLesson }) {
@@ -35,21 +36,21 @@ function useSettled(kept: KeptLesson): KeptLesson {
 function Led({ kept, words: { stages, placeOf } }: { readonly kept: KeptLesson; readonly words: OwnWords }) {
   const { cards } = stages.context;
   const lesson = asLesson(kept);
-  const card = usePlaceHere()?.card ?? 0;
+  const card = useLessonPosition()?.card ?? 0;
   // From the list, or by *Back*, one comes to a card; from there on the wall turns them.
   useEffect(() => {
-    const { lesson: id, cards: turned } = placeNow();
+    const { lesson: id, cards: turned } = getCardPosition();
     const at = id === lesson.id ? turned.context : undefined;
     if (at !== undefined && placeOf.get(cards[at]!) === card) return;
     const first = cards.findIndex((one) => placeOf.get(one) === card);
-    setPlace(turnTo({ ...placeNow(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
+    setCardPosition(turnTo({ ...getCardPosition(), lesson: lesson.id, stage: 'context' }, Math.max(0, first)));
   }, [lesson, card, cards, placeOf]);
   return (
     <Projected
       lesson={lesson}
       stage={lesson.stages[0]!}
       onCard={(scenario, stageView, next) => openRun(scenario, { key: kept.key, card: placeOf.get(next) }, stageView)}
-      onTurn={(next: Card) => setPlaceHere({ key: kept.key, card: placeOf.get(next)! })}
+      onTurn={(next: Card) => setLessonPosition({ key: kept.key, card: placeOf.get(next)! })}
       onStage={() => {}}
     />
   );

@@ -3,8 +3,8 @@ import { forReaders, linkToLesson, type OwnCard, type OwnLesson } from '../../..
 import { arrivalOf } from '../../../ui/index.ts';
 import { bringWords } from '../words.ts';
 import { headOf, ownRun } from './cards.ts';
-import { idOfKey } from './here.ts';
 import type { KeptLesson } from './kept.ts';
+import { toOwnLessonId } from './lessonPosition.ts';
 import { pieceOf } from './pieces.ts';
 
 /** A card of one's own, as the workshops have theirs. */
@@ -54,10 +54,10 @@ const known = new WeakMap<OwnLesson, Lesson>();
 /** Somebody's own lesson as a workshop of one stage: the wall, the notes and the phones lead it like ours. */
 export function asLesson({ key, lesson }: KeptLesson): Lesson {
   const here = known.get(lesson);
-  if (here?.id === idOfKey(key)) return here;
+  if (here?.id === toOwnLessonId(key)) return here;
   const words = arrivalOf('the lesson', () => wordsOfOwn(lesson));
   const made: Lesson = {
-    id: idOfKey(key),
+    id: toOwnLessonId(key),
     world: '',
     number: 0,
     title: lesson.title,

@@ -13,7 +13,7 @@ import { loadScenario } from '../../loadScenario.ts';
 import { longRuns } from '../../longRuns.ts';
 import { packing } from '../../packing.ts';
 import { loadRun } from '../parts/cardRun.ts';
-import { type LessonPlace, setPlaceHere } from './here.ts';
+import { type LessonPosition, setLessonPosition } from './lessonPosition.ts';
 import { pieceOf } from './pieces.ts';
 
 /** The run that a card sets up; undefined where it is about none. */
@@ -99,7 +99,7 @@ let openings = 0;
  */
 export async function openCard(
   lesson: OwnLesson,
-  place: LessonPlace & { readonly card: number },
+  place: LessonPosition & { readonly card: number },
   from?: number,
 ): Promise<string | undefined> {
   const opening = ++openings;
@@ -109,16 +109,16 @@ export async function openCard(
   const [checked] = isThere ? [undefined] : await Promise.all([loadRun(beside.run), packing.load()]);
   // Somebody has gone elsewhere meanwhile.
   if (opening !== openings || address !== location.hash) return undefined;
-  if (checked === undefined) setPlaceHere(place);
+  if (checked === undefined) setLessonPosition(place);
   else if (!checked.ok) return checked.problem.sentence;
   else openRun(checked.value, { ...place, isRead: beside.of !== place.card }, beside.run.view);
   return undefined;
 }
 
 /** Puts a run on the stage as a card of this lesson. */
-export function openRun(scenario: Scenario, place: LessonPlace, stageView?: StageView): void {
+export function openRun(scenario: Scenario, place: LessonPosition, stageView?: StageView): void {
   const link = readableLinkOf(scenario, { stageView });
   if (link === undefined) longRuns.open(scenario);
   else location.hash = link;
-  setPlaceHere(place);
+  setLessonPosition(place);
 }

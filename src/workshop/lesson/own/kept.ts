@@ -1,5 +1,5 @@
 import { checkLesson, type OwnLesson } from '../../../scenarios/ownLesson.ts';
-import { readStored, store } from '../../storage.ts';
+import { readStored, writeStored } from '../../storage.ts';
 
 /** A lesson that somebody here wrote or opened. */
 export type KeptLesson = { readonly key: string; readonly lesson: OwnLesson };
@@ -38,14 +38,14 @@ export const isFromLink = ({ key }: KeptLesson): boolean => key.startsWith('link
 export function keepLesson(one: KeptLesson): boolean {
   const all = [one, ...stored().filter(({ key }) => key !== one.key)];
   const latest = all.filter(isFromLink).slice(0, FROM_LINKS_MOST);
-  return store(
+  return writeStored(
     KEY,
     all.filter((kept) => !isFromLink(kept) || latest.includes(kept)),
   );
 }
 
 export function forgetLesson(gone: string): void {
-  store(
+  writeStored(
     KEY,
     stored().filter(({ key }) => key !== gone),
   );

@@ -2,8 +2,8 @@ import type { PlaceOnWall } from '../../../gathering/messages.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { readLesson } from '../../../scenarios/ownLesson.ts';
 import { asLesson } from './asLesson.ts';
-import { type LessonPlace, placeHere, setPlaceHere } from './here.ts';
 import { isFromWall, type KeptLesson, keepLesson, keyOfLink, keyOfWall } from './kept.ts';
+import { getLessonPosition, type LessonPosition, setLessonPosition } from './lessonPosition.ts';
 
 type OwnOnWall = NonNullable<PlaceOnWall['own']>;
 
@@ -36,21 +36,21 @@ const keptLinks = new Map<string, string>();
  * Shows on a phone the card of the lesson that the wall has, and keeps the lesson there: as the wall has it last, also where its author
  * goes on writing. A lesson of the phone's owner stays as long as they are in it: `before` says where they were.
  */
-export function followOwn(own: OwnOnWall | undefined, before: LessonPlace | undefined): void {
-  const here = placeHere();
+export function followOwn(own: OwnOnWall | undefined, before: LessonPosition | undefined): void {
+  const here = getLessonPosition();
   const theirs = here ?? before;
   if (theirs !== undefined && !isFromWall(theirs.key)) {
     // The wall's next run has another address.
-    if (here === undefined) setPlaceHere(theirs);
+    if (here === undefined) setLessonPosition(theirs);
     return;
   }
   const kept = own && ofLink(own.link);
   if (own === undefined || kept === undefined) {
-    if (here) setPlaceHere(undefined);
+    if (here) setLessonPosition(undefined);
     return;
   }
   const key = keyOfWall(own.id);
   if (keptLinks.get(key) !== own.link) keepLesson({ key, lesson: kept.lesson });
   keptLinks.set(key, own.link);
-  if (here?.key !== key || here.card !== own.card) setPlaceHere({ key, card: own.card });
+  if (here?.key !== key || here.card !== own.card) setLessonPosition({ key, card: own.card });
 }

@@ -4,8 +4,8 @@ import { asSentence } from '../../../scenarios/sentences.ts';
 import { useStored } from '../../storage.ts';
 import { signed } from '../../write/own.ts';
 import { openCard } from './cards.ts';
-import { setPlaceHere, usePlaceHere } from './here.ts';
 import { forgetLesson, isFromLink, type KeptLesson, keepLesson, newKey, readLessons } from './kept.ts';
+import { setLessonPosition, useLessonPosition } from './lessonPosition.ts';
 
 type Cards = OwnLesson['cards'];
 
@@ -43,7 +43,7 @@ let deleted: KeptLesson | undefined;
 export function useOwnLesson(): OwnWork {
   const kept = useStored(readLessons);
   const [said, say] = useState('');
-  const place = usePlaceHere();
+  const place = useLessonPosition();
   // Where one was deleted, no other takes its place.
   const here = kept.find(({ key }) => key === place?.key) ?? (place ? undefined : kept[0]);
   const lesson = here?.lesson;
@@ -53,7 +53,7 @@ export function useOwnLesson(): OwnWork {
     const checked = checkLesson(next.lesson);
     if (!checked.ok) return say(asSentence(checked.problem.sentence));
     const isKept = keepLesson({ key: next.key, lesson: checked.value });
-    setPlaceHere({ key: next.key, card: at });
+    setLessonPosition({ key: next.key, card: at });
     say(isKept ? '' : 'This browser can’t save the lesson. Copy its link.');
   };
   const change: OwnWork['change'] = (next, at) => {
@@ -70,7 +70,7 @@ export function useOwnLesson(): OwnWork {
   const forget = () => {
     forgetLesson(here!.key);
     // The column stays, with the way back.
-    setPlaceHere({ key: here!.key });
+    setLessonPosition({ key: here!.key });
     deleted = here;
     say(`“${lesson!.title}” is deleted.`);
   };

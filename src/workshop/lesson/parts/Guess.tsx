@@ -1,13 +1,13 @@
 import { useId } from 'react';
 import { gathered } from '../../gathered.ts';
-import { isText, readStored, store, useStored } from '../../storage.ts';
+import { isString, readStored, useStored, writeStored } from '../../storage.ts';
 import type { TextFieldProps } from '../room.ts';
 import { NotKept } from './NotKept.tsx';
 import styles from './parts.module.css';
 
 const keyOf = (id: string) => `lockstep.guess.${id}`;
 /** What this person wrote into a text field. */
-export const readGuess = (id: string): string | undefined => readStored(keyOf(id), isText);
+export const readGuess = (id: string): string | undefined => readStored(keyOf(id), isString);
 const useGuess = (id: string) => useStored(() => readGuess(id));
 
 /** A line for one's own guess; kept on this device, and met again at the end. */
@@ -30,7 +30,7 @@ export function Guess({ id, children }: TextFieldProps) {
         rows={2}
         maxLength={500}
         value={text}
-        onChange={({ target }) => store(keyOf(id), target.value === '' ? undefined : target.value)}
+        onChange={({ target }) => writeStored(keyOf(id), target.value === '' ? undefined : target.value)}
       />
       <NotKept storedAs={keyOf(id)}>Your answer</NotKept>
       {Send && <Send field={id} text={text} />}

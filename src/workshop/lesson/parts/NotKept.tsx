@@ -1,9 +1,9 @@
-import { useIsUnkept } from '../../storage.ts';
+import { useIsUnsaved } from '../../storage.ts';
 import styles from './parts.module.css';
 
 /** Says so where the browser could not keep what somebody wrote. */
 export function NotKept({ storedAs, children }: { readonly storedAs: string; readonly children: string }) {
-  const isUnkept = useIsUnkept(storedAs);
+  const isUnkept = useIsUnsaved(storedAs);
   return (
     <p role="status" className={styles.unkept}>
       {isUnkept &&

@@ -1,16 +1,14 @@
-import { useSyncExternalStore } from 'react';
 import { isSameScenario } from '../../../scenarios/scenario.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
-import { answered } from '../../answered.ts';
+import { useAnsweredStore } from '../../answeredStore.ts';
 
 /** Who wrote it makes no other run: a card's run has the name of the lesson's author. */
 const unsigned = ({ by: _, ...run }: Scenario): Scenario => run;
 
 /** Whether the answer was seen: of a library scenario in any form, or of this very run. */
 export const useIsAnswered = (asked: string | Scenario | undefined): boolean =>
-  useSyncExternalStore(answered.subscribe, () => {
+  useAnsweredStore(({ runs }) => {
     if (asked === undefined) return false;
-    const runs = [...answered.runs];
     if (typeof asked === 'string') return runs.some((run) => run.preset === asked);
     return runs.some((run) => isSameScenario(unsigned(run), unsigned(asked)));
   });

@@ -16,7 +16,8 @@ import { useLessonRoom } from '../room.ts';
 import { WithWords } from '../WithWords.tsx';
 import { headingAt } from './cards.ts';
 import styles from './Projected.module.css';
-import { begin, cardIn, goTo, minutesLeft, placeNow, restart, setPlace, tabName, turnTo, usePlace } from './place.ts';
+import { begin, cardIn, goTo, minutesLeft, restart, turnTo } from './place.ts';
+import { getCardPosition, getTabId, setCardPosition, useCardPosition } from './projectorStore.ts';
 import { hostNotes } from './remote.ts';
 import { useNow } from './useNow.ts';
 
@@ -42,9 +43,9 @@ export function Projected(props: ProjectedProps) {
   const { lesson, stage } = props;
   const isPlaying = useSession((state) => state.playing);
   const hadFocus = useRef(false);
-  useLayoutEffect(() => setPlace(goTo(placeNow(), lesson.id, stage.id, Date.now())), [lesson, stage]);
+  useLayoutEffect(() => setCardPosition(goTo(getCardPosition(), lesson.id, stage.id, Date.now())), [lesson, stage]);
   useEffect(() => {
-    if (isPlaying) setPlace(begin(placeNow(), Date.now()));
+    if (isPlaying) setCardPosition(begin(getCardPosition(), Date.now()));
   }, [isPlaying]);
   return (
     <WithWords lesson={lesson} parts={lessonParts}>
@@ -69,7 +70,7 @@ function Deck({
 }) {
   const session = useTheSession();
   const { onOpen } = useLessonRoom();
-  const place = goTo(usePlace(), lesson.id, stage.id, 0);
+  const place = goTo(useCardPosition(), lesson.id, stage.id, 0);
   const at = Math.min(cardIn(place), cards.length - 1);
   const card = cards[at]!;
   const stageAt = lesson.stages.indexOf(stage);
@@ -89,7 +90,7 @@ function Deck({
   const ofPreset = cardOf(cards, preset);
   useEffect(() => {
     if (onTurn === undefined && ofPreset >= 0 && preset !== stage.opens && runOf(cards, at)?.preset !== preset)
-      setPlace(turnTo(placeNow(), ofPreset));
+      setCardPosition(turnTo(getCardPosition(), ofPreset));
   }, [preset, ofPreset]);
   // What stands on the stage already needs no button.
   const { runs = [] } = card;
@@ -99,7 +100,7 @@ function Deck({
   const step = (by: number) => {
     const isInside = cards[at + by] !== undefined;
     const next = by === 1 ? after : before;
-    setPlace(begin(isInside ? turnTo(placeNow(), at + by) : placeNow(), Date.now()));
+    setCardPosition(begin(isInside ? turnTo(getCardPosition(), at + by) : getCardPosition(), Date.now()));
     if (isInside) {
       const run = runOf(cards, at + by);
       const shown = cards[at + by]!;
@@ -141,8 +142,8 @@ function Deck({
   const openNotes = () => {
     // Somebody's own lesson comes from this page.
     const named = lesson.own === undefined ? `lesson=${lesson.id}&stage=${stage.id}&` : '';
-    const address = `#/notes?${named}tab=${tabName()}`;
-    if (window.open(address, `lockstep-notes-${tabName()}`, 'popup,width=620,height=760') === null)
+    const address = `#/notes?${named}tab=${getTabId()}`;
+    if (window.open(address, `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
       session.setState({ notice: 'The browser has blocked the second window. Allow pop-ups for this page.' });
   };
   return (
@@ -186,7 +187,7 @@ function Deck({
           {
             id: 'clock',
             label: 'Start the clock again',
-            onSelect: () => setPlace(restart(placeNow(), Date.now())),
+            onSelect: () => setCardPosition(restart(getCardPosition(), Date.now())),
           },
         ]}
       >
@@ -275,7 +276,7 @@ function cardOf(cards: readonly Card[], preset: string | undefined): number {
 }
 
 function TimeLeft({ stage }: { readonly stage: Stage }) {
-  const place = usePlace();
+  const place = useCardPosition();
   const left = minutesLeft(place, stage, useNow());
   return ` · ${Math.max(0, left)} min left`;
 }

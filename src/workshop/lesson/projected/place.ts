@@ -1,4 +1,3 @@
-import { useSyncExternalStore } from 'react';
 import type { Stage, StageId } from '../../../lessons/lesson.ts';
 
 /** Where the projected lesson is, and for how long. Both windows reckon with it. */
@@ -59,48 +58,3 @@ export const minutesGone = (place: CardPosition, nowMs: number): number =>
       place.sinceMs === undefined ? 0 : Math.max(0, nowMs - place.sinceMs),
     ) / 60_000,
   );
-
-/** Kept for this tab alone, and found again after a reload. */
-type Kept = { readonly tab: string; readonly place: CardPosition };
-
-const KEY = 'lockstep.projected';
-const newName = (): string => Math.random().toString(36).slice(2, 10);
-
-let kept: Kept = read() ?? { tab: newName(), place: placeIn('', 'context') };
-const listeners = new Set<() => void>();
-
-function read(): Kept | undefined {
-  try {
-    return JSON.parse(sessionStorage.getItem(KEY) ?? 'null') ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function keep(next: Kept): void {
-  kept = next;
-  try {
-    sessionStorage.setItem(KEY, JSON.stringify(kept));
-  } catch {
-    // A browser that keeps nothing begins again after a reload.
-  }
-}
-
-/** What its notes call this tab. */
-export const tabName = (): string => kept.tab;
-export const renameTab = (): void => keep({ ...kept, tab: newName() });
-
-export const placeNow = (): CardPosition => kept.place;
-
-export function setPlace(place: CardPosition): void {
-  if (place === kept.place) return;
-  keep({ ...kept, place });
-  for (const listener of listeners) listener();
-}
-
-export function onPlace(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
-
-export const usePlace = (): CardPosition => useSyncExternalStore(onPlace, placeNow);

@@ -1,11 +1,11 @@
 import type { CardRun, Lesson } from '../../../lessons/lesson.ts';
-import { openDrawer } from '../../../panels/openDrawer.ts';
+import { setOpenDrawer } from '../../../panels/drawerStore.ts';
 import { playOrPause } from '../../../panels/playing.ts';
 import type { Session } from '../../../playback/session.ts';
 import { isRound } from '../../game/isRound.ts';
 import { gathered } from '../../gathered.ts';
 import type { Command, Following, Run, Step, Told } from './notes.ts';
-import { onPlace, placeNow, renameTab, tabName } from './place.ts';
+import { getCardPosition, getTabId, renewTabId, subscribeToCardPosition } from './projectorStore.ts';
 
 /*
  * The projected page and its notes, two windows of one browser. Each pair has a channel of its own, named after the projected tab,
@@ -51,14 +51,14 @@ export function hostNotes(session: Session, next: Steer): () => void {
   hosted.tell();
   gathered.here?.notes?.tell();
   return () => {
-    if (steer === next) steer = { ...next, onStep: () => openDrawer({ drawer: 'lesson' }) };
+    if (steer === next) steer = { ...next, onStep: () => setOpenDrawer({ drawer: 'lesson' }) };
   };
 }
 
 function host(session: Session): Hosted {
-  const channel = new BroadcastChannel(nameOf(tabName()));
+  const channel = new BroadcastChannel(nameOf(getTabId()));
   const hall = new BroadcastChannel(HALL);
-  const sayHere = () => hall.postMessage({ do: 'here', tab: tabName() } satisfies InHall);
+  const sayHere = () => hall.postMessage({ do: 'here', tab: getTabId() } satisfies InHall);
   hall.onmessage = ({ data }: MessageEvent<InHall>) => {
     if (data.do === 'who') sayHere();
   };
@@ -78,7 +78,7 @@ function host(session: Session): Hosted {
         channel.postMessage({ do: 'refuse' } satisfies Message);
         return tell(true);
       case 'refuse':
-        renameTab();
+        renewTabId();
         hosted?.stop();
         hosted = { session, ...host(session) };
         return;
@@ -91,7 +91,7 @@ function host(session: Session): Hosted {
   };
   const leave = () => channel.postMessage({ do: 'leave' } satisfies Message);
   window.addEventListener('pagehide', leave);
-  const stops = [onPlace, session.subscribe, gathered.here?.notes?.subscribe].map((subscribe) =>
+  const stops = [subscribeToCardPosition, session.subscribe, gathered.here?.notes?.subscribe].map((subscribe) =>
     subscribe?.(() => tell(false)),
   );
   channel.postMessage({ do: 'begin' } satisfies Message);
@@ -108,7 +108,7 @@ function host(session: Session): Hosted {
 
 /** Where the projected page is. */
 export function toldOf(session: Session | undefined): Told {
-  const place = session && hosted?.session === session ? placeNow() : undefined;
+  const place = session && hosted?.session === session ? getCardPosition() : undefined;
   return {
     do: 'follow',
     place,

@@ -1,0 +1,14 @@
+import { create } from 'zustand';
+import type { DrawerId } from './drawers.ts';
+
+/** An open drawer, and the panel to scroll to in it. */
+export type OpenDrawer = { readonly drawer: DrawerId; readonly panel?: string | undefined };
+
+const useDrawerStore = create<{ readonly open: OpenDrawer | undefined }>(() => ({ open: undefined }));
+
+export const useOpenDrawer = (): OpenDrawer | undefined => useDrawerStore((state) => state.open);
+
+/** Opens a drawer. `undefined` closes the open one, which on a phone uncovers the stage. */
+export function setOpenDrawer(open: OpenDrawer | undefined): void {
+  useDrawerStore.setState({ open });
+}

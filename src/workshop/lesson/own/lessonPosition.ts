@@ -1,0 +1,45 @@
+import { useMemo, useSyncExternalStore } from 'react';
+import { createStore } from 'zustand/vanilla';
+
+/** Prefixes the id of a user-written lesson for the notes and for participants. No built-in lesson has it. */
+const PREFIX = 'own-';
+export const toOwnLessonId = (key: string): string => `${PREFIX}${key}`;
+export const isOwnLessonId = (id: string): boolean => id.startsWith(PREFIX);
+
+/** A position in a user-written lesson. It lives in `history.state`, so that reload and *Back* restore it. */
+export type LessonPosition = {
+  readonly key: string;
+  readonly card?: number | undefined;
+  /** The card has text to read before its run. On a phone the text covers the stage. */
+  readonly isRead?: boolean;
+};
+
+export function getLessonPosition(): LessonPosition | undefined {
+  const place: unknown = history.state?.lesson;
+  return typeof (place as LessonPosition)?.key === 'string' ? (place as LessonPosition) : undefined;
+}
+
+/** Counts writes, because `history.replaceState` fires no event. */
+const revisionStore = createStore(() => ({ revision: 0 }));
+
+export function setLessonPosition(lesson: LessonPosition | undefined): void {
+  history.replaceState({ ...history.state, lesson }, '');
+  revisionStore.setState(({ revision }) => ({ revision: revision + 1 }));
+}
+
+export function subscribeToLessonPosition(listener: () => void): () => void {
+  const unsubscribe = revisionStore.subscribe(listener);
+  window.addEventListener('popstate', listener);
+  return () => {
+    unsubscribe();
+    window.removeEventListener('popstate', listener);
+  };
+}
+
+/** Compared as JSON, because `history.state` is cloned on every write. */
+const getSnapshot = () => JSON.stringify(getLessonPosition());
+
+export function useLessonPosition(): LessonPosition | undefined {
+  const json = useSyncExternalStore(subscribeToLessonPosition, getSnapshot);
+  return useMemo(() => json && JSON.parse(json), [json]);
+}

@@ -3,7 +3,6 @@ import { cx } from './cx.ts';
 import styles from './Dialog.module.css';
 import { IconButton } from './IconButton.tsx';
 import { CloseIcon } from './icons.tsx';
-import { topLayer } from './useFloating.ts';
 
 export type DialogProps = {
   readonly title: string;
@@ -12,24 +11,15 @@ export type DialogProps = {
   /** Buttons at the bottom. */
   readonly actions?: ReactNode;
   readonly size?: 'small' | 'normal' | 'wide' | 'full';
-  /** It is still empty, and not modal yet: a modal dialog makes the browser restyle the whole page, which is slow. */
-  readonly isComing?: boolean;
 };
 
 /** The platform's modal dialog, open as long as it is mounted. Esc, the cross and a press beside it close it; the focus returns. */
-export function Dialog({ title, onClose, children, actions, size = 'normal', isComing = false }: DialogProps) {
+export function Dialog({ title, onClose, children, actions, size = 'normal' }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
   const [opener] = useState(() => document.activeElement);
   useLayoutEffect(() => {
     const element = dialog.current;
-    if (isComing && topLayer && element) {
-      element.popover = topLayer;
-      element.showPopover();
-      return () => {
-        element.popover = null;
-      };
-    }
     if (element && !element.open) {
       if (typeof element.showModal === 'function') element.showModal();
       else element.setAttribute('open', '');
@@ -38,7 +28,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
       if (typeof element?.close === 'function') element.close();
       else element?.removeAttribute('open');
     };
-  }, [isComing]);
+  }, []);
   useLayoutEffect(
     () => () => {
       if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
@@ -46,6 +36,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
     [opener],
   );
   return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard's equivalent of a backdrop click is Esc, which fires `cancel`
     <dialog
       ref={dialog}
       className={cx(styles.dialog, styles[size])}
@@ -53,12 +44,6 @@ export function Dialog({ title, onClose, children, actions, size = 'normal', isC
       onCancel={(event) => {
         event.preventDefault();
         onClose();
-      }}
-      onKeyDown={(event) => {
-        // Until it is modal, keys would reach the page behind it.
-        if (!isComing) return;
-        event.stopPropagation();
-        if (event.key === 'Escape') onClose();
       }}
       onClick={(event) => {
         if (event.target === dialog.current) onClose();

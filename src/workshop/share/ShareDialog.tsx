@@ -16,7 +16,6 @@ import {
   Switch,
   Trouble,
 } from '../../ui/index.ts';
-import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { formatCounted } from '../../words/format.ts';
 import { linkOf, missingForLinks } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
@@ -42,10 +41,7 @@ type ShareProps = {
   readonly onClose: () => void;
 };
 
-/**
- * The run as a link, a QR code, in other documents and as a file; and what was kept on this device. The dialog opens at once. The link comes
- * with the next picture, and all other ways with the one after it.
- */
+/** Shares the run as a link, a QR code, an embed or a file, and lists the runs saved on this device. */
 export default function ShareDialog({ session, start, onClose }: ShareProps) {
   // It may play on behind the dialog, or be on its way to the moment that is meant.
   const [seen] = useState(() => {
@@ -53,15 +49,9 @@ export default function ShareDialog({ session, start, onClose }: ShareProps) {
     return { ...state, viewMicros: state.goingMicros ?? state.viewMicros };
   });
   const [hasCode, setHasCode] = useState(start === 'qr');
-  const isOpen = useAfterPaint();
   return (
-    <Dialog
-      title={hasCode ? 'Scan to open this scenario' : 'Share'}
-      size={hasCode ? 'full' : 'wide'}
-      isComing={!isOpen}
-      onClose={onClose}
-    >
-      {isOpen ? <Shared {...{ session, seen, hasCode, setHasCode, onClose }} /> : <div className={styles.allComing} />}
+    <Dialog title={hasCode ? 'Scan to open this scenario' : 'Share'} size={hasCode ? 'full' : 'wide'} onClose={onClose}>
+      <Shared {...{ session, seen, hasCode, setHasCode, onClose }} />
     </Dialog>
   );
 }
@@ -83,7 +73,6 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
       !(scenario.question !== undefined && authorOf(scenario) !== undefined && isShown(scenario, seen)),
   );
   const [said, say] = useState('');
-  const isWhole = useAfterPaint();
   const field = useRef<HTMLInputElement>(null);
 
   const [, lookAgain] = useReducer((count: number) => count + 1, 0);
@@ -163,8 +152,7 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
           </p>
         )}
       </section>
-      {!hasCode && !isWhole && <div className={styles.coming} />}
-      {!hasCode && isWhole && (
+      {!hasCode && (
         <>
           <Ways seen={seen} address={address} />
           <SaveForOffline link={link} />

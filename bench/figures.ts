@@ -73,12 +73,8 @@ function looks(): number {
 const SEEDS = 20;
 let lastSeed = 0;
 
-/** What the command line does before a sweep. Version 1.0.0 has no such file. */
-const beforeSweep = import.meta.glob<() => void>('../src/cli/manyRuns.ts', { eager: true, import: 'expectManyRuns' });
-
 /** Runs of `kill-the-leader` over 30 s, all promises watched: milliseconds for each. */
 function seeds(): number {
-  if (lastSeed === 0) for (const prepare of Object.values(beforeSweep)) prepare();
   const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader')!;
   const long = { ...scenario, untilMs: 30_000, parameters: { ...scenario.parameters, operationIntervalMs: 200 } };
   const hear = serveJobs(worldOf, (answer) => {

@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import { expectManyRuns } from '../src/cli/manyRuns.ts';
 import { createNodeWorker, nodeWorkers } from '../src/cli/nodeWorkers.ts';
 import { runSweep } from '../src/lab/pool.ts';
 import { planSweep } from '../src/lab/sweep.ts';
@@ -11,8 +10,6 @@ const ROUNDS = 3;
 type Measured = { readonly alone: number; readonly together: number };
 
 async function once(scenario: Scenario, seedCount: number, workerUrl: URL): Promise<Measured> {
-  // Both sweeps get the same options of V8.
-  expectManyRuns();
   const plan = planSweep(scenario, catalogue, { seeds: { first: 1, last: seedCount } });
   if (!plan.ok) throw new Error(plan.problem.sentence);
   const seconds = async (createWorker: Parameters<typeof runSweep>[1]['createWorker'], workerCount: number) => {

@@ -3,7 +3,6 @@ import { createLocalWorker } from '../lab/localWorker.ts';
 import type { LabWorker } from '../lab/pool.ts';
 import type { FromWorker } from '../lab/worker.ts';
 import { worldOf } from '../worlds/index.ts';
-import { expectManyRuns } from './manyRuns.ts';
 
 /**
  * Makes the workers of one sweep. The first is this very thread, which has all code loaded and would only wait; each
@@ -14,7 +13,6 @@ export function nodeWorkers(urlOf: () => URL): () => LabWorker {
   return () => {
     if (!isFirst) return createNodeWorker(urlOf());
     isFirst = false;
-    expectManyRuns();
     return createLocalWorker(worldOf, setImmediate);
   };
 }

@@ -3,7 +3,10 @@ import process from 'node:process';
 import { runScenario } from '../src/lab/run.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
-/* One of the two sides of `against.mjs`: runs what it is asked for, and says what came out and how much processor time it took. */
+/*
+ * One side of `against.mjs`: runs a scenario on request, and replies with a digest of the result and the CPU time. Each commit runs its
+ * own copy of this file, so keep its path, its messages and the digest's input stable.
+ */
 
 export type Question = { readonly preset: string; readonly seed: number };
 /** `missing` where this side has no such scenario. */

@@ -1,5 +1,6 @@
 // The table of the project's goals: npm run bench
 // Version 1.0.0 and the working tree take turns, and only processor time counts, so that a busy machine falsifies neither.
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -7,9 +8,11 @@ import { mean } from 'd3-array';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
 import { EMPTY_PAGE, framesOf, p95, servePage, workUntilStage } from './pages.mjs';
-import { median, ROOT, startSide, withCommit } from './sides.mjs';
+import { git, median, ROOT, startSide, withCommit } from './sides.mjs';
 
 const RELEASED = '9f863e8';
+/** Version 1.0.0 has no benchmark program for these rows. This later commit has one that fits its sources. */
+const BASELINE_PROGRAM = '8d8a9364:bench/figures.ts';
 const TURNS = 5;
 const PAGE_TURNS = 7;
 
@@ -77,13 +80,24 @@ async function inTurns(turns, before, now, middleOf = median) {
   return /** @type {const} */ ([middleOf(olds), middleOf(news)]);
 }
 
+/**
+ * Adds the benchmark program to a checkout of version 1.0.0, with the one module that it imports from a later path.
+ * @param {string} tree
+ */
+function addBaselineProgram(tree) {
+  writeFileSync(join(tree, 'bench/baseline.ts'), git('show', BASELINE_PROGRAM));
+  mkdirSync(join(tree, 'src', 'worlds'), { recursive: true });
+  writeFileSync(join(tree, 'src', 'worlds', 'released.ts'), "export * from '../scenarios/released.ts';\n");
+}
+
 export async function benchGoals() {
   console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}\n`);
   console.log(`${''.padEnd(42)}${'1.0.0'.padStart(8)}${'now'.padStart(8)}   ratio    goal`);
   await withCommit(RELEASED, async (tree, folder) => {
+    addBaselineProgram(tree);
     for (const { id, words, ...aim } of FIGURES) {
       // New processes, so that no row inherits what V8 has learnt in another.
-      const old = await startSide(tree, 'bench/figures.ts', join(folder, 'before.mjs'));
+      const old = await startSide(tree, 'bench/baseline.ts', join(folder, 'before.mjs'));
       const now = await startSide(ROOT, 'bench/figures.ts', join(folder, 'now.mjs'));
       // The first turn only warms up.
       await old.ask(id);

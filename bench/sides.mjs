@@ -1,6 +1,6 @@
 // A commit beside the working tree: both are bundled and run by turns, each in a process of its own.
 import { fork, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { rolldown } from 'rolldown';
@@ -8,10 +8,14 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 
 export const ROOT = join(import.meta.dirname, '..');
 
-/** @param {string[]} args */
-function git(...args) {
-  const { status, stderr } = spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
+/**
+ * Runs git in the project, and returns its output.
+ * @param {string[]} args
+ */
+export function git(...args) {
+  const { status, stdout, stderr } = spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
   if (status !== 0) throw new Error(`git ${args.join(' ')}: ${stderr.trim()}`);
+  return stdout;
 }
 
 /**
@@ -53,12 +57,6 @@ export async function withCommit(revision, use) {
   try {
     git('worktree', 'add', '--detach', tree, revision);
     bringPackages(tree);
-    // Version 1.0.0 had its list of worlds elsewhere.
-    const list = join(tree, 'src/worlds/released.ts');
-    if (!existsSync(list)) {
-      mkdirSync(join(tree, 'src/worlds'), { recursive: true });
-      writeFileSync(list, "export * from '../scenarios/released.ts';\n");
-    }
     return await use(tree, folder);
   } finally {
     git('worktree', 'remove', '--force', tree);
@@ -67,13 +65,14 @@ export async function withCommit(revision, use) {
 }
 
 /**
- * A process that answers questions with the sources of a folder. The program is that of the working tree on both sides.
+ * Bundles a checkout's own copy of a benchmark program and starts it. So two checkouts may differ in their folders and names, as long
+ * as their programs exchange the same messages.
  * @param {string} tree
  * @param {string} program its path from the project's root
  * @param {string} file where the bundle goes
  */
 export async function startSide(tree, program, file) {
-  if (tree !== ROOT) cpSync(join(ROOT, program), join(tree, program));
+  if (!existsSync(join(tree, program))) throw new Error(`That commit has no ${program}, so it can't be compared.`);
   const bundle = await rolldown({
     cwd: tree,
     input: join(tree, program),

@@ -1,24 +1,27 @@
 import { Button, goToNewVersion, StatusLine } from '../ui/index.ts';
-import { DISCUSSIONS, issueAddress, PULL_REQUESTS } from '../workshop/repository.ts';
+import { getRepositoryLinks } from '../workshop/repository.ts';
 import styles from './Footer.module.css';
 import { isIncomplete, loadEverything, partsSentence, useParts } from './parts.ts';
 
 /** Links for reporting, fixing and discussing problems. The page sends those sites nothing until someone follows a link. */
 export function Footer() {
   const parts = useParts();
+  const repository = getRepositoryLinks();
   return (
     <footer className={styles.footer}>
-      <ul className={styles.links}>
-        <li>
-          <a href={issueAddress(location.href)}>Report an issue</a>
-        </li>
-        <li>
-          <a href={PULL_REQUESTS}>Pull requests</a>
-        </li>
-        <li>
-          <a href={DISCUSSIONS}>Discussions</a>
-        </li>
-      </ul>
+      {repository && (
+        <ul className={styles.links}>
+          <li>
+            <a href={repository.newIssue(location.href)}>Report an issue</a>
+          </li>
+          <li>
+            <a href={repository.pullRequests}>Pull requests</a>
+          </li>
+          <li>
+            <a href={repository.discussions}>Discussions</a>
+          </li>
+        </ul>
+      )}
       <p className={styles.words}>Public domain (CC0). No accounts, no cookies, no tracking.</p>
       <div className={styles.status}>
         <StatusLine>{partsSentence(parts)}</StatusLine>

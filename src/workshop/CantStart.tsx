@@ -6,7 +6,7 @@ import { linkOf } from './address.ts';
 import { lessonOf } from './lessonOf.ts';
 import { openLink } from './opening.ts';
 import { linkTextOf } from './queryLink.ts';
-import { issueAddress } from './repository.ts';
+import { getRepositoryLinks } from './repository.ts';
 
 /** In place of a run that stopped with an error while it started. It leaves with its address. */
 export default function CantStart({
@@ -28,6 +28,7 @@ export default function CantStart({
   const asked = openLink(linkTextOf(query, lessonOf(query)?.startsWith));
   const isElsewhere = had && !(asked.ok && isSameScenario(asked.value.scenario, had));
   const back = isElsewhere && linkOf(had);
+  const repository = getRepositoryLinks();
   return (
     <Trouble
       title="This run can’t start, because of a mistake in Lockstep."
@@ -38,7 +39,7 @@ export default function CantStart({
           <LinkButton kind={back ? 'quiet' : 'primary'} href="#/">
             Go to the start page
           </LinkButton>
-          <LinkButton href={issueAddress(location.href)}>Report this problem</LinkButton>
+          {repository && <LinkButton href={repository.newIssue(location.href)}>Report this problem</LinkButton>}
         </>
       }
     >

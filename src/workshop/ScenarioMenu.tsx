@@ -9,7 +9,7 @@ import { linkOf } from './address.ts';
 import { catalogueOf, presetHere } from './catalogues.ts';
 import { isRound } from './game/isRound.ts';
 import { useIsLed } from './gathered.ts';
-import { issueAddress } from './repository.ts';
+import { getRepositoryLinks } from './repository.ts';
 import { twinsOf } from './twins.ts';
 import { hasSingleKeys, keepSingleKeys } from './useKeys.ts';
 import { getViewKeys } from './viewLink.ts';
@@ -48,6 +48,7 @@ export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps)
     checked: one.preset === opened.preset,
     onSelect: () => open(one),
   });
+  const repository = getRepositoryLinks();
   const items: MenuProps['items'] = [
     ...(scenario.compare === undefined && !isRound(scenario) && !isLed
       ? [
@@ -87,12 +88,16 @@ export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps)
         setKeysOn(!areKeysOn);
       },
     },
-    {
-      id: 'report',
-      label: 'Report an issue with this scenario',
-      sentence: 'Opens GitHub, with a link to this moment filled in.',
-      onSelect: () => window.open(issueAddress(addressHere(session)), '_blank', 'noopener'),
-    },
+    ...(repository
+      ? [
+          {
+            id: 'report',
+            label: 'Report an issue with this scenario',
+            sentence: 'Opens GitHub, with a link to this moment filled in.',
+            onSelect: () => window.open(repository.newIssue(addressHere(session)), '_blank', 'noopener'),
+          },
+        ]
+      : []),
   ];
   return <Menu {...menu} items={items} />;
 }

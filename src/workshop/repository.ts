@@ -1,11 +1,20 @@
-/** Where the source is kept. A copy of the site with another home changes this one line. */
-const REPOSITORY = 'https://github.com/lockstep-playground/lockstep';
+export type RepositoryLinks = {
+  /** The URL of a new issue, prefilled with the URL of the page that it is about. */
+  readonly newIssue: (pageUrl: string) => string;
+  readonly pullRequests: string;
+  readonly discussions: string;
+};
 
-/** An issue with the place where one was already filled in. */
-export function issueAddress(here: string): string {
-  const body = `What I did:\n\nWhat I saw:\n\nWhat I expected:\n\nThe page: ${here}\n`;
-  return `${REPOSITORY}/issues/new?body=${encodeURIComponent(body)}`;
+/** Returns links into the source repository, or undefined if the build was given none (see `vite.config.ts`). */
+export function getRepositoryLinks(): RepositoryLinks | undefined {
+  const url: string | undefined = import.meta.env.REPOSITORY_URL;
+  if (!url) return undefined;
+  return {
+    newIssue(pageUrl) {
+      const body = `What I did:\n\nWhat I saw:\n\nWhat I expected:\n\nThe page: ${pageUrl}\n`;
+      return `${url}/issues/new?body=${encodeURIComponent(body)}`;
+    },
+    pullRequests: `${url}/pulls`,
+    discussions: `${url}/discussions`,
+  };
 }
-
-export const PULL_REQUESTS = `${REPOSITORY}/pulls`;
-export const DISCUSSIONS = `${REPOSITORY}/discussions`;

@@ -1,7 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import axe from 'axe-core';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../../src/app/App.tsx';
 import { frontQuestions } from '../../src/app/questions.ts';
 import { parseRoute } from '../../src/app/route.ts';
@@ -87,11 +87,20 @@ describe('the front door', () => {
   });
 
   it('leads to issues, pull requests and discussions, the issue prefilled with the place', () => {
+    const repository = 'https://example.org/owner/name';
+    vi.stubEnv('REPOSITORY_URL', repository);
     render(<App />);
     const issue = new URL(screen.getByRole('link', { name: 'Report an issue' }).getAttribute('href') ?? '');
     expect(issue.searchParams.get('body')).toContain(location.href);
-    expect(screen.getByRole('link', { name: 'Pull requests' })).toBeVisible();
-    expect(screen.getByRole('link', { name: 'Discussions' })).toBeVisible();
+    expect(screen.getByRole('link', { name: 'Pull requests' })).toHaveAttribute('href', `${repository}/pulls`);
+    expect(screen.getByRole('link', { name: 'Discussions' })).toHaveAttribute('href', `${repository}/discussions`);
+    expect(issue.origin + issue.pathname).toBe(`${repository}/issues/new`);
+  });
+
+  it('has no links in the footer if no repository is configured', () => {
+    vi.stubEnv('REPOSITORY_URL', '');
+    render(<App />);
+    expect(within(screen.getByRole('contentinfo')).queryAllByRole('link')).toEqual([]);
   });
 
   it('passes axe', async () => {

@@ -304,6 +304,7 @@ describe('single letters', () => {
 
 describe('an issue', () => {
   it('is reported from the menu, with the link to this scenario and this moment filled in', async () => {
+    vi.stubEnv('REPOSITORY_URL', 'https://example.org/owner/name');
     const opened = vi.spyOn(window, 'open').mockReturnValue(null);
     open('s=naive');
     await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
@@ -312,6 +313,13 @@ describe('an issue', () => {
     const address = new URL(String(opened.mock.calls[0]?.[0]));
     expect(address.pathname).toMatch(/\/issues\/new$/);
     expect(address.searchParams.get('body')).toMatch(/#\/play\?s=naive&r=3&t=100&/);
+  });
+
+  it('cannot be reported if no repository is configured', async () => {
+    vi.stubEnv('REPOSITORY_URL', '');
+    open('s=naive');
+    await userEvent.click(button('Where is wedding-1.jpg?'));
+    expect(await screen.findByRole('menu')).not.toHaveTextContent('Report an issue');
   });
 });
 

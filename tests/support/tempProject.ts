@@ -60,18 +60,28 @@ export class TempProject {
   /** Starts a script that serves a page, and resolves with the local URL that it prints. The server stops when the test ends. */
   async serve(script: string, ...args: string[]): Promise<string> {
     const port = await findFreePort();
-    const { child, closed, getOutput } = this.spawnNpm(['run', script, '--', ...args, '--port', String(port)]);
+    const { waitForOutput } = this.start(script, ...args, '--port', String(port));
+    return `${await waitForOutput(new RegExp(`http://(localhost|127\\.0\\.0\\.1):${port}`))}/`;
+  }
+
+  /** Starts a script that keeps running until the test ends. `waitForOutput` resolves with the first match in its output. */
+  start(script: string, ...args: string[]): { readonly waitForOutput: (pattern: RegExp) => Promise<string> } {
+    const { child, closed, getOutput } = this.spawnNpm(['run', script, '--', ...args]);
     onTestFinished(async () => {
       if (child.exitCode === null) killProcessTree(child.pid!);
       await closed;
     });
-    return new Promise((resolve, reject) => {
-      child.stdout.on('data', () => {
-        const origin = new RegExp(`http://(localhost|127\\.0\\.0\\.1):${port}`).exec(getOutput())?.[0];
-        if (origin !== undefined) resolve(`${origin}/`);
+    const waitForOutput = (pattern: RegExp) =>
+      new Promise<string>((resolve, reject) => {
+        const check = () => {
+          const match = pattern.exec(getOutput());
+          if (match) resolve(match[0]);
+        };
+        check();
+        child.stdout.on('data', check);
+        closed.then(() => reject(new Error(`npm run ${script} ended before ${pattern}:\n${getOutput()}`)), reject);
       });
-      closed.then(() => reject(new Error(`npm run ${script} ended before it served a page:\n${getOutput()}`)), reject);
-    });
+    return { waitForOutput };
   }
 
   private spawnNpm(args: readonly string[], env = {}) {

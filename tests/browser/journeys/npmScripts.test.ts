@@ -27,6 +27,14 @@ function withBuiltPage(project: TempProject): TempProject {
   return project;
 }
 
+/** Adds a Vitest project with one passing test for each of ours. */
+function withVitestProjects(project: TempProject): TempProject {
+  const names = ['unit', 'components', 'alone', 'browser', 'journeys'];
+  const projects = names.map((name) => ({ test: { name, include: [`${name}.test.js`], globals: true } }));
+  for (const name of names) project.write(`${name}.test.js`, "test('adds', () => expect(1 + 1).toBe(2));");
+  return project.write('vitest.config.js', `export default ${JSON.stringify({ test: { projects } })};`);
+}
+
 /** Runs a script that must succeed, and returns its output. */
 async function run(project: TempProject, script: string, args: readonly string[] = [], env = {}): Promise<string> {
   const { status, output } = await project.npm(['run', script, '--', ...args], env);
@@ -69,16 +77,24 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   },
 
   async test() {
-    const projects = ['unit', 'components', 'alone', 'browser', 'journeys'].map((name) => ({
-      test: { name, include: [`${name}.test.js`], globals: true },
-    }));
-    const project = new TempProject()
+    const project = withVitestProjects(new TempProject())
       .write('tsconfig.json', '{ "files": ["answer.ts"] }')
       .write('biome.json', '{ "files": { "includes": ["answer.ts"] }, "formatter": { "enabled": false } }')
-      .write('answer.ts', 'export const answer = 42;\n')
-      .write('vitest.config.js', `export default ${JSON.stringify({ test: { projects } })};`)
-      .write('unit.test.js', "test('adds', () => expect(1 + 1).toBe(2));");
+      .write('answer.ts', 'export const answer = 42;\n');
     expect(await run(project, 'test', ['unit.test.js'])).toMatch(/^1 passed, 0 failed$/m);
+  },
+
+  async 'test:unit'() {
+    const output = await run(withVitestProjects(new TempProject()), 'test:unit', ['--reporter=verbose']);
+    expect(output.match(/\w+(?=\.test\.js)/g)?.sort()).toEqual(['alone', 'components', 'unit']);
+  },
+
+  async 'test:watch'() {
+    const project = withVitestProjects(new TempProject());
+    const { waitForOutput } = project.start('test:watch', 'unit.test.js');
+    await waitForOutput(/Waiting for file changes/);
+    project.write('unit.test.js', "test.each([1, 2])('is positive', (n) => expect(n).toBeGreaterThan(0));");
+    expect(await waitForOutput(/RERUN.*Tests .*?\)/s)).toContain('2 passed');
   },
 
   async sim() {
@@ -108,6 +124,9 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
           '"version": "99.0.0",\n      "license": "CC0',
         ),
     );
+    // The baseline must run its own program: this one imports a file that the baseline doesn't have.
+    project.write('src/added.ts', 'export {};\n');
+    project.write('bench/answers.ts', `import '../src/added.ts';\n${project.read('bench/answers.ts')}`);
     const output = await run(project, 'bench', ['against', 'HEAD', '--seeds', '1', '--only', 'naive']);
     expect(output).toMatch(/1 runs of 1 scenarios.*all equal/s);
   },

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { BufferSource, Input, MP4 } from 'mediabunny';
 import type { Page } from 'playwright';
 import {
   accessibilityFaults,
@@ -73,7 +74,12 @@ test('a clip moves without the page', async ({ open }) => {
   expect(frames).toBeGreaterThanOrEqual(100);
   expect(isMoving).toBe(true);
   // Not every browser can encode it.
-  if (await page.getByRole('button', { name: 'MP4', exact: true }).isVisible())
-    expect((await saved(page, 'Clip', 'MP4')).subarray(4, 8).toString()).toBe('ftyp');
+  if (await page.getByRole('button', { name: 'MP4', exact: true }).isVisible()) {
+    const video = new Input({ source: new BufferSource(await saved(page, 'Clip', 'MP4')), formats: [MP4] });
+    const track = await video.getPrimaryVideoTrack();
+    expect(await track?.getDecoderConfig()).toMatchObject({ codedWidth: 960, codedHeight: 540 });
+    // The GIF shows the same clip at ten frames a second.
+    expect(await video.computeDuration()).toBeCloseTo(frames / 10, 0);
+  }
   expect(await accessibilityFaults(page, 'dialog')).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** So long the page can wait for its turn. */
 const TURN_MS = 40;
 
-export const pause = (): Promise<void> => new Promise((done) => setTimeout(done));
+const pause = (): Promise<void> => new Promise((done) => setTimeout(done));
 
 /** Work that takes seconds: now and then the page gets its turn, to draw and to hear presses. */
 export function createTurns() {

@@ -196,7 +196,7 @@ function awaitMessage(run: Run, command: CommandWith<'drop' | 'delay'>, causeId:
 }
 
 /** What the trace says when a rule of a kind is lifted by hand. */
-const LIFTED: { readonly [kind in Rule['kind']]: string } = {
+const LIFTED: { readonly [kind in Rule['kind']]: 'healed' | 'linkMended' | 'messageNotAwaited' } = {
   partition: 'healed',
   cut: 'linkMended',
   slowLink: 'linkMended',

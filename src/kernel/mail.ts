@@ -3,6 +3,7 @@ import { cancelDelivery } from './due.ts';
 import { awaitedBy, calmDelay, decideFate } from './network.ts';
 import { hashSubject } from './random.ts';
 import type { Run } from './run.ts';
+import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, InFlight, Message, Micros } from './types.ts';
 
 /** Sends a message: it is lost at once, or on its way, perhaps twice. */
@@ -71,7 +72,7 @@ export function land(run: Run, flightSeq: number): void {
 }
 
 /** Loses a message that was on its way. */
-export function lose(run: Run, flightSeq: number, reason: string, causeId: number, rule?: string): void {
+export function lose(run: Run, flightSeq: number, reason: DropReason, causeId: number, rule?: string): void {
   const flight = run.flights.get(flightSeq);
   if (flight === undefined) return;
   land(run, flightSeq);

@@ -1,13 +1,16 @@
 import { sample, sampleUniform } from './distributions.ts';
 import { exhausted } from './invariant.ts';
 import { drawOf, type SubjectHash } from './random.ts';
+import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, Distribution, LinkConditions, Micros, Rule } from './types.ts';
 
 /** Room for the draws that one message may need, so that neighbouring counters never share one. */
 const DRAWS_PER_MESSAGE = 16;
 
 /** What the network does to one message: it is dropped for a reason, or arrives once or twice, each copy with its delay. */
-export type Fate = { readonly dropped: string; readonly rule?: string } | { readonly delaysMicros: readonly Micros[] };
+export type Fate =
+  | { readonly dropped: DropReason; readonly rule?: string }
+  | { readonly delaysMicros: readonly Micros[] };
 
 /** The rule that keeps `from` and `to` apart, if any; the first one named wins. */
 export function blockedBy(rules: readonly Rule[], from: Address, to: Address): Rule | undefined {

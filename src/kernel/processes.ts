@@ -4,18 +4,19 @@ import { write } from './disks.ts';
 import { envOf } from './environments.ts';
 import { exhausted } from './invariant.ts';
 import { lose, send } from './mail.ts';
-import type { Data, Run } from './run.ts';
+import type { Run } from './run.ts';
 import { startTimer } from './timers.ts';
-import type { Address, Effect, Fact, Json, ProcessEvent } from './types.ts';
+import type { KernelEntryData, KernelEntryKind } from './trace.ts';
+import type { Address, Effect, Fact, Fields, Json, ProcessEvent } from './types.ts';
 
 /** Gives an event to a process, and performs what it answers. */
-export function handle(
+export function handle<Kind extends KernelEntryKind>(
   run: Run,
   body: Body,
   event: ProcessEvent,
-  entryKind: string,
+  entryKind: Kind,
   causeId: number,
-  data: Data,
+  data: KernelEntryData[Kind],
 ): void {
   const outcome = body.process.handle(body.state, event, envOf(run, body));
   body.state = outcome.state;
@@ -25,7 +26,14 @@ export function handle(
 }
 
 /** An event that is no message: handled now, or after the pause. */
-export function tell(run: Run, body: Body, event: ProcessEvent, entryKind: string, causeId: number, data: Data): void {
+export function tell<Kind extends KernelEntryKind>(
+  run: Run,
+  body: Body,
+  event: ProcessEvent,
+  entryKind: Kind,
+  causeId: number,
+  data: KernelEntryData[Kind],
+): void {
   if (body.status === 'up') handle(run, body, event, entryKind, causeId, data);
   else if (body.status === 'paused') body.mailbox.push({ what: 'event', event, entryKind, causeId, data });
 }
@@ -92,7 +100,7 @@ function perform(run: Run, body: Body, effects: readonly Effect[], causeId: numb
   if (syncedIds !== undefined) for (const id of syncedIds) hearSynced(run, body, id);
 }
 
-function dataOf({ kind: _, ...data }: Fact): Data {
+function dataOf({ kind: _, ...data }: Fact): Fields {
   return data;
 }
 

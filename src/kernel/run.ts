@@ -8,12 +8,13 @@ import { type Digest, digestEntry, digestHex, startDigest } from './hash.ts';
 import { invariant } from './invariant.ts';
 import { draw, drawOf } from './random.ts';
 import { type Stream, type StreamCounts, Streams } from './streams.ts';
+import type { KernelEntryData, KernelEntryKind } from './trace.ts';
 import type {
   Address,
   Decider,
+  Fields,
   Fold,
   InFlight,
-  Json,
   KernelWorld,
   Micros,
   Parameters,
@@ -24,8 +25,8 @@ import type {
 } from './types.ts';
 import { Ways } from './ways.ts';
 
-/** The fields of a trace entry's `data`. */
-export type Data = { readonly [field: string]: Json | undefined };
+/** The kind of a world's fact, which the kernel knows only as `string`. A literal doesn't fit, so it must be a kernel kind. */
+type FactKind<Kind extends string> = string extends Kind ? Kind : never;
 
 /** What a run is made of, and who listens. Listeners change neither ids nor hash. */
 export type RunOptions = {
@@ -97,8 +98,15 @@ export class Run {
     this.digest = hash === true ? startDigest() : undefined;
   }
 
-  /** Adds to the trace and answers the entry's id. */
-  emit(kind: string, address: Address, causeId: number, data: Data): number {
+  /** Appends a kernel entry or a fact to the trace, and returns its id. */
+  emit<Kind extends KernelEntryKind>(
+    kind: Kind,
+    address: Address,
+    causeId: number,
+    data: KernelEntryData[Kind],
+  ): number;
+  emit<Kind extends string>(kind: FactKind<Kind>, address: Address, causeId: number, data: Fields): number;
+  emit(kind: string, address: Address, causeId: number, data: Fields): number {
     const id = ++this.lastId;
     const listeners = this.folds.listeners(kind);
     if (listeners.length === 0 && this.digest === undefined && this.onEntry === undefined) return id;

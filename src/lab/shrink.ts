@@ -1,4 +1,4 @@
-import type { Json, Parameters } from '../kernel/types.ts';
+import type { Parameters } from '../kernel/types.ts';
 import { sortedJson } from '../scenarios/json.ts';
 import { defaultsOf } from '../scenarios/parameters.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
@@ -132,7 +132,7 @@ export function withoutChance(scenario: Scenario, world: World): Scenario {
 
 /** The target of an action; the one that takes it back names the same. */
 const aimOf = ({ atMs, do: _, forMs, byMs, sides, factor, ratePpm, offsetMs, ...aim }: ScenarioEntry): string =>
-  sortedJson(aim as Json);
+  sortedJson(aim);
 
 /** A role, or the sides of a partition: what takes it back may name somebody. */
 const isVague = ({ do: verb, target }: ScenarioEntry): boolean =>

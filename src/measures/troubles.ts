@@ -1,5 +1,5 @@
 import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
-import type { Micros, TraceEntry } from '../kernel/types.ts';
+import type { EntryOf, Micros, WorldWith } from '../kernel/types.ts';
 import type { Band, Measure } from './measure.ts';
 
 /** A fault that lasts for a while: a network partition, a cut link, a process that has crashed or is paused. */
@@ -12,21 +12,38 @@ export type Troubles = {
   readonly lasting: ReadonlyMap<string, Trouble>;
 };
 
+/** Besides the kernel's faults, a world may report outages and hung disks. */
+type FaultWorld = WorldWith<{ kind: 'outageBegan' | 'outageEnded' | 'diskHung' | 'diskFreed' }>;
+
+const KINDS = [
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'crashed',
+  'paused',
+  'resumed',
+  'restarted',
+  'left',
+  'outageBegan',
+  'outageEnded',
+  'diskHung',
+  'diskFreed',
+] as const;
+
+type Kind = (typeof KINDS)[number];
+
 /** All faults and their times, in the same words in every world. */
-export const troubles: Measure<Troubles> = {
+export const troubles: Measure<Troubles, FaultWorld, Kind> = {
   id: 'troubles',
-  hears: [
-    ...['partitioned', 'healed', 'linkCut', 'linkMended'],
-    ...['crashed', 'paused', 'resumed', 'restarted', 'left', 'outageBegan', 'outageEnded', 'diskHung', 'diskFreed'],
-  ],
+  hears: KINDS,
   start: { over: emptyVector(), lasting: new Map() },
   step,
   figures: () => [],
   bands: ({ over, lasting }) => [...over, ...lasting.values()].sort((a, b) => a.fromMicros - b.fromMicros),
 };
 
-function step(state: Troubles, { kind, address, atMicros, data }: TraceEntry): Troubles {
-  const rule = `rule ${String(data.id)}`;
+function step(state: Troubles, { kind, address, atMicros, data }: EntryOf<FaultWorld, Kind>): Troubles {
   const disk = `disk ${address}`;
   const begin = (key: string, what: Trouble['kind'], words: string, ...short: readonly string[]): Troubles => {
     // A process that crashes is no longer paused, and its disk no longer hangs.
@@ -36,9 +53,9 @@ function step(state: Troubles, { kind, address, atMicros, data }: TraceEntry): T
   };
   switch (kind) {
     case 'partitioned':
-      return begin(rule, 'split', 'the network is split', 'split');
+      return begin(`rule ${data.id}`, 'split', 'the network is split', 'split');
     case 'linkCut':
-      return begin(rule, 'cut', `the link between ${String(data.from)} and ${String(data.to)} is cut`, 'cut');
+      return begin(`rule ${data.id}`, 'cut', `the link between ${data.from} and ${data.to} is cut`, 'cut');
     case 'crashed':
       return begin(address, 'down', `${address} is down`, 'down');
     case 'paused':
@@ -51,7 +68,7 @@ function step(state: Troubles, { kind, address, atMicros, data }: TraceEntry): T
       return end(state, disk, atMicros);
     case 'healed':
     case 'linkMended':
-      return end(state, rule, atMicros);
+      return end(state, `rule ${data.id}`, atMicros);
     case 'outageEnded':
       return end(state, `outage ${address}`, atMicros);
     default:

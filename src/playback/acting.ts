@@ -1,5 +1,5 @@
 import { microsOfMs, msOfMicros } from '../kernel/time.ts';
-import type { Json, Micros, Parameters } from '../kernel/types.ts';
+import type { Micros, Parameters } from '../kernel/types.ts';
 import { checkChange } from '../scenarios/change.ts';
 import { longestMs } from '../scenarios/commands.ts';
 import { sideOf, withParameter, withSeed } from '../scenarios/compare.ts';
@@ -124,11 +124,11 @@ export function actingOn(deck: Deck): Acting {
         isAtFrontierZero() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
       const { parameters } = isFromTheStart ? sideOf(scenario, side) : playhead.moment.view;
       if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
-      if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value: value as Json });
+      if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
       const freed = followedIn(world, parameters)
         .filter((one) => one !== name)
         .reduce((state, one) => withParameter(state, one, false), scenario);
-      beginAgain(withParameter(freed, name, value as Json));
+      beginAgain(withParameter(freed, name, value));
     },
 
     setSeed(seed) {

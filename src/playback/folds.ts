@@ -1,5 +1,6 @@
 import { microsOfMs } from '../kernel/time.ts';
-import type { Address, Command, Fold, Json, Micros, TraceEntry } from '../kernel/types.ts';
+import type { KernelEntryKind } from '../kernel/trace.ts';
+import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../kernel/types.ts';
 import { sortedJson } from '../scenarios/json.ts';
 import { spoken } from '../scenarios/names.ts';
 import type { ScenarioEntry, SideName } from '../scenarios/types.ts';
@@ -20,7 +21,7 @@ type Commands = {
   readonly hit: readonly HitCommand[];
 };
 
-const commands: Fold<Commands> = {
+const commands: Fold<Commands, WorldTypes, KernelEntryKind> = {
   id: 'commands',
   hears: [
     'commandGiven',
@@ -35,25 +36,27 @@ const commands: Fold<Commands> = {
   ],
   start: { last: undefined, missed: [], hit: [] },
   step(state, { id, kind, atMicros, address, causeId, data }) {
-    if (kind === 'commandGiven') return { ...state, last: { id, atMicros, command: data.command as Command } };
+    if (kind === 'commandGiven') return { ...state, last: { id, atMicros, command: data.command } };
     const { last } = state;
     if (last === undefined || last.id !== causeId) return state;
     const { command } = last;
     if (kind === 'commandMissed')
-      return { ...state, missed: [...state.missed, { atMicros, command, reason: String(data.reason) }] };
+      return { ...state, missed: [...state.missed, { atMicros, command, reason: data.reason }] };
     return command.target === address ? state : { ...state, hit: [...state.hit, { atMicros, command, address }] };
   },
 };
 
 /** Whether a command is what this entry of a script gave. */
 export function isGivenBy({ atMs, ...command }: ScenarioEntry, given: Given): boolean {
-  return microsOfMs(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command as Json);
+  return microsOfMs(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
 }
 
 const DROPS_KEPT = 40;
 
+type Drops = readonly KernelEntry<'messageDropped'>[];
+
 /** The last 40 `messageDropped` entries, oldest first, so that the stage can show where a message broke. */
-const recentDropsFold: Fold<readonly TraceEntry[]> = {
+const recentDropsFold: Fold<Drops, WorldTypes, 'messageDropped'> = {
   id: 'recentDrops',
   hears: ['messageDropped'],
   start: [],
@@ -61,11 +64,11 @@ const recentDropsFold: Fold<readonly TraceEntry[]> = {
 };
 
 /** Folds of playback itself, open in every run besides the world's watchers and measures. */
-export const playbackFolds: readonly Fold[] = [commands, recentDropsFold] as readonly Fold[];
+export const playbackFolds: readonly Fold[] = [commands, recentDropsFold];
 
 /** `messageDropped` entries up to the frame's instant, at most 40, oldest first. */
-export function recentDropsOf(frame: Frame): readonly TraceEntry[] {
-  return frame.fold<readonly TraceEntry[]>(recentDropsFold.id);
+export function recentDropsOf(frame: Frame): Drops {
+  return frame.fold<Drops>(recentDropsFold.id);
 }
 
 export function missedCommandsOf(frame: Frame): readonly MissedCommand[] {

@@ -65,7 +65,7 @@ export class Recording {
   record(whole: Scenario, world = this.world): History {
     const scenario = sideOf(whole, this.side);
     const beside = whole.compare === undefined ? [] : [course];
-    const folds = [...world.watchers, ...world.measures, ...playbackFolds, ...beside] as readonly Fold[];
+    const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...beside];
     requireDistinctIds(folds);
     return new History({
       world: world.kernel,

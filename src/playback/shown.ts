@@ -1,4 +1,4 @@
-import type { Command, Micros } from '../kernel/types.ts';
+import type { Micros } from '../kernel/types.ts';
 import { isSameScenario } from '../scenarios/scenario.ts';
 import type { ScenarioEntry } from '../scenarios/types.ts';
 import { isGivenBy, type MissedCommand, missedCommandsOf } from './folds.ts';
@@ -140,5 +140,5 @@ const offMarksOf = ({ off }: OwnedScenario): readonly OffMark[] =>
 
 function doneBy(entry: ScenarioEntry): Pick<Mark, 'atMicros' | 'command'> {
   const { atMs: _, ...command } = entry;
-  return { atMicros: momentOf(entry), command: command as Command };
+  return { atMicros: momentOf(entry), command };
 }

@@ -1,15 +1,14 @@
 import { microsOfMs } from '../kernel/time.ts';
 import { sortedJson } from '../scenarios/json.ts';
-import type { Json, Scenario, Stop } from '../scenarios/types.ts';
+import type { Scenario, Stop } from '../scenarios/types.ts';
 import { firstDifference } from './scripts.ts';
 
-const jsonOf = (value: unknown): string => sortedJson((value ?? null) as Json);
 // Another code is another run. What a rule decided grows while the run goes on.
 const beginningOf = ({ seed, parameters, start, compare, code }: Scenario): string =>
-  jsonOf({ seed, parameters, start: start ?? null, compare: compare ?? null, code: code ?? null });
+  sortedJson({ seed, parameters, start: start ?? null, compare: compare ?? null, code: code ?? null });
 
 const isPrepared = (stops: readonly Stop[], preset: Scenario | undefined): boolean =>
-  preset !== undefined && jsonOf(preset.stops ?? []) === jsonOf(stops);
+  preset !== undefined && sortedJson(preset.stops ?? []) === sortedJson(stops);
 
 /** For which run the sentence of a stop was written. */
 const writtenFor = new WeakMap<Stop, Scenario>();

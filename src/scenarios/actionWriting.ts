@@ -1,7 +1,8 @@
+import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import { commandsOf } from './commands.ts';
 import { mergeScripts } from './compare.ts';
-import { sortedJson } from './json.ts';
+import { isList, sortedJson } from './json.ts';
 import { parameterOf } from './parameters.ts';
 import { readParameterText } from './parameterText.ts';
 import type { FieldDescription, ScenarioEntry, World } from './types.ts';
@@ -45,8 +46,8 @@ function actionText(world: World, entry: ScenarioEntry): string | undefined {
   const verb = commandsOf(world).find((command) => command.do === entry.do);
   if (verb === undefined) return undefined;
   const fields: string[] = [];
-  if (entry.do === 'set') {
-    const value = parameterText(world, entry.parameter as string, entry.value as Json);
+  if (isKernelCommand(entry) && entry.do === 'set') {
+    const value = parameterText(world, entry.parameter, entry.value);
     if (value === undefined) return undefined;
     fields.push(`${entry.parameter}=${value}`);
   } else {
@@ -63,8 +64,8 @@ function actionText(world: World, entry: ScenarioEntry): string | undefined {
 
 function fieldText(field: FieldDescription, value: Json): string | undefined {
   if (field.kind === 'sides') {
-    if (!Array.isArray(value)) return undefined;
-    return value.map((side) => (side as readonly string[]).join('~')).join('/');
+    if (!isList(value) || !value.every(isList)) return undefined;
+    return value.map((side) => side.join('~')).join('/');
   }
   if (typeof value === 'object') return undefined;
   const text = String(value);

@@ -1,11 +1,10 @@
 import type { Json, Parameters } from '../kernel/types.ts';
 import { commandsOf } from './commands.ts';
-import type { JsonObject } from './json.ts';
 import { parameterOf } from './parameters.ts';
 import { numberOrText, readParameterText } from './parameterText.ts';
 import { accept, refuse, show } from './sentences.ts';
 import { readTaps } from './taps.ts';
-import type { Checked, FieldDescription, World } from './types.ts';
+import type { Checked, FieldDescription, RawEntry, World } from './types.ts';
 
 /*
  * The hand-written form of a few actions and parameters, for links that people read, shorten and change:
@@ -40,15 +39,15 @@ export function readParameters(world: World, text: string): Checked<Parameters> 
  * Reads what `writeActions` (`actionWriting.ts`) writes, as far as its form goes; whether it fits the world is checked with
  * the scenario.
  */
-export function readActions(world: World, text: string): Checked<readonly JsonObject[]> {
-  const actions: JsonObject[] = [];
+export function readActions(world: World, text: string): Checked<readonly RawEntry[]> {
+  const actions: RawEntry[] = [];
   let lastMs = 0;
   const taps = readTaps(text);
   if (taps !== undefined) return accept(taps);
   for (const part of text.split(',')) {
     const action = readAction(world, part);
     if (!action.ok) return action;
-    const atMs = action.value.atMs as number;
+    const { atMs } = action.value;
     if (atMs < lastMs) {
       return refuse('do', `the link's do holds ${show(part)} after ${lastMs} ms: expected actions in order of time`);
     }
@@ -58,7 +57,7 @@ export function readActions(world: World, text: string): Checked<readonly JsonOb
   return accept(actions);
 }
 
-function readAction(world: World, part: string): Checked<JsonObject> {
+function readAction(world: World, part: string): Checked<RawEntry> {
   const form = /^([A-Za-z]+)(?::(.+))?@([0-9]+(?:\.[0-9]{1,3})?)$/.exec(part);
   if (form === null) {
     return refuse(
@@ -67,7 +66,7 @@ function readAction(world: World, part: string): Checked<JsonObject> {
     );
   }
   const [, name = '', fieldsText, atText] = form;
-  const action: { [key: string]: Json } = { atMs: Number(atText), do: name };
+  const action: { atMs: number; [key: string]: Json } = { atMs: Number(atText), do: name };
   const verb = commandsOf(world).find((command) => command.do === name);
   // An unknown verb goes on as it is: the scenario's check knows what it resembles.
   if (verb === undefined || fieldsText === undefined) return accept(action);
@@ -91,7 +90,7 @@ function readAction(world: World, part: string): Checked<JsonObject> {
   return accept(action);
 }
 
-function readSet(world: World, action: JsonObject, text: string): Checked<JsonObject> {
+function readSet(world: World, action: RawEntry, text: string): Checked<RawEntry> {
   const equals = text.indexOf('=');
   const name = text.slice(0, equals);
   if (equals < 1) return refuse('do', `the link's do holds set:${text}: expected set:name=value`);

@@ -5,9 +5,8 @@ import type { Scenario, ScenarioEntry, World } from './types.ts';
 
 /** The same scenario with its keys in the one order in which scenarios are written; absent fields stay absent. */
 export function canonicalScenario(scenario: Scenario, world: World): Scenario {
-  const source = scenario as { readonly [key: string]: unknown };
   const ordered: { [key: string]: unknown } = {};
-  for (const key of SCENARIO_KEYS) if (source[key] !== undefined) ordered[key] = source[key];
+  for (const key of SCENARIO_KEYS) if (scenario[key] !== undefined) ordered[key] = scenario[key];
   ordered.parameters = orderedBy(
     scenario.parameters,
     world.parameters.map((parameter) => parameter.name),
@@ -19,7 +18,7 @@ export function canonicalScenario(scenario: Scenario, world: World): Scenario {
 function canonicalEntry(entry: ScenarioEntry, world: World): ScenarioEntry {
   const verb = commandsOf(world).find((command) => command.do === entry.do);
   const fields = verb?.fields.map((field) => field.name) ?? [];
-  return orderedBy(entry, ['atMs', 'do', ...fields]) as ScenarioEntry;
+  return orderedBy(entry, ['atMs', 'do', ...fields]);
 }
 
 function orderedBy<T extends { readonly [key: string]: Json | undefined }>(values: T, order: readonly string[]): T {

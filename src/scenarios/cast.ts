@@ -1,5 +1,6 @@
 import { addressOf } from '../kernel/addresses.ts';
 import type { CastMember, Parameters } from '../kernel/types.ts';
+import { getNumberParameter } from './parameters.ts';
 import type { CastDescription } from './types.ts';
 
 /** Who is there under these parameters, from the rows of the cast. */
@@ -12,7 +13,7 @@ export const membersUnder =
       if (process === undefined) return [];
       const member = { process, ...(program !== undefined && { program }) };
       if (countParameter === undefined) return [{ address: kind, ...member }];
-      const count = (name: string | undefined) => (name === undefined ? 0 : (parameters[name] as number));
+      const count = (name: string | undefined) => (name === undefined ? 0 : getNumberParameter(parameters, name));
       const length = count(countParameter) + count(spareParameter);
       return Array.from({ length }, (_, place) => ({ address: addressOf(kind, place + 1), ...member }));
     });

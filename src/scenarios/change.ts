@@ -1,8 +1,9 @@
-import type { Json, Parameters } from '../kernel/types.ts';
+import { isKernelCommand } from '../kernel/kernelCommand.ts';
+import type { Fields, Json, Parameters } from '../kernel/types.ts';
 import { checkTarget, countProcesses, REST } from './addresses.ts';
 import { checkTogether, commandsOf, HOUR_MS } from './commands.ts';
 import { SIDES, sideOf } from './compare.ts';
-import type { JsonObject } from './json.ts';
+import { isList } from './json.ts';
 import { checkParameter, fillParameters, parameterOf } from './parameters.ts';
 import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
 import type { Checked, CommandDescription, FieldDescription, Scenario, ScenarioEntry, World } from './types.ts';
@@ -37,7 +38,7 @@ export function checkChange(world: World, scenario: Scenario): Checked<true> {
   const count = scenario.script.length;
   if (count > ENTRIES_MOST)
     return refuse('script', `the script has ${count} entries: expected at most ${ENTRIES_MOST}`);
-  const script = checkScript(world, scenario as Scripted, parameters.value);
+  const script = checkScript(world, scenario, parameters.value);
   return script.ok ? accept(true) : script;
 }
 
@@ -47,7 +48,7 @@ export function checkCrowd(world: World, parameters: Parameters, where: string, 
   return refuse(where, `${what} ${count} processes: expected at most ${PROCESSES_MOST}`);
 }
 
-type Scripted = { readonly untilMs: number; readonly script: readonly JsonObject[] };
+type Scripted = { readonly untilMs: number; readonly script: readonly Fields[] };
 
 export function checkScript(world: World, shaped: Scripted, parameters: Parameters): Checked<readonly ScenarioEntry[]> {
   const entries: ScenarioEntry[] = [];
@@ -61,8 +62,8 @@ export function checkScript(world: World, shaped: Scripted, parameters: Paramete
     lastMs = moment.value;
     const entry = checkCommand(world, raw, moment.value, where, what);
     if (!entry.ok) return entry;
-    if (entry.value.do === 'set') {
-      now[entry.value.parameter as string] = entry.value.value as Json;
+    if (isKernelCommand(entry.value) && entry.value.do === 'set') {
+      now[entry.value.parameter] = entry.value.value;
       const crowd = checkCrowd(world, now, where, `${what} makes`);
       if (!crowd.ok) return crowd;
     }
@@ -71,7 +72,7 @@ export function checkScript(world: World, shaped: Scripted, parameters: Paramete
   return accept(entries);
 }
 
-function checkMoment(raw: JsonObject, untilMs: number, lastMs: number, where: string, what: string): Checked<number> {
+function checkMoment(raw: Fields, untilMs: number, lastMs: number, where: string, what: string): Checked<number> {
   const { atMs } = raw;
   const place = `${where}.atMs`;
   if (typeof atMs !== 'number' || !(atMs >= 0) || !/^[0-9]+(?:\.[0-9]{1,3})?$/.test(String(atMs))) {
@@ -90,7 +91,7 @@ function checkMoment(raw: JsonObject, untilMs: number, lastMs: number, where: st
 /** One command with its moment, against the world's verbs, addresses, roles and parameters. */
 export function checkCommand(
   world: World,
-  raw: JsonObject,
+  raw: Fields,
   atMs: number,
   where: string,
   what: string,
@@ -141,7 +142,7 @@ function checkField(
   world: World,
   verb: CommandDescription,
   field: FieldDescription,
-  raw: JsonObject,
+  raw: Fields,
   where: string,
   what: string,
 ): Checked<Json> {
@@ -196,20 +197,18 @@ function isPlainText(value: string): boolean {
 }
 
 function checkSides(world: World, value: Json | undefined, where: string, what: string): Checked<Json> {
-  const isLists = Array.isArray(value) && value.every((side) => Array.isArray(side) && side.length > 0);
+  const isLists = isList(value) && value.every(isList) && value.every((side) => side.length > 0);
   if (!isLists || value.length < 2 || value.length > PROCESSES_MOST) {
     return refuse(where, `${what} is ${show(value)}: expected two or more lists of addresses, roles or rest`);
   }
   const seen = new Set<string>();
-  for (const [index, side] of (value as readonly (readonly Json[])[]).entries()) {
+  for (const [index, side] of value.entries()) {
     for (const member of side) {
       const place = `${where}[${index}]`;
       const who = `${what}, side ${index + 1}`;
-      if (member !== REST) {
-        const checked = checkTarget(world, member, who, place);
-        if (!checked.ok) return checked;
-      }
-      const name = member as string;
+      const checked = member === REST ? accept(REST) : checkTarget(world, member, who, place);
+      if (!checked.ok) return checked;
+      const name = checked.value;
       // A role that chooses may stand twice: it means two different ones.
       const isChoice = name.startsWith('any-');
       if (seen.has(name) && !isChoice) return refuse(place, `${who} names ${name} again: expected each one once`);

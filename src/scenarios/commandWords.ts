@@ -1,15 +1,17 @@
-import type { Command, Json } from '../kernel/types.ts';
+import { isKernelCommand } from '../kernel/kernelCommand.ts';
+import type { Command } from '../kernel/types.ts';
 import { formatDuration } from '../words/format.ts';
 import { commandsOf } from './commands.ts';
+import { isList } from './json.ts';
 import { spoken } from './names.ts';
 import { valueWords } from './parameterWords.ts';
 import type { World } from './types.ts';
 
 /** An action in a few words, as the marks and the script name it: "Crash worker 2", "Failure rate: 50%". */
 export function commandWords(command: Command, world: World): string {
-  if (command.do === 'set') {
+  if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
-    if (parameter !== undefined) return `${parameter.label}: ${valueWords(parameter, command.value as Json)}`;
+    if (parameter !== undefined) return `${parameter.label}: ${valueWords(parameter, command.value)}`;
   }
   const label = commandsOf(world).find((description) => description.do === command.do)?.label ?? command.do;
   const parts: string[] = [];
@@ -17,8 +19,8 @@ export function commandWords(command: Command, world: World): string {
   if (typeof command.kind === 'string') parts.push(command.kind);
   const ends = [command.from, command.to].map((end) => (typeof end === 'string' ? end : 'anyone'));
   if (ends.some((end) => end !== 'anyone')) parts.push(spoken(world, ends.join(' – ')));
-  if (Array.isArray(command.sides))
-    parts.push(spoken(world, (command.sides as string[][]).map((side) => side.join(', ')).join(' | ')));
+  const { sides } = command;
+  if (isList(sides) && sides.every(isList)) parts.push(spoken(world, sides.map((side) => side.join(', ')).join(' | ')));
   if (typeof command.item === 'number') parts.push(`job ${command.item}`);
   if (typeof command.ratePerSecond === 'number') parts.push(`${command.ratePerSecond} a second`);
   if (typeof command.factor === 'number') parts.push(`× ${command.factor}`);

@@ -43,13 +43,10 @@ function withSides(scenario: Scenario, change: (side: Side) => Side): Scenario {
   return { ...scenario, compare: { first: change(compare.first), second: change(compare.second) } };
 }
 
-/** Both in order of time; at equal times the first script's entries come first. */
-export function mergeScripts<T extends { readonly [key: string]: Json | undefined }>(
+/** Both in order of time. The sort is stable, so at equal times the first script's entries come first. */
+export function mergeScripts<T extends { readonly atMs: number }>(
   first: readonly T[],
   second: readonly T[],
 ): readonly T[] {
-  return [...first, ...second]
-    .map((entry, index) => ({ entry, index, atMs: entry.atMs as number }))
-    .sort((a, b) => a.atMs - b.atMs || a.index - b.index)
-    .map(({ entry }) => entry);
+  return [...first, ...second].sort((a, b) => a.atMs - b.atMs);
 }

@@ -2,6 +2,8 @@ import type { Json } from '../kernel/types.ts';
 
 export type JsonObject = { readonly [key: string]: Json };
 
+export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
+
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,4 +1,3 @@
-import type { Json, Parameters } from '../kernel/types.ts';
 import { addedTo, writeActions, writeParameters } from './actionWriting.ts';
 import { decodeBlob, encodeBlob } from './blob.ts';
 import { canonicalScenario } from './canonical.ts';
@@ -7,7 +6,7 @@ import { ENGINE } from './engine.ts';
 import { type JsonObject, sortedJson } from './json.ts';
 import { type LinkView, readSeed, type SplitLink, splitLink } from './linkForm.ts';
 import { besideOf, openSplitLink, withChanges } from './linkReading.ts';
-import { diffFromPreset, isSameScenario } from './scenario.ts';
+import { differingParameters, diffFromPreset, isSameScenario } from './scenario.ts';
 import { checkScenario } from './schema.ts';
 import { accept, refuse } from './sentences.ts';
 import { writeTaps } from './taps.ts';
@@ -43,7 +42,7 @@ function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue):
   const vs = twinBeside(scenario, preset, catalogue);
   const known = vs === undefined ? accept(preset) : besideOf(preset, vs, catalogue);
   if (!known.ok) return undefined;
-  const changed = (diffFromPreset(scenario, known.value).parameters ?? {}) as Parameters;
+  const changed = differingParameters(scenario, known.value);
   // What is changed by a key is changed on both sides.
   const { untilMs, script, ...rest } = diffFromPreset(scenario, withChanges(known.value, changed, scenario.seed));
   const actions = script === undefined ? [] : addedTo(known.value.script, scenario.script);
@@ -70,8 +69,7 @@ function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue):
 
 /** The library scenario that stands on the second side, where the scenario is two of them side by side. */
 function twinBeside({ compare }: Scenario, preset: Scenario, { presets }: Catalogue): string | undefined {
-  if (compare === undefined || sortedJson(compare as unknown as Json) === sortedJson(preset.compare as unknown as Json))
-    return undefined;
+  if (compare === undefined || sortedJson(compare) === sortedJson(preset.compare)) return undefined;
   return presets.find(({ title }) => title === compare.second.label)?.preset;
 }
 
@@ -95,7 +93,7 @@ function blobLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): str
 function withoutPreset(scenario: Scenario, world: Checked<World>): JsonObject {
   const ordered = world.ok ? canonicalScenario(scenario, world.value) : scenario;
   const { format: _, preset: __, seed: ___, ...rest } = ordered;
-  return rest as unknown as JsonObject;
+  return rest;
 }
 
 type Part = readonly [key: string, value: string | undefined];

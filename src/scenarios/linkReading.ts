@@ -16,7 +16,7 @@ import {
 import { diffFromPreset } from './scenario.ts';
 import { checkScenario } from './schema.ts';
 import { accept, refuse, show } from './sentences.ts';
-import type { Checked, Json, Parameters, Problem, Scenario } from './types.ts';
+import type { Checked, Parameters, Problem, Scenario } from './types.ts';
 
 /*
  * Links that change a scenario, or hold a whole one: they are checked against their world.
@@ -75,10 +75,10 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
     preset: s,
     seed: changed.seed,
     ...(keys.has('vs') && diffFromPreset(changed, preset.value)),
-    ...(changed.compare && { compare: changed.compare as unknown as Json }),
+    ...(changed.compare && { compare: changed.compare }),
     ...(until !== undefined && { untilMs: Number(until) }),
     parameters: changed.parameters,
-    script: mergeScripts<JsonObject>(changed.script as readonly JsonObject[], actions.value),
+    script: mergeScripts(changed.script, actions.value),
   });
 }
 

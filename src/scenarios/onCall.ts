@@ -12,14 +12,11 @@ export const isOnCall = ({ preset, compare }: Scenario): boolean =>
 /** They may act so many times. */
 export const ACTIONS_MOST = 2;
 
-/** What belongs to an outage's question. */
-const ASKING = ['question', 'answers', 'watch', 'expects'];
-
 /** A run that breaks a promise, to be saved by a person. It asks nothing, and offers what helps beside what doesn't. */
 export function onCall(outage: Scenario, promise: string, actions: readonly string[]): Scenario {
-  const run = Object.fromEntries(Object.entries(outage).filter(([key]) => !ASKING.includes(key)));
+  const { question: _question, answers: _answers, watch: _watch, expects: _expects, ...run } = outage;
   return {
-    ...(run as Scenario),
+    ...run,
     preset: onCallPreset(outage.preset!),
     title: `On call: ${outage.title.split(':', 1)[0]}`,
     actions,

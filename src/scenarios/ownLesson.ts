@@ -1,3 +1,4 @@
+import type { Json } from '../kernel/types.ts';
 import { decodeBlob, encodeBlob } from './blob.ts';
 import { ENGINE } from './engine.ts';
 import { isObject, type JsonObject } from './json.ts';
@@ -50,7 +51,7 @@ function checkKeys(of: JsonObject, known: readonly string[], where: string): Che
     : refuse(where, `${where} has the unknown key ${show(unknown)}: expected ${known.join(', ')}`);
 }
 
-function checkCard(card: unknown, where: string): Checked<true> {
+function checkCard(card: Json, where: string): Checked<true> {
   if (typeof card === 'string')
     return CARD_ID.test(card)
       ? accept(true)
@@ -58,10 +59,10 @@ function checkCard(card: unknown, where: string): Checked<true> {
           where,
           `${where} is ${show(card)}: expected a workshop and a piece of it, as 04-consensus/partition-3-2`,
         );
-  const { run, say } = isObject(card as never) ? (card as JsonObject) : {};
+  const own = isObject(card) ? card : {};
+  const { run, say } = own;
   if (run === undefined ? say === undefined : !isObject(run))
     return refuse(where, `${where} is ${show(card)}: expected an object with run, say or both`);
-  const own = card as JsonObject;
   const checks = [
     checkKeys(own, ['run', 'say', 'after', 'notes'], where),
     checkText(own, 'say', `${where}.say`),
@@ -104,7 +105,7 @@ export const forReaders = (lesson: OwnLesson): OwnLesson => ({
 
 /** The link to a lesson, from `#/`; undefined where it would be none. */
 export function linkToLesson(lesson: OwnLesson): string | undefined {
-  const link = `#/lesson?e=${ENGINE}&d=${encodeBlob(lesson as unknown as JsonObject, `${ENGINE}|lesson|`)}`;
+  const link = `#/lesson?e=${ENGINE}&d=${encodeBlob(lesson, `${ENGINE}|lesson|`)}`;
   return readLesson(new URLSearchParams(link.slice('#/lesson?'.length))).ok ? link : undefined;
 }
 

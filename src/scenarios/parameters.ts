@@ -1,3 +1,4 @@
+import { invariant } from '../kernel/invariant.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
@@ -7,6 +8,13 @@ export function defaultsOf(world: World): Parameters {
   const values: { [name: string]: Json } = {};
   for (const description of world.parameters) values[description.name] = description.default;
   return values;
+}
+
+/** For code that serves all worlds and knows a numeric parameter only by its name. */
+export function getNumberParameter(parameters: Parameters, name: string): number {
+  const value = parameters[name];
+  invariant(typeof value === 'number', `the parameter ${name} is not a number`);
+  return value;
 }
 
 /** The description of a parameter by its name, or a refusal that guesses what was meant. */

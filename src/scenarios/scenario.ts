@@ -1,5 +1,5 @@
 import { microsOfMs } from '../kernel/time.ts';
-import type { Json, ScriptEntry } from '../kernel/types.ts';
+import type { Json, Parameters, ScriptEntry } from '../kernel/types.ts';
 import { canonicalScenario } from './canonical.ts';
 import { type JsonObject, sortedJson } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
@@ -23,7 +23,7 @@ function toKernelEntry({ atMs, ...command }: Scenario['script'][number]): Script
 
 /** Whether two scenarios are the same data. */
 export function isSameScenario(a: Scenario, b: Scenario): boolean {
-  return a === b || sortedJson(a as unknown as Json) === sortedJson(b as unknown as Json);
+  return a === b || sortedJson(a) === sortedJson(b);
 }
 
 /** What names the preset and the run's seed stands outside the difference: the link writes it as `s` and `r`. */
@@ -34,17 +34,16 @@ const OUTSIDE: readonly string[] = ['format', 'world', 'preset', 'seed'];
  * where an optional field is absent. `checkScenario` lays exactly this over the preset again.
  */
 export function diffFromPreset(scenario: Scenario, preset: Scenario): JsonObject {
-  const own = scenario as unknown as JsonObject;
-  const theirs = preset as unknown as JsonObject;
   const difference: { [key: string]: Json } = {};
   for (const key of SCENARIO_KEYS) {
-    if (OUTSIDE.includes(key) || sortedJson(own[key]) === sortedJson(theirs[key])) continue;
-    difference[key] = key === 'parameters' ? differingParameters(scenario, preset) : (own[key] ?? null);
+    if (OUTSIDE.includes(key) || sortedJson(scenario[key]) === sortedJson(preset[key])) continue;
+    difference[key] = key === 'parameters' ? differingParameters(scenario, preset) : (scenario[key] ?? null);
   }
   return difference;
 }
 
-function differingParameters(scenario: Scenario, preset: Scenario): JsonObject {
+/** The scenario's parameters whose values are not those of the preset. */
+export function differingParameters(scenario: Scenario, preset: Scenario): Parameters {
   const differing: { [name: string]: Json } = {};
   for (const [name, value] of Object.entries(scenario.parameters)) {
     if (sortedJson(value) !== sortedJson(preset.parameters[name])) differing[name] = value;

@@ -62,7 +62,7 @@ function layOverPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonObj
     return refuse('world', `world is ${show(given.world)}: ${expected}`);
   }
   const beneath: { [key: string]: Json } = {};
-  for (const [key, value] of Object.entries(preset.value as JsonObject)) {
+  for (const [key, value] of Object.entries(preset.value)) {
     if (input[key] !== null || !isOptional(key)) beneath[key] = value;
   }
   const parameters = isObject(given.parameters)
@@ -175,7 +175,7 @@ function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Chec
     const where = `offers[${index}]`;
     if (offer.atMs !== undefined)
       return refuse(where, `${where} has atMs: expected none, because the action is offered at any moment`);
-    const action = checkCommand(world, offer as JsonObject, 0, where, where);
+    const action = checkCommand(world, offer, 0, where, where);
     if (!action.ok) return action;
   }
   const actions = world.actions.map(({ id }) => id);

@@ -1,5 +1,4 @@
-import type { JsonObject } from './json.ts';
-import type { ScenarioEntry } from './types.ts';
+import type { RawEntry, ScenarioEntry } from './types.ts';
 
 /*
  * What a hand does many times in a run, one after the other to one of a few: in a link, two characters each. Three bits say
@@ -30,11 +29,11 @@ export function writeTaps(entries: readonly ScenarioEntry[]): string | undefined
 const twoDigits = (value: number): string => DIGITS[value >> 6]! + DIGITS[value & 63]!;
 
 /** The actions, as far as the form goes; undefined where the text has another form. */
-export function readTaps(text: string): readonly JsonObject[] | undefined {
+export function readTaps(text: string): readonly RawEntry[] | undefined {
   const form = /^([A-Za-z]+):([a-z]+)\.((?:[\w-]{2})+)$/.exec(text);
   if (form === null) return undefined;
   const [, verb = '', kind, taps = ''] = form;
-  const actions: JsonObject[] = [];
+  const actions: RawEntry[] = [];
   let at = 0;
   for (let i = 0; i < taps.length; i += 2) {
     const value = DIGITS.indexOf(taps[i]!) * 64 + DIGITS.indexOf(taps[i + 1]!);

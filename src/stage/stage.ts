@@ -1,4 +1,4 @@
-import type { Address, Micros, TraceEntry, WorldView } from '../kernel/types.ts';
+import type { Address, KernelEntry, Micros, WorldView } from '../kernel/types.ts';
 import { groundOf } from './ground.ts';
 import { sidesOf } from './islands.ts';
 import { keepMarks } from './keepMarks.ts';
@@ -25,7 +25,7 @@ export type StageOptions = {
   /** Simulated seconds per second of wall time while playing; absent while paused, when everything can be followed. */
   readonly speed?: number | undefined;
   /** `messageDropped` entries of late, oldest first. */
-  readonly drops: readonly TraceEntry[];
+  readonly drops: readonly KernelEntry<'messageDropped'>[];
   readonly fold: StageMoment['fold'];
   readonly isCompared?: StageMoment['isCompared'];
   /** Where the followed job has been, oldest first. */

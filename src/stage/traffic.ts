@@ -1,4 +1,4 @@
-import type { Address, InFlight, Message, Micros, TraceEntry, WorldView } from '../kernel/types.ts';
+import type { Address, InFlight, KernelEntry, Message, Micros, WorldView } from '../kernel/types.ts';
 import { around, type Box, centreOf, contains, distance, overlap, type Point } from './parts/box.ts';
 import { looksAlike } from './parts/looksAlike.ts';
 import { CARD } from './pen.ts';
@@ -155,7 +155,7 @@ export function lostTraffic(
   plan: Plan,
   view: WorldView,
   viewMicros: Micros,
-  drops: readonly TraceEntry[],
+  drops: readonly KernelEntry<'messageDropped'>[],
   followedJob: number | undefined,
 ): Traveller[] {
   // Beside the bars of a cut a cross looks like one of them.
@@ -167,12 +167,11 @@ export function lostTraffic(
   return drops.toReversed().flatMap(({ id, address, atMicros, data }): Traveller[] => {
     const goneMicros = atMicros + world.lostMicros;
     if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
-    const from = data.from as Address;
-    const message = data.message as Message;
+    const { from, message, reason } = data;
     const way = wayBetween(plan, from, address);
     const face = way && world.faceOf(message, from, view);
     if (way === undefined || face === undefined) return [];
-    const breaksAt = breakOf(plan, way, from, address, data.reason as string);
+    const breaksAt = breakOf(plan, way, from, address, reason);
     if (face.job === undefined && breaksAt < 0) return [];
     const broken: Traveller = {
       ...lookOf(plan, way, `${from}>${address}`, face, message, followedJob),

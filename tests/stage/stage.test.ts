@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { blockedBy } from '../../src/kernel/network.ts';
 import { microsOfMs } from '../../src/kernel/time.ts';
+import { isKind, type KernelEntry } from '../../src/kernel/trace.ts';
 import type { TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
@@ -201,9 +202,9 @@ const DRAWN = [...catalogue.presets.map((scenario) => [scenario.preset, scenario
 
 describe.each(DRAWN)('%s', (_, scenario) => {
   const stage = stages[scenario.world]!;
-  const drops: TraceEntry[] = [];
+  const drops: KernelEntry<'messageDropped'>[] = [];
   const onEntry = (entry: TraceEntry): void => {
-    if (entry.kind === 'messageDropped') drops.push(entry);
+    if (isKind(entry, 'messageDropped')) drops.push(entry);
   };
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
 

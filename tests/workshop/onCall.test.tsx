@@ -1,6 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, expect, it, vi } from 'vitest';
+import type { Json } from '../../src/kernel/types.ts';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { useAskedOfRun } from '../../src/panels/Hindsight/askedOfRun.ts';
 import { closeAsked } from '../../src/panels/Hindsight/asking.ts';
@@ -46,7 +47,7 @@ function playTo(session: Session, seconds: number): void {
   while (session.getState().playing && session.getState().viewMicros < seconds * 1_000_000)
     act(() => session.getState().advance(50));
 }
-const setting = (session: Session, parameter: string, value: unknown) =>
+const setting = (session: Session, parameter: string, value: Json) =>
   act(() => session.getState().setParameter(parameter, value));
 
 it('says by how much an action came too late, and shows it in its row', async () => {

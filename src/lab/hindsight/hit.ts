@@ -1,6 +1,7 @@
 import { parseAddress } from '../../kernel/addresses.ts';
 import { microsOfMs, msOfMicros } from '../../kernel/time.ts';
-import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
+import { isKind } from '../../kernel/trace.ts';
+import type { Address, KernelEntry, Micros, TraceEntry } from '../../kernel/types.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
 import { unitsOf } from '../shrink.ts';
 import { FAULTS, momentsOf } from './moments.ts';
@@ -49,27 +50,28 @@ export function hitOf({ world, hindsight }: Question, { scenario, breaksMicros }
 }
 
 /** The processes that a fault hits; of a partition, those that are not on the largest side. */
-const endsOf = ({ kind, address, data }: TraceEntry): readonly Address[] => {
-  if (kind === 'linkCut' || kind === 'messageAwaited')
-    return [data.from, data.to].filter((end) => typeof end === 'string');
-  return kind === 'partitioned' ? smallerSides(data).flat() : [address];
+const endsOf = (fault: TraceEntry): readonly Address[] => {
+  if (isKind(fault, 'linkCut') || isKind(fault, 'messageAwaited'))
+    return [fault.data.from, fault.data.to].filter((end) => end !== undefined);
+  return isKind(fault, 'partitioned') ? smallerSides(fault).flat() : [fault.address];
 };
 
-const smallerSides = ({ sides }: TraceEntry['data']): readonly (readonly Address[])[] =>
-  (sides as readonly (readonly Address[])[]).toSorted((one, other) => other.length - one.length).slice(1);
+const smallerSides = ({ data }: KernelEntry<'partitioned'>): readonly (readonly Address[])[] =>
+  data.sides.toSorted((one, other) => other.length - one.length).slice(1);
 
 /** The fields that say whom an entry means, by address: a role may mean somebody else at another moment. */
 function aimedAt(
-  { kind, address, data }: TraceEntry,
+  fault: TraceEntry,
   entry: ScenarioEntry,
   swapped: (address: Address) => Address,
   isThere: (address: Address) => boolean,
 ): Partial<ScenarioEntry> {
+  const { kind, address, data } = fault;
   if (kind === 'crashed' || kind === 'paused') return { target: swapped(address) };
-  if (kind !== 'partitioned')
+  if (!isKind(fault, 'partitioned'))
     return Object.fromEntries(
       ['from', 'to'].flatMap((end) => (typeof data[end] === 'string' ? [[end, swapped(data[end])]] : [])),
     );
   if (entry.do !== 'partition') return {};
-  return { sides: [...smallerSides(data).map((side) => side.map(swapped).filter(isThere)), ['rest']] };
+  return { sides: [...smallerSides(fault).map((side) => side.map(swapped).filter(isThere)), ['rest']] };
 }

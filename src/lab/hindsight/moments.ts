@@ -1,6 +1,8 @@
 import { parseAddress } from '../../kernel/addresses.ts';
 import { microsOfMs } from '../../kernel/time.ts';
-import type { Address, Message, Micros, TraceEntry } from '../../kernel/types.ts';
+import { isKind } from '../../kernel/trace.ts';
+import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
+import { isObject } from '../../scenarios/json.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { startRun } from '../run.ts';
 
@@ -40,10 +42,10 @@ export function momentsOf(
         const { atMicros, kind, data } = entry;
         if (kind in FAULTS) faults.push(entry);
         if (kind in FAULTS || kind === 'stateEntered') return;
-        const isSent = kind === 'messageSent';
-        const address = isSent ? (data.to as Address) : entry.address;
+        const isSent = isKind(entry, 'messageSent');
+        const address = isSent ? entry.data.to : entry.address;
         const process = view.process(address);
-        const about = (data.message as Message | undefined)?.kind ?? data.name ?? '';
+        const about = isObject(data.message) ? data.message.kind : (data.name ?? '');
         // The same timer or message of another job is alike.
         const situation = `${parseAddress(address).kind} ${process?.state} ${kind} ${about}`.replace(/\d+/g, '');
         (isSent ? sent : moments).push({ address, atMicros, kind, situation, isUp: process?.status === 'up' });

@@ -56,7 +56,9 @@ function firstCure(search: Search, changes: readonly SettingChange[]): SettingRo
  */
 function isPostponed(search: Search, change: SettingChange, atMicros: Micros): boolean {
   const { question, lost } = search;
-  const waitsMs = Object.entries(change.set).flatMap(([name, ms]) => (name.endsWith('Ms') ? [ms as number] : []));
+  const waitsMs = Object.entries(change.set).flatMap(([name, ms]) =>
+    name.endsWith('Ms') && typeof ms === 'number' ? [ms] : [],
+  );
   const { scenario, standings } = lost;
   const played = atMicros === 0 ? withSettings(scenario, change.set) : doneAt(scenario, change, atMicros);
   const wholeMs = (standings.length + 1) * scenario.untilMs + Math.max(0, ...waitsMs);

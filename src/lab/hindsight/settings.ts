@@ -1,6 +1,6 @@
 import type { Json, Parameters } from '../../kernel/types.ts';
 import type { Choice, Hindsight } from '../../scenarios/hindsight.ts';
-import { checkParameter } from '../../scenarios/parameters.ts';
+import { checkParameter, getNumberParameter } from '../../scenarios/parameters.ts';
 import type { ParameterDescription, World } from '../../scenarios/types.ts';
 import type { SettingChange } from './change.ts';
 
@@ -58,9 +58,8 @@ function listsOf(
 function valuesOf(choice: Choice, present: Json, { kind }: ParameterDescription): readonly Json[] {
   const { values = [], reach, times = [], unlimited } = choice;
   if (kind === 'boolean') return [true];
-  if (typeof present !== 'number' || reach === undefined) {
-    return [...values, ...times.map((factor) => Math.ceil(factor * (present as number)))];
-  }
+  if (typeof present !== 'number') return values;
+  if (reach === undefined) return [...values, ...times.map((factor) => Math.ceil(factor * present))];
   if (present === 0) return values;
   return [...stepsTo(present, reach), ...(unlimited === undefined ? [] : [unlimited])];
 }
@@ -78,7 +77,8 @@ function stepsTo(present: number, reach: number): readonly number[] {
 
 /** What people change with it keeps its proportion. */
 function withOthers({ setting, together = [] }: Choice, value: Json, parameters: Parameters): Parameters {
-  const factor = (value as number) / (parameters[setting] as number);
-  const others = together.map((name) => [name, Math.round(factor * (parameters[name] as number))] as const);
+  if (typeof value !== 'number') return { [setting]: value };
+  const factor = value / getNumberParameter(parameters, setting);
+  const others = together.map((name) => [name, Math.round(factor * getNumberParameter(parameters, name))] as const);
   return { [setting]: value, ...Object.fromEntries(others) };
 }

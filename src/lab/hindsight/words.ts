@@ -1,4 +1,5 @@
-import type { Command, Json } from '../../kernel/types.ts';
+import { isKernelCommand } from '../../kernel/kernelCommand.ts';
+import type { Command } from '../../kernel/types.ts';
 import { commandWords } from '../../scenarios/commandWords.ts';
 import type { World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../words/format.ts';
@@ -12,8 +13,10 @@ const AT_ONCE_MICROS = 1_000_000;
 
 /** What people could have done: "Visibility timeout: 5 s", "Pre-vote", "Restart worker 2". */
 export const changeWords = ({ change }: Row, world: World): string => {
-  const inWords = ({ parameter, value }: Command) =>
-    hindsightOf[world.id]?.choices.find(({ setting }) => setting === parameter)?.words?.(value as Json);
+  const inWords = (command: Command) =>
+    isKernelCommand(command) && command.do === 'set'
+      ? hindsightOf[world.id]?.choices.find(({ setting }) => setting === command.parameter)?.words?.(command.value)
+      : undefined;
   return change.kind === 'action'
     ? change.words
     : commandsOf(change)

@@ -1,4 +1,5 @@
-import type { Message, TraceEntry } from '../../kernel/types.ts';
+import { isKind } from '../../kernel/trace.ts';
+import type { TraceEntry } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
 import { spoken, spokenFirst } from '../../scenarios/names.ts';
 import { linkOf } from '../../stage/spaceTime/chain.ts';
@@ -9,11 +10,11 @@ import { formatDuration } from '../../ui/index.ts';
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */
 export function wordsOf(session: Session, world: LaneWorld, told: readonly Told[], entry: TraceEntry): string {
   const { world: described } = session.getState();
-  const { id, kind, address, data, causeId } = entry;
-  if (kind === 'messageSent' || kind === 'messageDelivered' || kind === 'messageDropped') {
-    const isSent = kind === 'messageSent';
-    const [from, to] = isSent ? [address, String(data.to)] : [String(data.from), address];
-    const message = data.message as Message;
+  const { id, kind, address, causeId } = entry;
+  if (isKind(entry, 'messageSent') || isKind(entry, 'messageDelivered') || isKind(entry, 'messageDropped')) {
+    const isSent = entry.kind === 'messageSent';
+    const [from, to] = isSent ? [address, entry.data.to] : [entry.data.from, address];
+    const { message } = entry.data;
     const link = linkOf(told, isSent ? id : causeId);
     const took = link && `${link.isLost ? 'lost after' : 'takes'} ${formatDuration(link.endMicros - link.sentMicros)}`;
     const says = world.read?.(message) ?? inWords(message.kind);

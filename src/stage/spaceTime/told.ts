@@ -1,3 +1,4 @@
+import { isKind } from '../../kernel/trace.ts';
 import type { Address, Message, Micros, ProcessView, Rule, TraceEntry, WorldView } from '../../kernel/types.ts';
 import { type Sides, sidesOf } from '../islands.ts';
 import type { Face } from '../picture.ts';
@@ -81,7 +82,7 @@ export class Told {
   ) {}
 
   hear(entry: TraceEntry, view: WorldView): void {
-    const { id, kind, address, atMicros, causeId, data } = entry;
+    const { id, kind, address, atMicros, causeId } = entry;
     if (this.firstId === 0) {
       this.firstId = id;
       for (const one of view.addresses()) this.look(id, one, atMicros, view);
@@ -95,24 +96,18 @@ export class Told {
     this.causes.push(causeId);
     this.isStop.push(!QUIET.has(kind) && kind !== 'stateEntered');
     this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
-    switch (kind) {
-      case 'messageSent':
-        this.send(id, atMicros, address, data.to as Address, this.faceOf(data.message as Message, address, view));
-        break;
-      case 'messageDuplicated':
-        this.send(data.messageId as number, atMicros, address, data.to as Address, undefined);
-        break;
-      case 'messageDelivered':
-        this.end(causeId, { atMicros, how: ARRIVED });
-        break;
-      case 'messageDropped':
-        this.end(data.messageId as number, {
-          atMicros,
-          how: data.reason === 'recipientDown' || data.reason === 'noSuchRecipient' ? LOST_AT_END : LOST_ON_WAY,
-        });
-        break;
-      default:
-        if (!QUIET.has(kind)) this.look(id, address, atMicros, view);
+    if (isKind(entry, 'messageSent')) {
+      this.send(id, atMicros, address, entry.data.to, this.faceOf(entry.data.message, address, view));
+    } else if (isKind(entry, 'messageDelivered')) {
+      this.end(causeId, { atMicros, how: ARRIVED });
+    } else if (isKind(entry, 'messageDuplicated')) {
+      this.send(entry.data.messageId, atMicros, address, entry.data.to, undefined);
+    } else if (isKind(entry, 'messageDropped')) {
+      const { messageId, reason } = entry.data;
+      const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_END : LOST_ON_WAY;
+      this.end(messageId, { atMicros, how });
+    } else if (!QUIET.has(kind)) {
+      this.look(id, address, atMicros, view);
     }
   }
 

@@ -40,7 +40,7 @@ function actionsIn({ opened, scenario }: SessionState): readonly ScenarioEntry[]
 const countActions = (state: SessionState): number => actionsIn(state).length;
 
 /** The promise that is to be kept. */
-const promiseOf = ({ shownWhen }: Scenario): string => (shownWhen as { readonly promise: string }).promise;
+const promiseOf = ({ shownWhen }: Scenario): string => shownWhen?.promise ?? '';
 
 const isBroken = ({ opened, frame }: SessionState): boolean =>
   frame.promises.find(({ id }) => id === promiseOf(opened))?.verdict.kind === 'broken';

@@ -1,5 +1,6 @@
 import type { SessionState } from '../../playback/types.ts';
 import type { Scenario } from '../../scenarios/types.ts';
+import { getJobCount, getRoundParams } from './isRound.ts';
 
 const isByHand = ({ do: verb }: { readonly do: string }): boolean => verb === 'assign';
 
@@ -13,12 +14,11 @@ export const asGiven = (scenario: Scenario): Scenario => ({
 export const wasPlayed = ({ script }: Scenario): boolean => script.some(isByHand);
 
 /** Whether all cards look alike: then a person knows no more than a policy. */
-export const isBlind = ({ parameters }: Scenario): boolean => parameters.showSizes === false;
+export const isBlind = (scenario: Scenario): boolean => getRoundParams(scenario).showSizes === false;
 
 /** Whether every job has its worker: then the person has nothing left to decide. */
 export const isAllGiven = ({ scenario, marks, viewMicros }: SessionState): boolean =>
-  marks.filter((mark) => isByHand(mark.command) && mark.atMicros <= viewMicros).length >=
-  Number(scenario.parameters.itemCount);
+  marks.filter((mark) => isByHand(mark.command) && mark.atMicros <= viewMicros).length >= getJobCount(scenario);
 
 /** The score as it is said, in whole seconds. */
 export const secondsOf = (totalWaitMs: unknown): number => Math.round(Number(totalWaitMs) / 1_000);

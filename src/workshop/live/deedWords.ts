@@ -1,4 +1,5 @@
-import type { Command, Json } from '../../kernel/types.ts';
+import { isKernelCommand } from '../../kernel/kernelCommand.ts';
+import type { Command } from '../../kernel/types.ts';
 import { targetWords } from '../../scenarios/commandWords.ts';
 import { valueWords } from '../../scenarios/parameterWords.ts';
 import type { World } from '../../scenarios/types.ts';
@@ -43,7 +44,10 @@ export const deedOf = (verb: string): string | undefined => DEEDS[verb];
 export function deedWords(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
   return (deedOf(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
-    if (parameter === undefined) return targetWords(String(command[field]), world);
-    return field === 'value' ? valueWords(parameter, command.value as Json) : parameter.label.toLowerCase();
+    if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
+      const value = command[field];
+      return typeof value === 'string' ? targetWords(value, world) : String(value);
+    }
+    return field === 'value' ? valueWords(parameter, command.value) : parameter.label.toLowerCase();
   });
 }

@@ -7,7 +7,7 @@ import type {
   ViewOnWall,
   VotesOnWall,
 } from '../../gathering/messages.ts';
-import type { Command, Json } from '../../kernel/types.ts';
+import type { Command } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { followWall } from '../../playback/led.ts';
 import { createPlayer } from '../../playback/player.ts';
@@ -311,7 +311,7 @@ export function followLead(
       /** What a press asks of the wall; the others do nothing here. */
       const asked: Partial<Pick<SessionActions, (typeof LED)[number]>> = {
         perform: (command) => act(session, command),
-        setParameter: (parameter, value) => act(session, { do: 'set', parameter, value: value as Json }),
+        setParameter: (parameter, value) => act(session, { do: 'set', parameter, value }),
         play: () => {},
         goOn: () => {},
       };

@@ -1,7 +1,7 @@
 import type { Press, VotesOnWall } from '../../gathering/messages.ts';
-import type { Json } from '../../kernel/types.ts';
 import { answerQuestion, openQuestion } from '../../playback/openQuestion.ts';
 import type { Session } from '../../playback/session.ts';
+import { getNumberParameter } from '../../scenarios/parameters.ts';
 import type { RecordedRule } from '../../scenarios/types.ts';
 import { CAST_VOTE, type CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
 import { voteOfRaft } from '../../worlds/replicated-queue/votes.ts';
@@ -31,7 +31,7 @@ export function leadVotes(): {
       }
       // Until somebody has answered, whoever left has no server.
       const before = rule.decisions.length === 0 ? {} : servers;
-      servers = dealServers(people, parameters.servers as number, before);
+      servers = dealServers(people, getNumberParameter(parameters, 'servers'), before);
       const question = openQuestion(session) as CastVoteQuestion | undefined;
       if (question === undefined) return { servers };
       const { voter } = question;
@@ -42,7 +42,7 @@ export function leadVotes(): {
         queueMicrotask(() => answerQuestion(session, voteOfRaft(question)));
       return {
         servers,
-        asked: { voter, number: rule.decisions.length, question: question as { readonly [name: string]: Json } },
+        asked: { voter, number: rule.decisions.length, question },
       };
     },
     hear(session, { number, isGranted }) {

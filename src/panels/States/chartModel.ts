@@ -1,9 +1,8 @@
 import { useMemo } from 'react';
-import type { AnyStateMachine } from 'xstate';
 import { parseAddress } from '../../kernel/addresses.ts';
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
-import { getMachineProcess, hasStatechart } from '../../machines/machineProcess.ts';
+import { getMachineProcess, hasStatechart, type MachineProcess } from '../../machines/machineProcess.ts';
 import { type ChartArrow, type ChartState, createStatechart, listStates, OFF } from '../../machines/statechart.ts';
 import { spokenFirst } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
@@ -19,7 +18,7 @@ export type ChartKind = {
   readonly kind: string;
   readonly label: string;
   readonly isMain: boolean;
-  readonly machine: AnyStateMachine;
+  readonly machine: MachineProcess<unknown>['machine'];
   readonly processes: readonly ProcessView[];
 };
 

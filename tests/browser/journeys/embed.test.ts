@@ -94,6 +94,21 @@ test('a copied run plays in another page, and leaves that page its keys, its foc
   await frame.getByText('Nobody leads. Whose timer runs out first?').waitFor();
 });
 
+test('an embed keeps the view that was shared, and leaves its host the focus and the wheel', async ({
+  open,
+  blog,
+  context,
+}) => {
+  const { page: author } = await open('#/play?s=kill-the-leader-scripted&view=messages');
+  blog.html = `<!doctype html><input id="own" autofocus>${await copyHtml(author)}<div style="height:3000px"></div>`;
+  const page = await context.newPage();
+  await page.goto(blog.url);
+  await page.frameLocator('iframe').getByRole('region', { name: 'Who said what to whom, and when?' }).hover();
+  expect(await page.evaluate(() => document.activeElement?.id)).toBe('own');
+  await page.mouse.wheel(0, 100);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+});
+
 test('another run in the frame is no step of *Back*, and nothing is kept of what readers do', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stage');
   await page.locator('[data-address]').first().waitFor();

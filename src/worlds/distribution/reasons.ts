@@ -146,7 +146,8 @@ function choice(entry: Dispatched, run: Run): Because {
       return because(`${what}, and no other had fewer: the dispatcher counts jobs, not their sizes.`, entry, inHand);
     }
     case 'twoChoices': {
-      const other = looked!.find((one) => `worker-${one.worker}` !== to)!;
+      const other = looked?.find((one) => `worker-${one.worker}` !== to);
+      if (other === undefined) return because(`${worker} was the only worker that could get jobs.`, entry);
       const also = other.unfinished === had ? 'and so had' : `${run.name(`worker-${other.worker}`)} had`;
       const end = other.unfinished === had ? run.name(`worker-${other.worker}`) : String(other.unfinished);
       return because(

@@ -122,7 +122,8 @@ function reason({ policy, to, had, looked }: Entry<'jobDispatched'>['data']): st
     case 'sharedQueue':
       return `it has ${jobs}`;
     case 'twoChoices':
-      return `of two looked at, ${looked!.map((one) => `worker ${one.worker} has ${one.unfinished}`).join(' and ')}`;
+      if (looked === undefined) return 'no other worker can get jobs';
+      return `of two looked at, ${looked.map((one) => `worker ${one.worker} has ${one.unfinished}`).join(' and ')}`;
     case 'random':
       return 'picked at random';
     case 'byHand':

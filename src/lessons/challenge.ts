@@ -1,3 +1,4 @@
+import type { ParamName, ParamOverrides, WorldTypes } from '../kernel/types.ts';
 import type { RunResult } from '../lab/run.ts';
 import { endingAt } from '../scenarios/scenario.ts';
 import type { Parameters, Scenario, ScenarioEntry } from '../scenarios/types.ts';
@@ -6,16 +7,16 @@ import type { Parameters, Scenario, ScenarioEntry } from '../scenarios/types.ts'
 export type Check = { readonly sentence: string; readonly met: (result: RunResult) => boolean };
 
 /** A situation that the chosen settings must stand. */
-export type Goal = {
+export type Goal<W extends WorldTypes = WorldTypes> = {
   /** The library scenario that sets it up. */
   readonly preset: string;
   readonly title: string;
   /** How long each run lasts: enough for the longest waits that still reach every goal. */
   readonly untilMs: number;
   /** What differs from the library scenario, whatever is chosen. */
-  readonly changes?: Parameters;
+  readonly changes?: ParamOverrides<W>;
   /** What happens, where the library scenario's moments fit only its own settings. */
-  readonly script?: readonly ScenarioEntry[];
+  readonly script?: readonly ScenarioEntry<W>[];
   readonly checks: readonly Check[];
 };
 
@@ -23,18 +24,18 @@ export type Goal = {
 export type Chosen = Parameters;
 
 /** Choosing settings that keep the promises (Implement), and running them over many seeds (Test). */
-export type Challenge = {
+export type Challenge<W extends WorldTypes = WorldTypes> = {
   /** Id of the lesson; the choice is kept on this device under this name. */
   readonly lesson: string;
   /** The parameters to choose, in the order in which they are asked. */
-  readonly choices: readonly string[];
+  readonly choices: readonly ParamName<W>[];
   /** Where the choice begins, where that differs from the first goal's scenario. */
-  readonly start?: Chosen;
+  readonly start?: ParamOverrides<W>;
   /** What the chosen settings add up to, shown beside them. It gets the first goal's scenario with these settings. */
   readonly readout?: (scenario: Scenario) => string;
-  readonly goals: readonly Goal[];
+  readonly goals: readonly Goal<W>[];
   /** What Test adds to each situation, so that many seeds are many different days. */
-  readonly roughConditions: Parameters;
+  readonly roughConditions: ParamOverrides<W>;
   /** How many seeds Test runs, from seed 1 upwards. */
   readonly runCount: number;
 };

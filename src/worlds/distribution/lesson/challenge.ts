@@ -1,4 +1,5 @@
 import { type Challenge, type Check, figure } from '../../../lessons/challenge.ts';
+import type { Distribution } from '../types.ts';
 
 const untilMs = 20_000;
 
@@ -39,4 +40,4 @@ export const challenge: Challenge = {
   // Jobs arrive at random.
   roughConditions: { arrivals: 'poisson' },
   runCount: 100,
-};
+} satisfies Challenge<Distribution>;

@@ -1,4 +1,5 @@
 import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import type { LeaderElection } from '../types.ts';
 
 /*
  * The longest total time without a leader in a run, including the first election. In rough conditions the settings in the notes need
@@ -74,4 +75,4 @@ export const challenge: Challenge = {
   // Messages become less even, and the lock service’s disk slower.
   roughConditions: { linkJitterMs: 60, lockServiceDiskSyncMs: 30 },
   runCount: 100,
-};
+} satisfies Challenge<LeaderElection>;

@@ -1,4 +1,5 @@
 import type { StageWords } from '../../../lessons/lesson.ts';
+import type { Params } from '../parameters.ts';
 
 export const test: StageWords = {
   cards: [
@@ -32,7 +33,7 @@ export const test: StageWords = {
           runs: [
             {
               preset: 'fencing-off-chaos',
-              parameters: { storageChecksTokens: true },
+              parameters: { storageChecksTokens: true } satisfies Partial<Params>,
               label: 'The same day, with tokens',
             },
           ],
@@ -43,7 +44,7 @@ export const test: StageWords = {
           runs: [
             {
               preset: 'paused-zombie-fenced',
-              parameters: { tokenRisesAtGrant: false },
+              parameters: { tokenRisesAtGrant: false } satisfies Partial<Params>,
               label: 'The number never rises',
             },
           ],

@@ -1,4 +1,5 @@
 import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import type { ReplicatedQueue } from '../types.ts';
 
 /** At most this many terms may begin in a run: the first, one for what happens in it, and one that was split. */
 const termsMost = 3;
@@ -97,4 +98,4 @@ export const challenge: Challenge = {
   // The network becomes less even and the disks slower.
   roughConditions: { linkJitterMs: 24, diskSyncMs: 5 },
   runCount: 100,
-};
+} satisfies Challenge<ReplicatedQueue>;

@@ -1,4 +1,5 @@
 import type { StageWords } from '../../../lessons/lesson.ts';
+import type { Params } from '../parameters.ts';
 
 export const context: StageWords = {
   cards: [
@@ -44,7 +45,12 @@ export const context: StageWords = {
       heading: 'Follower, candidate, leader',
       say: 'A running server is always in one of these states. The *States* view shows them as Figure 4 of the [Raft paper](https://raft.github.io/raft.pdf) does, and each circle is a server. Press *Kill the leader*, and follow the server whose ring runs out first. Which arrows does it take?',
       runs: [
-        { preset: 'kill-the-leader', parameters: { preVote: false }, view: 'states', label: 'The servers’ states' },
+        {
+          preset: 'kill-the-leader',
+          parameters: { preVote: false } satisfies Partial<Params>,
+          view: 'states',
+          label: 'The servers’ states',
+        },
       ],
       notes:
         'This run has no pre-vote, like the paper. With pre-vote the chart has one more state, the pre-candidate. *Down* is not in the paper’s figure: crashed servers wait there. Ask why no arrow leads from follower straight to leader.',
@@ -57,7 +63,13 @@ export const context: StageWords = {
         {
           id: 'one-machine',
           say: '**A queue on one machine.** It crashes after {kill-the-leader-scripted.script.crash.atMs}.',
-          runs: [{ preset: 'kill-the-leader-scripted', parameters: { servers: 1 }, label: 'A queue on one machine' }],
+          runs: [
+            {
+              preset: 'kill-the-leader-scripted',
+              parameters: { servers: 1 } satisfies Partial<Params>,
+              label: 'A queue on one machine',
+            },
+          ],
         },
         { say: '**Five servers that start together.** Who will lead?', runs: [{ preset: 'elect' }] },
         {

@@ -1,4 +1,5 @@
 import type { StageWords } from '../../../lessons/lesson.ts';
+import type { Params } from '../parameters.ts';
 
 export const observe: StageWords = {
   cards: [
@@ -30,7 +31,7 @@ export const observe: StageWords = {
         { preset: 'kill-the-leader', fault: 'pause', label: 'All rules' },
         {
           preset: 'kill-the-leader',
-          parameters: { refusesStaleTerm: false },
+          parameters: { refusesStaleTerm: false } satisfies Partial<Params>,
           fault: 'pause',
           label: 'Without one rule',
         },

@@ -1,4 +1,5 @@
 import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import type { WorkQueue } from '../types.ts';
 import { addedWaits } from './addedWaits.ts';
 
 /** Enough for the longest waits that still reach every goal. */
@@ -55,4 +56,4 @@ export const challenge: Challenge = {
   // Photos arrive at random, and now and then an attempt fails by chance.
   roughConditions: { arrivals: 'poisson', failureProbability: 0.1 },
   runCount: 100,
-};
+} satisfies Challenge<WorkQueue>;

@@ -1,4 +1,6 @@
-import type { Parameters, Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Params } from '../parameters.ts';
+import type { WorkQueue } from '../types.ts';
 
 /** One way to deal with failure, on the same jobs and the same seed as the rungs above it. */
 export type Rung = {
@@ -7,7 +9,7 @@ export type Rung = {
   /** What it fixes and what it leaves open, in one sentence. */
   readonly sentence: string;
   /** What differs from the rung above. */
-  readonly changes: Parameters;
+  readonly changes: Partial<Params>;
 };
 
 /**
@@ -17,8 +19,8 @@ export type Rung = {
 export const ladder: {
   readonly preset: string;
   /** What makes the library scenario hard enough for all seven rungs. */
-  readonly ground: Parameters;
-  readonly groundScript: readonly ScenarioEntry[];
+  readonly ground: Partial<Params>;
+  readonly groundScript: readonly ScenarioEntry<WorkQueue>[];
   readonly untilMs: number;
   readonly rungs: readonly Rung[];
   /** What the strip shows of each rung: figures at the end of its run. */
@@ -82,7 +84,7 @@ export const ladder: {
 };
 
 /** Where somebody's own rule decides what follows a failure: nothing else ends the attempts. */
-const OWN: Parameters = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
+const OWN: Partial<Params> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
 
 /** The same jobs for a rule that somebody wrote. */
 export function scenarioOfOwnRule(preset: Scenario): Scenario {

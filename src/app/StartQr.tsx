@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Button, Dialog, LinkIcon, lazyPart, StatusLine } from '../ui/index.ts';
+import { useLiveSession } from '../workshop/liveSession.ts';
 import { addressForNow } from '../workshop/wholeAddress.ts';
 import styles from './StartQr.module.css';
 
@@ -7,7 +8,8 @@ const QrCode = lazyPart('the QR code', () => import('../ui/QrCode.tsx'));
 
 /** The address of the start page as a QR code, for everyone in the room. */
 export function StartQr({ onClose }: { readonly onClose: () => void }) {
-  const address = addressForNow('#/');
+  const live = useLiveSession();
+  const address = addressForNow('#/', live);
   const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(new URL(address).hostname);
   const [said, setSaid] = useState('');
   const copy = async () => {

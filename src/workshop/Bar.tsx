@@ -7,7 +7,7 @@ import { Button, FullScreenIcon, IconButton, lazyPart, MenuButton, MoreIcon, Sha
 import styles from './Bar.module.css';
 import { isChangedRun } from './changed.ts';
 import { isRound } from './game/isRound.ts';
-import { gathered } from './gathered.ts';
+import { useLiveSession } from './liveSession.ts';
 import { hasBegun } from './onStage/isShown.ts';
 import type { ScenarioMenuProps } from './ScenarioMenu.tsx';
 
@@ -31,6 +31,7 @@ export type BarProps = {
 
 /** The one bar: the way to the rest of the site, the scenario, the one number in words, Share, full screen. It never wraps. */
 export const Bar = memo(function Bar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
+  const live = useLiveSession();
   return (
     <header className={styles.bar}>
       {siteMenu}
@@ -40,7 +41,7 @@ export const Bar = memo(function Bar({ siteMenu, onShare, onFullscreen, view, on
       </div>
       <Headline isShort={menu.isPhone} />
       <div className={styles.tools}>
-        {gathered.here && <gathered.here.Badge />}
+        {live && <live.Badge />}
         {menu.isPhone ? (
           <>
             {view && <ViewSwitch isPhone view={view} onView={onView} />}

@@ -8,12 +8,12 @@ import { isListed } from '../worlds/worldIndex.ts';
 import { linkOf } from './address.ts';
 import { catalogueOf, presetHere } from './catalogues.ts';
 import { isRound } from './game/isRound.ts';
-import { useIsLed } from './gathered.ts';
+import { useFollowing, useLiveSession } from './liveSession.ts';
 import { getRepositoryLinks } from './repository.ts';
 import { twinsOf } from './twins.ts';
 import { hasSingleKeys, keepSingleKeys } from './useKeys.ts';
 import { getViewKeys } from './viewLink.ts';
-import { addressToKeep } from './wholeAddress.ts';
+import { addressToKeep, type LiveHost } from './wholeAddress.ts';
 import { startWriting } from './write/writing.ts';
 
 export type ScenarioMenuProps = {
@@ -23,10 +23,10 @@ export type ScenarioMenuProps = {
 };
 
 /** The link to the run and the moment that stand here; the page's own address where the run can't be written as one. */
-function addressHere(session: Session): string {
+function addressHere(session: Session, live: LiveHost): string {
   const state = session.getState();
   const link = linkOf(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
-  return link === undefined ? location.href : addressToKeep(link);
+  return link === undefined ? location.href : addressToKeep(link, live);
 }
 
 /** The other scenarios of the world, the twins of this one first, and what is needed seldom. */
@@ -36,7 +36,8 @@ export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps)
   const scenario = useSession((state) => state.scenario);
   const [areKeysOn, setKeysOn] = useState(hasSingleKeys);
   // What the wall plays is written there.
-  const isLed = useIsLed();
+  const live = useLiveSession();
+  const { isFollowing } = useFollowing();
   const known = presetHere(opened.preset);
   const twins = twinsOf(opened);
   const others = catalogueOf(opened.world).presets.filter(
@@ -50,7 +51,7 @@ export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps)
   });
   const repository = getRepositoryLinks();
   const items: MenuProps['items'] = [
-    ...(scenario.compare === undefined && !isRound(scenario) && !isLed
+    ...(scenario.compare === undefined && !isRound(scenario) && !isFollowing
       ? [
           {
             id: 'remark',
@@ -94,7 +95,7 @@ export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps)
             id: 'report',
             label: 'Report an issue with this scenario',
             sentence: 'Opens GitHub, with a link to this moment filled in.',
-            onSelect: () => window.open(repository.newIssue(addressHere(session)), '_blank', 'noopener'),
+            onSelect: () => window.open(repository.newIssue(addressHere(session, live)), '_blank', 'noopener'),
           },
         ]
       : []),

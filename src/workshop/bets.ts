@@ -2,7 +2,7 @@ import type { Scenario } from '../scenarios/types.ts';
 import { presetHere } from './catalogues.ts';
 import { isChanged } from './changed.ts';
 import { isRound } from './game/isRound.ts';
-import { gathered } from './gathered.ts';
+import type { LiveSession } from './liveSession.ts';
 import { readStored, writeStored } from './storage.ts';
 
 const KEY = 'lockstep.bet';
@@ -24,11 +24,11 @@ export function hasBet(opened: Scenario, scenario = opened): boolean {
 }
 
 /**
- * The answer that this person bet on, by its place; kept on this device alone, for questions of the library. The wall of a live
- * workshop asks the room, and bets on nothing itself.
+ * The index of the answer that the user bet on. Bets are stored on this device, and only for questions from the library. A presenter
+ * asks the participants and has no bet.
  */
-export function readBet(scenario: Scenario): number | undefined {
-  if (gathered.here?.Bets) return undefined;
+export function readBet(scenario: Scenario, live?: LiveSession): number | undefined {
+  if (live?.role === 'presenter') return undefined;
   return askedBy(scenario) && readStored(`${KEY}.${scenario.preset}`, isPlace);
 }
 
@@ -39,5 +39,5 @@ export function keepBet(scenario: Scenario, answer: number): void {
 /**
  * Whether a run waits for this person: for their bet on what it asks, or for *Start* where they play it themselves.
  */
-export const isUnanswered = (scenario: Scenario): boolean =>
-  isRound(scenario) || (hasBet(scenario) && readBet(scenario) === undefined);
+export const isUnanswered = (scenario: Scenario, live: LiveSession | undefined): boolean =>
+  isRound(scenario) || (hasBet(scenario) && readBet(scenario, live) === undefined);

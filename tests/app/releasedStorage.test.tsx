@@ -11,7 +11,7 @@ import { useChosen } from '../../src/workshop/lesson/chosen.ts';
 import { readLessons } from '../../src/workshop/lesson/own/kept.ts';
 import { GuessAgain } from '../../src/workshop/lesson/parts/Guess.tsx';
 import { openChronicle } from '../../src/workshop/live/chronicle.ts';
-import { followLead } from '../../src/workshop/live/followLead.ts';
+import { createParticipantClient } from '../../src/workshop/live/followLead.ts';
 import { join } from '../../src/workshop/live/join.tsx';
 import { keptSteps } from '../../src/workshop/steps.ts';
 import { hasSingleKeys } from '../../src/workshop/useKeys.ts';
@@ -85,7 +85,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
   'lockstep.said': (text) => {
     const { workshop, news } = JSON.parse(text);
     stubFetch();
-    expect(followLead(workshop, 'key').phone.get()).toMatchObject(news);
+    expect(createParticipantClient(workshop, 'key').store.getState()).toMatchObject(news);
   },
   'lockstep.phone': (text) => expectToRejoin('any-workshop', text),
   'lockstep.lead': expectToRejoinWithSecret,

@@ -5,8 +5,8 @@ import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, lazyPart } from '../../ui/index.ts';
 import { lessonAbout, lessons } from '../../worlds/lessons.ts';
-import { gathered } from '../gathered.ts';
 import type { OpenLesson } from '../lessonOf.ts';
+import { useParticipant } from '../liveSession.ts';
 import { useStored } from '../storage.ts';
 import styles from './LessonColumn.module.css';
 import { lessonParts } from './lessonParts.ts';
@@ -47,6 +47,7 @@ function useIsProjected(): boolean {
 /** The workshop beside the run: six stages with their minutes, and the words of the one that is open. */
 export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonColumnProps) {
   const isProjected = useIsProjected();
+  const participant = useParticipant();
   const world = useSession((state) => state.world.id);
   const lesson = lessons.find(({ id }) => id === open?.id) ?? lessonAbout(world) ?? lessons[0];
   const [own, setOwn] = useState<StageId>();
@@ -137,7 +138,7 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
             {stage.title}
           </h2>
           <p className={styles.aim}>{`${stage.aim} ${stage.minutes} minutes.`}</p>
-          {stage.id === 'reflect' && gathered.here?.TakeHome && <gathered.here.TakeHome />}
+          {stage.id === 'reflect' && participant && <participant.TakeHome />}
           <WithWords lesson={lesson} parts={lessonParts}>
             {({ stages }) => <StageCards key={stage.id} stage={stages[stage.id]} />}
           </WithWords>

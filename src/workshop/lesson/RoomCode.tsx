@@ -1,6 +1,7 @@
 import type { Lesson } from '../../lessons/lesson.ts';
 import { linkClass } from '../../scenarios/linkForm.ts';
 import { Dialog } from '../../ui/index.ts';
+import { useLiveSession } from '../liveSession.ts';
 import { Code } from '../share/Code.tsx';
 import { addressForNow } from '../wholeAddress.ts';
 import styles from './RoomCode.module.css';
@@ -13,7 +14,8 @@ export default function RoomCode({
   readonly lesson: Lesson;
   readonly onClose: () => void;
 }) {
-  const address = addressForNow(own?.link ?? `#/learn/${id}`);
+  const live = useLiveSession();
+  const address = addressForNow(own?.link ?? `#/learn/${id}`, live);
   return (
     <Dialog title={own === undefined ? `Workshop ${number}` : title} size="small" onClose={onClose}>
       <Code address={address} kind={linkClass(address.length)} label={`QR code of ${address}`} />

@@ -1,3 +1,4 @@
+import { createStore, type StoreApi } from 'zustand';
 import type {
   ClockOnWall,
   News,
@@ -11,9 +12,9 @@ import type { Command } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { followWall } from '../../playback/led.ts';
 import { createPlayer } from '../../playback/player.ts';
+import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { OwnedScenario } from '../../playback/scripts.ts';
 import type { Session } from '../../playback/session.ts';
-import type { SessionActions } from '../../playback/types.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { importAgain } from '../../ui/importAgain.ts';
@@ -25,32 +26,43 @@ import { openLink } from '../opening.ts';
 import { type Chronicle, openChronicle } from './chronicle.ts';
 import { openLine } from './line.ts';
 import { questionOf } from './questionOf.ts';
-import { type Told, told } from './told.ts';
 import { writeDigest } from './writeDigest.ts';
 
-/** What a phone knows of the workshop. */
-export type Phone = {
-  readonly isUp: boolean;
-  /** On the wall there is a run to follow. */
+export type ParticipantState = {
+  readonly isConnected: boolean;
+  /** The presenter has a run to follow. */
   readonly hasRun: boolean;
-  /** Its owner plays alone, until they want to be with the wall again. */
-  readonly isAlone: boolean;
-  /** What its owner bet last. */
+  /** False from *On my own* until *With the wall*. */
+  readonly isFollowing: boolean;
+  /** The participant's latest bet. */
   readonly bet: Said['bet'];
-  /** What its owner sent to the trainer, by the text field. */
+  /** What the participant has sent to the presenter, by text field. */
   readonly sentences: NonNullable<Said['sentences']>;
-  /** How the last rule that they wrote stands. */
+  /** The result of the participant's latest exercise. */
   readonly tried: Said['tried'];
-  /** How its owner is called here; empty until the server has answered. */
+  /** Empty until the server has assigned one. */
   readonly name: string;
-  /** Everyone may act on the wall's run. */
-  readonly isOpen: boolean;
-  /** When its owner may act again, by this device's clock. */
-  readonly actsAtMs: number;
-  /** Who did what on the wall's run last; empty where nobody has. */
-  readonly deed: string;
-  /** The people who answer for the servers of the wall's cluster. */
+  /** Participants may act on the presenter's run. */
+  readonly areActionsAllowed: boolean;
+  /** When the rate limit allows the next action, by this device's clock. */
+  readonly nextActionAtMs: number;
+  /** Describes the latest action of any participant; empty if there is none. */
+  readonly lastAction: string;
+  /** Which participants answer for which server of the cluster. */
   readonly votes: VotesOnWall;
+};
+
+export type ParticipantClient = {
+  readonly store: StoreApi<ParticipantState>;
+  readonly chronicle: Chronicle;
+  readonly attach: (session: Session) => () => void;
+  readonly getBaseUrl: () => string;
+  readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  /** Updates the store and sends the change to the server. */
+  readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
+  readonly vote: (number: number, isGranted: boolean) => void;
+  readonly startFollowing: () => void;
+  readonly stopFollowing: () => void;
 };
 
 const loadOwn = importAgain(() => import('../lesson/own/ofLink.ts'));
@@ -61,47 +73,28 @@ const RETRY_MS = 1_000;
 /** What its owner said of themselves, kept for this tab. */
 const SAID = 'lockstep.said';
 
-/** What the wall decides as long as a phone follows it. */
-const LED = [
-  ...(['play', 'pause', 'seek', 'lookAt', 'stepEvent', 'stepMicros', 'setSpeed', 'restart', 'goLive', 'goOn'] as const),
-  ...(['perform', 'setParameter', 'setSeed', 'setRule', 'changeSide', 'removeEntry', 'putEntryBack'] as const),
-  ...(['editEntry', 'undo', 'redo', 'swapRunA', 'openTwin'] as const),
-] as const satisfies readonly (keyof SessionActions)[];
-
-export const LED_NOTICE = 'The wall plays this run. To play it yourself, choose “On my own”.';
+const READ_ONLY_NOTICE = 'The wall plays this run. To play it yourself, choose “On my own”.';
 const STANDS_NOTICE = 'The wall stands still. You can do that as soon as it plays.';
 
-const FIRST: Phone = {
-  isUp: true,
+const INITIAL_STATE: ParticipantState = {
+  isConnected: true,
   hasRun: false,
-  isAlone: false,
+  isFollowing: true,
   bet: undefined,
   sentences: {},
   tried: undefined,
   name: '',
-  isOpen: false,
-  actsAtMs: 0,
-  deed: '',
+  areActionsAllowed: false,
+  nextActionAtMs: 0,
+  lastAction: '',
   votes: { servers: {} },
 };
 
-/** Follows the wall: opens its run, and shows the same moment. */
-export function followLead(
-  name: string,
-  key: string,
-): {
-  readonly phone: Told<Phone>;
-  readonly attach: (session: Session) => () => void;
-  readonly bet: (opened: Scenario, place: number) => void;
-  readonly tell: (news: Partial<Pick<Phone, 'name' | 'sentences' | 'tried'>>) => void;
-  readonly chronicle: Chronicle;
-  readonly vote: (number: number, isGranted: boolean) => void;
-  readonly beAlone: () => void;
-  readonly beWithWall: () => void;
-} {
-  const phone = told<Phone>({ ...FIRST, ...saidBefore(name) });
+/** Follows the presenter: opens the same run and shows the same moment. Sends the participant's bets, texts and actions. */
+export function createParticipantClient(name: string, key: string): ParticipantClient {
+  const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...saidBefore(name) }));
   const chronicle = openChronicle(name);
-  const isAlone = () => phone.get().isAlone;
+  const isAlone = () => !store.getState().isFollowing;
   let boot = '';
   let run: RunOnWall | undefined;
   let place: PlaceOnWall | undefined;
@@ -205,7 +198,7 @@ export function followLead(
         theirPlace = undefined;
       });
     }
-    if (!phone.get().hasRun) phone.set({ hasRun: true });
+    if (!store.getState().hasRun) store.setState({ hasRun: true });
     if (room !== undefined && first !== undefined && now !== undefined) room.show(ownedOf(now, first));
   }
 
@@ -216,7 +209,7 @@ export function followLead(
     if (isSaying) return;
     isSaying = true;
     for (;;) {
-      const { name: called, bet, sentences, tried } = phone.get();
+      const { name: called, bet, sentences, tried } = store.getState();
       const news = { name: called, bet, sentences, tried } satisfies Said;
       sessionStorage.setItem(SAID, JSON.stringify({ workshop: name, news }));
       if (said !== undefined && isEqual(said, news)) break;
@@ -227,7 +220,7 @@ export function followLead(
       else {
         said = { ...news, name: answered.name };
         // Somebody may have written another name meanwhile.
-        if (phone.get().name === called && answered.name !== called) phone.set({ name: answered.name });
+        if (store.getState().name === called && answered.name !== called) store.setState({ name: answered.name });
       }
     }
     isSaying = false;
@@ -235,9 +228,9 @@ export function followLead(
 
   function bet(opened: Scenario, place: number): void {
     const ask = questionOf(opened);
-    const last = phone.get().bet;
+    const last = store.getState().bet;
     if (isAlone() || (last?.ask === ask && last.place === place)) return;
-    phone.set({ bet: { ask, place } });
+    store.setState({ bet: { ask, place } });
     chronicle.count(
       ask,
       (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
@@ -248,15 +241,15 @@ export function followLead(
   /** Asks the wall to do something to its run: a moment later it is seen there, and here. */
   async function act(session: Session, command: Command): Promise<void> {
     if (!clock?.speed) return session.setState({ notice: STANDS_NOTICE });
-    if (phone.get().actsAtMs > Date.now()) return;
-    phone.set({ actsAtMs: Date.now() + 1_000 });
+    if (store.getState().nextActionAtMs > Date.now()) return;
+    store.setState({ nextActionAtMs: Date.now() + 1_000 });
     const { answered } = await line.post('act', command);
-    phone.set({ actsAtMs: Date.now() + (answered?.waitMs ?? 0) });
+    store.setState({ nextActionAtMs: Date.now() + (answered?.waitMs ?? 0) });
   }
 
   /** Answers for the owner's server, as long as this is what it is asked. */
   async function vote(number: number, isGranted: boolean): Promise<void> {
-    while (phone.get().votes.asked?.number === number) {
+    while (store.getState().votes.asked?.number === number) {
       const { status } = await line.post('act', { do: 'vote', number, isGranted });
       if (status === TAKEN) return;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
@@ -273,85 +266,82 @@ export function followLead(
     place = news.place ?? place;
     view = news.view ?? view;
     clock = news.clock ?? clock;
-    if (news.deed !== undefined) phone.set({ deed: news.deed });
-    if (news.votes !== undefined) phone.set({ votes: news.votes });
-    if (news.isOpen !== undefined) phone.set({ isOpen: news.isOpen });
+    if (news.deed !== undefined) store.setState({ lastAction: news.deed });
+    if (news.votes !== undefined) store.setState({ votes: news.votes });
+    if (news.isOpen !== undefined) store.setState({ areActionsAllowed: news.isOpen });
     goOn();
   }
 
-  const beAlone = () => phone.set({ isAlone: true });
-  const line = openLine({ name, key }, hear, (isUp) => isUp !== phone.get().isUp && phone.set({ isUp }));
+  const beAlone = () => store.setState({ isFollowing: false });
+  const line = openLine(
+    { name, key },
+    hear,
+    (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
+  );
   say();
   // Someone who goes to another page wants to read there.
   window.addEventListener('hashchange', () => {
     if (!isAlone() && fragment !== undefined && location.hash !== new URL(fragment, location.href).hash) beAlone();
   });
 
+  function createRemoteControl(session: Session): RemoteControl {
+    const explain = () => session.setState({ notice: READ_ONLY_NOTICE });
+    const request = (command: Command) => (store.getState().areActionsAllowed ? act(session, command) : explain());
+    return {
+      onPerform: request,
+      onSetParameter: (parameter, value) => request({ do: 'set', parameter, value }),
+      onPlay() {
+        if (!store.getState().areActionsAllowed) explain();
+      },
+      onBlocked: explain,
+      // For example by a ▶ in a lesson's text: that run is not the presenter's.
+      onOpen: beAlone,
+    };
+  }
+
   return {
-    phone,
-    bet,
+    store,
     chronicle,
-    tell(news) {
-      phone.set(news);
+    getBaseUrl: () => `${location.origin}${location.pathname}`,
+    placeBet: bet,
+    submit(change) {
+      store.setState(change);
       say();
     },
     vote,
-    beAlone,
-    beWithWall() {
+    stopFollowing: beAlone,
+    startFollowing() {
       fragment = undefined;
       appliedView = undefined;
-      phone.set({ isAlone: false });
+      store.setState({ isFollowing: true });
       goOn();
     },
     attach(session) {
       const comparison = comparisonOf(session);
-      const free = { ...session.getState() };
-      const mayAct = () => phone.get().isOpen;
-      const explain = () => session.setState({ notice: LED_NOTICE });
-      /** What a press asks of the wall; the others do nothing here. */
-      const asked: Partial<Pick<SessionActions, (typeof LED)[number]>> = {
-        perform: (command) => act(session, command),
-        setParameter: (parameter, value) => act(session, { do: 'set', parameter, value }),
-        play: () => {},
-        goOn: () => {},
-      };
-      const bound = LED.map((action) => [
-        action,
-        (...given: never[]) => {
-          const does = isAlone() ? free[action] : mayAct() && asked[action] ? asked[action] : explain;
-          (does as (...given: never[]) => void)(...given);
-        },
-      ]);
-      session.setState({
-        ...(Object.fromEntries(bound) as Pick<SessionActions, (typeof LED)[number]>),
-        open(scenario, at) {
-          // Any ▶ in a text: its run is not the wall's.
-          if (!at?.isByAddress) beAlone();
-          free.open(scenario, at);
-        },
-      });
-
       let player: ReturnType<typeof createPlayer> | undefined;
       let follower: ReturnType<typeof followWall> | undefined;
-      const drive = () => {
-        if (player !== undefined && isAlone() === (follower === undefined)) return;
+      const setFollowing = (isFollowing: boolean) => {
         player?.destroy();
-        follower = isAlone() ? undefined : followWall(session, comparison, Date.now);
+        session.setRemoteControl(isFollowing ? createRemoteControl(session) : undefined);
+        follower = isFollowing ? followWall(session, comparison, Date.now) : undefined;
         player = createPlayer(follower?.playable ?? comparison.playable);
       };
-      drive();
+      setFollowing(store.getState().isFollowing);
+      const unsubscribeStore = store.subscribe(({ isFollowing }, previous) => {
+        if (isFollowing !== previous.isFollowing) setFollowing(isFollowing);
+      });
       const here = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
       room = here;
       appliedView = undefined;
       // Opening a run resets the view, also where the wall's has not changed.
       const unsubscribe = session.subscribe((state, before) => state.opened !== before.opened && applyView(session));
-      const stops = [phone.subscribe(drive), writeDigest(session), unsubscribe];
+      const stops = [unsubscribeStore, writeDigest(session), unsubscribe];
       goOn();
       return () => {
         if (room === here) room = undefined;
         for (const stop of stops) stop();
         player?.destroy();
-        session.setState(Object.fromEntries([...LED, 'open' as const].map((action) => [action, free[action]])));
+        session.setRemoteControl(undefined);
       };
     },
   };

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../ui/index.ts';
-import { gathered } from '../gathered.ts';
-import { followLead } from './followLead.ts';
+import { RemoteNotesContext } from '../lesson/projected/notesContext.ts';
+import { createParticipantClient } from './followLead.ts';
 import { followNotes } from './followNotes.ts';
 import styles from './Live.module.css';
-import { phoneParts } from './phoneParts.tsx';
+import { ParticipantProvider } from './ParticipantProvider.tsx';
 
 /** In a gathering's place: the server watches a folder of logs (`cli/live/watchServer.ts`), and may show the names in them. */
 const FOLDER = /^folder(-with-names)?$/;
@@ -36,9 +36,11 @@ export async function join(name: string, hash: string, page: ReactNode): Promise
   if (secret !== undefined) {
     if (isNew && readThemeChoice() === 'system') storeThemeChoice('projector');
     // These need all worlds. A phone is in without them.
-    const [{ leadPhones }, { wallParts }] = await Promise.all([import('./leadPhones.ts'), import('./wallParts.tsx')]);
-    gathered.here = wallParts(leadPhones(name, secret), isNew);
-    return page;
+    const [{ createPresenterClient }, { PresenterProvider }] = await Promise.all([
+      import('./leadPhones.ts'),
+      import('./PresenterProvider.tsx'),
+    ]);
+    return <PresenterProvider client={createPresenterClient(name, secret, isNew)}>{page}</PresenterProvider>;
   }
   if (sessionStorage.getItem(SECRET) !== null) {
     // A second reload makes it a phone.
@@ -49,13 +51,9 @@ export async function join(name: string, hash: string, page: ReactNode): Promise
   }
   if (bring(NOTES_KEY, /^#notes=([\w-]+)$/, name, hash)) location.replace('#/notes');
   const notesKey = broughtTo(NOTES_KEY, name);
-  if (notesKey !== undefined) {
-    gathered.followNotes = followNotes(name, notesKey);
-    return page;
-  }
-  const { Page, ...here } = phoneParts(followLead(name, ownKey()));
-  gathered.here = here;
-  return <Page>{page}</Page>;
+  if (notesKey !== undefined)
+    return <RemoteNotesContext value={followNotes(name, notesKey)}>{page}</RemoteNotesContext>;
+  return <ParticipantProvider client={createParticipantClient(name, ownKey())}>{page}</ParticipantProvider>;
 }
 
 /** The wall of an earlier workshop: the command was started again, and has opened another one. */

@@ -1,5 +1,5 @@
 import { textFields } from '../../worlds/textFields.prepared.ts';
-import { addressToKeep } from '../wholeAddress.ts';
+import { addressToKeep, type LiveHost } from '../wholeAddress.ts';
 import type { PlayedRun } from './chronicle.ts';
 
 /** What somebody takes home from a workshop: one page that needs nothing else, with links that replay every run. */
@@ -27,8 +27,8 @@ body { max-width: 44rem; margin: 2rem auto; padding: 0 1rem; font: 1rem/1.5 syst
 h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre { overflow: auto }
 `.trim();
 
-export function writeKeepsake({ title, date, runs, betWords, sentences, rules }: Keepsake): string {
-  const link = (fragment: string, words: string) => `<a href="${plain(addressToKeep(fragment))}">${words}</a>`;
+export function writeKeepsake({ title, date, runs, betWords, sentences, rules }: Keepsake, live?: LiveHost): string {
+  const link = (fragment: string, words: string) => `<a href="${plain(addressToKeep(fragment, live))}">${words}</a>`;
   const section = (heading: string, parts: readonly string[]) =>
     parts.length === 0 ? [] : [`<h2>${heading}</h2>`, ...parts];
   const list = (items: readonly string[]) => `<ul>\n${items.map((item) => `<li>${item}</li>`).join('\n')}\n</ul>`;

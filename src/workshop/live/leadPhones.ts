@@ -1,3 +1,4 @@
+import { createStore, type StoreApi } from 'zustand';
 import type {
   ClockOnWall,
   Led,
@@ -16,9 +17,9 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
 import { linkOf } from '../address.ts';
-import type { Gathered } from '../gathered.ts';
 import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../lesson/own/lessonPosition.ts';
 import type { Command, Told as ToldNotes } from '../lesson/projected/notes.ts';
+import type { LiveNotes } from '../lesson/projected/notesContext.ts';
 import { subscribeToCardPosition } from '../lesson/projected/projectorStore.ts';
 import { linkForRoom, obey, toldOf } from '../lesson/projected/remote.ts';
 import { packing } from '../packing.ts';
@@ -27,32 +28,43 @@ import { leadVotes } from './leadVotes.ts';
 import { canBeBroken, letAct } from './letAct.ts';
 import { openLine } from './line.ts';
 import { questionOf } from './questionOf.ts';
-import { roomNotesOf } from './roomNotes.ts';
-import { type Told, told } from './told.ts';
+import { createLiveNotes } from './roomNotes.ts';
 import { writeDigest } from './writeDigest.ts';
 
-/** What the wall knows of the workshop. */
-export type Wall = {
-  readonly here: number;
-  readonly people: readonly string[];
-  /** How many bet on each answer to the question on the wall. */
+export type PresenterState = {
+  readonly participantCount: number;
+  readonly participantNames: readonly string[];
+  /** The number of bets on each answer to the current question. */
   readonly bets: readonly number[];
-  /** The question whose bets everybody may see. */
-  readonly shown: string | undefined;
-  /** What people wrote, by the text field, and which of it everybody may read. */
+  /** The question whose bets the presenter has revealed. */
+  readonly revealedQuestion: string | undefined;
+  /** What participants wrote, by text field. */
   readonly sentences: Sentences;
+  /** The sentences that the presenter has chosen to project. */
   readonly shownSentences: readonly string[];
   readonly board: readonly OnBoard[];
-  /** Whether the trainer lets phones act on the wall's run. */
-  readonly isOpen: boolean;
-  /** Who did what on the wall's run, the latest first. */
-  readonly deeds: readonly string[];
-  /** Where phones can come in, the best address first. */
-  readonly addresses: readonly string[];
+  /** Participants may act on the presenter's run. */
+  readonly areActionsAllowed: boolean;
+  /** Descriptions of what participants did to the run, newest first. */
+  readonly recentActions: readonly string[];
+  /** The URLs at which participants can join, best first. */
+  readonly joinUrls: readonly string[];
   readonly notesKey: string;
-  readonly isUp: boolean;
-  /** Another window with the trainer's secret was opened later. */
+  readonly isConnected: boolean;
+  /** Another window with the presenter's secret was opened later. */
   readonly isReplaced: boolean;
+  /** The session has just started, so the join dialog opens by itself until it has been closed once. */
+  readonly isNewSession: boolean;
+};
+
+export type PresenterClient = {
+  readonly store: StoreApi<PresenterState>;
+  readonly notes: LiveNotes;
+  readonly attach: (session: Session) => () => void;
+  readonly getBaseUrl: () => string;
+  readonly getVoters: (server: string) => readonly string[];
+  /** Makes this window the presenter again after another one has replaced it. */
+  readonly takeOver: () => void;
 };
 
 /** As soon as the run stands so far from where phones believe it to be, in wall time, they hear of it. */
@@ -70,34 +82,26 @@ const TOO_LONG = 'The phones can’t follow this run, because it is too long for
 const REPLACED = 409;
 const REFUSED = [400, 413];
 
-const FIRST: Wall = {
-  here: 0,
-  people: [],
+const INITIAL_STATE: PresenterState = {
+  participantCount: 0,
+  participantNames: [],
   bets: [],
-  shown: undefined,
+  revealedQuestion: undefined,
   sentences: {},
   shownSentences: [],
   board: [],
-  isOpen: false,
-  deeds: [],
-  addresses: [],
+  areActionsAllowed: false,
+  recentActions: [],
+  joinUrls: [],
   notesKey: '',
-  isUp: true,
+  isConnected: true,
   isReplaced: false,
+  isNewSession: false,
 };
 
-/** Leads all phones: says which run stands on this page, and where, and does what others ask of it. */
-export function leadPhones(
-  name: string,
-  secret: string,
-): {
-  readonly wall: Told<Wall>;
-  readonly attach: (session: Session) => () => void;
-  readonly notes: NonNullable<Gathered['notes']>;
-  readonly votersOf: (server: string) => readonly string[];
-  readonly leadAgain: () => void;
-} {
-  const wall = told<Wall>(FIRST);
+/** Broadcasts this page's run and playback position to the participants, and applies the actions that they send. */
+export function createPresenterClient(name: string, secret: string, isNewSession: boolean): PresenterClient {
+  const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, isNewSession }));
   const chronicle = openChronicle(name);
   let sinceMs = Date.now();
   let session: Session | undefined;
@@ -116,16 +120,21 @@ export function leadPhones(
   let done = 0;
   let waiting: Omit<Led, 'sinceMs'> = {};
   let isSending = false;
+  const getBaseUrl = () => `${store.getState().joinUrls[0] ?? location.origin}/`;
+  const liveNotes: LiveNotes = {
+    ...createLiveNotes(store, chronicle, () => session, { getBaseUrl }),
+    publish: tellNotes,
+  };
 
   /** One message at a time, with the latest of all that has changed meanwhile: so none overtakes another. */
   async function send(): Promise<void> {
     if (isSending) return;
     isSending = true;
-    while (Object.keys(waiting).length > 0 && !wall.get().isReplaced) {
+    while (Object.keys(waiting).length > 0 && !store.getState().isReplaced) {
       const message = waiting;
       waiting = {};
       const { status } = await line.post('lead', { sinceMs, ...message } satisfies Led);
-      if (status === REPLACED) wall.set({ isReplaced: true });
+      if (status === REPLACED) store.setState({ isReplaced: true });
       // What the server can't take, it will not take the next time either.
       else if (!REFUSED.includes(status) && status !== DONE) {
         waiting = { ...message, ...waiting };
@@ -139,7 +148,7 @@ export function leadPhones(
     tellNotes();
     if (session === undefined) return;
     const state = session.getState();
-    const place = placeOf(toldOf(session));
+    const place = placeOf(toldOf(session, liveNotes));
     if (JSON.stringify(saidPlace) !== JSON.stringify(place)) {
       saidPlace = place;
       waiting = { ...waiting, place };
@@ -162,7 +171,7 @@ export function leadPhones(
     // The phones wait where they are.
     if (!canFollow) return;
     if (state.playing && links !== undefined) chronicle.note(state.opened, links);
-    const isOpen = wall.get().isOpen && canBeBroken(session);
+    const isOpen = store.getState().areActionsAllowed && canBeBroken(session);
     if (isOpen !== saidOpen) {
       saidOpen = isOpen;
       waiting = { ...waiting, isOpen };
@@ -186,12 +195,12 @@ export function leadPhones(
 
   function tellDeeds(deeds: readonly string[]): void {
     waiting = { ...waiting, deed: deeds[0] ?? '' };
-    wall.set({ deeds: deeds.slice(0, DEEDS_SHOWN) });
+    store.setState({ recentActions: deeds.slice(0, DEEDS_SHOWN) });
   }
 
   /** Says who answers for which server, and what one of them is asked. */
   function tellVotes(session: Session): void {
-    const next = votes.look(session, wall.get().people);
+    const next = votes.look(session, store.getState().participantNames);
     const text = JSON.stringify(next);
     if (text === saidVotes) return;
     saidVotes = text;
@@ -201,7 +210,7 @@ export function leadPhones(
 
   /** Says what the trainer's phone shows, where that is new. */
   function tellNotes(): void {
-    const notes = withoutLong(toldOf(session));
+    const notes = withoutLong(toldOf(session, liveNotes));
     const text = JSON.stringify(notes);
     if (text === saidNotes) return;
     saidNotes = text;
@@ -216,11 +225,11 @@ export function leadPhones(
     for (const { number, press, by } of presses) {
       if (number <= done) continue;
       done = number;
-      if (by === undefined) obey(press as unknown as Command, session);
+      if (by === undefined) obey(press as unknown as Command, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
       else if (session !== undefined) {
         const deed = letAct(session, press as KernelCommand);
-        if (deed !== undefined) tellDeeds([`${by} ${deed}.`, ...wall.get().deeds]);
+        if (deed !== undefined) tellDeeds([`${by} ${deed}.`, ...store.getState().recentActions]);
       }
     }
     waiting = { ...waiting, done };
@@ -241,14 +250,13 @@ export function leadPhones(
 
   function hear({ heard, counts, people, sentences, board, ways, presses }: News): void {
     if (counts !== undefined) {
-      const { ask, ...rest } = counts;
-      chronicle.count(ask, rest.bets);
-      wall.set(rest);
+      chronicle.count(counts.ask, counts.bets);
+      store.setState({ participantCount: counts.here, bets: counts.bets });
     }
-    if (sentences !== undefined) wall.set({ sentences });
-    if (board !== undefined) wall.set({ board });
-    if (people !== undefined) wall.set({ people });
-    if (ways !== undefined) wall.set(ways);
+    if (sentences !== undefined) store.setState({ sentences });
+    if (board !== undefined) store.setState({ board });
+    if (people !== undefined) store.setState({ participantNames: people });
+    if (ways !== undefined) store.setState({ joinUrls: ways.addresses, notesKey: ways.notesKey });
     const [bootNow = ''] = heard.split('.');
     if (boot !== bootNow) {
       done = 0;
@@ -259,17 +267,22 @@ export function leadPhones(
     doPresses(presses ?? []);
   }
 
-  const line = openLine({ name, key: secret }, hear, (isUp) => isUp !== wall.get().isUp && wall.set({ isUp }));
+  const line = openLine(
+    { name, key: secret },
+    hear,
+    (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
+  );
   // Behind other windows the run stands still.
   document.addEventListener('visibilitychange', look);
   subscribeToCardPosition(look);
   subscribeToLessonPosition(look);
-  wall.subscribe(look);
+  store.subscribe(look);
 
   return {
-    wall,
-    votersOf: votes.votersOf,
-    notes: { ...roomNotesOf(wall, chronicle, () => session), tell: tellNotes },
+    store,
+    notes: liveNotes,
+    getBaseUrl,
+    getVoters: votes.votersOf,
     attach(next) {
       session = next;
       const player = createPlayer(comparisonOf(next).playable);
@@ -283,9 +296,9 @@ export function leadPhones(
         if (session === next) session = undefined;
       };
     },
-    leadAgain() {
+    takeOver() {
       sinceMs = Date.now();
-      wall.set({ isReplaced: false });
+      store.setState({ isReplaced: false });
       sayAll();
     },
   };

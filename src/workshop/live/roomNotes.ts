@@ -1,39 +1,41 @@
+import type { StoreApi } from 'zustand';
 import type { Session } from '../../playback/session.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { inLesson } from '../address.ts';
-import type { Gathered } from '../gathered.ts';
 import { isFromLink, readLessons } from '../lesson/own/kept.ts';
 import { getLessonPosition, isOwnLessonId, setLessonPosition, toOwnLessonId } from '../lesson/own/lessonPosition.ts';
+import type { LiveNotes } from '../lesson/projected/notesContext.ts';
 import { getCardPosition } from '../lesson/projected/projectorStore.ts';
 import { sayNotLoaded } from '../notLoaded.ts';
 import { saveFile } from '../share/saveFile.ts';
+import type { LiveHost } from '../wholeAddress.ts';
 import type { Chronicle } from './chronicle.ts';
 import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
-import type { Wall } from './leadPhones.ts';
+import type { PresenterState } from './leadPhones.ts';
 import { questionOf } from './questionOf.ts';
 import { startVotes } from './startVotes.ts';
-import type { Told } from './told.ts';
 
 const titleOf = (id: string): string =>
   lessons.find((one) => one.id === id)?.title ??
   readLessons().find(({ key }) => toOwnLessonId(key) === id)?.lesson.title ??
   'Lockstep';
 
-/** What the notes on the wall's computer and on the trainer's phone say of the room, and what the trainer decides there. */
-export function roomNotesOf(
-  wall: Told<Wall>,
+/** What the speaker notes show of a live session, and the commands that the presenter gives from there. */
+export function createLiveNotes(
+  store: StoreApi<PresenterState>,
   chronicle: Chronicle,
   sessionHere: () => Session | undefined,
-): Omit<NonNullable<Gathered['notes']>, 'tell'> {
+  live: LiveHost,
+): Omit<LiveNotes, 'publish'> {
   const questionHere = () => {
     const session = sessionHere();
     return session && questionOf(session.getState().opened);
   };
 
   function showSentence(text: string, isShown: boolean): void {
-    const others = wall.get().shownSentences.filter((one) => one !== text);
-    wall.set({ shownSentences: isShown ? [...others, text] : others });
+    const others = store.getState().shownSentences.filter((one) => one !== text);
+    store.setState({ shownSentences: isShown ? [...others, text] : others });
   }
 
   /** Somebody's run beside the lesson. What is in the link is checked as it opens. */
@@ -59,50 +61,67 @@ export function roomNotesOf(
   }
 
   function keep(): void {
-    const { sentences, board } = wall.get();
+    const { sentences, board } = store.getState();
     const date = new Date();
-    const text = writeKeepsake({
-      title: titleOf(getCardPosition().lesson),
-      date,
-      runs: chronicle.runs(),
-      betWords: (bets) => `${bets} bet on it.`,
-      sentences: sentencesOf(sentences),
-      // Whose they are is nobody's business tomorrow.
-      rules: board.map(({ exercise, kept, checks, held, runs, link }) => ({
-        question: exercises.find(({ id }) => id === exercise)?.question ?? '',
-        words: `${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}.`,
-        link,
-      })),
-    });
+    const text = writeKeepsake(
+      {
+        title: titleOf(getCardPosition().lesson),
+        date,
+        runs: chronicle.runs(),
+        betWords: (bets) => `${bets} bet on it.`,
+        sentences: sentencesOf(sentences),
+        // Whose they are is nobody's business tomorrow.
+        rules: board.map(({ exercise, kept, checks, held, runs, link }) => ({
+          question: exercises.find(({ id }) => id === exercise)?.question ?? '',
+          words: `${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}.`,
+          link,
+        })),
+      },
+      live,
+    );
     saveFile(fileName(date), text, 'text/html');
   }
 
   return {
-    get() {
-      const { here, bets, shown, isOpen, sentences, shownSentences, board, addresses, notesKey } = wall.get();
+    getState() {
+      const {
+        participantCount,
+        bets,
+        revealedQuestion,
+        areActionsAllowed,
+        sentences,
+        shownSentences,
+        board,
+        joinUrls,
+        notesKey,
+      } = store.getState();
       return {
-        ...{ here, bets, isOpen, sentences, board },
-        areBetsShown: shown !== undefined && shown === questionHere(),
+        here: participantCount,
+        bets,
+        isOpen: areActionsAllowed,
+        sentences,
+        board,
+        areBetsShown: revealedQuestion !== undefined && revealedQuestion === questionHere(),
         shown: shownSentences,
         lessons: readLessons()
           .filter((one) => !isFromLink(one))
           .map(({ key, lesson }) => ({ id: toOwnLessonId(key), title: lesson.title })),
-        address: `${addresses[0] ?? location.origin}/#notes=${notesKey}`,
+        address: `${joinUrls[0] ?? location.origin}/#notes=${notesKey}`,
       };
     },
-    subscribe: wall.subscribe,
-    wish(wish) {
-      switch (wish.do) {
+    subscribe: store.subscribe,
+    execute(command) {
+      switch (command.do) {
         case 'showBets':
-          return wall.set({ shown: questionHere() });
+          return store.setState({ revealedQuestion: questionHere() });
         case 'letAct':
-          return wall.set({ isOpen: wish.isOpen });
+          return store.setState({ areActionsAllowed: command.isOpen });
         case 'showSentence':
-          return showSentence(wish.text, wish.isShown);
+          return showSentence(command.text, command.isShown);
         case 'watch':
-          return watch(wish.link);
+          return watch(command.link);
         case 'goTo':
-          return goTo(wish.lesson);
+          return goTo(command.lesson);
         case 'keep':
           return keep();
         case 'vote':

@@ -10,7 +10,7 @@ import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
 import { Button, cx, IconButton, lazyPart, Slider, type SliderProps } from '../../ui/index.ts';
 import { useIsCodeAllowed } from '../allowedCodeStore.ts';
-import { useIsLed } from '../gathered.ts';
+import { useFollowing } from '../liveSession.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
 import type { RuleNoteProps } from './RuleNote.tsx';
@@ -43,8 +43,8 @@ export const ActionRow = memo(function ActionRow({
   // Whoever is on call has no way back, until it is over.
   const mayAnswer = useContext(AnswersContext);
   // What others do is taken back on the wall.
-  const isLed = useIsLed();
-  const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isLed;
+  const { isFollowing } = useFollowing();
+  const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isFollowing;
   const row = useRef<HTMLFieldSetElement>(null);
   const short = useShort(row, scenario, labels);
   return (

@@ -5,7 +5,7 @@ import { useSession } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
 import type { OpenedLink } from '../../scenarios/linkForm.ts';
 import { cx, lazyPart } from '../../ui/index.ts';
-import { gathered, useMayAct } from '../gathered.ts';
+import { useFollowing, usePresenter } from '../liveSession.ts';
 import { ActionRow } from './ActionRow.tsx';
 import { hasBegun } from './isShown.ts';
 import styles from './OnStage.module.css';
@@ -52,7 +52,8 @@ export const OnStage = memo(function OnStage({
   onOpen,
 }: OnStageProps) {
   const asked = useWhyQuery();
-  const mayAct = useMayAct();
+  const presenter = usePresenter();
+  const { canAct } = useFollowing();
   const isWriting = useRemarkTargets() !== undefined;
   // Somebody who leaves the room writes no more.
   useEffect(() => stopEditingRemark, []);
@@ -68,9 +69,9 @@ export const OnStage = memo(function OnStage({
         ) : isPhone ? (
           !isBuilding && <Question isPhone {...{ hasPicture, line, isLater }} />
         ) : (
-          mayAct && <ActionRow isOnStage show={show} />
+          canAct && <ActionRow isOnStage show={show} />
         )}
-        {gathered.here?.Deeds && <gathered.here.Deeds />}
+        {presenter && <presenter.RecentActions />}
       </div>
       <div className={styles.bottom}>
         {isStill && !isPhone && !isWriting && hasPicture && <AddRemark />}

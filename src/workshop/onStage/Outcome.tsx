@@ -17,14 +17,23 @@ export type OutcomeProps = {
   readonly isOn: boolean;
   readonly bet: number | undefined;
   readonly hasPicture: boolean | undefined;
-  readonly isLed: boolean;
+  readonly isFollowing: boolean;
   readonly onAgain: () => void;
   /** It stands there: until then the card is empty. */
   readonly onHere: () => void;
 };
 
 /** What stands on the question's card once nobody can bet any more. */
-export default function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isLed, onAgain, onHere }: OutcomeProps) {
+export default function Outcome({
+  scenario,
+  isAnswered,
+  isOn,
+  bet,
+  hasPicture,
+  isFollowing,
+  onAgain,
+  onHere,
+}: OutcomeProps) {
   // Once is enough.
   useLayoutEffect(onHere, []);
   const { answers = [], preset, watch } = scenario;
@@ -51,7 +60,7 @@ export default function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, i
         <>
           <p className={styles.because}>{right?.because}</p>
           <RealOutage preset={preset} />
-          {!isLed && (
+          {!isFollowing && (
             <>
               <Button onClick={onAgain}>Watch it again</Button>
               {history.state?.lesson && <NextCard />}

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
+import { useLiveSession } from '../liveSession.ts';
 import { getViewKeys } from '../viewLink.ts';
 import { addressToKeep, isPassing } from '../wholeAddress.ts';
 import { embedHtml, forbidsFrames } from './embedHtml.ts';
@@ -12,10 +13,11 @@ export function Embed({ seen, picture, say }: WayProps) {
   const { scenario } = seen;
   // Where the browser copies nothing, one can do that by hand.
   const [byHand, setByHand] = useState(false);
+  const live = useLiveSession();
   const forbidding = useForbidding();
   const link = linkOf(scenario, getViewKeys(seen));
   if (link === undefined) return null;
-  const html = embedHtml(scenario.title, addressToKeep(link));
+  const html = embedHtml(scenario.title, addressToKeep(link, live));
   const byKeys = () => {
     setByHand(true);
     say('The HTML is selected. Press Ctrl+C to copy it (⌘C on a Mac).');

@@ -1,6 +1,7 @@
 import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
 import { Button } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
+import { useLiveSession } from '../liveSession.ts';
 import { addressToKeep } from '../wholeAddress.ts';
 import { markdownPicture } from './markdown.ts';
 import { withLink } from './pictureLink.ts';
@@ -10,6 +11,7 @@ import type { WayProps } from './Ways.tsx';
 
 /** The moment in view as a picture. Its file has the link in it, so that it opens the run where it is dropped on the page. */
 export function Picture({ seen, address, picture, say }: WayProps) {
+  const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = seen;
   const viewMs = Math.round(viewMicros) / 1000;
   const link = linkOf(scenario, { viewMs });
@@ -26,7 +28,7 @@ export function Picture({ seen, address, picture, say }: WayProps) {
   };
   const save = async () => {
     const bytes = new Uint8Array(await picture!.png.arrayBuffer());
-    saveFile(name, isOpened ? withLink(bytes, addressToKeep(link)) : bytes, 'image/png');
+    saveFile(name, isOpened ? withLink(bytes, addressToKeep(link, live)) : bytes, 'image/png');
   };
   const saveForReadme = async () => {
     await save();

@@ -19,6 +19,7 @@ import {
 import { formatCounted } from '../../words/format.ts';
 import { linkOf, missingForLinks } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
+import { useLiveSession } from '../liveSession.ts';
 import { isShown } from '../onStage/isShown.ts';
 import { getViewKeys } from '../viewLink.ts';
 import { addressForNow, addressToKeep, isPassing } from '../wholeAddress.ts';
@@ -63,6 +64,7 @@ type SharedProps = Omit<ShareProps, 'start'> & {
 };
 
 function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
+  const live = useLiveSession();
   const id = useId();
   const { scenario, viewMicros, speed } = seen;
   // People who share a run in the middle mean the moment that they see. A round is watched from its beginning, and who has written a question
@@ -85,8 +87,8 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
   if (link === undefined)
     return missing ? <missing.Waiting onHere={lookAgain} /> : <Trouble title="There is no link to this run." />;
   // Who scans a code sees no preview, and is there sooner without the page that has one.
-  const direct = addressForNow(link);
-  const address = page ?? addressToKeep(link);
+  const direct = addressForNow(link, live);
+  const address = page ?? addressToKeep(link, live);
   const kind = linkClass(direct.length);
 
   const copy = async () => {

@@ -2,7 +2,7 @@ import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { answerQuestion, openQuestion } from '../../playback/openQuestion.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import type { CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
-import { gathered } from '../gathered.ts';
+import { usePresenter } from '../liveSession.ts';
 import type { QuietShow } from '../onStage/standQuietly.ts';
 import { VoteCard } from './VoteCard.tsx';
 
@@ -10,11 +10,12 @@ import { VoteCard } from './VoteCard.tsx';
 export function Votes({ show }: { readonly show: QuietShow | undefined }) {
   const session = useTheSession();
   const isPhone = useIsPhone();
+  const presenter = usePresenter();
   const question = useSession(() => openQuestion(session)) as CastVoteQuestion | undefined;
   if (question === undefined) return null;
   return (
     <VoteCard {...{ question, show }} isSheet={isPhone} onVote={(isGranted) => answerQuestion(session, isGranted)}>
-      {gathered.here?.votersOf?.(question.voter)}
+      {presenter?.describeVoters(question.voter)}
     </VoteCard>
   );
 }

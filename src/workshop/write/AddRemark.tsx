@@ -1,17 +1,17 @@
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import { Button } from '../../ui/index.ts';
-import { useIsLed } from '../gathered.ts';
+import { useFollowing } from '../liveSession.ts';
 import styles from './AddRemark.module.css';
 import { remarkAt, startWriting } from './writing.ts';
 
 /** While the run stands still, one can say something about that moment to whoever gets the link. */
 export default function AddRemark() {
   const session = useTheSession();
-  const isLed = useIsLed();
+  const { isFollowing } = useFollowing();
   const isOffered = useSession((state) => state.scenario.compare === undefined && !isOnCall(state.scenario));
   const isThere = useSession(({ scenario, viewMicros }) => remarkAt(scenario, viewMicros) !== undefined);
-  if (!isOffered || isLed) return null;
+  if (!isOffered || isFollowing) return null;
   return (
     <Button size="small" kind="quiet" className={styles.add} onClick={() => startWriting(session)}>
       {isThere ? 'Change the remark' : 'Add a remark'}

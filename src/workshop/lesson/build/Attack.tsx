@@ -4,7 +4,7 @@ import { FAULT_WORDS } from '../../../lab/faults.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
-import { gathered } from '../../gathered.ts';
+import { useParticipant } from '../../liveSession.ts';
 import { runCode } from '../codeTries.ts';
 import { useLessonRoom } from '../room.ts';
 import styles from './Build.module.css';
@@ -32,6 +32,7 @@ export function Attack({
 }) {
   const { onOpen } = useLessonRoom();
   const [bet, setBet] = useState(RUNS);
+  const participant = useParticipant();
   const [state, setState] = useState<State>();
   const stop = useRef(() => {});
   // Other code makes the old counts meaningless.
@@ -56,7 +57,7 @@ export function Attack({
             },
         );
       }
-      if (news.kind === 'over' && last !== undefined) gathered.here?.onAttacked?.(exercise.id, last);
+      if (news.kind === 'over' && last !== undefined) participant?.reportAttack(exercise.id, last);
       if (news.kind === 'over') setState((before) => before && { ...before, isOver: true });
     });
   };

@@ -6,7 +6,7 @@ import type { Fault } from '../../../telling/entries.ts';
 import { Button, cx, lazyPart, Segmented } from '../../../ui/index.ts';
 import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
-import { gathered } from '../../gathered.ts';
+import { useParticipant } from '../../liveSession.ts';
 import { NotKept } from '../parts/NotKept.tsx';
 import { useLessonRoom } from '../room.ts';
 import { Attack } from './Attack.tsx';
@@ -139,13 +139,15 @@ function Write({
     if (isPassed) notePassed(exercise);
   }, [exercise, isPassed]);
 
+  const participant = useParticipant();
   const { isOver, situations } = tried;
   const isOwn = useRef(false);
   isOwn.current = written.code !== undefined;
   // Not when the next key is pressed: what was tried is then that of the code before.
   useEffect(() => {
-    if (isOver && situations.size > 0 && isOwn.current) gathered.here?.onTried?.(exercise.id, [...situations.values()]);
-  }, [exercise, isOver, situations]);
+    if (isOver && situations.size > 0 && isOwn.current)
+      participant?.reportChecks(exercise.id, [...situations.values()]);
+  }, [exercise, isOver, situations, participant]);
 
   const write = (next: string, shown: string) => writeCode(exercise, next, shown);
   const name = `Your rule: ${exercise.question}`;

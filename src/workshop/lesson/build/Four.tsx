@@ -3,7 +3,7 @@ import type { TriedSituation } from '../../../exercises/tries.ts';
 import { Button, cx, LampGlyph, useIsPhone } from '../../../ui/index.ts';
 import { type Exercise, toWatch, type Version, versionsOf } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
-import { gathered } from '../../gathered.ts';
+import { useParticipant } from '../../liveSession.ts';
 import { useLessonRoom } from '../room.ts';
 import { tryBeside } from '../tries.ts';
 import styles from './Four.module.css';
@@ -24,6 +24,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
   const [tried, setTried] = useState<ReadonlyMap<string, Tried>>(() => remembered.get(exercise.id) ?? new Map());
   const [chosen, setChosen] = useState(() => [...(remembered.get(exercise.id)?.keys() ?? [])].at(-1));
   const isPhone = useIsPhone();
+  const participant = useParticipant();
   const { onOpen } = useLessonRoom();
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
@@ -49,7 +50,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
       setTried((before) => new Map(before).set(version, result));
       if (one !== undefined) return;
       if (!isOwn && !situations.some(isBroken)) notePassed(exercise);
-      gathered.here?.onTried?.(exercise.id, situations);
+      participant?.reportChecks(exercise.id, situations);
       remembered.set(exercise.id, new Map(remembered.get(exercise.id)).set(version, result));
       // On a phone the run would hide the verdict.
       if (!isPhone) watch(situations.find(isBroken) ?? situations[0]!);

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { forReaders, linkToLesson, TEXTS } from '../../../scenarios/ownLesson.ts';
 import { Button, LinkIcon, lazyPart, QrIcon } from '../../../ui/index.ts';
+import { useLiveSession } from '../../liveSession.ts';
 import { saveFile } from '../../share/saveFile.ts';
 import { addressToKeep } from '../../wholeAddress.ts';
 import { keepOwnName } from '../../write/own.ts';
@@ -17,12 +18,13 @@ const RoomCode = lazyPart<{ readonly lesson: Lesson; readonly onClose: () => voi
 
 /** What the author does with the lesson as a whole. */
 export function AuthorTools({ work }: { readonly work: OwnWork }) {
+  const live = useLiveSession();
   const [isCodeShown, setCodeShown] = useState(false);
   const { here, card, change, say } = work;
   const { lesson } = here!;
   const link = linkToLesson(forReaders(lesson));
   const copy = () =>
-    navigator.clipboard.writeText(addressToKeep(link!)).then(
+    navigator.clipboard.writeText(addressToKeep(link!, live)).then(
       () => say('Link copied.'),
       () => say('This browser can’t copy. Save the lesson as a file.'),
     );

@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { gathered } from '../../gathered.ts';
+import { useLiveSession } from '../../liveSession.ts';
 import { isString, readStored, useStored, writeStored } from '../../storage.ts';
 import type { TextFieldProps } from '../room.ts';
 import { NotKept } from './NotKept.tsx';
@@ -14,12 +14,12 @@ const useGuess = (id: string) => useStored(() => readGuess(id));
 export function Guess({ id, children }: TextFieldProps) {
   const field = useId();
   const text = useGuess(id) ?? '';
-  const { Send, Sentences } = gathered.here ?? {};
-  if (Sentences)
+  const live = useLiveSession();
+  if (live?.role === 'presenter')
     return (
       <div className={styles.guess}>
         <p>{children}</p>
-        <Sentences field={id} />
+        <live.Sentences field={id} />
       </div>
     );
   return (
@@ -33,7 +33,7 @@ export function Guess({ id, children }: TextFieldProps) {
         onChange={({ target }) => writeStored(keyOf(id), target.value === '' ? undefined : target.value)}
       />
       <NotKept storedAs={keyOf(id)}>Your answer</NotKept>
-      {Send && <Send field={id} text={text} />}
+      {live && <live.SendButton field={id} text={text} />}
     </div>
   );
 }

@@ -2,8 +2,8 @@ import { createContext, useContext, useEffect, useMemo, useRef, useState } from 
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../../lessons/lesson.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, lazyPart, PauseIcon, PlayIcon } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/lessons.ts';
-import { gathered } from '../../gathered.ts';
 import { lessonOf, lessonProblemOf } from '../../lessonOf.ts';
+import { useLiveSession } from '../../liveSession.ts';
 import { addressForNow } from '../../wholeAddress.ts';
 import { Author } from '../../write/Author.tsx';
 import { ownOnWall } from '../own/ofLink.ts';
@@ -17,6 +17,7 @@ import { InRoom } from './InRoom.tsx';
 import { NoLesson } from './NoLesson.tsx';
 import styles from './NotesPage.module.css';
 import type { Command, Follow, RoomNews, Run, Step, Told } from './notes.ts';
+import { RemoteNotesContext } from './notesContext.ts';
 import { begin, type CardPosition, cardIn, goTo, minutesGone, minutesLeft, placeIn, turnTo } from './place.ts';
 import { followTab } from './remote.ts';
 import { rowNow } from './rowNow.ts';
@@ -63,10 +64,10 @@ const WITHOUT_NOTES = { ...ROOM, notes: false };
 /** The facilitator's notes in a window of their own, or on the trainer's phone. They follow the projected page, and steer it. */
 export default function NotesPage({ query }: { readonly query: URLSearchParams }) {
   const tab = query.get('tab');
-  const followThere = gathered.followNotes;
+  const remoteNotes = useContext(RemoteNotesContext);
   const follow = useMemo(
-    () => followThere ?? (tab === null ? undefined : (onTold: (told: Told) => void) => followTab(tab, onTold)),
-    [followThere, tab],
+    () => remoteNotes ?? (tab === null ? undefined : (onTold: (told: Told) => void) => followTab(tab, onTold)),
+    [remoteNotes, tab],
   );
   const problem = lessonProblemOf(query);
   const asked = lessonOf(query);
@@ -324,9 +325,10 @@ function OtherDevice({
   readonly room: RoomNews | undefined;
 }) {
   const [isOpen, setOpen] = useState(false);
-  // There it is the other device.
-  if (gathered.followNotes) return null;
-  const address = room?.address ?? addressForNow(`#/notes?lesson=${lesson}&stage=${stage}`);
+  const live = useLiveSession();
+  const isOnOtherDevice = useContext(RemoteNotesContext) !== undefined;
+  if (isOnOtherDevice) return null;
+  const address = room?.address ?? addressForNow(`#/notes?lesson=${lesson}&stage=${stage}`, live);
   return (
     <details className={styles.other} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{room ? 'On your own phone' : 'On another device'}</summary>

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, Stage, StageId } from '../../../lessons/lesson.ts';
 import { useSession, useTheSession } from '../../../panels/useSession.ts';
 import { isSameScenario } from '../../../scenarios/scenario.ts';
@@ -15,6 +15,7 @@ import { loadRun, runAt, useRun } from '../parts/cardRun.ts';
 import { useLessonRoom } from '../room.ts';
 import { WithWords } from '../WithWords.tsx';
 import { headingAt } from './cards.ts';
+import { LiveNotesContext } from './notesContext.ts';
 import styles from './Projected.module.css';
 import { begin, cardIn, goTo, minutesLeft, restart, turnTo } from './place.ts';
 import { getCardPosition, getTabId, setCardPosition, useCardPosition } from './projectorStore.ts';
@@ -113,19 +114,24 @@ function Deck({
   };
   const latest = useRef({ step, onOpen });
   latest.current = { step, onOpen };
+  const liveNotes = useContext(LiveNotesContext);
   useEffect(
     () =>
-      hostNotes(session, {
-        own: lesson.own,
-        onStep: (by) => latest.current.step(by),
-        onOpen: (what) => {
-          loadRun(what).then(
-            (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
-            () => sayNotLoaded(session),
-          );
+      hostNotes(
+        session,
+        {
+          own: lesson.own,
+          onStep: (by) => latest.current.step(by),
+          onOpen: (what) => {
+            loadRun(what).then(
+              (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
+              () => sayNotLoaded(session),
+            );
+          },
         },
-      }),
-    [session, lesson],
+        liveNotes,
+      ),
+    [session, lesson, liveNotes],
   );
   // What a presenter's clicker sends.
   useEffect(() => {

@@ -3,8 +3,8 @@ import { setOpenDrawer } from '../../../panels/drawerStore.ts';
 import { playOrPause } from '../../../panels/playing.ts';
 import type { Session } from '../../../playback/session.ts';
 import { isRound } from '../../game/isRound.ts';
-import { gathered } from '../../gathered.ts';
 import type { Command, Following, Run, Step, Told } from './notes.ts';
+import type { LiveNotes } from './notesContext.ts';
 import { getCardPosition, getTabId, renewTabId, subscribeToCardPosition } from './projectorStore.ts';
 
 /*
@@ -41,21 +41,21 @@ type Hosted = { readonly tell: () => void; readonly stop: () => void };
  * Lets the notes of this tab follow and steer. They still do when another drawer takes the lesson's place: then the next step brings
  * the lesson back.
  */
-export function hostNotes(session: Session, next: Steer): () => void {
+export function hostNotes(session: Session, next: Steer, live?: LiveNotes): () => void {
   steer = next;
   if (hosted?.session !== session) {
     hosted?.stop();
-    hosted = { session, ...host(session) };
+    hosted = { session, ...host(session, live) };
   }
   // The lesson may be another one.
   hosted.tell();
-  gathered.here?.notes?.tell();
+  live?.publish();
   return () => {
     if (steer === next) steer = { ...next, onStep: () => setOpenDrawer({ drawer: 'lesson' }) };
   };
 }
 
-function host(session: Session): Hosted {
+function host(session: Session, live: LiveNotes | undefined): Hosted {
   const channel = new BroadcastChannel(nameOf(getTabId()));
   const hall = new BroadcastChannel(HALL);
   const sayHere = () => hall.postMessage({ do: 'here', tab: getTabId() } satisfies InHall);
@@ -64,7 +64,7 @@ function host(session: Session): Hosted {
   };
   let said = '';
   const tell = (isAsked: boolean) => {
-    const told = toldOf(session);
+    const told = toldOf(session, live);
     const text = JSON.stringify(told);
     if (text === said && !isAsked) return;
     said = text;
@@ -80,18 +80,18 @@ function host(session: Session): Hosted {
       case 'refuse':
         renewTabId();
         hosted?.stop();
-        hosted = { session, ...host(session) };
+        hosted = { session, ...host(session, live) };
         return;
       case 'follow':
       case 'leave':
         return;
       default:
-        obey(data, session);
+        obey(data, session, live);
     }
   };
   const leave = () => channel.postMessage({ do: 'leave' } satisfies Message);
   window.addEventListener('pagehide', leave);
-  const stops = [subscribeToCardPosition, session.subscribe, gathered.here?.notes?.subscribe].map((subscribe) =>
+  const stops = [subscribeToCardPosition, session.subscribe, live?.subscribe].map((subscribe) =>
     subscribe?.(() => tell(false)),
   );
   channel.postMessage({ do: 'begin' } satisfies Message);
@@ -107,14 +107,14 @@ function host(session: Session): Hosted {
 }
 
 /** Where the projected page is. */
-export function toldOf(session: Session | undefined): Told {
+export function toldOf(session: Session | undefined, live: LiveNotes | undefined): Told {
   const place = session && hosted?.session === session ? getCardPosition() : undefined;
   return {
     do: 'follow',
     place,
     own: place && steer?.own?.notesLink,
     run: session && runOf(session),
-    room: gathered.here?.notes?.get(),
+    room: live?.getState(),
   };
 }
 
@@ -137,11 +137,11 @@ function runOf(session: Session): Run {
 export const linkForRoom = (): string | undefined => steer?.own?.link;
 
 /** Does on the projected page what its notes ask for. */
-export function obey(command: Command, session: Session | undefined): void {
+export function obey(command: Command, session: Session | undefined, live: LiveNotes | undefined): void {
   if (command.do === 'playOrPause' && session) playOrPause(session);
   else if (command.do === 'step') steer?.onStep(command.by);
   else if (command.do === 'open') steer?.onOpen(command.what);
-  else if (command.do === 'room') gathered.here?.notes?.wish(command.wish);
+  else if (command.do === 'room') live?.execute(command.wish);
 }
 
 /** Follows the tab of this name. While that tab is gone, it follows another one that projects. */

@@ -1,0 +1,63 @@
+import type { Command, Json } from '../kernel/types.ts';
+import type { SessionActions } from './types.ts';
+
+/**
+ * Makes a session read-only, because its run is controlled from another device. Actions that would move or change the run call
+ * these handlers instead. Selecting, switching the view and `Session.follow` work as usual.
+ */
+export type RemoteControl = {
+  /** Replaces `perform`. */
+  onPerform(command: Command): void;
+  /** Replaces `setParameter`. */
+  onSetParameter(name: string, value: Json): void;
+  /** Replaces `play` and `goOn`, which also run as a side effect of other user actions. */
+  onPlay(): void;
+  /** Replaces every other action that would move or change the run. */
+  onBlocked(): void;
+  /** Called before the user opens another scenario, unless the URL opens it. Opening is never blocked. */
+  onOpen(): void;
+};
+
+/** Wraps a session's actions once, so that they keep their identity whether or not a remote control is set. */
+export function withRemoteControl(local: SessionActions, getRemote: () => RemoteControl | undefined): SessionActions {
+  function guard<Args extends unknown[]>(
+    action: (...args: Args) => void,
+    instead: (remote: RemoteControl, args: Args) => void = (remote) => remote.onBlocked(),
+  ): (...args: Args) => void {
+    return (...args) => {
+      const remote = getRemote();
+      if (remote === undefined) action(...args);
+      else instead(remote, args);
+    };
+  }
+
+  return {
+    ...local,
+    open(scenario, at) {
+      if (!at?.isByAddress) getRemote()?.onOpen();
+      local.open(scenario, at);
+    },
+    perform: guard(local.perform, (remote, [command]) => remote.onPerform(command)),
+    setParameter: guard(local.setParameter, (remote, [name, value]) => remote.onSetParameter(name, value)),
+    play: guard(local.play, (remote) => remote.onPlay()),
+    goOn: guard(local.goOn, (remote) => remote.onPlay()),
+    pause: guard(local.pause),
+    seek: guard(local.seek),
+    lookAt: guard(local.lookAt),
+    stepEvent: guard(local.stepEvent),
+    stepMicros: guard(local.stepMicros),
+    setSpeed: guard(local.setSpeed),
+    restart: guard(local.restart),
+    goLive: guard(local.goLive),
+    setSeed: guard(local.setSeed),
+    setRule: guard(local.setRule),
+    changeSide: guard(local.changeSide),
+    removeEntry: guard(local.removeEntry),
+    putEntryBack: guard(local.putEntryBack),
+    editEntry: guard(local.editEntry),
+    undo: guard(local.undo),
+    redo: guard(local.redo),
+    swapRunA: guard(local.swapRunA),
+    openTwin: guard(local.openTwin),
+  };
+}

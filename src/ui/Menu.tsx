@@ -38,6 +38,10 @@ export type MenuProps = {
 const BESIDE: readonly Side[] = ['right', 'left', 'below', 'above'];
 const UNDER: readonly Side[] = ['below', 'above', 'right', 'left'];
 
+const getRows = (list: HTMLElement | null): HTMLElement[] => [
+  ...(list?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? []),
+];
+
 /** A menu after the ARIA pattern, also as a context menu. It stands beside what it is about; the focus returns when it closes. */
 export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuProps) {
   const id = useId();
@@ -46,26 +50,21 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   const giveBackFocus = useFloating(list, anchor, isAtThumb ? 'at the thumb' : (sides ?? BESIDE), onClose);
   const typed = useRef({ text: '', at: 0 });
 
-  const rows = () => [...(list.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? [])];
-  const focusAt = (index: number) => {
-    const all = rows();
-    all[(index + all.length) % all.length]?.focus();
-  };
-
   useEffect(() => {
-    const checked = rows().findIndex((row) => row.getAttribute('aria-checked') === 'true');
-    // The first row is in sight without asking the browser where it stands.
-    if (checked > 0) focusAt(checked);
-    else rows()[0]?.focus({ preventScroll: true });
+    const rows = getRows(list.current);
+    const checked = rows.findIndex((row) => row.getAttribute('aria-checked') === 'true');
+    // The first row is always visible, so focusing it needs no scrolling (and no layout).
+    if (checked > 0) rows[checked]?.focus();
+    else rows[0]?.focus({ preventScroll: true });
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const all = rows();
+    const all = getRows(list.current);
     const at = all.indexOf(document.activeElement as HTMLElement);
     const target = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: all.length - 1 }[event.key];
     if (target !== undefined) {
       event.preventDefault();
-      focusAt(target);
+      all[(target + all.length) % all.length]?.focus();
     } else if (event.key === 'Tab') {
       event.preventDefault();
       onClose();

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { placeAtThumb, placeBeside, type Rect, type Side } from './placement.ts';
 
 /** What a floating thing is about: a rectangle in the window (or a point, with no size), or something that has one. */
@@ -28,15 +28,12 @@ export function useFloating(
   onClose: () => void,
 ): () => void {
   const opener = useRef<Element | null>(null);
-  const close = useRef(onClose);
-  close.current = onClose;
 
   const giveBackFocus = () => {
     if (isFocusable(opener.current) && opener.current.isConnected) opener.current.focus();
   };
 
-  // The anchor is taken once, when it opens.
-  useLayoutEffect(() => {
+  const showBesideAnchor = useEffectEvent(() => {
     // In development React runs this twice, the second time with the focus inside.
     opener.current ??= document.activeElement;
     const element = floating.current;
@@ -49,36 +46,37 @@ export function useFloating(
       order === 'at the thumb' ? placeAtThumb(about, size, window_) : placeBeside(about, size, window_, order);
     // Set directly: with state, React would render the contents twice before they appear.
     Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
-  }, []);
+  });
+  // Positioned once, when it opens: it does not follow its anchor.
+  useLayoutEffect(() => showBesideAnchor(), []);
+
+  const onPointerDown = useEffectEvent((event: PointerEvent) => {
+    const target = event.target as Node;
+    if (floating.current?.contains(target)) return;
+    // The anchor button handles its own clicks.
+    if (anchor instanceof Element && anchor.contains(target)) return;
+    onClose();
+    // The click may move the focus itself. Restore it only if it would be lost.
+    requestAnimationFrame(() => {
+      if (document.activeElement === null || document.activeElement === document.body) giveBackFocus();
+    });
+  });
+  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    onClose();
+    giveBackFocus();
+  });
+  const onResize = useEffectEvent(() => onClose());
 
   useEffect(() => {
-    const onPointerDown = (event: PointerEvent) => {
-      const target = event.target as Node;
-      if (floating.current?.contains(target)) return;
-      // A press on its own button is that button's affair.
-      if (anchor instanceof Element && anchor.contains(target)) return;
-      close.current();
-      // The press may move the focus itself; only where it would be lost it goes back.
-      requestAnimationFrame(() => {
-        if (document.activeElement === null || document.activeElement === document.body) giveBackFocus();
-      });
-    };
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.preventDefault();
-      event.stopPropagation();
-      close.current();
-      giveBackFocus();
-    };
-    const onResize = () => close.current();
-    document.addEventListener('pointerdown', onPointerDown, true);
-    document.addEventListener('keydown', onKeyDown, true);
-    window.addEventListener('resize', onResize);
-    return () => {
-      document.removeEventListener('pointerdown', onPointerDown, true);
-      document.removeEventListener('keydown', onKeyDown, true);
-      window.removeEventListener('resize', onResize);
-    };
+    const controller = new AbortController();
+    const { signal } = controller;
+    document.addEventListener('pointerdown', (event) => onPointerDown(event), { capture: true, signal });
+    document.addEventListener('keydown', (event) => onKeyDown(event), { capture: true, signal });
+    window.addEventListener('resize', () => onResize(), { signal });
+    return () => controller.abort();
   }, []);
 
   return giveBackFocus;

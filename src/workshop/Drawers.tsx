@@ -1,4 +1,4 @@
-import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { OpenDrawer } from '../panels/drawerStore.ts';
 import { type Drawer, type DrawerId, drawersOf } from '../panels/drawers.ts';
@@ -40,14 +40,15 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   const isByKey = useRef(false);
   // Where one was reading: on a phone the lesson goes away for each run that it opens.
   const places = useRef(new Map<DrawerId, number>());
-  const scrollBack = () => {
-    if (drawer.current && current) drawer.current.scrollTop = places.current.get(current.id) ?? 0;
-  };
-  useLayoutEffect(scrollBack, [current?.id]);
+  const currentId = current?.id;
+  const restoreScroll = useCallback(() => {
+    if (drawer.current && currentId) drawer.current.scrollTop = places.current.get(currentId) ?? 0;
+  }, [currentId]);
+  useLayoutEffect(() => restoreScroll(), [restoreScroll]);
   // Opened by a key, it is where the keys go on; Esc closes it and goes back to the rail.
   useEffect(() => {
-    if (isByKey.current) drawer.current?.focus({ preventScroll: true });
-  }, [current?.id]);
+    if (currentId && isByKey.current) drawer.current?.focus({ preventScroll: true });
+  }, [currentId]);
   const rail = useRef<HTMLElement>(null);
   usePull(isPhone, rail, sheet, (share, isUp) => {
     setWhole(isUp && share > 0.6);
@@ -125,7 +126,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             entry?.focus();
           }}
         >
-          <Contents isAtOnce={!isPhone && current.id === 'lesson'} onHere={scrollBack}>
+          <Contents isAtOnce={!isPhone && current.id === 'lesson'} onShown={restoreScroll}>
             {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
           </Contents>
         </aside>
@@ -137,19 +138,19 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
 /** The drawer opens at once. What is in it comes with the next picture. */
 function Contents({
   isAtOnce,
-  onHere,
+  onShown,
   children,
 }: {
   /** Beside the stage, what is in a lesson decides how wide its drawer is. */
   readonly isAtOnce: boolean;
-  readonly onHere: () => void;
+  readonly onShown: () => void;
   readonly children: ReactNode;
 }) {
-  const isHere = useAfterPaint() || isAtOnce;
+  const isShown = useAfterPaint() || isAtOnce;
   useLayoutEffect(() => {
-    if (isHere) onHere();
-  }, [isHere]);
-  return isHere && children;
+    if (isShown) onShown();
+  }, [isShown, onShown]);
+  return isShown && children;
 }
 
 /** The panel that was asked for stands first: those that are still loading can't push it away. */

@@ -1,4 +1,4 @@
-import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../stage/parts/box.ts';
 import type { Picture, PictureNode } from '../../stage/picture.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
@@ -53,7 +53,7 @@ export default function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
     last.current = { nodes, size, opened: session.getState().opened };
     const isSamePlace = before.size.width === size.width && before.size.height === size.height;
     if (isSamePlace && before.opened === last.current.opened) move(svg.current!, before.nodes, nodes);
-  }, [nodes]);
+  }, [nodes, size, session, svg, move]);
 
   return (
     <>
@@ -210,5 +210,5 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     hand.current?.draw();
   }, [askedId]);
 
-  return (svg, before, after) => hand.current?.move(svg, before, after);
+  return useCallback<Move>((svg, before, after) => hand.current?.move(svg, before, after), []);
 }

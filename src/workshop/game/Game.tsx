@@ -1,4 +1,4 @@
-import { type CSSProperties, useEffect, useState } from 'react';
+import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import type { Scenario } from '../../scenarios/types.ts';
@@ -109,8 +109,8 @@ function Score({ rungs, onOpen, onShare, onClose }: GameProps & { readonly rungs
   const best = isWatched ? undefined : bestBefore(session, scenario);
   useEffect(() => {
     if (!isWatched) keepRound(session, scenario, seconds);
-    markAnswered(opened);
-  }, [session, isWatched, scenario, seconds, opened.preset]);
+  }, [session, isWatched, scenario, seconds]);
+  useEffect(() => markAnswered(opened), [opened]);
   return (
     <section className={cx(styles.veil, styles.score)} aria-label="The score">
       <IconButton
@@ -168,9 +168,11 @@ function usePolicies(round: Scenario): readonly Rung[] | undefined {
   const [rungs, setRungs] = useState<readonly Rung[]>();
   const { seed } = round;
   const jobs = JSON.stringify({ ...round.parameters, showSizes: true });
+  // Only the seed and the jobs decide the results, so another round with the same ones does not run the policies again.
+  const getGivenRound = useEffectEvent(() => asGiven(round));
   useEffect(() => {
     let isGone = false;
-    runPolicies({ ...asGiven(round), seed, parameters: JSON.parse(jobs), untilMs: UNTIL_MS }, () => isGone).then(
+    runPolicies({ ...getGivenRound(), seed, parameters: JSON.parse(jobs), untilMs: UNTIL_MS }, () => isGone).then(
       (runs) => !isGone && setRungs(runs.map((run) => ({ ...run, seconds: secondsOf(run.measures.totalWaitMs) }))),
       // Without the policies there is still the score.
       () => {},

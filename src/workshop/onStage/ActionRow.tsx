@@ -87,6 +87,7 @@ function useShort(row: RefObject<HTMLElement | null>, scenario: Scenario, labels
   const [look, lookAgain] = useReducer((count: number) => count + 1, 0);
   const [fitted, setFitted] = useState<{ readonly scenario: Scenario; readonly look: number; readonly short: Short }>();
   const short = fitted?.scenario === scenario && fitted.look === look ? fitted.short : 'none';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new labels change the width of the row, which the effect measures.
   useLayoutEffect(() => {
     const { scrollWidth, clientWidth } = row.current!;
     if (scrollWidth > clientWidth && short !== 'all')

@@ -34,8 +34,7 @@ export default function Outcome({
   onAgain,
   onHere,
 }: OutcomeProps) {
-  // Once is enough.
-  useLayoutEffect(onHere, []);
+  useLayoutEffect(() => onHere(), [onHere]);
   const { answers = [], preset, watch } = scenario;
   const chosen = bet === undefined ? undefined : answers[bet];
   const right = answers.find((answer) => answer.right);

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { isEditingRemark, stopEditingRemark, toggleRemarkTarget, useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { spoken } from '../../scenarios/names.ts';
@@ -33,12 +33,12 @@ export default function Remark() {
   const written = useRef({ text, meant });
   written.current = { text, meant };
 
-  const finish = () => {
+  const finish = useCallback(() => {
     const { text, meant } = written.current;
     left = undefined;
     stopEditingRemark();
     putRemark(session, atMicros, text, meant);
-  };
+  }, [session, atMicros]);
   const done = () => {
     finish();
     // So it will stand there for whoever reads it.
@@ -53,7 +53,7 @@ export default function Remark() {
       if (state.opened !== opened) stopEditingRemark();
       else if (state.playing || state.viewMicros !== atMicros) finish();
     });
-  }, [session, atMicros, opened]);
+  }, [session, atMicros, opened, finish]);
   useEffect(() => {
     left = { scenario: session.getState().scenario, atMicros, text };
   }, [session, atMicros, text]);

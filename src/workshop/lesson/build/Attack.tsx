@@ -35,7 +35,7 @@ export function Attack({
   const participant = useParticipant();
   const [state, setState] = useState<State>();
   const stop = useRef(() => {});
-  // Other code makes the old counts meaningless.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: editing the code cancels the runs and clears their counts; a `key` would clear the bet too.
   useEffect(() => {
     setState(undefined);
     return () => stop.current();

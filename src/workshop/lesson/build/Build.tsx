@@ -109,6 +109,7 @@ function Write({
   const hasOpened = useRef(false);
   /** The run that was open when the code changed, or that was opened from here since. */
   const known = useRef<Scenario>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit of the code records the run that is open then.
   useEffect(() => {
     known.current = session.getState().opened;
   }, [session, code]);

@@ -6,7 +6,7 @@ import { csharp } from '@codemirror/legacy-modes/mode/clike';
 import { Annotation, Compartment, EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import { useEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import styles from './Editor.module.css';
 
 export type EditorProps = {
@@ -61,13 +61,16 @@ export default function Editor({ label, value, language, onChange, words = [], b
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
   const named = useRef(new Compartment());
-  const heard = useRef(onChange);
-  heard.current = onChange;
   const isReadOnly = onChange === undefined;
 
+  const onTyped = useEffectEvent((next: string, previous: string) => onChange?.(next, previous));
+  // Read only when the editor is created: creating it again would lose the cursor and the undo history.
+  const getInitialContent = useEffectEvent(() => ({ doc: value, completions: words }));
+
   useEffect(() => {
+    const { doc, completions } = getInitialContent();
     const complete = autocompletion({
-      override: [completeFromList(words.map((word) => ({ label: word })))],
+      override: [completeFromList(completions.map((word) => ({ label: word })))],
       icons: false,
     });
     const writing: Extension = isReadOnly
@@ -83,7 +86,7 @@ export default function Editor({ label, value, language, onChange, words = [], b
     const made = new EditorView({
       parent: place.current!,
       state: EditorState.create({
-        doc: value,
+        doc,
         extensions: [
           writing,
           languages[language],
@@ -93,7 +96,7 @@ export default function Editor({ label, value, language, onChange, words = [], b
           named.current.of([]),
           EditorView.updateListener.of((update) => {
             const isTyped = update.docChanged && !update.transactions.some((one) => one.annotation(isGiven));
-            if (isTyped) heard.current?.(update.state.doc.toString(), update.startState.doc.toString());
+            if (isTyped) onTyped(update.state.doc.toString(), update.startState.doc.toString());
           }),
         ],
       }),

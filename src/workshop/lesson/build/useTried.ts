@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import type { Mistake } from '../../../exercises/news.ts';
 import type { TriedSituation } from '../../../exercises/tries.ts';
 import type { Exercise, Hint } from '../../../worlds/exercise.ts';
@@ -23,6 +23,7 @@ export type TriedCode = {
 /** Runs the code in every situation while it is written. `onTried` hears of each run as it comes. */
 export function useTried(exercise: Exercise, code: string, onTried: (tried: TriedSituation) => void): TriedCode {
   const [state, setState] = useState<TriedCode>({ situations: new Map(), isOver: false });
+  const reportTried = useEffectEvent(onTried);
   useEffect(() => {
     let stop = () => {};
     setState((before) => ({ ...before, isOver: false }));
@@ -43,7 +44,7 @@ export function useTried(exercise: Exercise, code: string, onTried: (tried: Trie
             isOver: false,
             ...stopped,
           }));
-          onTried(tried);
+          reportTried(tried);
         }
         if (news.kind === 'printed') printed = news;
         if (news.kind === 'over') setState((before) => ({ ...before, printed, isOver: true }));

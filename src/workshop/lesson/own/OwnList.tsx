@@ -25,6 +25,7 @@ export function OwnList({
   // On a phone its words come into view, and not the end of those before.
   const here = useRef<HTMLLIElement>(null);
   const isNamed = heads.length > 0;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: both move the current card in the DOM, which the effect measures.
   useEffect(() => {
     // The page itself stays where it is.
     const drawer = here.current?.closest('aside');

@@ -24,7 +24,7 @@ export function Hundred({ challenge }: { readonly challenge: Challenge }) {
   const [state, setState] = useState<'idle' | 'running' | 'done'>('idle');
   const [trouble, setTrouble] = useState<string>();
   const turn = useRef(0);
-  // Other settings make the old counts meaningless.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: changing a setting cancels the runs and clears their counts.
   useEffect(() => {
     turn.current++;
     setState('idle');

@@ -1,4 +1,4 @@
-import { type RefObject, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useContext, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, Stage, StageId } from '../../../lessons/lesson.ts';
 import { useSession, useTheSession } from '../../../panels/useSession.ts';
 import { isSameScenario } from '../../../scenarios/scenario.ts';
@@ -89,10 +89,11 @@ function Deck({
   // A link, as of the run sheet, opens a run: the card that it belongs to comes with it.
   const preset = useSession((state) => state.opened.preset);
   const ofPreset = cardOf(cards, preset);
-  useEffect(() => {
-    if (onTurn === undefined && ofPreset >= 0 && preset !== stage.opens && runOf(cards, at)?.preset !== preset)
-      setCardPosition(turnTo(getCardPosition(), ofPreset));
-  }, [preset, ofPreset]);
+  const turnToCardOfRun = useEffectEvent((opened: string | undefined, index: number) => {
+    if (onTurn === undefined && index >= 0 && opened !== stage.opens && runOf(cards, at)?.preset !== opened)
+      setCardPosition(turnTo(getCardPosition(), index));
+  });
+  useEffect(() => turnToCardOfRun(preset, ofPreset), [preset, ofPreset]);
   // What stands on the stage already needs no button.
   const { runs = [] } = card;
   const hasView = useSession(({ stageView }) => runs.every(({ view = stageView }) => view === stageView));

@@ -72,6 +72,17 @@ describe('the search on the front page', () => {
     expect(foundBy(sought).slice(0, 6)).toContain(preset);
   });
 
+  it('ranks the best match first, and entries that only mention the word last', () => {
+    expect(foundBy('dlq')[0]).toBe('dead-letters');
+    expect(search('raft').entries[0]?.scenarios.map(({ preset }) => preset)).toContain('elect');
+  });
+
+  it('ranks a name that matches more of the words above one that matches fewer', () => {
+    const found = foundBy('sqs dead letter queue');
+    expect(found).toContain('defaults-sqs');
+    expect(found[0]).toBe('dead-letters');
+  });
+
   it('shows what has most of the words where nothing has all of them', () => {
     const { entries, isNearest } = search('photo qqq');
     expect([isNearest, entries.length > 0]).toEqual([true, true]);

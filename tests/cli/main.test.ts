@@ -214,6 +214,12 @@ describe('sweep', () => {
     expect((await sim([...line, 'crackProbability=0,0.0'])).status).toBe(2);
     expect((await sim([...line, 'crackProbability=0'])).status).toBe(0);
   });
+
+  test('a single broken run exits with 1, but only with --fail-on-broken', async () => {
+    const line = ['sweep', 'evening', '--seeds', '1', '--vary', 'crackProbability=0,1'];
+    expect((await sim([...line, '--fail-on-broken'])).status).toBe(1);
+    expect((await sim(line)).status).toBe(0);
+  });
 });
 
 describe('link and open', () => {
@@ -274,6 +280,24 @@ describe('search', () => {
     expect(status).toBe(0);
     expect(stdout).toBe('');
     expect(stderr).toContain('3 runs');
+  });
+
+  test('includes the last seed of the range', async () => {
+    const { status, stderr } = await sim(['search', 'evening', '--seeds', '4..4', '--set', 'crackProbability=1']);
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/^Seed 4 breaks/);
+  });
+
+  test('uses the fault interval and duration from the options', async () => {
+    const line = ['search', 'evening', '--seeds', '1', '--set', 'crackProbability=0'];
+    const { stderr } = await sim([...line, '--every-ms', '750', '--longest-ms', '125']);
+    expect(stderr).toContain('about one every 750 ms, each for at most 125 ms');
+  });
+});
+
+describe('compare', () => {
+  test('shows a promise that is still undecided as open', async () => {
+    expect((await sim(['compare', 'evening', 'morning'])).stdout).toMatch(/^Everyone rings +open +open$/m);
   });
 });
 

@@ -12,3 +12,15 @@ test('of the log on a disk, people see only what a real server has', () => {
     'entries',
   ]);
 });
+
+test.each([
+  [{ isLeader: true }, 'is leader', 'yes'],
+  [{ isLeader: false }, 'is leader', 'no'],
+  [{ votedFor: undefined }, 'voted for', '–'],
+  [{ timeoutMs: 250 }, 'timeout', '250 ms'],
+  [{ sinceMicros: 1_500_000 }, 'since', '0:01.500'],
+  [{ delayMicros: 1_500_000 }, 'delay', '1.5 s'],
+  [{ votes: [] }, 'votes', 'none'],
+])('shows %o as “%s: %s”', (data, label, words) => {
+  expect(rowsOf(data, 0)).toMatchObject([{ label, words }]);
+});

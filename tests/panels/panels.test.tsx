@@ -157,6 +157,17 @@ describe('Inspector', () => {
     screen.getByText('Waits for the next job from the queue.');
   });
 
+  it.each([
+    [200, 'Its clock was set 200 ms ahead.'],
+    [-200, 'Its clock was set 200 ms back.'],
+  ])('shows a clock offset of %i ms', (offsetMs, sentence) => {
+    const session = sessionOf('elect', { script: [{ atMs: 100, do: 'skew', target: 'server-1', offsetMs }] });
+    session.getState().seek(SECOND);
+    session.getState().select({ kind: 'address', id: 'server-1' });
+    renderIn(session, <Inspector />);
+    expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
+  });
+
   it('tells a job’s life, each sentence a jump', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Inspector />);

@@ -29,6 +29,25 @@ describe('Menu', () => {
     expect(button).toHaveAttribute('aria-expanded', 'false');
   });
 
+  it.each(['Crash', 'Pause', 'Restart'])('opens with the focus on the checked item: %s', async (name) => {
+    const choices = items().map((item) => ({ ...item, checked: item.label === name }));
+    render(<MenuButton label="Worker 2" items={['line', ...choices]} />);
+    await userEvent.click(screen.getByRole('button'));
+    expect(screen.getByRole('menuitemradio', { name })).toHaveFocus();
+  });
+
+  it.each([
+    ['{End}', 'Restart'],
+    ['{End}{Home}', 'Crash'],
+    ['{End}{ArrowUp}', 'Pause'],
+    ['{End}{ArrowDown}', 'Crash'],
+  ])('moves the focus with %s to %s', async (keys, name) => {
+    render(<MenuButton label="Worker 2" items={items()} />);
+    await userEvent.click(screen.getByRole('button'));
+    await userEvent.keyboard(keys);
+    expect(screen.getByRole('menuitem', { name })).toHaveFocus();
+  });
+
   it('does what was chosen after it closed, with the focus back on the button', async () => {
     const seen: unknown[] = [];
     const onSelect = vi.fn(() => seen.push(document.activeElement?.textContent, screen.queryByRole('menu')));

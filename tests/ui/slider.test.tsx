@@ -135,6 +135,13 @@ describe('the number beside it', () => {
     expect(field().value).toBe('20');
   });
 
+  it('steps with the arrow keys, ten steps with Shift, and stops at the limit', async () => {
+    const onCommit = vi.fn();
+    render(<Held value={15} onCommit={onCommit} />);
+    await userEvent.type(field(), '{ArrowUp}{Shift>}{ArrowDown}{ArrowDown}{/Shift}');
+    expect(onCommit.mock.calls).toEqual([[16], [6], [0]]);
+  });
+
   it('takes a decimal comma, and gives back what Esc undoes', async () => {
     const onCommit = vi.fn();
     render(<Held step={0.5} onCommit={onCommit} />);

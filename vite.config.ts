@@ -1,18 +1,17 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import { chunkOf, FIRST_CHUNKS } from './scripts/chunks.ts';
-import { compileFirst } from './scripts/compileFirst.ts';
+import { chunkGroups } from './scripts/chunks.ts';
 import { head } from './scripts/head.ts';
 import { offline } from './scripts/offline.ts';
-import { prepared, scenarioFiles } from './scripts/prepared.ts';
 import { getRepositoryUrl } from './scripts/repository.ts';
+import { prepared } from './scripts/prepared.ts';
 
 export default defineConfig({
   // Relative, so that the site works from any sub-path of any static host.
   base: './',
   define: { 'import.meta.env.REPOSITORY_URL': JSON.stringify(getRepositoryUrl(manifest, process.env)) },
-  plugins: [react(), head(), prepared(), scenarioFiles(), compileFirst(FIRST_CHUNKS), offline()],
+  plugins: [react(), head(), prepared(), offline()],
   build: {
     target: 'es2022',
     // A small font inlined as `data:` would be refused by `font-src 'self'`.
@@ -23,7 +22,7 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     rolldownOptions: {
       checks: { pluginTimings: false },
-      output: { codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf }] } },
+      output: { codeSplitting: { groups: chunkGroups } },
     },
   },
   worker: { format: 'es' },

@@ -28,7 +28,7 @@ const policyWith = (script: string) =>
   ].join('; ');
 
 /**
- * A link to a scenario needs the room, its world and the scenario. Without these lines the browser would learn that only when the
+ * A link to a scenario needs the playground and its world. Without these lines the browser would learn that only when the
  * page's own code runs.
  */
 function fetchesAtOnce(worldIndex: readonly IndexedWorld[], filesOf: (chunk: string) => readonly string[]): string {
@@ -38,14 +38,10 @@ function fetchesAtOnce(worldIndex: readonly IndexedWorld[], filesOf: (chunk: str
   const [, preset] = /^#\\/(?:play|learn).*?(?:[?&]s=([\\w-]+)|$)/.exec(hash) ?? [];
   const [files] = ${JSON.stringify(worlds)}.find(([, presets]) => presets.split(' ').includes(preset)) ?? [];
   const fetchFirst = (rel, href, as) => document.head.append(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: '' }));
-  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(filesOf('room'))}, ...(files ?? [])])
+  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(filesOf('playground'))}, ...(files ?? [])])
     href.endsWith('.css') ? fetchFirst('preload', href, 'style') : fetchFirst('modulepreload', href, 'script');
-  if (files && !${CHANGED}.test(hash)) fetchFirst('preload', './scenarios/' + preset + '.json', 'fetch');
 }`;
 }
-
-/** In the short form, such a link plays a library scenario as it is (`workshop/catalogues.ts`). */
-const CHANGED = '/[?&](vs|until|set|do|d)=/';
 
 /** Not under `npm run dev`: Vite injects styles and scripts there. */
 export function head(): Plugin {
@@ -61,7 +57,7 @@ export function head(): Plugin {
           if (chunk?.type !== 'chunk') throw new Error(`The page has no file ${name}.`);
           return chunk;
         };
-        const first = ['page', 'room'].flatMap((name) => [chunkOf(name).fileName, ...chunkOf(name).imports]);
+        const first = ['page', 'playground'].flatMap((name) => [chunkOf(name).fileName, ...chunkOf(name).imports]);
         const filesOf = (name: string): readonly string[] => {
           const { fileName, imports, viteMetadata } = chunkOf(name);
           const later = imports.filter((one) => !first.includes(one));

@@ -13,8 +13,7 @@ import { gzipSync } from 'node:zlib';
 export const ONE_FILE = 'lockstep.html';
 
 /** Fonts for other writings than ours are left out: the device has its own. */
-const NOT_PACKED =
-  /^(?!assets\/|scenarios\/)|\.gz$|(?<!-latin)-wght-normal-[\w-]+\.woff2$|assets\/(live|WatchedFolder)-/;
+const NOT_PACKED = /^(?!assets\/)|\.gz$|(?<!-latin)-wght-normal-[\w-]+\.woff2$|assets\/(live|WatchedFolder)-/;
 
 const NONCE = 'lockstep';
 

@@ -25,14 +25,14 @@
   /** The file as an address that holds all of it. */
   const dataOf = (leaf) => {
     const bytes = /\.js$/.test(leaf)
-      ? new TextEncoder().encode(aloneOf(leaf))
+      ? new TextEncoder().encode(inlineImports(leaf))
       : new Uint8Array(files.get(`assets/${leaf}`));
     let letters = '';
     for (const byte of bytes) letters += String.fromCharCode(byte);
     return `data:${typeOf(leaf)};base64,${btoa(letters)}`;
   };
   /** Code that finds in itself all that it loads. */
-  const aloneOf = (leaf) =>
+  const inlineImports = (leaf) =>
     textOf(leaf)
       .replace(/lockstep\.address\("([^"]+)"\)/g, (_, other) => `"${dataOf(other)}"`)
       .replace(/lockstep\/([\w.-]+\.js)/g, (_, other) => dataOf(other));
@@ -49,7 +49,7 @@
 
   self.lockstep = {
     /** Where a worker or a file of the page's code is. */
-    address: (leaf) => (/\.js$/.test(leaf) ? blobOf(leaf, aloneOf(leaf)) : dataOf(leaf)),
+    address: (leaf) => (/\.js$/.test(leaf) ? blobOf(leaf, inlineImports(leaf)) : dataOf(leaf)),
     styled(names) {
       for (const name of names) if (name.endsWith('.css')) style(name.replace(/^\.\//, ''));
       return [];
@@ -64,8 +64,6 @@
     }
   };
   self.fetch = async (address, options) => {
-    const [scenario] = /scenarios\/[\w-]+\.json$/.exec(address) ?? [];
-    if (scenario !== undefined) return new Response(files.get(scenario));
     if (String(address).startsWith('data:')) return fetch(address, options);
     throw new TypeError('This page has no network.');
   };

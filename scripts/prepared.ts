@@ -32,20 +32,3 @@ export function prepared(): Plugin {
     },
   };
 }
-
-/** Writes each library scenario into a file of its own: a link needs one of them (`workshop/loadScenario.ts`). */
-export function scenarioFiles(): Plugin {
-  return {
-    name: 'lockstep:scenario-files',
-    apply: 'build',
-    async generateBundle() {
-      const { library } = await preparedSources();
-      for (const scenario of library)
-        this.emitFile({
-          type: 'asset',
-          fileName: `scenarios/${scenario.preset}.json`,
-          source: JSON.stringify(scenario),
-        });
-    },
-  };
-}

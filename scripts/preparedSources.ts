@@ -1,4 +1,3 @@
-export { library } from '../src/worlds/released.ts';
 export { worldIndex } from '../src/worlds/worldIndex.prepared.ts';
 
 /** Each `*.prepared.ts`, by its path from here. */

@@ -1,12 +1,12 @@
-import { Button, goToNewVersion, StatusLine } from '../ui/index.ts';
 import { getRepositoryLinks } from '../workshop/repository.ts';
+import { Button, StatusLine } from '../ui/index.ts';
 import styles from './Footer.module.css';
-import { isIncomplete, loadEverything, partsSentence, useParts } from './parts.ts';
+import { usePreloadStatus } from './preload.ts';
 
 /** Links for reporting, fixing and discussing problems. The page sends those sites nothing until someone follows a link. */
 export function Footer() {
-  const parts = useParts();
   const repository = getRepositoryLinks();
+  const { message, action } = usePreloadStatus();
   return (
     <footer className={styles.footer}>
       {repository && (
@@ -24,10 +24,10 @@ export function Footer() {
       )}
       <p className={styles.words}>Public domain (CC0). No accounts, no cookies, no tracking.</p>
       <div className={styles.status}>
-        <StatusLine>{partsSentence(parts)}</StatusLine>
-        {(parts.isReplaced || isIncomplete(parts)) && (
-          <Button size="small" onClick={parts.isReplaced ? goToNewVersion : loadEverything}>
-            {parts.isReplaced ? 'Reload' : 'Retry'}
+        <StatusLine>{message}</StatusLine>
+        {action && (
+          <Button size="small" onClick={action.run}>
+            {action.label}
           </Button>
         )}
       </div>

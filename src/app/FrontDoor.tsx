@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Button, ChevronRightIcon, LinkButton, lazyPart, PlayIcon, QrIcon } from '../ui/index.ts';
+import { Button, ChevronRightIcon, LinkButton, lazyComponent, PlayIcon, QrIcon } from '../ui/index.ts';
 import { starting } from '../workshop/starting.ts';
 import { workshops } from '../worlds/workshops.prepared.ts';
 import styles from './FrontDoor.module.css';
@@ -9,9 +9,11 @@ import { frontQuestions } from './questions.ts';
 import { to } from './route.ts';
 import { StartQr } from './StartQr.tsx';
 
-const AllScenarios = lazyPart('the list of scenarios', () => import('./AllScenarios.tsx'));
+const AllScenarios = lazyComponent('the list of scenarios', () => import('./AllScenarios.tsx'));
 
-const YourLessons = lazyPart('your lessons', () => import('../workshop/lesson/own/YourLessons.tsx'), { silent: true });
+const YourLessons = lazyComponent('your lessons', () => import('../workshop/lesson/own/YourLessons.tsx'), {
+  silent: true,
+});
 
 /** Whether this browser has any: most people never load what lists them. */
 const hasLessons = (): boolean => {

@@ -1,6 +1,6 @@
 import { Dialog, Kbd, useHelpSections } from '../ui/index.ts';
 import styles from './HelpSheet.module.css';
-import { partsSentence, useParts } from './parts.ts';
+import { usePreloadStatus } from './preload.ts';
 
 const EVERYWHERE = {
   title: 'Everywhere',
@@ -14,7 +14,7 @@ const EVERYWHERE = {
 /** What this is and which keys there are. The parts on the page add their own keys (`useHelpSection`). */
 export default function HelpSheet({ onClose }: { readonly onClose: () => void }) {
   const sections = useHelpSections();
-  const sentence = partsSentence(useParts());
+  const { message } = usePreloadStatus();
   return (
     <Dialog title="Help and keys" onClose={onClose}>
       <p className={styles.about}>
@@ -36,7 +36,7 @@ export default function HelpSheet({ onClose }: { readonly onClose: () => void })
           </dl>
         </section>
       ))}
-      {sentence && <p className={styles.about}>{sentence}</p>}
+      {message && <p className={styles.about}>{message}</p>}
     </Dialog>
   );
 }

@@ -1,12 +1,11 @@
 import { useEffect, useState } from 'react';
-import { Button, lazyPart } from '../ui/index.ts';
+import { Button, lazyComponent } from '../ui/index.ts';
+import GetLog from './GetLog.tsx';
 
-const OwnLog = lazyPart<{ readonly file: File; readonly onClose: () => void }>(
+const OwnLog = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
   'what reads a log',
   () => import('../workshop/log/OwnLog.tsx'),
 );
-
-const GetLog = lazyPart<{ readonly onClose: () => void }>('how to get a log', () => import('./GetLog.tsx'));
 
 /** The door for whoever runs a queue at work: its log plays on the stage. It can also be dropped anywhere on the page. */
 export function OwnQueue() {

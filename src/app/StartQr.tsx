@@ -1,10 +1,9 @@
 import { useState } from 'react';
-import { Button, Dialog, LinkIcon, lazyPart, StatusLine } from '../ui/index.ts';
 import { useLiveSession } from '../workshop/liveSession.ts';
+import { Button, Dialog, LinkIcon, StatusLine } from '../ui/index.ts';
+import QrCode from '../ui/QrCode.tsx';
 import { addressForNow } from '../workshop/wholeAddress.ts';
 import styles from './StartQr.module.css';
-
-const QrCode = lazyPart('the QR code', () => import('../ui/QrCode.tsx'));
 
 /** The address of the start page as a QR code, for everyone in the room. */
 export function StartQr({ onClose }: { readonly onClose: () => void }) {

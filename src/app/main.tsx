@@ -4,15 +4,11 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import { type ReactNode, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { importAgain } from '../ui/importAgain.ts';
-import { partFrom } from '../ui/lazyPart.tsx';
+import { lazyComponent } from '../ui/index.ts';
 import { App } from './App.tsx';
 
-// Nobody else needs it, so it is no part that is fetched ahead.
-const StageAlone = partFrom(
-  'the stage',
-  importAgain(() => import('./StageAlone.tsx')),
-);
+// Only embeds need it.
+const StageAlone = lazyComponent('the stage', () => import('./StageAlone.tsx'), { preload: false });
 
 /** How long the page of a live server waits for another try, if it could not join. */
 const RELOAD_MS = 1_000;

@@ -1,11 +1,11 @@
-import { tellNewVersion } from '../ui/index.ts';
+import { useNewVersion } from '../ui/index.ts';
 
 /**
  * Keeps the page on this device, so that the second visit needs no network (`scripts/offlineWorker.js`). Answers whether all of
  * it is there now: browsers refuse that on addresses without encryption, and where their storage is full. A new version waits
  * until somebody asks for it: a room may be in the middle of a run. Undefined where there is nothing to keep.
  */
-export async function keepPage(): Promise<boolean | undefined> {
+export async function cacheForOffline(): Promise<boolean | undefined> {
   const { serviceWorker } = navigator;
   // A laptop serves this page (`cli/live`): tomorrow it is gone, and another page may have its address.
   if (document.documentElement.dataset.site !== undefined) return undefined;
@@ -15,10 +15,11 @@ export async function keepPage(): Promise<boolean | undefined> {
   const offer = (worker: ServiceWorker | null) => {
     // The first one replaces nothing.
     if (worker === null || serviceWorker.controller === null) return;
-    tellNewVersion(() => {
+    const activate = () => {
       serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('renew');
-    });
+    };
+    useNewVersion.setState({ isAvailable: true, activate });
   };
   offer(registration.waiting);
   registration.addEventListener('updatefound', () => {

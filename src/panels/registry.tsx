@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { World } from '../scenarios/types.ts';
-import { lazyPart } from '../ui/index.ts';
+import { lazyComponent } from '../ui/index.ts';
 import type { DrawerId } from './drawers.ts';
 
 /** A panel as rooms offer it: its name, the drawer in which it stands, and the component. */
@@ -17,7 +17,7 @@ function panel(
   label: string,
   load: () => Promise<{ readonly default: ComponentType }>,
 ): PanelEntry {
-  return { id, label, drawer, Panel: lazyPart(`the panel “${label}”`, load) };
+  return { id, label, drawer, Panel: lazyComponent(`the panel “${label}”`, load) };
 }
 
 /** Panels that only some worlds have; they say so (`World.panels`). */

@@ -1,3 +1,4 @@
+import { askLab } from './labWorker.ts';
 import { create } from 'zustand';
 import type { Micros } from '../kernel/types.ts';
 import type { Session } from '../playback/session.ts';
@@ -45,23 +46,21 @@ export function askWhy(session: Session, about: Thing, atMicros?: Micros): void 
     knownMicros: about.kind === 'address' ? viewMicros : frontierMicros,
     ownMicros: marks.filter(({ own }) => own).map((mark) => mark.atMicros),
   };
+  useWhyStore.setState({ query: { about, scenario, side, answer: undefined, isLoading: true } });
   let cancelRequest = () => {};
-  let isCancelled = false;
-  import('./labWorker.ts')
-    .then(({ askLab }) => {
-      if (isCancelled) return;
-      cancelRequest = askLab({ kind: 'explain', scenario, question, side }, (message) => {
-        if (message.kind === 'explained') updateQuery({ answer: message.answer, isLoading: !message.isWhole });
-        else updateQuery({ isLoading: false, hasFailed: true });
-      });
-    })
-    .catch(() => !isCancelled && updateQuery({ isLoading: false, hasFailed: true }));
+  try {
+    cancelRequest = askLab({ kind: 'explain', scenario, question, side }, (message) => {
+      if (message.kind === 'explained') updateQuery({ answer: message.answer, isLoading: !message.isWhole });
+      else updateQuery({ isLoading: false, hasFailed: true });
+    });
+  } catch {
+    // The browser refused to start a worker.
+    updateQuery({ isLoading: false, hasFailed: true });
+  }
   cancelQuery = () => {
-    isCancelled = true;
     unsubscribe();
     cancelRequest();
   };
-  useWhyStore.setState({ query: { about, scenario, side, answer: undefined, isLoading: true } });
 }
 
 export function closeWhy(): void {

@@ -14,7 +14,7 @@ export type Comparison = StoreApi<Sides> & {
 };
 
 /** What the second side answers for itself; all else that is done there is done on both. */
-const OWN: readonly string[] = ['advance', 'completeWorld', 'tell'] satisfies readonly (keyof SessionActions)[];
+const OWN: readonly string[] = ['advance', 'tell'] satisfies readonly (keyof SessionActions)[];
 
 const comparisons = new WeakMap<Session, Comparison>();
 
@@ -50,7 +50,6 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     if (state.opened !== before.opened || (state.scenario.compare === undefined) !== (second === undefined))
       return open();
     if (second === undefined) return;
-    if (state.world !== before.world) second.getState().completeWorld(state.world);
     if (state.speed !== before.speed || state.selection !== before.selection)
       second.setState({ speed: state.speed, selection: state.selection });
     if (

@@ -62,7 +62,8 @@ export class Recording {
     return Math.min(this.untilMicros, Math.max(0, Math.round(micros)));
   }
 
-  record(whole: Scenario, world = this.world): History {
+  record(whole: Scenario): History {
+    const { world } = this;
     const scenario = sideOf(whole, this.side);
     const beside = whole.compare === undefined ? [] : [course];
     const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...beside];

@@ -19,8 +19,8 @@ export { writeLink } from './linkPacking.ts';
 /**
  * What a link opens: a fragment from `#/`, or a whole address; also where a program encoded it once or twice on the way.
  * Never throws; every bad link comes back as one sentence, and nothing is clamped or guessed. This is for the terminal
- * and the tests, where all worlds are at hand. The page takes the steps of `linkForm.ts` one by one, so that it loads
- * what unpacks a blob, and the world, only when a link speaks of them.
+ * and the tests, where all worlds are at hand. The page takes these steps one by one, because it has to load the link's
+ * world in between.
  */
 export function readLink(text: unknown, catalogue: Catalogue): Checked<OpenedLink> {
   const link = splitLink(text);

@@ -12,12 +12,6 @@ import { accept, refuse } from './sentences.ts';
 import { writeTaps } from './taps.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
-export { openSplitLink } from './linkReading.ts';
-
-/*
- * What a page needs of links only after its first picture: blobs, and writing. It loads this on its own.
- */
-
 /** Actions, and changed parameters, that the short form holds; with more, one blob is shorter and safer. */
 const READABLE_MOST = 3;
 

@@ -7,7 +7,6 @@ export {
   formatShare,
   formatTime,
 } from '../words/format.ts';
-export { type Arrival, arrival, arrivalOf } from './arrival.tsx';
 export { Boundary } from './Boundary.tsx';
 export { Button, type ButtonLook, LinkButton } from './Button.tsx';
 export { cx } from './cx.ts';
@@ -18,24 +17,14 @@ export { IconButton } from './IconButton.tsx';
 export * from './icons.tsx';
 export { Kbd } from './Kbd.tsx';
 export { Lamp, LampGlyph, type LampState } from './Lamp.tsx';
-export { lazyPart } from './lazyPart.tsx';
+export { Lazy, lazyComponent } from './Lazy.tsx';
+export { type LazyModule, lazyModule, preloadModules } from './lazyModule.ts';
 export { Menu, MenuButton, type MenuItem, type MenuProps } from './Menu.tsx';
 export * from './moreIcons.tsx';
 export { NumberField, type NumberFieldProps } from './NumberField.tsx';
-export { isReplaced, NewVersion } from './newVersion.ts';
+export { isReplaced, NewVersion, useNewVersion } from './newVersion.ts';
 export { Panel, type PanelProps } from './Panel.tsx';
 export { Popover, PopoverButton, type PopoverProps } from './Popover.tsx';
-export {
-  fetchParts,
-  goToNewVersion,
-  holdParts,
-  type PartsProgress,
-  partsStore,
-  registerPart,
-  retryFailedParts,
-  tellKept,
-  tellNewVersion,
-} from './parts.ts';
 export { type Placement, placeAtThumb, placeBeside, type Rect, type Side, type Size } from './placement.ts';
 export { Segmented, type SegmentedProps } from './Segmented.tsx';
 export { Select, type SelectProps } from './Select.tsx';

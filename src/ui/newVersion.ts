@@ -1,26 +1,32 @@
+import { create } from 'zustand';
+
 /*
- * A static host replaces a page's files when a new version is deployed. A tab that was open before then asks for parts that
- * are gone, and no retry brings them.
+ * A deployment replaces the files on a static host. A tab that was already open then requests chunks that no longer exist, and
+ * retrying can't help.
  */
 
-/** A part could not be fetched because the host has a new version of the page. */
+/** A chunk could not be fetched because the host has a new version of the page. */
 export class NewVersion extends Error {
   constructor(cause?: unknown) {
     super('There is a new version of this page.', { cause });
   }
 }
 
-let isKnown = false;
+/** Whether a new version is known to be available, and how to switch to it. */
+export const useNewVersion = create(() => ({ isAvailable: false, activate: () => location.reload() }));
 
-/** Whether the host serves another build by now than the one that runs here: its page names another first script. */
+/** Asks the host whether it serves another build by now: its HTML then names another entry script. */
 export async function isReplaced(): Promise<boolean> {
-  const script = document.querySelector('script[type="module"][src]')?.getAttribute('src');
-  if (isKnown || !script) return isKnown;
+  if (useNewVersion.getState().isAvailable) return true;
+  const script = globalThis.document?.querySelector('script[type="module"][src]')?.getAttribute('src');
+  if (!script) return false;
   try {
     const response = await fetch(location.href, { cache: 'no-store' });
-    isKnown = response.ok && !(await response.text()).includes(script);
+    if (!response.ok || (await response.text()).includes(script)) return false;
   } catch {
-    // Without a network nobody knows.
+    // Offline: we can't tell.
+    return false;
   }
-  return isKnown;
+  useNewVersion.setState({ isAvailable: true });
+  return true;
 }

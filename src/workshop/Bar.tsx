@@ -3,20 +3,17 @@ import { useSecondSide } from '../panels/useSecondSide.ts';
 import { useFrame, useSession, useTheSession } from '../panels/useSession.ts';
 import type { StageView } from '../scenarios/stageView.ts';
 import type { Scenario } from '../scenarios/types.ts';
-import { Button, FullScreenIcon, IconButton, lazyPart, MenuButton, MoreIcon, ShareIcon } from '../ui/index.ts';
+import { Button, FullScreenIcon, IconButton, MenuButton, MoreIcon, ShareIcon } from '../ui/index.ts';
 import styles from './Bar.module.css';
 import { isChangedRun } from './changed.ts';
+import Common from './compare/Common.tsx';
 import { isRound } from './game/isRound.ts';
 import { useLiveSession } from './liveSession.ts';
 import { hasBegun } from './onStage/isShown.ts';
-import type { ScenarioMenuProps } from './ScenarioMenu.tsx';
-
-const Signed = lazyPart('who wrote this', () => import('./write/Signed.tsx'), { silent: true });
-const ViewSwitch = lazyPart('the switch between the views', () => import('./ViewSwitch.tsx'), { silent: true });
-const Common = lazyPart('what both runs have in common', () => import('./compare/Common.tsx'), { silent: true });
-
-const ScenarioMenu = lazyPart<ScenarioMenuProps>('the menu', () => import('./ScenarioMenu.tsx'), { silent: true });
-const Ask = lazyPart<{ readonly onClose: () => void }>('what you write', () => import('./write/Ask.tsx'));
+import ScenarioMenu from './ScenarioMenu.tsx';
+import ViewSwitch from './ViewSwitch.tsx';
+import Ask from './write/Ask.tsx';
+import Signed from './write/Signed.tsx';
 
 export type BarProps = {
   readonly isPhone: boolean;

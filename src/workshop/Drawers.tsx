@@ -60,13 +60,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
       ref={sheet}
       className={isPhone ? cx(styles.sheet, current && (isWhole ? styles.whole : styles.half)) : styles.beside}
     >
-      <nav
-        ref={rail}
-        className={styles.rail}
-        aria-label="Drawers"
-        // The run came alone: what is promised and told in it follows.
-        aria-busy={world.isPartial === true}
-      >
+      <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {isPhone && (
           <>
             {!current && <div ref={onLine} className={styles.line} />}

@@ -3,7 +3,7 @@ import type { Session } from '../playback/session.ts';
 import type { SessionState } from '../playback/types.ts';
 import { LINK_CHARACTERS_MOST, type LinkView } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
-import { inLesson, linkOf, missingForLinks, withLinkOf } from './address.ts';
+import { inLesson, linkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';
 import { keepPlace, savedMomentMs } from './entries.ts';
 import type { OpenLesson } from './lessonOf.ts';
@@ -54,7 +54,7 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     session.setState({ notice: notice === undefined ? NOT_KEPT : `${notice} ${NOT_KEPT}` });
   };
 
-  /** Into the entry where this state stands now, also if what packs links comes late or somebody has left the entry by then. */
+  /** Into the entry where this state stands now, also if somebody has left the entry by then. */
   const write = (state: SessionState) => {
     clearTimeout(timer);
     timer = undefined;
@@ -70,14 +70,12 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
       return keepPlace(entry, { viewMs, fragment: fits ? inLesson(link, lesson?.id, lesson?.stage) : undefined });
     }
     isViewStale = false;
-    // While a part that links need is missing, each write tries again with the latest moment.
-    if (missingForLinks(scenario.world) === undefined) written = scenario;
+    written = scenario;
     keepSteps(session);
-    withLinkOf(scenario, linkView, (link) => {
-      written = scenario;
-      keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
-      keep(state);
-    });
+    const link = linkOf(scenario, linkView);
+    if (link === undefined) return;
+    keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
+    keep(state);
   };
 
   const save = (state: SessionState) => {
@@ -94,8 +92,7 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
     if (state.opened !== before.opened) save(before);
     const hasNewView = isViewChanged(state, before);
     isViewStale ||= hasNewView;
-    const hasLinkNow = state.world !== before.world && (state.scenario !== written || isViewStale);
-    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasLinkNow || hasNewView)
+    if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasNewView)
       timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
   });
   const now = session.getState();

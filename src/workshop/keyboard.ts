@@ -1,6 +1,6 @@
 import { tapNth } from '../panels/actions.ts';
 import { isEditingRemark } from '../panels/remarkStore.ts';
-import { shortcutHelp, shortcutOf } from '../panels/shortcuts.ts';
+import { shortcutOf } from '../panels/shortcuts.ts';
 import { thingNow } from '../panels/thingNow.ts';
 import { performTransport } from '../panels/transportKeys.ts';
 import { askWhy } from '../panels/whyStore.ts';
@@ -18,8 +18,6 @@ export type RoomActions = {
   /** A round is offered, played or scored: whoever plays it only picks workers. */
   readonly isGame: boolean;
 };
-
-export { shortcutHelp };
 
 const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Select a worker, a server or a job to ask about it.';
 

@@ -1,36 +1,28 @@
 import { panelsOf } from '../panels/registry.tsx';
+import { getWorldModule, type WorldModule } from '../panels/worldModules.ts';
 import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../scenarios/linkForm.ts';
+import { unpackLink } from '../scenarios/linkPacking.ts';
+import { openSplitLink } from '../scenarios/linkReading.ts';
 import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
-import type { Arrival } from '../ui/index.ts';
-import { worldNamedBy } from '../worlds/namedWorld.ts';
-import { aloneOf, arrivalOf, catalogueOf, presetHere, worldOf } from './catalogues.ts';
-import { packing } from './packing.ts';
+import { worldOfLink } from '../worlds/worldOfLink.ts';
+import { worldOf } from './catalogues.ts';
 
-/** What a link opens, or what must come before that can be said. */
-export type Opening = Checked<OpenedLink> | { readonly ok?: undefined; readonly missing: Arrival<unknown> };
+/** What a link opens, or the world that has to be loaded first. */
+export type Opening = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
 
-/** Opens a link as far as its parts are here: the scenario that it names, or all that a changed one is checked against. */
 export function openLink(text: string): Opening {
   const link = splitLink(text);
   if (!link.ok) return link;
-  if (isPlain(link.value)) {
-    const preset = link.value.keys.get('s')!;
-    const world = worldNamedBy({ preset });
-    if (!world.ok) return refuse('s', `the link's s: ${world.problem.sentence}`);
-    if (presetHere(preset) === undefined) return { missing: aloneOf(preset) ?? arrivalOf(world.value)! };
-    return withKnownPanel(openPlainLink(link.value, catalogueOf(world.value)));
-  }
-  const reading = packing.here();
-  if (reading === undefined) return { missing: packing };
-  const content = isPacked(link.value) ? reading.unpackLink(link.value) : accept(undefined);
+  const content = isPacked(link.value) ? unpackLink(link.value) : accept(undefined);
   if (!content.ok) return content;
-  const world = reading.worldOfLink(link.value, content.value);
+  const world = worldOfLink(link.value, content.value);
   if (!world.ok) return world;
-  const coming = arrivalOf(world.value)!;
-  const catalogue = coming.here();
-  if (catalogue === undefined) return { missing: coming };
-  return withKnownPanel(reading.openSplitLink(link.value, content.value, catalogue));
+  const module = getWorldModule(world.value);
+  const loaded = module.get();
+  if (loaded === undefined) return { missingWorld: module };
+  if (isPlain(link.value)) return withKnownPanel(openPlainLink(link.value, loaded.catalogue));
+  return withKnownPanel(openSplitLink(link.value, content.value, loaded.catalogue));
 }
 
 /** Which panels there are is the room's to know, so the link's reader leaves that to us. */

@@ -5,13 +5,13 @@ import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../../src/app/App.tsx';
 import { frontQuestions } from '../../src/app/questions.ts';
 import { parseRoute } from '../../src/app/route.ts';
-import { fetchParts } from '../../src/ui/index.ts';
+import { preloadModules } from '../../src/ui/index.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { outages } from '../../src/worlds/outages.ts';
 import { worldOfPreset } from '../../src/worlds/worldIndex.ts';
 
 // What loads on its own is transformed once here, so that no test waits for that.
-beforeAll(() => fetchParts());
+beforeAll(() => preloadModules());
 
 function go(hash: string) {
   act(() => {

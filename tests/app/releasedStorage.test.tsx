@@ -4,7 +4,7 @@ import type { Challenge } from '../../src/lessons/challenge.ts';
 import { readLink } from '../../src/scenarios/link.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
 import { readBet } from '../../src/workshop/bets.ts';
-import { arrivalOf, presetHere } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue, presetHere } from '../../src/workshop/catalogues.ts';
 import { readDrafts } from '../../src/workshop/drafts.ts';
 import { useWritten } from '../../src/workshop/lesson/build/written.ts';
 import { useChosen } from '../../src/workshop/lesson/chosen.ts';
@@ -93,7 +93,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
 };
 
 beforeAll(async () => {
-  await Promise.all(catalogue.worlds.map(({ id }) => arrivalOf(id)!.load()));
+  await Promise.all(catalogue.worlds.map(({ id }) => loadCatalogue(id)));
 });
 
 afterEach(() => {

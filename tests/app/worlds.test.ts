@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
 import { panels, panelsOf } from '../../src/panels/registry.tsx';
-import { stages } from '../../src/panels/Stage/index.ts';
+import { getWorldModule } from '../../src/panels/worldModules.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { isListed } from '../../src/worlds/worldIndex.ts';
 
 const ids = catalogue.worlds.map(({ id }) => id);
 
 test('each world has its stage, and its list on the front door', async () => {
-  expect(Object.keys(stages)).toEqual(ids);
+  for (const id of ids) expect((await getWorldModule(id).load()).drawing.id).toBe(id);
   const listed = allScenarios.flatMap(({ entries }) => entries.flatMap(({ scenarios }) => scenarios));
   expect(listed.map(({ preset }) => preset).sort()).toEqual(
     catalogue.presets.flatMap(({ preset = '' }) => (isListed(preset) ? [preset] : [])).sort(),

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { drawersOf } from '../../src/panels/drawers.ts';
 import { SessionContext } from '../../src/panels/useSession.ts';
 import type { Selection } from '../../src/playback/types.ts';
-import { fetchParts } from '../../src/ui/index.ts';
+import { preloadModules } from '../../src/ui/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { sessionOf } from './withSession.tsx';
 
@@ -30,7 +30,7 @@ const ID = /^[a-z]+([A-Z]\w*)?$/;
 
 describe('every panel of every world', () => {
   it.each(SCENARIOS)('is readable at any moment: %s', async (preset) => {
-    await fetchParts();
+    await preloadModules();
     const session = sessionOf(preset);
     const { world, untilMicros } = session.getState();
     // `worker-1`, `result-store`: a kind alone may be a word ("broker").

@@ -12,11 +12,9 @@ import { PanelBoundary } from '../../src/panels/PanelBoundary.tsx';
 import { Promises } from '../../src/panels/Promises/Promises.tsx';
 import { Transport } from '../../src/panels/Transport/index.ts';
 import { useWhyQuery } from '../../src/panels/whyStore.ts';
-import { createSession } from '../../src/playback/session.ts';
-import type { World } from '../../src/scenarios/types.ts';
 import Why from '../../src/workshop/onStage/Why.tsx';
 import { worldOf } from '../../src/worlds/index.ts';
-import { preset, renderIn, sessionOf } from './withSession.tsx';
+import { renderIn, sessionOf } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const AnswerToWhy = () => {
@@ -124,17 +122,6 @@ describe('Leadership', () => {
 });
 
 describe('Log', () => {
-  it('does not say that nothing happened while what tells of it is on its way', () => {
-    const [scenario, world] = [preset('naive'), worldOf('work-queue')!];
-    const partial: World = { ...world, isPartial: true, tell: () => undefined };
-    const session = createSession({ world: partial, scenario, now: () => 0 });
-    renderIn(session, <Log />);
-    act(() => session.getState().seek(8 * SECOND));
-    screen.getByText('Loading the log …');
-    act(() => session.getState().completeWorld(world));
-    expect(screen.queryByText('Loading the log …')).toBeNull();
-  });
-
   it('hides the details at first, and everything after the moment', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Log />);

@@ -166,10 +166,10 @@ export async function playable(page: Page): Promise<void> {
   await arrived(page);
 }
 
-/** And the room is ready when all of its world is there, too. */
+/** The playground is ready when its drawers are there, too. */
 export async function ready(page: Page): Promise<void> {
   await playable(page);
-  await page.locator('nav[aria-label="Drawers"][aria-busy="false"]').waitFor({ state: 'attached' });
+  await page.locator('nav[aria-label="Drawers"]').waitFor({ state: 'attached' });
 }
 
 /** The moment that is shown, in microseconds of simulated time. */

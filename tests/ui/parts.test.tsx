@@ -1,10 +1,10 @@
-import { act, render, screen, waitFor } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { importAgain } from '../../src/ui/importAgain.ts';
-import { Button, Dialog, Lamp, lazyPart, Panel, Segmented, Select, Switch } from '../../src/ui/index.ts';
-import { fetchParts, holdParts, partsStore, registerPart, retryFailedParts } from '../../src/ui/parts.ts';
+import { Button, Dialog, Lamp, lazyComponent, Panel, Segmented, Select, Switch } from '../../src/ui/index.ts';
+import { lazyModule, preloadModules } from '../../src/ui/lazyModule.ts';
+import { useNewVersion } from '../../src/ui/newVersion.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -102,11 +102,11 @@ describe('small parts', () => {
   });
 });
 
-describe('a part that loads on its own', () => {
+describe('lazyComponent', () => {
   it('says that it failed, and Retry really asks again', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     let asked = 0;
-    const Charts = lazyPart('the charts', async () => {
+    const Charts = lazyComponent('the charts', async () => {
       asked += 1;
       if (asked === 1) throw new Error('offline');
       return { default: () => <p>Here they are</p> };
@@ -128,7 +128,7 @@ describe('a part that loads on its own', () => {
       if (asked === 1) throw new Error('offline');
       return { default: () => <p>Here they are</p> };
     };
-    const Marks = lazyPart('the marks', load, { silent: true });
+    const Marks = lazyComponent('the marks', load, { silent: true });
     const { container } = render(<Marks />);
     await act(() => vi.advanceTimersByTimeAsync(100));
     expect(asked).toBe(1);
@@ -141,7 +141,7 @@ describe('a part that loads on its own', () => {
   it('keeps an error of its own in its place', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     let broken = true;
-    const Log = lazyPart('the log', async () => ({
+    const Log = lazyComponent('the log', async () => ({
       default: () => {
         if (broken) throw new Error('a bug');
         return <p>Rows</p>;
@@ -161,10 +161,13 @@ describe('a part that loads on its own', () => {
   });
 
   it('stands at once when it was fetched ahead, also where another part has just said that it loads', async () => {
-    const Ready = lazyPart('the ready part', async () => ({ default: () => <p>Ready</p> }));
-    await fetchParts();
+    const Ready = lazyComponent('the ready part', async () => ({ default: () => <p>Ready</p> }));
+    await preloadModules();
     let arrive = (_: { default: () => null }) => {};
-    const Slow = lazyPart('the slow part', () => new Promise<{ default: () => null }>((resolve) => (arrive = resolve)));
+    const Slow = lazyComponent(
+      'the slow part',
+      () => new Promise<{ default: () => null }>((resolve) => (arrive = resolve)),
+    );
     onTestFinished(() => act(async () => arrive({ default: () => null })));
     render(
       <>
@@ -174,22 +177,6 @@ describe('a part that loads on its own', () => {
     );
     expect(screen.getByText('Ready')).toBeVisible();
     expect(screen.getByText('Loading the slow part …')).toBeVisible();
-  });
-
-  it('is not fetched ahead while parts are held, but at once when somebody needs it', async () => {
-    const load = vi.fn(async () => 'later');
-    const release = holdParts();
-    registerPart('held', load);
-    const fetched = fetchParts();
-    expect(await registerPart('needed', async () => 'now')()).toBe('now');
-    await new Promise((resolve) => setTimeout(resolve));
-    expect(load).not.toHaveBeenCalled();
-    release();
-    // What was waited for is drawn first, and may need another part.
-    await new Promise((resolve) => setTimeout(resolve));
-    expect(load).not.toHaveBeenCalled();
-    await fetched;
-    expect(load).toHaveBeenCalledOnce();
   });
 
   it('is fetched ahead with all others, one at a time, and a failure holds up none of them', async () => {
@@ -207,26 +194,21 @@ describe('a part that loads on its own', () => {
         return name;
       };
     let offline = true;
-    registerPart('one', slow('one'));
-    registerPart(
-      'two',
-      slow('two', () => offline),
-    );
-    registerPart('three', slow('three'));
-    await fetchParts();
+    lazyModule(slow('one'));
+    lazyModule(slow('two', () => offline));
+    lazyModule(slow('three'));
+    expect(await preloadModules()).toMatchObject({ failed: 1 });
     expect(order).toEqual(['one', 'two', 'three']);
-    expect(partsStore.get().failed).toBe(1);
     offline = false;
-    await retryFailedParts();
-    expect(partsStore.get()).toMatchObject({ failed: 0 });
-    expect(partsStore.get().fetched).toBe(partsStore.get().known);
+    expect(await preloadModules()).toMatchObject({ failed: 0 });
+    expect(order).toEqual(['one', 'two', 'three', 'two']);
   });
 });
 
-describe('importAgain', () => {
+describe('lazyModule', () => {
   it('imports anew after each failure, and never again once the module is here', async () => {
     let asked = 0;
-    const load = importAgain(async () => {
+    const { load } = lazyModule(async () => {
       asked += 1;
       if (asked < 3) throw new TypeError('Importing a module script failed.');
       return `module ${asked}`;
@@ -248,34 +230,25 @@ describe('a page whose files were replaced by a new version', () => {
     script.remove();
     vi.unstubAllGlobals();
   });
-  const gone = importAgain(() => Promise.reject(new TypeError('Importing a module script failed.')));
+  const gone = () => Promise.reject(new TypeError('Importing a module script failed.'));
 
   it('is told from one whose host can’t be reached, and from one that is as it was', async () => {
     serve(() => Promise.reject(new TypeError('offline')));
-    await expect(gone()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
     serve(async () => new Response('<script type="module" src="./assets/index-old.js">'));
-    await expect(gone()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
     serve(async () => new Response('Not here', { status: 404 }));
-    await expect(gone()).rejects.toThrow('Importing a module');
+    await expect(lazyModule(gone).load()).rejects.toThrow('Importing a module');
   });
 
   it('says so in place of the part, and offers to load it', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     serve(async () => new Response('<script type="module" src="./assets/index-new.js">'));
-    const Share = lazyPart('the share dialog', gone as () => Promise<never>);
+    const Share = lazyComponent('the share dialog', gone);
     render(<Share />);
     expect(await screen.findByText('There is a new version of this page.')).toBeVisible();
     expect(screen.getByRole('button', { name: 'Reload' })).toBeVisible();
     expect(screen.queryByText(/network/)).toBeNull();
-    expect(partsStore.get().isReplaced).toBe(true);
+    expect(useNewVersion.getState().isAvailable).toBe(true);
   });
-});
-
-// Kept last: it needs every earlier part to be settled.
-it('counts a part that was loaded when it was needed', async () => {
-  const Needed = lazyPart('the needed', async () => ({ default: () => <p>Needed</p> }));
-  const before = partsStore.get().fetched;
-  render(<Needed />);
-  await screen.findByText('Needed');
-  await waitFor(() => expect(partsStore.get().fetched).toBe(before + 1));
 });

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { besideAPolicy } from '../../src/workshop/game/round.ts';
 import { authorOf } from '../../src/workshop/write/authorOf.ts';
 import { library } from '../../src/worlds/released.ts';
@@ -7,7 +7,7 @@ import { ladder, scenarioOfOwnRule, scenarioOfRung } from '../../src/worlds/work
 import { preset } from '../panels/withSession.tsx';
 
 beforeAll(() =>
-  Promise.all(['work-queue', 'distribution', 'leader-election', 'replicated-queue'].map((id) => arrivalOf(id)!.load())),
+  Promise.all(['work-queue', 'distribution', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))),
 );
 
 it('says of none of our scenarios that it is not ours', () => {

@@ -1,14 +1,14 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
 import { hasBet, keepBet, readBet } from '../../src/workshop/bets.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { isChangedRun } from '../../src/workshop/changed.ts';
 import { testScenarioOf } from '../../src/workshop/lesson/chosen.ts';
 import { challenge } from '../../src/worlds/leader-election/lesson/challenge.ts';
 import { ladder, scenarioOfRung } from '../../src/worlds/work-queue/lesson/ladder.ts';
 import { preset } from '../panels/withSession.tsx';
 
-beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => arrivalOf(id)!.load())));
+beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))));
 beforeEach(() => localStorage.clear());
 
 const QUESTION = { question: 'Is it?', answers: [{ text: 'Yes.', right: true, because: 'It is.' }] } as const;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Card, type LessonWords, stageIds } from '../../src/lessons/lesson.ts';
 import { plainWords, readMarkup } from '../../src/lessons/markup.ts';
 import { numberNamed, valueWords } from '../../src/lessons/value.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { CardBody, StageCards } from '../../src/workshop/lesson/parts/Cards.tsx';
 import { runAt } from '../../src/workshop/lesson/parts/cardRun.ts';
 import { headingAt } from '../../src/workshop/lesson/projected/cards.ts';
@@ -62,7 +62,7 @@ function saidBy({ say = '', runs, guess, guessAgain, exercise, more = [], notes 
 
 describe.each(lessons)('$title', ({ world, loadWords }) => {
   it.each(stageIds)('%s says all that its cards have, in their order', async (id) => {
-    await arrivalOf(world)!.load();
+    await loadCatalogue(world);
     const { words } = await loadWords();
     const stage = words.stages[id];
     const shown = drawn(words, <StageCards stage={stage} />);
@@ -71,7 +71,7 @@ describe.each(lessons)('$title', ({ world, loadWords }) => {
   });
 
   it.each(stageIds)('each card of %s fits beside the stage', async (id) => {
-    await arrivalOf(world)!.load();
+    await loadCatalogue(world);
     const { words } = await loadWords();
     const { cards } = words.stages[id];
     for (const [at, card] of cards.entries()) {

@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { Choose } from '../../src/workshop/lesson/parts/Choose.tsx';
 import { LessonRoom } from '../../src/workshop/lesson/room.ts';
 import { challenge } from '../../src/worlds/distribution/lesson/challenge.ts';
@@ -14,7 +14,7 @@ class LostWorker extends EventTarget {
 }
 
 it('says so when the runs of the chosen settings can’t start', async () => {
-  await arrivalOf('distribution')!.load();
+  await loadCatalogue('distribution');
   vi.stubGlobal('Worker', LostWorker);
   renderIn(
     sessionOf('one-slow-worker'),

@@ -7,13 +7,13 @@ import { comparisonOf } from '../../src/playback/comparison.ts';
 import type { Session } from '../../src/playback/session.ts';
 import { withTargetsOf } from '../../src/playback/targets.ts';
 import { sideBySide } from '../../src/scenarios/beside.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { SideMenu } from '../../src/workshop/compare/SideMenu.tsx';
 import Sides from '../../src/workshop/compare/Sides.tsx';
 import { Question } from '../../src/workshop/onStage/Question.tsx';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-beforeAll(() => arrivalOf('distribution')!.load());
+beforeAll(() => loadCatalogue('distribution'));
 beforeEach(() => localStorage.clear());
 
 /** The second side goes by the real clock: as the player does, it is driven until both are there. */

@@ -1,11 +1,9 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useRoute } from '../../src/app/useRoute.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { openLink } from '../../src/workshop/opening.ts';
 import Playground from '../../src/workshop/Playground.tsx';
-import { packing } from '../../src/workshop/packing.ts';
-import { keyboard } from '../../src/workshop/useKeys.ts';
 import { preset } from '../panels/withSession.tsx';
 
 const PRESETS = [
@@ -20,15 +18,7 @@ const PRESETS = [
   'ack-first',
 ];
 
-// Whoever is quicker than the page's first fetches leaves no trace yet; here everything has come.
-beforeAll(() =>
-  Promise.all([
-    arrivalOf('work-queue')!.load(),
-    packing.load(),
-    keyboard.load(),
-    import('../../src/workshop/keeping.ts'),
-  ]),
-);
+beforeAll(() => loadCatalogue('work-queue'));
 
 /** Until these are let through, the page doesn't know yet that the browser has gone elsewhere: a busy machine is slow to tell. */
 let isHeld = false;

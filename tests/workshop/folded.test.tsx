@@ -2,12 +2,12 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { markAnswered } from '../../src/workshop/answeredStore.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { Folded } from '../../src/workshop/lesson/parts/Folded.tsx';
 import { Question } from '../../src/workshop/onStage/Question.tsx';
 import { preset, renderIn, sessionOf } from '../panels/withSession.tsx';
 
-beforeAll(() => arrivalOf('work-queue')!.load());
+beforeAll(() => loadCatalogue('work-queue'));
 beforeEach(() => localStorage.clear());
 
 const isOpen = () => screen.getByRole('group').hasAttribute('open');

@@ -6,14 +6,14 @@ import { tap, tapNth } from '../../src/panels/actions.ts';
 import { SessionContext } from '../../src/panels/useSession.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
-import { arrivalOf, presetHere, worldOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue, presetHere, worldOf } from '../../src/workshop/catalogues.ts';
 import Game from '../../src/workshop/game/Game.tsx';
 import { isOver } from '../../src/workshop/game/isRound.ts';
 import { secondsOf } from '../../src/workshop/game/round.ts';
 import { hearKey } from '../../src/workshop/keyboard.ts';
 import { useIsAnswered } from '../../src/workshop/lesson/parts/useIsAnswered.ts';
 
-beforeAll(() => arrivalOf('distribution')!.load());
+beforeAll(() => loadCatalogue('distribution'));
 
 const FRAME_MS = 16.7;
 const round = (): Scenario => presetHere('be-the-dispatcher')!;

@@ -1,16 +1,15 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { readDrafts } from '../../src/workshop/drafts.ts';
 import { entryHere, savedMomentMs } from '../../src/workshop/entries.ts';
 import { followVisit, NOT_KEPT } from '../../src/workshop/keeping.ts';
-import { packing } from '../../src/workshop/packing.ts';
 import { keptSteps } from '../../src/workshop/steps.ts';
 import { preset, sessionOf } from '../panels/withSession.tsx';
 
 const CRASH = { do: 'crash', target: 'worker-2' };
 const ADDRESS = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=2';
 
-beforeAll(() => Promise.all([arrivalOf('work-queue')!.load(), packing.load()]));
+beforeAll(() => loadCatalogue('work-queue'));
 
 let stop = () => {};
 beforeEach(() => {

@@ -1,11 +1,10 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { startAgain, writeCode } from '../../src/workshop/lesson/build/written.ts';
 import NotesPage from '../../src/workshop/lesson/projected/NotesPage.tsx';
 import Playground from '../../src/workshop/Playground.tsx';
-import { packing } from '../../src/workshop/packing.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
 // A hundred runs for each goal are the page's; four show the same here.
@@ -21,7 +20,7 @@ const lesson = () => within(screen.getByRole('complementary', { name: 'Lesson' }
 const goal = (title: string) => within(lesson().getByRole('heading', { name: title }).closest('section')!);
 
 // How these come is another test's affair (`worlds.test.tsx`).
-beforeAll(() => Promise.all([arrivalOf('work-queue')!.load(), packing.load()]));
+beforeAll(() => loadCatalogue('work-queue'));
 
 beforeEach(() => {
   localStorage.clear();
@@ -96,7 +95,7 @@ describe('the end of a workshop', () => {
     ['01-work-queues', 'Next: Workshop 2', '#/learn/02-sharing-work'],
     ['04-consensus', 'All scenarios', '#/'],
   ])('of %s leads on to %s', async (id, name, href) => {
-    await arrivalOf('replicated-queue')!.load();
+    await loadCatalogue('replicated-queue');
     render(<Playground query={new URLSearchParams(`lesson=${id}&stage=reflect`)} />);
     expect(await lesson().findByRole('link', { name })).toHaveAttribute('href', href);
   });

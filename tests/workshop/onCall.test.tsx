@@ -9,13 +9,13 @@ import { useHindsightQuery } from '../../src/panels/Hindsight/hindsightStore.ts'
 import { workWith } from '../../src/panels/labWorker.ts';
 import { AnswersContext } from '../../src/panels/opening.ts';
 import type { Session } from '../../src/playback/session.ts';
-import { arrivalOf, presetHere } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue, presetHere } from '../../src/workshop/catalogues.ts';
 import Game from '../../src/workshop/game/Game.tsx';
 import { ActionRow } from '../../src/workshop/onStage/ActionRow.tsx';
 import { worldOf } from '../../src/worlds/index.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-beforeAll(() => arrivalOf('work-queue')!.load());
+beforeAll(() => loadCatalogue('work-queue'));
 
 function Sheet() {
   const asked = useHindsightQuery();

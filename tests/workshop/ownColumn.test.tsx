@@ -4,13 +4,11 @@ import { afterAll, beforeEach, expect, test } from 'vitest';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
 import { setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
 import OwnColumn from '../../src/workshop/lesson/own/OwnColumn.tsx';
-import { packing } from '../../src/workshop/packing.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
 beforeEach(async () => {
   localStorage.clear();
   setLessonPosition(undefined);
-  await packing.load();
 });
 
 // Other files share this page.

@@ -2,11 +2,9 @@ import { act, fireEvent, render, screen, waitFor, within } from '@testing-librar
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Parameters } from '../../src/kernel/types.ts';
-import { arrivalOf, worldOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue, worldOf } from '../../src/workshop/catalogues.ts';
 import Playground from '../../src/workshop/Playground.tsx';
-import { packing } from '../../src/workshop/packing.ts';
 import { starting } from '../../src/workshop/starting.ts';
-import { keyboard } from '../../src/workshop/useKeys.ts';
 
 const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
 /** Follows a link: the page is at another entry of the browser's history then. */
@@ -25,7 +23,7 @@ const setting = async (role: string, name: string) => {
 const isChanged = () => screen.queryByRole('heading', { level: 1, name: /\(changed\)$/ }) !== null;
 
 // How these come is another test's affair (`worlds.test.tsx`).
-beforeAll(() => Promise.all([arrivalOf('work-queue')!.load(), packing.load(), keyboard.load()]));
+beforeAll(() => loadCatalogue('work-queue'));
 
 beforeEach(() => {
   localStorage.clear();
@@ -268,25 +266,6 @@ describe('the keyboard', () => {
     await userEvent.click(await setting('spinbutton', 'Failure rate, as a number'));
     await userEvent.keyboard('k');
     button('Play');
-  });
-});
-
-describe('a key before the keyboard has come', () => {
-  it('is done when it comes', async () => {
-    const module = await keyboard.load();
-    let come = () => {};
-    const coming = new Promise<typeof module>((resolve) => {
-      come = () => resolve(module);
-    });
-    const load = vi.spyOn(keyboard, 'load').mockReturnValue(coming);
-    const here = vi.spyOn(keyboard, 'here').mockReturnValue(undefined);
-    open('s=naive');
-    await userEvent.keyboard('k');
-    button('Play');
-    here.mockRestore();
-    load.mockRestore();
-    await act(async () => come());
-    button('Pause');
   });
 });
 

@@ -2,12 +2,12 @@ import { screen } from '@testing-library/react';
 import { beforeAll, expect, it } from 'vitest';
 import { runScenario } from '../../src/lab/run.ts';
 import { sideOf } from '../../src/scenarios/compare.ts';
-import { arrivalOf, presetHere, worldOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue, presetHere, worldOf } from '../../src/workshop/catalogues.ts';
 import { Policies } from '../../src/workshop/lesson/parts/Policies.tsx';
 import { DAY_MS, days } from '../../src/worlds/distribution/lesson/days.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-beforeAll(() => arrivalOf('distribution')!.load());
+beforeAll(() => loadCatalogue('distribution'));
 
 it('runs every policy on every day, and marks the best of each', async () => {
   renderIn(sessionOf('one-slow-worker'), <Policies />);

@@ -1,13 +1,13 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { hearKey } from '../../src/workshop/keyboard.ts';
 import { Question } from '../../src/workshop/onStage/Question.tsx';
 import { outageOf } from '../../src/worlds/outages.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-beforeAll(() => arrivalOf('replicated-queue')!.load());
+beforeAll(() => loadCatalogue('replicated-queue'));
 beforeEach(() => localStorage.clear());
 
 const SHOWN = { after: 'crash', figure: 'leadersNow', min: 1 } as const;

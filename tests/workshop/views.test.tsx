@@ -1,10 +1,8 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import Playground from '../../src/workshop/Playground.tsx';
-import { packing } from '../../src/workshop/packing.ts';
-import { keyboard } from '../../src/workshop/useKeys.ts';
 import { preset, sessionOf } from '../panels/withSession.tsx';
 
 const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
@@ -20,7 +18,7 @@ const radio = (name: string) => screen.findByRole('radio', { name });
 const chart = () => screen.findByRole('region', { name: 'States' });
 const picture = () => screen.findByRole('region', { name: 'Who is doing what?' });
 
-beforeAll(() => Promise.all([arrivalOf('work-queue')!.load(), packing.load(), keyboard.load()]));
+beforeAll(() => loadCatalogue('work-queue'));
 beforeEach(() => localStorage.clear());
 afterEach(() => {
   localStorage.clear();

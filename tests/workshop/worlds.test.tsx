@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Catalogue } from '../../src/scenarios/catalogue.ts';
 import { writeLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
-import { arrivalOf } from '../../src/workshop/catalogues.ts';
+import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import Playground from '../../src/workshop/Playground.tsx';
 import { world as leaderElection } from '../../src/worlds/leader-election/index.ts';
 import { fakeCatalogue, plainInput } from '../support/fakeWorld.ts';
@@ -24,7 +24,11 @@ vi.mock('../../src/worlds/parts.ts', async (original) => {
     belfry.loads++;
     return belfry.answers.shift()?.() ?? Promise.resolve(fakeCatalogue);
   };
-  return { ...actual, catalogueLoaders: { ...actual.catalogueLoaders, belfry: load } };
+  return {
+    catalogueLoaders: { ...actual.catalogueLoaders, belfry: load },
+    stageLoaders: { ...actual.stageLoaders, belfry: async () => ({}) },
+    laneLoaders: { ...actual.laneLoaders, belfry: async () => ({}) },
+  };
 });
 
 const playground = (query: string) => <Playground query={new URLSearchParams(query)} />;
@@ -58,7 +62,7 @@ describe('a world', () => {
   });
 
   it('is here at once for the next link', async () => {
-    await arrivalOf('belfry')!.load();
+    await loadCatalogue('belfry');
     const { loads } = belfry;
     render(playground('s=morning'));
     screen.getByRole('heading', { level: 1, name: 'Morning bells' });
@@ -86,7 +90,7 @@ describe('a world', () => {
     await screen.findByText(new RegExp(leaderElection.watchers[0]!.title));
   });
 
-  it('is found in a blob, for which the unpacking comes first', async () => {
+  it('is found in a packed link', async () => {
     const checked = checkScenario(plainInput, fakeCatalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
     const link = writeLink(checked.value, {}, fakeCatalogue);

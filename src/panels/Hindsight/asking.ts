@@ -1,3 +1,4 @@
+import { askOwnLab } from '../labWorker.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import type { Session } from '../../playback/session.ts';
 import { withTargetsOf } from '../../playback/targets.ts';
@@ -56,7 +57,6 @@ export function askWeak(session: Session, fault: SingleFault): void {
   const now = { question: 'weak', fault, strips: [], isAhead: false } as const;
   const run = runIn(session);
   ask<WeakSpotQuery>(session, now, run, async (add) => {
-    const { askOwnLab } = await import('../labWorker.ts');
     return askOwnLab({ kind: 'weak', fault, scenario: run }, (message) => {
       if (message.kind !== 'weak') add({ state: 'failed' });
       else add({ strips: message.strips, ...(message.isWhole && { state: 'over' }) });

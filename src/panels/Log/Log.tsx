@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Panel, Select } from '../../ui/index.ts';
 import { Moments, momentOf } from '../parts/Moments.tsx';
-import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { useFrame, useTheSession } from '../useSession.ts';
 
 type Level = 'worth' | 'trouble' | 'action' | 'all';
 
@@ -19,7 +19,6 @@ export function Log() {
   const session = useTheSession();
   const { eventCount } = useFrame(250);
   const [level, setLevel] = useState<Level>('worth');
-  const isComing = useSession(({ world }) => world.isPartial === true);
   const { tell, viewMicros } = session.getState();
   const rows = tell({ last: ROWS_MOST, untilMicros: viewMicros })
     .filter(({ sentence: { level: of } }) => level === 'all' || of === level || (level === 'worth' && of !== 'detail'))
@@ -28,14 +27,7 @@ export function Log() {
     <Panel
       question="What happened?"
       actions={<Select label="Show" hideLabel value={level} options={LEVELS} onChange={setLevel} />}
-      empty={
-        rows.length === 0 &&
-        (isComing
-          ? 'Loading the log …'
-          : eventCount === 0
-            ? 'Nothing yet. Press Play.'
-            : 'Nothing of this kind so far.')
-      }
+      empty={rows.length === 0 && (eventCount === 0 ? 'Nothing yet. Press Play.' : 'Nothing of this kind so far.')}
     >
       {/* Read on request: while it plays, every row would be news. */}
       <div role="log" aria-live="off" aria-label="What happened, latest first">

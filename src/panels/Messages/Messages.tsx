@@ -1,14 +1,14 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Room } from '../../stage/picture.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
-import { cx, VisuallyHidden } from '../../ui/index.ts';
-import { laneLoaders, stageLoaders } from '../../worlds/parts.ts';
+import { cx, Lazy, VisuallyHidden } from '../../ui/index.ts';
 import type { Show } from '../Stage/index.ts';
 import { createResolve, onNewLook } from '../Stage/resolve.ts';
 import { useRoom } from '../Stage/useRoom.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { useVisibleRangeStore } from '../visibleRangeStore.ts';
 import { useWhyQuery } from '../whyStore.ts';
+import { getWorldModule } from '../worldModules.ts';
 import { ChainList } from './ChainList.tsx';
 import { Legend } from './Legend.tsx';
 import styles from './Messages.module.css';
@@ -26,18 +26,12 @@ export type MessagesProps = {
 /** *Who said what to whom, and when?* All messages of a run: a lane for each process, and time along them. */
 export default function Messages(props: MessagesProps) {
   const id = useSession((state) => state.world.id);
-  const [world, setWorld] = useState<LaneWorld & { readonly id: string }>();
-  useEffect(() => {
-    let isGone = false;
-    // The first came with the stage.
-    Promise.all([stageLoaders[id]!(), laneLoaders[id]!()]).then(
-      ([stage, lanes]) => isGone || setWorld({ ...stage, ...lanes }),
-    );
-    return () => {
-      isGone = true;
-    };
-  }, [id]);
-  return world?.id === id && <MessagesOf world={world} {...props} />;
+  const module = getWorldModule(id);
+  return (
+    <Lazy key={id} name={module.name} module={module}>
+      {({ drawing }) => <MessagesOf world={drawing} {...props} />}
+    </Lazy>
+  );
 }
 
 function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world: LaneWorld }) {

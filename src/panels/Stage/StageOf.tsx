@@ -2,16 +2,16 @@ import { type ComponentType, useEffect, useId, useLayoutEffect, useMemo, useRef 
 import { useStore } from 'zustand';
 import type { Room } from '../../stage/picture.ts';
 import type { StageWorld } from '../../stage/stage.ts';
-import { cx, lazyPart, VisuallyHidden } from '../../ui/index.ts';
+import { cx, VisuallyHidden } from '../../ui/index.ts';
 import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreviewStore.ts';
 import { useRemarkTargets } from '../remarkStore.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { Marks } from './Marks.tsx';
-import type { MovingProps } from './Moving.tsx';
+import Moving from './Moving.tsx';
 import { NodeMark } from './NodeMark.tsx';
 import styles from './Stage.module.css';
-import type { StageMenuProps } from './StageMenu.tsx';
+import StageMenu from './StageMenu.tsx';
 import { createShow, type Show } from './show.ts';
 import { Table } from './Table.tsx';
 import { usePressing } from './usePressing.ts';
@@ -27,29 +27,21 @@ export type StageProps = {
 
 const NO_INSETS: Room['insets'] = { top: 0, bottom: 0 };
 
-/** What can be done is fetched when somebody asks. */
-const StageMenu = lazyPart<StageMenuProps>('the menus of the stage', () => import('./StageMenu.tsx'), { silent: true });
-
-/** It loads after the first picture, which needs no canvas. */
-const Moving = lazyPart<MovingProps>('what moves on the stage', () => import('./Moving.tsx'), { silent: true });
-
 /** The stage of a world, from its description. */
-export function stageOf(world: StageWorld): ComponentType<StageProps> {
-  return function StageOfWorld({ insets = NO_INSETS, onShow }) {
-    const box = useRef<HTMLElement>(null);
-    const measure = useRef<HTMLElement>(null);
-    const heading = useId();
-    const room = useRoom(box, measure, insets);
-    return (
-      <section ref={box} className={styles.stage} aria-labelledby={heading}>
-        <VisuallyHidden>
-          <h2 id={heading}>Who is doing what?</h2>
-        </VisuallyHidden>
-        <i ref={measure} className={styles.measure} aria-hidden="true" />
-        {room && <Drawing world={world} room={room} onShow={onShow} />}
-      </section>
-    );
-  };
+export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: StageWorld }) {
+  const box = useRef<HTMLElement>(null);
+  const measure = useRef<HTMLElement>(null);
+  const heading = useId();
+  const room = useRoom(box, measure, insets);
+  return (
+    <section ref={box} className={styles.stage} aria-labelledby={heading}>
+      <VisuallyHidden>
+        <h2 id={heading}>Who is doing what?</h2>
+      </VisuallyHidden>
+      <i ref={measure} className={styles.measure} aria-hidden="true" />
+      {room && <Drawing world={world} room={room} onShow={onShow} />}
+    </section>
+  );
 }
 
 function Drawing({

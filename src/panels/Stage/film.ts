@@ -2,7 +2,7 @@ import { type Comparison, createComparison } from '../../playback/comparison.ts'
 import { createSession, type Session, type SessionOptions } from '../../playback/session.ts';
 import type { Stop } from '../../scenarios/types.ts';
 import type { Size } from '../../stage/parts/box.ts';
-import { stageLoaders } from '../../worlds/parts.ts';
+import { getWorldModule } from '../worldModules.ts';
 import { type Caption, captionOf, drawFoot, FOOT_PX, heightOf } from './filmWords.ts';
 import { createPane, type Pane } from './pane.ts';
 import { createResolve } from './resolve.ts';
@@ -44,9 +44,7 @@ export async function createFilm(
   { width: widthPx, height: heightPx }: Size,
   plays = false,
 ): Promise<Film> {
-  const load = stageLoaders[filmed.world.id];
-  if (load === undefined) throw new Error(`The world ${filmed.world.id} has no stage.`);
-  const stage = await load();
+  const { drawing: stage } = await getWorldModule(filmed.world.id).load();
   // A run that plays is never slow: each frame shows its moment. On the way to a moment the page wants its turns.
   let isOnItsWay = true;
   const now = () => (isOnItsWay ? performance.now() : 0);

@@ -1,2 +1,2 @@
-export { Stage, stages } from './Stage.tsx';
+export { Stage } from './Stage.tsx';
 export type { Show } from './show.ts';

@@ -1,4 +1,4 @@
-import { importAgain } from '../../ui/importAgain.ts';
+import { lazyModule } from '../../ui/index.ts';
 import { keepTrying } from '../../ui/keepTrying.ts';
 import type { FromDrawing, ToDrawing } from './drawing.ts';
 
@@ -9,7 +9,8 @@ export type Drawing = {
   readonly end: () => void;
 };
 
-const loadDrawing = importAgain(() => import('./drawing.ts'));
+/** Only for browsers that can't draw in a worker. */
+const fallback = lazyModule(() => import('./drawing.ts'), { preload: false });
 
 /**
  * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the page can
@@ -52,7 +53,7 @@ export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (mes
     async () => {
       if (typeof Worker !== 'undefined' && canvas.transferControlToOffscreen !== undefined)
         await drawInWorker().catch(() => {});
-      return loadDrawing();
+      return fallback.load();
     },
     ({ createDrawing }) => {
       const draw = createDrawing(canvas, { say });

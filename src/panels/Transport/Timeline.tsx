@@ -1,14 +1,13 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
-import { formatDuration, formatTime, lazyPart } from '../../ui/index.ts';
+import { formatDuration, formatTime } from '../../ui/index.ts';
 import { SMALL_STEP_MICROS } from '../playing.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { useHasVisibleRange } from '../visibleRangeStore.ts';
+import Bands from './Bands.tsx';
+import Marks from './Marks.tsx';
 import styles from './Transport.module.css';
-
-const Bands = lazyPart('the bands on the timeline', () => import('./Bands.tsx'), { silent: true });
-const WindowFrame = lazyPart('the frame on the timeline', () => import('./WindowFrame.tsx'), { silent: true });
-const Marks = lazyPart('the marks on the timeline', () => import('./Marks.tsx'), { silent: true });
+import WindowFrame from './WindowFrame.tsx';
 
 /**
  * The whole run as the bar that one drags: how far it has come, who led and what was wrong when, where one looks, and what was

@@ -4,9 +4,7 @@ import {
   cx,
   formatTime,
   IconButton,
-  lazyPart,
   MenuButton,
-  type MenuProps,
   PauseIcon,
   PlayIcon,
   RestartIcon,
@@ -19,11 +17,8 @@ import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { speedWords } from '../speeds.ts';
 import { useIsPlaying, useSession, useTheSession } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
+import TimeMenu from './TimeMenu.tsx';
 import styles from './Transport.module.css';
-
-const TimeMenu = lazyPart<{ readonly menu: Omit<MenuProps, 'items'> }>('the menu', () => import('./TimeMenu.tsx'), {
-  silent: true,
-});
 
 /** Below this share of the wanted speed, the transport says that the machine can't keep up. */
 const KEEPS_UP = 0.85;

@@ -5,15 +5,12 @@ import { SessionContext, useFrame, useSession, useTheSession } from '../../panel
 import type { Session } from '../../playback/session.ts';
 import { whyNotTheSame } from '../../playback/targets.ts';
 import type { SideName } from '../../scenarios/types.ts';
-import { CloseIcon, cx, IconButton, lazyPart } from '../../ui/index.ts';
+import { CloseIcon, cx, IconButton } from '../../ui/index.ts';
 import { hasBegun } from '../onStage/isShown.ts';
 import { closeSide } from './alone.ts';
+import Lines from './Lines.tsx';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './Sides.module.css';
-
-const Lines = lazyPart<{ readonly second: Session }>('the chart of both runs', () => import('./Lines.tsx'), {
-  silent: true,
-});
 
 export type SidesProps = {
   readonly second: Session;

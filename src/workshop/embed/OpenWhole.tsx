@@ -1,9 +1,7 @@
-import { type MouseEvent, useEffect } from 'react';
+import type { MouseEvent } from 'react';
 import { msOfMicros } from '../../kernel/time.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
-import { linkOf, missingForLinks } from '../address.ts';
-import { sayNotLoaded } from '../notLoaded.ts';
-import { packing } from '../packing.ts';
+import { linkOf } from '../address.ts';
 import { getViewKeys } from '../viewLink.ts';
 import styles from './StageRoom.module.css';
 
@@ -11,20 +9,12 @@ import styles from './StageRoom.module.css';
 export function OpenWhole() {
   const session = useTheSession();
   const title = useSession(({ scenario }) => scenario.title);
-  useEffect(() => {
-    packing.load().catch(() => {});
-  }, []);
   const lead = (event: MouseEvent<HTMLAnchorElement>) => {
     const state = session.getState();
-    const { scenario, opened, viewMicros } = state;
+    const { scenario, viewMicros } = state;
     const viewMs = msOfMicros(viewMicros);
     const there = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
     if (there !== undefined) event.currentTarget.href = there;
-    else if (scenario !== opened && missingForLinks(scenario.world)) {
-      // The old link would open the run without the changes. We can't wait for the new one: browsers block a tab that opens late.
-      event.preventDefault();
-      sayNotLoaded(session);
-    }
   };
   return (
     <a

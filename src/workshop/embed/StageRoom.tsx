@@ -9,14 +9,13 @@ import { useWhyQuery } from '../../panels/whyStore.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Scenario, SideName } from '../../scenarios/types.ts';
-import { cx, lazyPart, useMediaQuery } from '../../ui/index.ts';
-import { withLinkOf } from '../address.ts';
+import { cx, lazyComponent, useMediaQuery } from '../../ui/index.ts';
+import { linkOf } from '../address.ts';
 import type { SidesProps } from '../compare/Sides.tsx';
-import { sayNotLoaded } from '../notLoaded.ts';
 import { ActionRow } from '../onStage/ActionRow.tsx';
 import { Caption } from '../onStage/Caption.tsx';
 import { hasBegun } from '../onStage/isShown.ts';
-import { Why } from '../onStage/OnStage.tsx';
+import Why from '../onStage/Why.tsx';
 import type { RoomProps } from '../Room.tsx';
 import { useUnit } from '../size.ts';
 import { STAGE_COMPONENTS } from '../stageViews.ts';
@@ -24,7 +23,7 @@ import { useKeys } from '../useKeys.ts';
 import { OpenWhole } from './OpenWhole.tsx';
 import styles from './StageRoom.module.css';
 
-const Sides = lazyPart<SidesProps>('both stages', () => import('../compare/Sides.tsx'));
+const Sides = lazyComponent<SidesProps>('both stages', () => import('../compare/Sides.tsx'));
 
 /** What floats on the stage, in units. */
 const ACTIONS_PX = 52;
@@ -69,18 +68,14 @@ export function StageRoom({ session, link }: RoomProps) {
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
-    (scenario: Scenario, viewMicros?: number) =>
-      withLinkOf(
-        scenario,
-        { theme, ui, stageView },
-        (there) => {
-          session.getState().open(scenario, { viewMicros, stageView });
-          session.getState().play();
-          // *Back* belongs to the page around it.
-          history.replaceState(history.state, '', there);
-        },
-        () => sayNotLoaded(session),
-      ),
+    (scenario: Scenario, viewMicros?: number) => {
+      const there = linkOf(scenario, { theme, ui, stageView });
+      if (there === undefined) return;
+      session.getState().open(scenario, { viewMicros, stageView });
+      session.getState().play();
+      // *Back* belongs to the page around it.
+      history.replaceState(history.state, '', there);
+    },
     [session, theme, ui, stageView],
   );
   const insets = useMemo(() => ({ top: isLow ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isLow, unit]);

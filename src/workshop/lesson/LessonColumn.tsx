@@ -3,7 +3,7 @@ import type { Lesson, Stage, StageId } from '../../lessons/lesson.ts';
 import { useSession } from '../../panels/useSession.ts';
 import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { Button, ChevronLeftIcon, ChevronRightIcon, cx, lazyPart } from '../../ui/index.ts';
+import { Button, ChevronLeftIcon, ChevronRightIcon, cx } from '../../ui/index.ts';
 import { lessonAbout, lessons } from '../../worlds/lessons.ts';
 import type { OpenLesson } from '../lessonOf.ts';
 import { useParticipant } from '../liveSession.ts';
@@ -11,15 +11,14 @@ import { useStored } from '../storage.ts';
 import styles from './LessonColumn.module.css';
 import { lessonParts } from './lessonParts.ts';
 import { NextWorkshop } from './NextWorkshop.tsx';
-import { type KeptLesson, readLessons } from './own/kept.ts';
 import { getLessonPosition, setLessonPosition, useLessonPosition } from './own/lessonPosition.ts';
+import { readLessons } from './own/kept.ts';
+import OwnColumn from './own/OwnColumn.tsx';
+import OwnOnWall from './own/OwnOnWall.tsx';
 import { StageCards } from './parts/Cards.tsx';
 import { Projected } from './projected/Projected.tsx';
 import { LessonRoom, type LessonRoomValue } from './room.ts';
 import { WithWords } from './WithWords.tsx';
-
-const OwnOnWall = lazyPart<{ readonly kept: KeptLesson }>('the lesson', () => import('./own/OwnOnWall.tsx'));
-const OwnColumn = lazyPart<{ readonly onClose: () => void }>('your lesson', () => import('./own/OwnColumn.tsx'));
 
 export type LessonColumnProps = {
   /** What the address names; without it the column opens at the beginning. */

@@ -1,4 +1,4 @@
-import { lazyPart } from '../../ui/index.ts';
+import { lazyComponent } from '../../ui/index.ts';
 import { Ask } from './parts/Ask.tsx';
 import { Guess, GuessAgain } from './parts/Guess.tsx';
 import { Hundred } from './parts/Hundred.tsx';
@@ -8,8 +8,8 @@ import { Policies } from './parts/Policies.tsx';
 import type { CardParts, ExerciseProps } from './room.ts';
 
 /** Everybody's exercises come with the first of them. */
-const Exercise = lazyPart<ExerciseProps>('the exercise', () => import('./build/Exercise.tsx'));
-const Attack = lazyPart<{ readonly exercise: string }>('the exercise', () => import('./build/AttackWritten.tsx'));
+const Exercise = lazyComponent<ExerciseProps>('the exercise', () => import('./build/Exercise.tsx'));
+const Attack = lazyComponent<{ readonly exercise: string }>('the exercise', () => import('./build/AttackWritten.tsx'));
 
 /** What a card has beside words, as the page shows it. */
 export const lessonParts: CardParts = { Open, Ask, Guess, GuessAgain, Exercise, Attack, Hundred, Ladder, Policies };

@@ -1,13 +1,21 @@
 import type { Lesson, LessonWords } from '../../lessons/lesson.ts';
-import { type Arrival, arrival } from '../../ui/index.ts';
+import { type LazyModule, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
+import { loadCatalogue } from '../catalogues.ts';
 
-/** Each lesson's words load when someone reads it, or while nobody waits. */
-const arrivals = new WeakMap<Lesson, Arrival<LessonWords>>(
-  lessons.map((lesson) => [lesson, arrival(`Workshop ${lesson.number}`, lesson.loadWords, ({ words }) => words)]),
+/** A workshop's text quotes the scenarios of its world, so both load together. */
+async function loadWorkshop(lesson: Lesson): Promise<LessonWords> {
+  const [{ words }] = await Promise.all([lesson.loadWords(), loadCatalogue(lesson.world)]);
+  return words;
+}
+
+const modules = new WeakMap<Lesson, LazyModule<LessonWords>>(
+  lessons.map((lesson) => [lesson, lazyModule(() => loadWorkshop(lesson))]),
 );
 
-export const wordsOf = (lesson: Lesson): Arrival<LessonWords> => arrivals.get(lesson)!;
-
-/** Somebody's own lesson has its words from elsewhere. */
-export const bringWords = (lesson: Lesson, words: Arrival<LessonWords>): void => void arrivals.set(lesson, words);
+/** The text of a workshop, or of a user's own lesson. */
+export function getLessonText(lesson: Lesson): LazyModule<LessonWords> {
+  const module = modules.get(lesson) ?? lazyModule(async () => (await lesson.loadWords()).words, { preload: false });
+  modules.set(lesson, module);
+  return module;
+}

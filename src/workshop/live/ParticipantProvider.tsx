@@ -1,7 +1,7 @@
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
-import { withLinkOf } from '../address.ts';
+import { linkOf } from '../address.ts';
 import { FollowingContext, LiveSessionContext, type ParticipantSession } from '../liveSession.ts';
 import type { ParticipantClient } from './followLead.ts';
 import {
@@ -46,7 +46,8 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
       const checks = situations.flatMap((situation) => situation.checks);
       const kept = checks.filter(({ fault }) => !fault).length;
       const { scenario } = situations.find((one) => one.checks.some(({ fault }) => fault)) ?? situations[0]!;
-      withLinkOf(scenario, {}, (link) => client.submit({ tried: { exercise, kept, checks: checks.length, link } }));
+      const link = linkOf(scenario);
+      if (link !== undefined) client.submit({ tried: { exercise, kept, checks: checks.length, link } });
     },
     reportAttack(exercise, { held, runs }) {
       const { tried } = client.store.getState();

@@ -17,7 +17,7 @@ import type { OwnedScenario } from '../../playback/scripts.ts';
 import type { Session } from '../../playback/session.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { importAgain } from '../../ui/importAgain.ts';
+import { lazyModule } from '../../ui/index.ts';
 import { keepTrying } from '../../ui/keepTrying.ts';
 import { inLesson, linkOf } from '../address.ts';
 import { readBet } from '../bets.ts';
@@ -65,7 +65,7 @@ export type ParticipantClient = {
   readonly stopFollowing: () => void;
 };
 
-const loadOwn = importAgain(() => import('../lesson/own/ofLink.ts'));
+const ownLessons = lazyModule(() => import('../lesson/own/ofLink.ts'));
 
 const TAKEN = 200;
 const REFUSED = [400, 413];
@@ -137,7 +137,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (known !== undefined) return known;
     const opening = openLink(link);
     if (opening.ok === undefined) {
-      fetchPart(opening.missing.load);
+      fetchPart(opening.missingWorld.load);
       return 'coming';
     }
     if (!opening.ok) return undefined;
@@ -193,7 +193,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       followed = led;
       stopFollowing();
       theirPlace ??= before;
-      stopFollowing = keepTrying(loadOwn, ({ followOwn }) => {
+      stopFollowing = keepTrying(ownLessons.load, ({ followOwn }) => {
         if (!isAlone()) followOwn(own, theirPlace);
         theirPlace = undefined;
       });

@@ -22,7 +22,6 @@ import type { Command, Told as ToldNotes } from '../lesson/projected/notes.ts';
 import type { LiveNotes } from '../lesson/projected/notesContext.ts';
 import { subscribeToCardPosition } from '../lesson/projected/projectorStore.ts';
 import { linkForRoom, obey, toldOf } from '../lesson/projected/remote.ts';
-import { packing } from '../packing.ts';
 import { openChronicle } from './chronicle.ts';
 import { leadVotes } from './leadVotes.ts';
 import { canBeBroken, letAct } from './letAct.ts';
@@ -287,7 +286,6 @@ export function createPresenterClient(name: string, secret: string, isNewSession
       session = next;
       const player = createPlayer(comparisonOf(next).playable);
       const stops = [next.subscribe(look), writeDigest(next), player.destroy];
-      packing.load().then(look, () => {});
       look();
       return () => {
         // The phones stay where the wall has left.

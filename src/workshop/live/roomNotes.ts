@@ -3,11 +3,12 @@ import type { Session } from '../../playback/session.ts';
 import { exercises } from '../../worlds/exercises.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { inLesson } from '../address.ts';
+import { LOAD_FAILED_NOTICE } from '../catalogues.ts';
+import { openCard } from '../lesson/own/cards.ts';
 import { isFromLink, readLessons } from '../lesson/own/kept.ts';
 import { getLessonPosition, isOwnLessonId, setLessonPosition, toOwnLessonId } from '../lesson/own/lessonPosition.ts';
 import type { LiveNotes } from '../lesson/projected/notesContext.ts';
 import { getCardPosition } from '../lesson/projected/projectorStore.ts';
-import { sayNotLoaded } from '../notLoaded.ts';
 import { saveFile } from '../share/saveFile.ts';
 import type { LiveHost } from '../wholeAddress.ts';
 import type { Chronicle } from './chronicle.ts';
@@ -51,12 +52,9 @@ export function createLiveNotes(
     const own = readLessons().find(({ key }) => toOwnLessonId(key) === id);
     if (own === undefined) location.hash = `#/learn/${id}`;
     else
-      import('../lesson/own/cards.ts').then(
-        async ({ openCard }) => {
-          const notice = await openCard(own.lesson, { key: own.key, card: 0 });
-          if (notice) sessionHere()?.setState({ notice });
-        },
-        () => sayNotLoaded(sessionHere()),
+      openCard(own.lesson, { key: own.key, card: 0 }).then(
+        (notice) => notice && sessionHere()?.setState({ notice }),
+        () => sessionHere()?.setState({ notice: LOAD_FAILED_NOTICE }),
       );
   }
 
@@ -125,7 +123,7 @@ export function createLiveNotes(
         case 'keep':
           return keep();
         case 'vote':
-          startVotes().catch(() => sayNotLoaded(sessionHere()));
+          startVotes().catch(() => sessionHere()?.setState({ notice: LOAD_FAILED_NOTICE }));
           return;
       }
     },

@@ -2,17 +2,16 @@ import { isTooLarge, type Log, scenarioOf, settingsOf, type Wishes, worstHour } 
 import { checkScenario } from '../../scenarios/schema.ts';
 import type { Checked, Scenario } from '../../scenarios/types.ts';
 import { readableLinkOf } from '../address.ts';
-import { arrivalOf } from '../catalogues.ts';
+import { loadCatalogue } from '../catalogues.ts';
 import { longRuns } from '../longRuns.ts';
-import { packing } from '../packing.ts';
 import { starting } from '../starting.ts';
 
 /** The page plays a large log from where its longest queue began. */
 export const playablePartOf = (log: Log): Log => (isTooLarge(log) ? worstHour(log) : log);
 
-/** The run that a log makes. Loads its world, and what packs its link. */
+/** The run that a log makes. Loads its world. */
 export async function runOfLog(log: Log, wishes: Wishes): Promise<Checked<Scenario>> {
-  const [catalogue] = await Promise.all([arrivalOf('work-queue')!.load(), packing.load()]);
+  const catalogue = await loadCatalogue('work-queue');
   return checkScenario(scenarioOf(log, settingsOf(log), wishes), catalogue);
 }
 

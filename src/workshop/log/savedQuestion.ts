@@ -1,7 +1,7 @@
+import { askSaved } from '../../panels/Hindsight/asking.ts';
 import type { Session } from '../../playback/session.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { sayNotLoaded } from '../notLoaded.ts';
 
 /** The promise that a queue breaks when it loses a job. */
 const PROMISE = 'noJobLost';
@@ -19,11 +19,7 @@ function askAtEnd(session: Session, scenario: Scenario): void {
       return;
     }
     stop();
-    // Every room has this file, and few ask.
-    import('../../panels/Hindsight/asking.ts').then(
-      ({ askSaved }) => askSaved(session, PROMISE),
-      () => sayNotLoaded(session),
-    );
+    askSaved(session, PROMISE);
   };
   const stop = session.subscribe(look);
   look();

@@ -8,15 +8,14 @@ import { cutOffCommand } from '../../scenarios/cutOff.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
-import { Button, cx, IconButton, lazyPart, Slider, type SliderProps } from '../../ui/index.ts';
 import { useIsCodeAllowed } from '../allowedCodeStore.ts';
 import { useFollowing } from '../liveSession.ts';
+import { Button, cx, IconButton, Slider, type SliderProps } from '../../ui/index.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
 import type { RuleNoteProps } from './RuleNote.tsx';
-import type { SmallSliderProps } from './SmallSlider.tsx';
-
-const RuleNote = lazyPart<RuleNoteProps>('the rule', () => import('./RuleNote.tsx'));
+import RuleNote from './RuleNote.tsx';
+import SmallSlider from './SmallSlider.tsx';
 
 type Press = Extract<StageAction, { readonly kind: 'press' }>;
 type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly kind: Kind }>;
@@ -76,8 +75,6 @@ export const ActionRow = memo(function ActionRow({
     </fieldset>
   );
 });
-
-const SmallSlider = lazyPart<SmallSliderProps>('the slider', () => import('./SmallSlider.tsx'), { silent: true });
 
 /** Which labels are short: none, all but that of the main action, or all. */
 type Short = 'none' | 'others' | 'all';

@@ -4,23 +4,19 @@ import type { Show } from '../../panels/Stage/index.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
 import type { OpenedLink } from '../../scenarios/linkForm.ts';
-import { cx, lazyPart } from '../../ui/index.ts';
 import { useFollowing, usePresenter } from '../liveSession.ts';
+import { cx } from '../../ui/index.ts';
+import AddRemark from '../write/AddRemark.tsx';
+import Remark from '../write/Remark.tsx';
 import { ActionRow } from './ActionRow.tsx';
+import { Caption } from './Caption.tsx';
 import { hasBegun } from './isShown.ts';
 import styles from './OnStage.module.css';
 import { Question } from './Question.tsx';
 import type { WhyProps } from './Why.tsx';
+import Why from './Why.tsx';
 
 /** The picture comes first: there is nothing to say before the run begins. */
-const Caption = lazyPart('the captions', async () => ({ default: (await import('./Caption.tsx')).Caption }), {
-  silent: true,
-});
-
-export const Why = lazyPart<WhyProps>('the answer', () => import('./Why.tsx'));
-
-const Remark = lazyPart('what you write', () => import('../write/Remark.tsx'));
-const AddRemark = lazyPart('remarks', () => import('../write/AddRemark.tsx'), { silent: true });
 
 export type OnStageProps = {
   readonly isPhone: boolean;

@@ -1,13 +1,11 @@
 import { useLayoutEffect } from 'react';
 import type { Answer, Scenario } from '../../scenarios/types.ts';
-import { Button, CheckIcon, CrossIcon, cx, lazyPart } from '../../ui/index.ts';
+import { Button, CheckIcon, CrossIcon, cx, lazyComponent } from '../../ui/index.ts';
 import { Place } from './Place.tsx';
 import styles from './Question.module.css';
-import type { RealOutageProps } from './RealOutage.tsx';
+import RealOutage from './RealOutage.tsx';
 
-const RealOutage = lazyPart<RealOutageProps>('what was different', () => import('./RealOutage.tsx'), { silent: true });
-
-const NextCard = lazyPart('the next card', () => import('../lesson/own/NextCard.tsx'), { silent: true });
+const NextCard = lazyComponent('the next card', () => import('../lesson/own/NextCard.tsx'), { silent: true });
 
 export type OutcomeProps = {
   readonly scenario: Scenario;

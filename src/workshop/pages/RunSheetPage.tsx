@@ -1,19 +1,14 @@
-import { useReducer, useState } from 'react';
+import { useState } from 'react';
 import { happenings, preparation, withoutNetwork } from '../../lessons/facilitating.ts';
-import type { Lesson, RoomQuestion, RunSheetRow } from '../../lessons/lesson.ts';
-import { arrival, Button, cx } from '../../ui/index.ts';
+import type { Lesson, RoomQuestion, RunSheet, RunSheetRow } from '../../lessons/lesson.ts';
+import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import RoomCode from '../lesson/RoomCode.tsx';
-import { usePreset } from '../useArrivalOf.ts';
+import { usePreset } from '../useCatalogue.ts';
 import page from './page.module.css';
 import styles from './RunSheetPage.module.css';
 
-const sheets = new Map(
-  lessons.map((lesson) => [
-    lesson,
-    arrival(`the run sheet of Workshop ${lesson.number}`, lesson.loadRunSheet, (sheet) => sheet),
-  ]),
-);
+const sheets = new Map(lessons.map((lesson) => [lesson, lazyModule(lesson.loadRunSheet)]));
 
 /** What the facilitator needs on paper: two pages for each workshop. */
 export default function RunSheetPage({ id }: { readonly id: string | undefined }) {
@@ -38,16 +33,20 @@ export default function RunSheetPage({ id }: { readonly id: string | undefined }
           {lesson ? `Workshop ${lesson.number}. ${lesson.title}` : 'There is no such workshop'}
         </h1>
       </header>
-      {lesson ? <Sheet key={lesson.id} lesson={lesson} /> : <p role="alert">{`The link names “${id}”.`}</p>}
+      {lesson ? <LazySheet key={lesson.id} lesson={lesson} /> : <p role="alert">{`The link names “${id}”.`}</p>}
     </article>
   );
 }
 
-function Sheet({ lesson }: { readonly lesson: Lesson }) {
-  const [, lookAgain] = useReducer((count: number) => count + 1, 0);
-  const coming = sheets.get(lesson)!;
-  const sheet = coming.here();
-  if (sheet === undefined) return <coming.Waiting onHere={lookAgain} />;
+function LazySheet({ lesson }: { readonly lesson: Lesson }) {
+  return (
+    <Lazy name={`the run sheet of Workshop ${lesson.number}`} module={sheets.get(lesson)!}>
+      {(sheet) => <Sheet lesson={lesson} sheet={sheet} />}
+    </Lazy>
+  );
+}
+
+function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: RunSheet }) {
   return (
     <>
       <section>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { createFilm } from '../../panels/Stage/film.ts';
-import { arrival, Button, NewVersion } from '../../ui/index.ts';
+import { Button, lazyModule, NewVersion } from '../../ui/index.ts';
 import { presetHere } from '../catalogues.ts';
 import { canEncodeMp4, GIF, MP4 } from './clip/forms.ts';
 import { CLIP_SECONDS, startOf } from './clip/frames.ts';
@@ -14,19 +14,11 @@ type Kind = 'MP4' | 'GIF';
 const MAKERS = {
   MP4: {
     size: MP4,
-    maker: arrival(
-      'what makes an MP4',
-      () => import('./clip/mp4.ts'),
-      ({ mp4Of }) => mp4Of,
-    ),
+    maker: lazyModule(async () => (await import('./clip/mp4.ts')).mp4Of),
   },
   GIF: {
     size: GIF,
-    maker: arrival(
-      'what makes a GIF',
-      () => import('./clip/gif.ts'),
-      ({ gifOf }) => gifOf,
-    ),
+    maker: lazyModule(async () => (await import('./clip/gif.ts')).gifOf),
   },
 };
 

@@ -1,8 +1,6 @@
 import type { LinkClass } from '../../scenarios/linkForm.ts';
-import { lazyPart } from '../../ui/index.ts';
+import QrCode from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
-
-const QrCode = lazyPart('the QR code', () => import('../../ui/QrCode.tsx'));
 
 const METER: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {
   qr: { words: 'Short. The QR code is easy to scan, even from the back of the room.', place: 1 },

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTheSession } from '../../panels/useSession.ts';
 import { asSentence } from '../../scenarios/sentences.ts';
-import { isTyping, lazyPart } from '../../ui/index.ts';
+import { isTyping, lazyComponent } from '../../ui/index.ts';
 import type { LogCardProps } from '../log/LogCard.tsx';
 import { savedQuestion } from '../log/savedQuestion.ts';
 import { longRuns } from '../longRuns.ts';
@@ -9,7 +9,7 @@ import { starting } from '../starting.ts';
 import { logIn, openFile } from './file.ts';
 import type { GivenLog } from './givenLog.ts';
 
-const LogCard = lazyPart<LogCardProps>('what reads a log', () => import('../log/LogCard.tsx'));
+const LogCard = lazyComponent<LogCardProps>('what reads a log', () => import('../log/LogCard.tsx'));
 
 /** A row of names and one of values are the least that a log can be. */
 const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());

@@ -1,4 +1,4 @@
-import { useId, useMemo, useReducer, useRef, useState } from 'react';
+import { useId, useMemo, useRef, useState } from 'react';
 import { microsOfMs } from '../../kernel/time.ts';
 import { clockWords } from '../../panels/clockWords.ts';
 import type { Session } from '../../playback/session.ts';
@@ -9,7 +9,6 @@ import {
   Dialog,
   DownloadIcon,
   LinkIcon,
-  lazyPart,
   QrIcon,
   ShareIcon,
   StatusLine,
@@ -17,7 +16,7 @@ import {
   Trouble,
 } from '../../ui/index.ts';
 import { formatCounted } from '../../words/format.ts';
-import { linkOf, missingForLinks } from '../address.ts';
+import { linkOf } from '../address.ts';
 import { isRound } from '../game/isRound.ts';
 import { useLiveSession } from '../liveSession.ts';
 import { isShown } from '../onStage/isShown.ts';
@@ -33,8 +32,7 @@ import { StaleRemarks } from './StaleRemarks.tsx';
 import { saveFile } from './saveFile.ts';
 import { scenarioPage } from './scenarioPage.ts';
 import type { WayProps } from './Ways.tsx';
-
-const Ways = lazyPart<Pick<WayProps, 'seen' | 'address'>>('the pictures', () => import('./Ways.tsx'));
+import Ways from './Ways.tsx';
 
 type ShareProps = {
   readonly session: Session;
@@ -77,15 +75,12 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
   const [said, say] = useState('');
   const field = useRef<HTMLInputElement>(null);
 
-  const [, lookAgain] = useReducer((count: number) => count + 1, 0);
-  const missing = missingForLinks(scenario.world);
   const { link, page } = useMemo(() => {
     const shared = { ...getViewKeys(seen), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
     const link = linkOf(scenario, shared);
     return { link, page: link && scenarioPage(scenario, link, shared) };
-  }, [seen, scenario, viewMicros, withMoment, missing]);
-  if (link === undefined)
-    return missing ? <missing.Waiting onHere={lookAgain} /> : <Trouble title="There is no link to this run." />;
+  }, [seen, scenario, viewMicros, withMoment]);
+  if (link === undefined) return <Trouble title="There is no link to this run." />;
   // Who scans a code sees no preview, and is there sooner without the page that has one.
   const direct = addressForNow(link, live);
   const address = page ?? addressToKeep(link, live);

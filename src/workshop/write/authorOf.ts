@@ -11,10 +11,8 @@ const LOG = 'your-queue';
 function isTitleOfPage({ preset, title, rule, code, world }: Scenario, ours: Scenario | undefined): boolean {
   if ((rule ?? code) !== undefined || preset === LOG || title === ours?.title) return true;
   if (ours === undefined) {
-    // A search takes away what a run doesn't need, and leaves it its title. Until the library is here, nobody can tell.
-    const { worlds, presets } = catalogueOf(world);
-    const isPartial = worlds[0]?.isPartial === true;
-    return isPartial || title === BESIDE_TITLE || presets.some((one) => one.title === title);
+    // A search takes away what a run doesn't need, and leaves it its title.
+    return title === BESIDE_TITLE || catalogueOf(world).presets.some((one) => one.title === title);
   }
   const ofTable = ['your rule', ...ladder.rungs.map((rung) => rung.title)];
   return preset === ladder.preset && ofTable.some((one) => title === `${ours.title}: ${one}`);

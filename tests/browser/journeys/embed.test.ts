@@ -6,7 +6,6 @@ import {
   accessibilityFaults,
   button,
   expect,
-  holdBack,
   test as journey,
   microsOf,
   newDevice,
@@ -131,28 +130,13 @@ test('“Open” leads to the whole page, at this moment and with all that was d
   const address = `${inject('pageUrl')}#/play?ui=stage&s=kill-the-leader&e=2`;
   blog.html = `<!doctype html><iframe src="${address}" width="860" height="430" sandbox="allow-scripts allow-same-origin allow-popups">`;
   const page = await context.newPage();
-  // No link can be written without it.
-  const bring = await holdBack(page, 'replicated-queue-library');
   await page.goto(blog.url, { waitUntil: 'commit' });
   const frame = page.frameLocator('iframe');
   await playable(frame);
   await frame.getByRole('button', { name: /^Kill the leader/ }).click();
   await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  const link = frame.getByRole('link', { name: 'Open' });
-  await link.click();
-  await frame.getByText('That needs a part of this page that has not arrived yet.').waitFor();
-  expect(context.pages()).toEqual([page]);
-  bring();
-  let whole = page;
-  await expect
-    .poll(async () => {
-      // A press that finds the link writes it there.
-      if (!(await link.getAttribute('href'))!.includes('do=')) await link.click();
-      whole = context.pages().at(-1)!;
-      return whole !== page;
-    })
-    .toBe(true);
+  const [whole] = await Promise.all([context.waitForEvent('page'), frame.getByRole('link', { name: 'Open' }).click()]);
   await ready(whole);
   expect(whole.url()).not.toContain('ui=stage');
   const shown = async () => Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());

@@ -1,5 +1,4 @@
 import type { Page } from 'playwright';
-import { inject } from 'vitest';
 import { type Box, overlap } from '../../../src/stage/parts/box.ts';
 import {
   accessibilityFaults,
@@ -8,9 +7,7 @@ import {
   DOWN,
   excessWidth,
   expect,
-  holdBack,
   LAPTOP,
-  microsOf,
   node,
   PHONE,
   PHONE_ON_ITS_SIDE,
@@ -222,22 +219,4 @@ test('full screen leaves the stage, its actions and the timeline', async ({ open
   expect(await button(page, 'Play').isVisible()).toBe(true);
   await page.keyboard.press('KeyF');
   await page.getByRole('heading', { level: 1 }).waitFor();
-});
-
-test('nothing is fetched ahead while a run plays, and all the rest when it stands', async ({ open }) => {
-  const { page } = await open('favicon.svg', { ...LAPTOP, serviceWorkers: 'allow' });
-  const isHere = (part: string) =>
-    page.evaluate((name) => performance.getEntriesByType('resource').some((one) => one.name.includes(name)), part);
-  // One part is slow, so that fetching is not over before Play is pressed.
-  const bring = await holdBack(page, 'CloudPage');
-  // Only now: on a slow machine the page might ask for that part before the route is there.
-  await page.goto(`${inject('pageUrl')}#/play?s=naive&until=400000`);
-  await ready(page);
-  await button(page, 'Play').click();
-  await expect.poll(() => microsOf(page)).toBeGreaterThan(0);
-  bring();
-  await expect.poll(() => microsOf(page)).toBeGreaterThan(3_000_000);
-  expect(await isHere('/ReadingPage-')).toBe(false);
-  await button(page, 'Pause').click();
-  await expect.poll(() => isHere('/ReadingPage-')).toBe(true);
 });

@@ -3,7 +3,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { ToDrawing } from '../../../src/panels/Stage/drawing.ts';
-import { stageOf } from '../../../src/panels/Stage/StageOf.tsx';
+import { StageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import { SessionContext } from '../../../src/panels/useSession.ts';
 import { askWhy, closeWhy } from '../../../src/panels/whyStore.ts';
 import type { Session } from '../../../src/playback/session.ts';
@@ -35,12 +35,11 @@ afterEach(() => {
 });
 
 async function show(session: Session, world: StageWorld): Promise<void> {
-  const Stage = stageOf(world);
   // At once, so that nothing of a stage before it is taken for this one.
   flushSync(() =>
     root.render(
       <SessionContext value={session}>
-        <Stage />
+        <StageOf world={world} />
       </SessionContext>,
     ),
   );

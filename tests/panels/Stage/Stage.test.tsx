@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { setCutPreview } from '../../../src/panels/cutPreviewStore.ts';
 import { drawMarks } from '../../../src/panels/Stage/drawMarks.ts';
-import { stageOf } from '../../../src/panels/Stage/StageOf.tsx';
+import { StageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import { stages } from '../../support/stages.ts';
 import { preset, renderIn, sessionOf } from '../withSession.tsx';
@@ -15,8 +15,7 @@ vi.mock('../../../src/panels/Stage/drawMarks.ts', { spy: true });
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
 function show(session: Session): Session {
-  const Stage = stageOf(stages[session.getState().world.id]!);
-  renderIn(session, <Stage />);
+  renderIn(session, <StageOf world={stages[session.getState().world.id]!} />);
   return session;
 }
 

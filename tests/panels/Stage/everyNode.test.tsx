@@ -2,7 +2,7 @@ import { configure, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { parseAddress } from '../../../src/kernel/addresses.ts';
 import type { Parameters } from '../../../src/kernel/types.ts';
-import { stageOf } from '../../../src/panels/Stage/StageOf.tsx';
+import { StageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import { stageLoaders } from '../../../src/worlds/parts.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { preset, renderIn, sessionOf } from '../withSession.tsx';
@@ -70,8 +70,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
     const { scenario, parameters, offers, unseen = [] } = row;
     const session = sessionOf(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
     session.getState().seek(session.getState().untilMicros / 2);
-    const Stage = stageOf(await stageLoaders[id]!());
-    renderIn(session, <Stage />);
+    renderIn(session, <StageOf world={await stageLoaders[id]!()} />);
     const pressed = new Set<string>();
     const buttons = screen.getAllByRole('button');
     for (const button of buttons) {

@@ -3,7 +3,7 @@ import type { TriedSituation } from '../../../exercises/tries.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import type { Fault } from '../../../telling/entries.ts';
-import { Button, cx, lazyPart, Segmented } from '../../../ui/index.ts';
+import { Button, cx, lazyComponent, Segmented } from '../../../ui/index.ts';
 import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
 import { useParticipant } from '../../liveSession.ts';
@@ -12,7 +12,7 @@ import { useLessonRoom } from '../room.ts';
 import { Attack } from './Attack.tsx';
 import styles from './Build.module.css';
 import { Checks } from './Checks.tsx';
-import type { CSharpProps } from './CSharp.tsx';
+import CSharp from './CSharp.tsx';
 import type { EditorProps } from './Editor.tsx';
 import { Hints } from './Hints.tsx';
 import { inCode } from './inCode.tsx';
@@ -20,8 +20,7 @@ import { followOnStage, situationOnStage } from './stage.ts';
 import { hasPassed, nextHint, type TriedCode, useTried } from './useTried.ts';
 import { bringBack, keyOf, notePassed, startAgain, useWritten, writeCode } from './written.ts';
 
-const Editor = lazyPart<EditorProps>('the editor', () => import('./Editor.tsx'));
-const CSharp = lazyPart<CSharpProps>('the C# program', () => import('./CSharp.tsx'));
+const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
 
 type Tab = 'typescript' | 'csharp' | 'sliders';
 

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { Button, lazyPart } from '../../../ui/index.ts';
+import { Button, lazyComponent } from '../../../ui/index.ts';
 import type { Exercise, Hint } from '../../../worlds/exercise.ts';
 import styles from './Build.module.css';
 import type { EditorProps } from './Editor.tsx';
 import { inCode } from './inCode.tsx';
 
-const Editor = lazyPart<EditorProps>('the editor', () => import('./Editor.tsx'));
+const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
 
 /** After so long the solution is offered without all hints. */
 const LONG_MS = 5 * 60_000;

@@ -1,20 +1,15 @@
 import { useState } from 'react';
-import type { Lesson } from '../../../lessons/lesson.ts';
 import { forReaders, linkToLesson, TEXTS } from '../../../scenarios/ownLesson.ts';
-import { Button, LinkIcon, lazyPart, QrIcon } from '../../../ui/index.ts';
 import { useLiveSession } from '../../liveSession.ts';
+import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
 import { saveFile } from '../../share/saveFile.ts';
 import { addressToKeep } from '../../wholeAddress.ts';
 import { keepOwnName } from '../../write/own.ts';
 import { visible } from '../../write/plain.ts';
+import RoomCode from '../RoomCode.tsx';
 import { asLesson } from './asLesson.ts';
 import styles from './Own.module.css';
 import type { OwnWork } from './useOwnLesson.ts';
-
-const RoomCode = lazyPart<{ readonly lesson: Lesson; readonly onClose: () => void }>(
-  'the QR code',
-  () => import('../RoomCode.tsx'),
-);
 
 /** What the author does with the lesson as a whole. */
 export function AuthorTools({ work }: { readonly work: OwnWork }) {

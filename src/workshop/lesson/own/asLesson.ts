@@ -1,7 +1,5 @@
 import type { Card, Lesson, LessonWords, StageWords } from '../../../lessons/lesson.ts';
 import { forReaders, linkToLesson, type OwnCard, type OwnLesson } from '../../../scenarios/ownLesson.ts';
-import { arrivalOf } from '../../../ui/index.ts';
-import { bringWords } from '../words.ts';
 import { headOf, ownRun } from './cards.ts';
 import type { KeptLesson } from './kept.ts';
 import { toOwnLessonId } from './lessonPosition.ts';
@@ -55,7 +53,6 @@ const known = new WeakMap<OwnLesson, Lesson>();
 export function asLesson({ key, lesson }: KeptLesson): Lesson {
   const here = known.get(lesson);
   if (here?.id === toOwnLessonId(key)) return here;
-  const words = arrivalOf('the lesson', () => wordsOfOwn(lesson));
   const made: Lesson = {
     id: toOwnLessonId(key),
     world: '',
@@ -63,11 +60,10 @@ export function asLesson({ key, lesson }: KeptLesson): Lesson {
     title: lesson.title,
     about: '',
     stages: [{ id: 'context', title: lesson.title, aim: '', minutes: 0, opens: '' }],
-    loadWords: async () => ({ words: await words.load() }),
+    loadWords: async () => ({ words: await wordsOfOwn(lesson) }),
     own: { by: lesson.by, link: linkToLesson(forReaders(lesson)), notesLink: linkToLesson(lesson) },
     loadRunSheet: async () => ({ runSheet: [], questions: [], happenings: [] }),
   };
   known.set(lesson, made);
-  bringWords(made, words);
   return made;
 }

@@ -8,10 +8,8 @@ import type { Scenario } from '../../../scenarios/types.ts';
 import { pieces } from '../../../worlds/pieces.prepared.ts';
 import { worldOfPreset } from '../../../worlds/worldIndex.ts';
 import { readableLinkOf } from '../../address.ts';
-import { presetHere } from '../../catalogues.ts';
-import { loadScenario } from '../../loadScenario.ts';
+import { loadCatalogue, presetHere } from '../../catalogues.ts';
 import { longRuns } from '../../longRuns.ts';
-import { packing } from '../../packing.ts';
 import { loadRun } from '../parts/cardRun.ts';
 import { type LessonPosition, setLessonPosition } from './lessonPosition.ts';
 import { pieceOf } from './pieces.ts';
@@ -63,8 +61,10 @@ export async function headOf(card: OwnCard | string): Promise<Head> {
   const { preset, own = {} } = run;
   const { title, question } = own;
   // Only what the library has is looked for.
-  const isKnown = worldOfPreset(preset) !== undefined;
-  const known = isKnown ? await loadScenario(preset).catch(() => undefined) : undefined;
+  const world = worldOfPreset(preset);
+  // If the world can't be loaded, the scenario's id stands in for its title.
+  if (world !== undefined) await loadCatalogue(world).catch(() => {});
+  const known = presetHere(preset);
   return {
     run,
     title: named ?? (typeof title === 'string' ? title : (known?.title ?? preset)),
@@ -106,7 +106,7 @@ export async function openCard(
   const address = location.hash;
   const beside = await runBeside(lesson, place.card);
   const isThere = from !== undefined && beside.of !== place.card && (await runBeside(lesson, from)).of === beside.of;
-  const [checked] = isThere ? [undefined] : await Promise.all([loadRun(beside.run), packing.load()]);
+  const checked = isThere ? undefined : await loadRun(beside.run);
   // Somebody has gone elsewhere meanwhile.
   if (opening !== openings || address !== location.hash) return undefined;
   if (checked === undefined) setLessonPosition(place);

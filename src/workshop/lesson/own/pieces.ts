@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../scenarios/json.ts';
 import type { OwnCard } from '../../../scenarios/ownLesson.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { presetHere } from '../../catalogues.ts';
-import { wordsOf } from '../words.ts';
+import { getLessonText } from '../words.ts';
 
 /** A piece of a workshop, with the words among which it stands there. */
 export type FoundPiece = { readonly lesson: Lesson; readonly words: LessonWords; readonly piece: Piece };
@@ -15,7 +15,7 @@ export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
   const [id, name] = card.split('/');
   const lesson = lessons.find((one) => one.id === id);
   if (lesson === undefined) return undefined;
-  const words = await wordsOf(lesson).load();
+  const words = await getLessonText(lesson).load();
   const piece = piecesOf(lesson, words).find((one) => one.id === name);
   return piece && { lesson, words, piece };
 }

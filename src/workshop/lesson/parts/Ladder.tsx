@@ -1,15 +1,15 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { SweepLine } from '../../../lab/sweep.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
-import { formatDuration, lazyPart } from '../../../ui/index.ts';
+import { formatDuration, lazyComponent } from '../../../ui/index.ts';
 import { ladder, scenarioOfOwnRule, scenarioOfRung } from '../../../worlds/work-queue/lesson/ladder.ts';
-import { usePreset } from '../../useArrivalOf.ts';
+import { usePreset } from '../../useCatalogue.ts';
 import type { OwnRunProps } from '../build/OwnRun.tsx';
 import { runMany } from '../lab.ts';
 import { OpenScenario } from './Open.tsx';
 import styles from './parts.module.css';
 
-const OwnRun = lazyPart<OwnRunProps>('your own rule', () => import('../build/OwnRun.tsx'), { silent: true });
+const OwnRun = lazyComponent<OwnRunProps>('your own rule', () => import('../build/OwnRun.tsx'), { silent: true });
 
 /** Seven rungs on one seed: what each lost, did twice, and took; below them the rule that this person wrote. The runs are made here and now. */
 export function Ladder() {

@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Scenario } from '../../../scenarios/types.ts';
-import { cx, lazyPart } from '../../../ui/index.ts';
+import { cx, lazyComponent } from '../../../ui/index.ts';
 import { DAY_MS, type Day, days } from '../../../worlds/distribution/lesson/days.ts';
 import { presetHere } from '../../catalogues.ts';
-import { usePreset } from '../../useArrivalOf.ts';
+import { usePreset } from '../../useCatalogue.ts';
 import type { OwnRunProps } from '../build/OwnRun.tsx';
 import { type PolicyRun, runPolicies } from '../policies.ts';
 import styles from './parts.module.css';
 
-const OwnRun = lazyPart<OwnRunProps>('your own rule', () => import('../build/OwnRun.tsx'), { silent: true });
+const OwnRun = lazyComponent<OwnRunProps>('your own rule', () => import('../build/OwnRun.tsx'), { silent: true });
 
 /** One run of the day, alone. */
 function scenarioOf({ preset }: Day): Scenario {

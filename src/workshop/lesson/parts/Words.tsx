@@ -2,7 +2,7 @@ import { Fragment, type ReactNode } from 'react';
 import { type Piece, readMarkup } from '../../../lessons/markup.ts';
 import { numberNamed, valueWords } from '../../../lessons/value.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
-import { usePreset } from '../../useArrivalOf.ts';
+import { usePreset } from '../../useCatalogue.ts';
 import { Concept } from './Concept.tsx';
 
 /** The text of a card. Its `{numbers}` are those of `run`, where they name no other scenario. */

@@ -7,8 +7,8 @@ import { accept } from '../../../scenarios/sentences.ts';
 import type { Checked, Scenario } from '../../../scenarios/types.ts';
 import { worldOfInput } from '../../../worlds/inputWorld.ts';
 import { worldOfPreset } from '../../../worlds/worldIndex.ts';
-import { arrivalOf } from '../../catalogues.ts';
-import { useArrivalOf } from '../../useArrivalOf.ts';
+import { loadCatalogue } from '../../catalogues.ts';
+import { useCatalogue } from '../../useCatalogue.ts';
 
 /** Somebody's own run, as the schema takes it. */
 export const inputOf = (own: JsonObject): JsonObject => ({ format: 1, ...own });
@@ -39,15 +39,13 @@ function checkRun(run: CardRun, catalogue: Catalogue): Checked<Scenario> {
 /** The same, after its world has come. */
 export async function loadRun(run: CardRun): Promise<Checked<Scenario>> {
   const world = worldOf(run);
-  return world.ok ? checkRun(run, await arrivalOf(world.value)!.load()) : world;
+  return world.ok ? checkRun(run, await loadCatalogue(world.value)) : world;
 }
 
 /** The same, as soon as its world is here; undefined before. */
 export function useRun(run: CardRun | undefined): Checked<Scenario> | undefined {
   const world = useMemo(() => run && worldOf(run), [run]);
-  const id = world?.ok ? world.value : undefined;
-  useArrivalOf(id);
-  const catalogue = id === undefined ? undefined : arrivalOf(id)?.here();
+  const catalogue = useCatalogue(world?.ok ? world.value : undefined);
   return useMemo(() => {
     if (run === undefined) return undefined;
     return catalogue === undefined ? (world?.ok ? undefined : (world as Checked<never>)) : checkRun(run, catalogue);

@@ -1,7 +1,9 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../../lessons/lesson.ts';
-import { Button, ChevronLeftIcon, ChevronRightIcon, lazyPart, PauseIcon, PlayIcon } from '../../../ui/index.ts';
+import { Button, ChevronLeftIcon, ChevronRightIcon, PauseIcon, PlayIcon } from '../../../ui/index.ts';
+import QrCode from '../../../ui/QrCode.tsx';
 import { lessons } from '../../../worlds/lessons.ts';
+import BadLink from '../../BadLink.tsx';
 import { lessonOf, lessonProblemOf } from '../../lessonOf.ts';
 import { useLiveSession } from '../../liveSession.ts';
 import { addressForNow } from '../../wholeAddress.ts';
@@ -23,9 +25,6 @@ import { followTab } from './remote.ts';
 import { rowNow } from './rowNow.ts';
 import { useNow } from './useNow.ts';
 import { RoomContext, WrittenInRoom } from './WrittenInRoom.tsx';
-
-const BadLink = lazyPart('what is wrong with this link', () => import('../../BadLink.tsx'));
-const QrCode = lazyPart('the QR code', () => import('../../../ui/QrCode.tsx'));
 
 /** Sets a run up on the projected page; undefined where nobody hears it. */
 const OpenThere = createContext<((run: CardRun) => void) | undefined>(undefined);

@@ -5,13 +5,14 @@ import { isSameScenario } from '../../../scenarios/scenario.ts';
 import { asSentence } from '../../../scenarios/sentences.ts';
 import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
-import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, lazyPart, MenuButton } from '../../../ui/index.ts';
-import { sayNotLoaded } from '../../notLoaded.ts';
+import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, MenuButton } from '../../../ui/index.ts';
+import { LOAD_FAILED_NOTICE } from '../../catalogues.ts';
 import { Author } from '../../write/Author.tsx';
 import { lessonParts } from '../lessonParts.ts';
 import { NextWorkshop } from '../NextWorkshop.tsx';
 import { CardBody, whenOf } from '../parts/Cards.tsx';
 import { loadRun, runAt, useRun } from '../parts/cardRun.ts';
+import RoomCode from '../RoomCode.tsx';
 import { useLessonRoom } from '../room.ts';
 import { WithWords } from '../WithWords.tsx';
 import { headingAt } from './cards.ts';
@@ -21,11 +22,6 @@ import { begin, cardIn, goTo, minutesLeft, restart, turnTo } from './place.ts';
 import { getCardPosition, getTabId, setCardPosition, useCardPosition } from './projectorStore.ts';
 import { hostNotes } from './remote.ts';
 import { useNow } from './useNow.ts';
-
-const RoomCode = lazyPart<{ readonly lesson: Lesson; readonly onClose: () => void }>(
-  'the QR code',
-  () => import('../RoomCode.tsx'),
-);
 
 export type ProjectedProps = {
   readonly lesson: Lesson;
@@ -126,7 +122,7 @@ function Deck({
           onOpen: (what) => {
             loadRun(what).then(
               (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
-              () => sayNotLoaded(session),
+              () => session.setState({ notice: LOAD_FAILED_NOTICE }),
             );
           },
         },

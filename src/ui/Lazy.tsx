@@ -1,0 +1,145 @@
+import { type ComponentType, type ReactNode, useEffect, useLayoutEffect, useReducer, useState } from 'react';
+import { Boundary } from './Boundary.tsx';
+import { Button } from './Button.tsx';
+import { RestartIcon } from './icons.tsx';
+import { type LazyModule, lazyModule } from './lazyModule.ts';
+import { NewVersion } from './newVersion.ts';
+import { Trouble } from './Trouble.tsx';
+
+type LazyProps<T> = {
+  /** For the loading and error messages, within a sentence: "the charts". */
+  readonly name: string;
+  readonly module: LazyModule<T>;
+  /** For optional content: shows no messages, and retries by itself. */
+  readonly silent?: boolean;
+  readonly children: (value: T) => ReactNode;
+};
+
+/**
+ * Renders its children once a module has loaded, and a loading message until then. If loading or rendering fails, it shows the
+ * error in place, with *Retry*.
+ *
+ * It doesn't use Suspense, because React keeps a fallback on screen for at least 300 ms.
+ */
+export function Lazy<T>(props: LazyProps<T>) {
+  const { name, silent } = props;
+  return (
+    <Boundary
+      fallback={(error, retry) => {
+        if (silent) return <AutoRetry onRetry={retry} />;
+        return error instanceof NewVersion ? (
+          <NewVersionNotice />
+        ) : (
+          <LoadError name={name} error={error} onRetry={retry} />
+        );
+      }}
+    >
+      <LazyContent {...props} />
+    </Boundary>
+  );
+}
+
+/** Like `React.lazy`, wrapped in `Lazy`. */
+export function lazyComponent<Props extends object>(
+  name: string,
+  importModule: () => Promise<{ readonly default: ComponentType<Props> }>,
+  { silent = false, preload = true } = {},
+): ComponentType<Props> {
+  const module = lazyModule(importModule, { preload });
+  return function LazyComponent(props: Props) {
+    return (
+      <Lazy name={name} module={module} silent={silent}>
+        {({ default: Component }) => <Component {...props} />}
+      </Lazy>
+    );
+  };
+}
+
+function LazyContent<T>({ name, module, silent, children }: LazyProps<T>) {
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const [failure, setFailure] = useState<{ readonly error: unknown }>();
+  const value = module.get();
+  useLayoutEffect(() => {
+    if (value !== undefined) return;
+    let isCancelled = false;
+    module.load().then(
+      () => isCancelled || rerender(),
+      (error) => isCancelled || setFailure({ error }),
+    );
+    return () => {
+      isCancelled = true;
+    };
+  }, [module, value]);
+  if (failure !== undefined) throw failure.error;
+  if (value !== undefined) return children(value);
+  return silent ? null : <Loading name={name} />;
+}
+
+/** Right after the page opens, a loading message would only flicker. */
+const QUIET_MS = 500;
+
+function Loading({ name }: { readonly name: string }) {
+  const [isVisible, setVisible] = useState(() => performance.now() >= QUIET_MS);
+  useEffect(() => {
+    if (isVisible) return;
+    const timer = setTimeout(() => setVisible(true), QUIET_MS - performance.now());
+    return () => clearTimeout(timer);
+  }, [isVisible]);
+  if (!isVisible) return null;
+  return <p role="status" style={{ padding: 'var(--space-5)', color: 'var(--ink-soft)' }}>{`Loading ${name} …`}</p>;
+}
+
+const AUTO_RETRY_DELAY_MS = 10_000;
+
+function AutoRetry({ onRetry }: { readonly onRetry: () => void }) {
+  useEffect(() => {
+    const timer = setTimeout(onRetry, AUTO_RETRY_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [onRetry]);
+  return null;
+}
+
+function LoadError({
+  name,
+  error,
+  onRetry,
+}: {
+  readonly name: string;
+  readonly error: Error;
+  readonly onRetry: () => void;
+}) {
+  return (
+    <Trouble
+      title={`Could not show ${name}.`}
+      details={error.message}
+      actions={
+        <>
+          <Button kind="primary" icon={<RestartIcon />} onClick={onRetry}>
+            Retry
+          </Button>
+          <Button onClick={() => location.reload()}>Reload the page</Button>
+        </>
+      }
+    >
+      <p>
+        The rest of the page still works. If your connection is unstable, wait a moment and retry. If that doesn’t help,
+        reload the page.
+      </p>
+    </Trouble>
+  );
+}
+
+function NewVersionNotice() {
+  return (
+    <Trouble
+      title="There is a new version of this page."
+      actions={
+        <Button kind="primary" icon={<RestartIcon />} onClick={() => location.reload()}>
+          Reload
+        </Button>
+      }
+    >
+      <p>The page was updated while you had it open. Reload it to continue. Your changes are kept.</p>
+    </Trouble>
+  );
+}

@@ -4,8 +4,8 @@ import manifest from './package.json' with { type: 'json' };
 import { chunkGroups } from './scripts/chunks.ts';
 import { head } from './scripts/head.ts';
 import { offline } from './scripts/offline.ts';
-import { getRepositoryUrl } from './scripts/repository.ts';
 import { prepared } from './scripts/prepared.ts';
+import { getRepositoryUrl } from './scripts/repository.ts';
 
 export default defineConfig({
   // Relative, so that the site works from any sub-path of any static host.
@@ -18,6 +18,8 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // Every browser that understands our target preloads modules by itself.
     modulePreload: { polyfill: false },
+    // The playground and the editor are each about this large.
+    chunkSizeWarningLimit: 700,
     // The licences of what is bundled ask to travel with it.
     license: { fileName: 'licenses.md' },
     rolldownOptions: {

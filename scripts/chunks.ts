@@ -7,13 +7,14 @@ import { WORLD_IDS } from '../src/worlds/order.ts';
  */
 const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // The entry point, and what the start page shares with the playground.
-  page: ['src/app/main.tsx', 'src/panels/Stage/gauge.ts', 'src/workshop/starting.ts'],
+  page: ['src/app/main.tsx', 'src/panels/Stage/gauge.ts', 'src/workshop/starting.ts', 'src/workshop/wholeAddress.ts'],
   // With what the worlds share, so that no world depends on another's chunk.
   playground: ['src/workshop/Playground.tsx', 'src/jobs/', 'src/machines/', 'src/measures/', 'src/stage/figures/'],
   front: ['src/app/FrontDoor.tsx'],
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [id, ['catalogue', 'stage', 'lanes'].map((file) => `src/worlds/${id}/${file}.ts`)]),
   ),
+  drawing: ['src/panels/Stage/drawing.ts'],
   panels: [
     'src/panels/Charts/',
     'src/panels/Controls/',
@@ -25,8 +26,13 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'src/panels/Leadership/',
     'src/panels/LogGrid/',
     'src/panels/Operations/',
+    'src/panels/Hindsight/',
+    'src/workshop/compare/',
   ],
+  views: ['src/panels/Messages/', 'src/panels/States/'],
   share: ['src/workshop/share/ShareDialog.tsx'],
+  game: ['src/workshop/game/'],
+  lab: ['src/lab/'],
   lessons: ['src/workshop/lesson/LessonColumn.tsx', 'src/workshop/lesson/own/', 'src/workshop/lesson/projected/'],
   ...Object.fromEntries(
     WORLD_IDS.map((id) => [
@@ -37,6 +43,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   pages: ['src/workshop/pages/'],
   editor: ['src/workshop/lesson/build/Editor.tsx'],
   exercises: ['src/workshop/lesson/build/'],
+  sandbox: ['src/exercises/'],
   logs: ['src/workshop/log/OwnLog.tsx', 'src/workshop/log/LogCard.tsx'],
   live: ['src/workshop/live/'],
 };

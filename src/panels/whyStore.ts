@@ -1,10 +1,10 @@
-import { askLab } from './labWorker.ts';
 import { create } from 'zustand';
 import type { Micros } from '../kernel/types.ts';
 import type { Session } from '../playback/session.ts';
 import type { Scenario, SideName } from '../scenarios/types.ts';
 import type { Answer, Thing } from '../telling/why.ts';
 import { bandsOf } from './bandWords.ts';
+import { askLab } from './labWorker.ts';
 
 /** A "Why?" question, and as much of its answer as has arrived. */
 export type WhyQuery = {

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { shortcutHelp } from '../panels/shortcuts.ts';
 import type { Session } from '../playback/session.ts';
-import { readStored, writeStored } from './storage.ts';
 import { useHelpSection } from '../ui/index.ts';
 import { hearKey, type RoomActions } from './keyboard.ts';
+import { readStored, writeStored } from './storage.ts';
 
 const KEY = 'lockstep.singleKeys';
 const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';

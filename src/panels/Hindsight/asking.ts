@@ -1,10 +1,10 @@
-import { askOwnLab } from '../labWorker.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import type { Session } from '../../playback/session.ts';
 import { withTargetsOf } from '../../playback/targets.ts';
 import { sideOf } from '../../scenarios/compare.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
+import { askOwnLab } from '../labWorker.ts';
 import { closeWhy } from '../whyStore.ts';
 import {
   getHindsightQuery,

@@ -8,14 +8,16 @@ import { cutOffCommand } from '../../scenarios/cutOff.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
+import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps } from '../../ui/index.ts';
 import { useIsCodeAllowed } from '../allowedCodeStore.ts';
 import { useFollowing } from '../liveSession.ts';
-import { Button, cx, IconButton, Slider, type SliderProps } from '../../ui/index.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
 import type { RuleNoteProps } from './RuleNote.tsx';
-import RuleNote from './RuleNote.tsx';
 import SmallSlider from './SmallSlider.tsx';
+
+// It imports the exercises of every world.
+const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));
 
 type Press = Extract<StageAction, { readonly kind: 'press' }>;
 type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly kind: Kind }>;

@@ -1,9 +1,8 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../../lessons/lesson.ts';
-import { Button, ChevronLeftIcon, ChevronRightIcon, PauseIcon, PlayIcon } from '../../../ui/index.ts';
+import { Button, ChevronLeftIcon, ChevronRightIcon, lazyComponent, PauseIcon, PlayIcon } from '../../../ui/index.ts';
 import QrCode from '../../../ui/QrCode.tsx';
 import { lessons } from '../../../worlds/lessons.ts';
-import BadLink from '../../BadLink.tsx';
 import { lessonOf, lessonProblemOf } from '../../lessonOf.ts';
 import { useLiveSession } from '../../liveSession.ts';
 import { addressForNow } from '../../wholeAddress.ts';
@@ -25,6 +24,8 @@ import { followTab } from './remote.ts';
 import { rowNow } from './rowNow.ts';
 import { useNow } from './useNow.ts';
 import { RoomContext, WrittenInRoom } from './WrittenInRoom.tsx';
+
+const BadLink = lazyComponent('what is wrong with this link', () => import('../../BadLink.tsx'));
 
 /** Sets a run up on the projected page; undefined where nobody hears it. */
 const OpenThere = createContext<((run: CardRun) => void) | undefined>(undefined);

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { forReaders, linkToLesson, TEXTS } from '../../../scenarios/ownLesson.ts';
-import { useLiveSession } from '../../liveSession.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
+import { useLiveSession } from '../../liveSession.ts';
 import { saveFile } from '../../share/saveFile.ts';
 import { addressToKeep } from '../../wholeAddress.ts';
 import { keepOwnName } from '../../write/own.ts';

@@ -1,6 +1,8 @@
+import type { SubmitCommand } from '../../jobs/messages.ts';
 import { addressOf } from '../../kernel/addresses.ts';
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { CommandOf, CommandOutcome } from '../../kernel/types.ts';
+import type { CoordinatorCommand } from './protocol/messages.ts';
 import { resolveRoleOfLeaderElection } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';
 
@@ -9,7 +11,7 @@ export function performInLeaderElection(
   command: CommandOf<LeaderElection>,
   view: View,
   random: () => number,
-): CommandOutcome {
+): CommandOutcome<CoordinatorCommand | SubmitCommand> {
   if (command.do === 'submit') {
     const up = getProcesses(view, 'producer').find(({ status }) => status === 'up');
     return { deliver: [{ to: up?.address ?? addressOf('producer', 1), command }] };

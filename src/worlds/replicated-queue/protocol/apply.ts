@@ -91,7 +91,8 @@ function maybeCompact(server: Server, env: RaftEnv, out: Output): Server {
   const deletedTo = compacted.snapshotIndex;
   const initial = initialConfiguration(env.address, env.parameters);
   const { configuration } = configurationIn(log, snapshot, initial, lastApplied);
-  note(out, { kind: 'snapshotTaken', lastIndex: lastApplied, ...(deletedTo !== lastApplied && { deletedTo }) });
+  if (deletedTo === lastApplied) note(out, { kind: 'snapshotTaken', lastIndex: lastApplied });
+  else note(out, { kind: 'snapshotTaken', lastIndex: lastApplied, deletedTo });
   const disk = editDisk(server);
   disk.log = compacted;
   disk.snapshot = {

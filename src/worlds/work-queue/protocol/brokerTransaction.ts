@@ -158,7 +158,8 @@ export class BrokerTransaction {
     const { item, messageId, receiveCount } = first;
     const key = `${item.id}.${messageId}.${receiveCount}`;
     const { requestId } = waiter;
-    this.send(waiter.from, { kind: 'received', key, ...first, requestId, ...(others.length > 0 && { others }) });
+    if (others.length > 0) this.send(waiter.from, { kind: 'received', key, ...first, requestId, others });
+    else this.send(waiter.from, { kind: 'received', key, ...first, requestId });
   }
 
   // ————— replaying a log —————

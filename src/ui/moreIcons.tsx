@@ -41,3 +41,10 @@ export const MinusIcon = /* @__PURE__ */ icon(<path d="M4 10h12" />);
 export const TrashIcon = /* @__PURE__ */ icon(
   <path d="M3.6 5.6h12.8M8 5.4V3.6h4v1.8M5.2 5.8l.7 10.6h8.2l.7-10.6M8.4 8.8v4.8M11.6 8.8v4.8" />,
 );
+export const ScissorsIcon = /* @__PURE__ */ icon(
+  <>
+    <circle cx="5.2" cy="5.6" r="2.2" />
+    <circle cx="5.2" cy="14.4" r="2.2" />
+    <path d="M7 7l9.6 7.4M7 13l9.6-7.4" />
+  </>,
+);

@@ -8,13 +8,15 @@ import type { Step } from './transitionLog.ts';
 export type ArrowStepperProps = {
   readonly model: ChartModel;
   readonly arrow: ChartArrow;
+  /** The step that the user went to last. */
+  readonly step: Step | undefined;
   /** Absent where the run can't be rewound. */
   readonly onJump: ((step: Step) => void) | undefined;
   readonly onClose: () => void;
 };
 
 /** The selected arrow: all its causes, and buttons to the previous and the next time that it was taken. */
-export function ArrowStepper({ model, arrow, onJump, onClose }: ArrowStepperProps) {
+export function ArrowStepper({ model, arrow, step, onJump, onClose }: ArrowStepperProps) {
   const { log, nowMicros } = model;
   useEscape(onClose);
   const taken = log.countCauses(arrow.id);
@@ -22,14 +24,16 @@ export function ArrowStepper({ model, arrow, onJump, onClose }: ArrowStepperProp
     taken.length > 0
       ? taken.map(({ cause, count }) => `${cause} (${count}×)`).join(', ')
       : `not taken yet (${arrow.causes.join(' or ')})`;
-  const previous = log.findLast(arrow.id, ({ entry }) => entry.atMicros < nowMicros);
-  const next = log.findNext(arrow.id);
+  // Several processes may take an arrow at the same instant, so stepping goes by trace entry.
+  const cursorId = step?.entry.atMicros === nowMicros ? step.entry.id : undefined;
+  const previous = log.findLast(arrow.id, cursorId && cursorId - 1);
+  const next = log.findNext(arrow.id, cursorId);
   const format = ({ entry }: Step) => `${model.getInitials(entry.address)} at ${clockWords(entry.atMicros, 0)}`;
   // `aria-disabled` keeps the keyboard focus on a button that has reached the first or last time.
   return (
     <fieldset className={styles.stepper} aria-label="The selected arrow">
       <p>
-        <b>{model.getArrowName(arrow)}:</b> {causes}
+        <b>{model.getArrowName(arrow)}:</b> {model.isCurrent ? causes : 'still counting …'}
       </p>
       <div className={styles.steps}>
         {onJump && (

@@ -1,4 +1,4 @@
-import { type CSSProperties, useState } from 'react';
+import { type CSSProperties, type Ref, useState } from 'react';
 import { type ChartArrow, getArrowId, OFF } from '../../machines/statechart.ts';
 import { cx, formatCounted } from '../../ui/index.ts';
 import { CHARACTER_WIDTH, formatCauses } from './arrowLabel.ts';
@@ -14,13 +14,19 @@ type ChartProps = {
   readonly layout: Layout;
   readonly scale: number;
   readonly selectedArrowId: string | undefined;
+  readonly selectedArrowRef: Ref<HTMLButtonElement>;
   readonly onArrowClick: (arrow: ChartArrow) => void;
 };
 
 const toStyle = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top: y, width, height });
 
+function describeCount(count: number, isCurrent: boolean): string {
+  if (!isCurrent) return 'Still counting';
+  return count === 0 ? 'Not taken yet' : `Taken ${formatCounted(count, 'time')}`;
+}
+
 /** The states, the arrows with their causes and counts, and the processes as tokens. */
-export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: ChartProps) {
+export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef, onArrowClick }: ChartProps) {
   const { chart, log, isCurrent, focused, lastStep } = model;
   const { direction, width, height } = layout;
   const [openedAtEntry] = useState(model.entryCount);
@@ -36,7 +42,7 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
     const isBadgeBelow = route.points.length === 2 && direction === 'row';
     const text = formatCauses(causes, route.label, direction, isBadgeBelow ? '' : badge);
     const className = cx(
-      count === 0 && styles.untaken,
+      count === 0 && isCurrent && styles.untaken,
       lastStep?.transitions.some((transition) => getArrowId(transition) === arrow.id) && styles.last,
       arrow.id === selectedArrowId && styles.selected,
     );
@@ -55,9 +61,11 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
   return (
     <div className={styles.frame} style={{ width: width * scale, height: height * scale }}>
       <div className={cx(styles.chart, styles[direction])} style={{ width, height, scale }}>
-        {layout.parents.map(({ label, ...box }) => (
+        {layout.parents.map(({ label, labelX, ...box }) => (
           <div key={label} className={styles.parent} style={toStyle(box)} aria-hidden="true">
-            <span className={styles.parentName}>{label}</span>
+            <span className={styles.parentName} style={{ left: labelX }}>
+              {label}
+            </span>
           </div>
         ))}
         <svg width={width} height={height} aria-hidden="true">
@@ -97,9 +105,10 @@ export function Chart({ model, layout, scale, selectedArrowId, onArrowClick }: C
         {arrows.map(({ arrow, route: { label }, count, badge, causes, isBadgeBelow, text, className }) => (
           <button
             key={arrow.id}
+            ref={arrow.id === selectedArrowId ? selectedArrowRef : undefined}
             type="button"
             aria-pressed={arrow.id === selectedArrowId}
-            aria-label={`${model.getArrowName(arrow)}: ${causes.join(' or ')}. ${count === 0 ? 'Not taken yet' : `Taken ${formatCounted(count, 'time')}`}`}
+            aria-label={`${model.getArrowName(arrow)}: ${causes.join(' or ')}. ${describeCount(count, isCurrent)}`}
             className={cx(styles.label, styles[label.anchor], label.isVertical && styles.vertical, className)}
             style={{ left: label.at[0], top: label.at[1], maxInlineSize: label.maxLength }}
             onClick={() => onArrowClick(arrow)}

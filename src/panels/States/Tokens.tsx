@@ -62,6 +62,7 @@ export function Tokens({ model, layout, textWidths }: TokensProps) {
             name={`${model.getName(address)}: ${model.describeState(process)}`}
             at={at}
             status={process.status}
+            isCutOff={model.isCutOff(address)}
             path={
               step?.transitions.flatMap((transition) => layout.routes.get(getArrowId(transition))?.points ?? []) ?? []
             }

@@ -8,7 +8,7 @@ import { spokenFirst } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 import { capital } from '../../telling/wording.ts';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
-import { getInitials, getStateId } from './processState.ts';
+import { getInitials, getStateId, isCutOff } from './processState.ts';
 import { useTransitionLog } from './useTransitionLog.ts';
 
 const REFRESH_INTERVAL_MS = 100;
@@ -45,7 +45,7 @@ export function useChartKinds(): { readonly kinds: readonly ChartKind[]; readonl
 const useSelectedAddress = () =>
   useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
 
-/** The process that is furthest along the chart: the leader, or the one that is closest to becoming it. */
+/** The process that is furthest along the chart. While nobody leads, that is the most advanced candidate. */
 function findFurthest(processes: readonly ProcessView[], states: readonly ChartState[]): ProcessView {
   const getRank = (process: ProcessView) => states.findIndex(({ id }) => id === getStateId(process));
   return processes.reduce((furthest, process) => (getRank(process) > getRank(furthest) ? process : furthest));
@@ -70,10 +70,13 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
     [machine, parameters, takenIds],
   );
 
-  const followsLeader = isMain && world.roles.some(({ name }) => name === 'leader');
+  const hasLeader = isMain && world.roles.some(({ name }) => name === 'leader');
+  const find = (address: Address | undefined) => processes.find((process) => process.address === address);
   const focused =
-    processes.find(({ address }) => address === selected) ??
-    (followsLeader ? findFurthest(processes, states) : processes[0]!);
+    find(selected) ??
+    (hasLeader
+      ? (find(world.kernel.resolveRole('leader', view, () => 0)) ?? findFurthest(processes, states))
+      : processes[0]!);
   const getState = (id: string) => states.find((state) => state.id === id)!;
 
   return {
@@ -98,8 +101,13 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
         : `${capital(getState(from).label)} to ${getState(to).label}`,
     getName: (address: Address) => spokenFirst(world, address),
     getInitials: (address: Address) => getInitials(address, label),
+    isCutOff: (address: Address) => isCutOff(address, view.rules()),
     describeState: (process: ProcessView) =>
-      `${getState(getStateId(process)).label}${process.status === 'paused' ? ', paused' : ''}`,
+      [
+        getState(getStateId(process)).label,
+        ...(process.status === 'paused' ? ['paused'] : []),
+        ...(isCutOff(process.address, view.rules()) ? ['cut off'] : []),
+      ].join(', '),
     select: (address: Address | undefined) =>
       session.getState().select(address === undefined ? undefined : { kind: 'address', id: address }),
   };

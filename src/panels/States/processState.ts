@@ -1,11 +1,20 @@
 import { parseAddress } from '../../kernel/addresses.ts';
-import type { Address, ProcessView, RunningTimer } from '../../kernel/types.ts';
+import type { Address, ProcessView, Rule, RunningTimer } from '../../kernel/types.ts';
 import { getTimerEventType } from '../../machines/machineEvent.ts';
 import { OFF, type Statechart } from '../../machines/statechart.ts';
 
 /** The id of the chart's state in which a process stands. */
 export const getStateId = ({ status, state }: ProcessView): string =>
   status === 'crashed' || state === '' ? OFF : state;
+
+/** Whether a partition keeps a process from the largest side of the network. */
+export function isCutOff(address: Address, rules: readonly Rule[]): boolean {
+  return rules.some((rule) => {
+    if (rule.kind !== 'partition') return false;
+    const [, ...smallerSides] = rule.sides.toReversed().sort((a, b) => b.length - a.length);
+    return smallerSides.some((side) => side.includes(address));
+  });
+}
 
 /** The first of a process's timers that can take it along one of the chart's arrows. */
 export function findNextTimer({ arrows }: Statechart, process: ProcessView): RunningTimer | undefined {

@@ -14,7 +14,7 @@ function formatTrigger(world: World, entry: TraceEntry): string | undefined {
   if (isKind(entry, 'timerFired')) return `“${formatTimerName(entry.data.name)}” timer`;
   if (isKind(entry, 'messageDelivered'))
     return `“${humanize(entry.data.message.kind)}” from ${spoken(world, entry.data.from)}`;
-  if (entry.kind === 'commanded') return 'on command';
+  if (entry.kind === 'commanded') return 'forced by a command';
   return entry.kind === 'diskSyncHeard' ? 'its disk write is complete' : undefined;
 }
 

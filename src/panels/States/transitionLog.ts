@@ -81,16 +81,16 @@ export class TransitionLog {
     return undefined;
   }
 
-  /** The latest step along an arrow that matches; by default the latest that has happened. */
-  findLast(arrowId: string, where: (step: Step) => boolean = this.isPast): Step | undefined {
-    return sortByEntry(this.getLists(arrowId).flatMap(([, steps]) => steps.findLast(where) ?? [])).at(-1);
+  /** The latest step along an arrow up to a trace entry; by default up to the present. */
+  findLast(arrowId: string, untilId = this.entryCount): Step | undefined {
+    const isUntil = ({ entry }: Step) => entry.id <= untilId;
+    return sortByEntry(this.getLists(arrowId).flatMap(([, steps]) => steps.findLast(isUntil) ?? [])).at(-1);
   }
 
-  /** The first step along an arrow that is still to come. */
-  findNext(arrowId: string): Step | undefined {
-    return sortByEntry(
-      this.getLists(arrowId).flatMap(([, steps]) => steps.find((step) => !this.isPast(step)) ?? []),
-    )[0];
+  /** The first step along an arrow after a trace entry; by default after the present. */
+  findNext(arrowId: string, afterId = this.entryCount): Step | undefined {
+    const isAfter = ({ entry }: Step) => entry.id > afterId;
+    return sortByEntry(this.getLists(arrowId).flatMap(([, steps]) => steps.find(isAfter) ?? []))[0];
   }
 
   private readonly isPast = ({ entry }: Step): boolean => entry.id <= this.entryCount;

@@ -3,7 +3,7 @@ import { Retelling } from '../../playback/retelling.ts';
 import { useTheSession } from '../useSession.ts';
 import { TransitionLog, TransitionRecorder } from './transitionLog.ts';
 
-/** How long one render may spend on replaying. */
+/** How long one frame may spend on replaying. */
 const REPLAY_BUDGET_MS = 8;
 
 /**
@@ -19,7 +19,12 @@ export function useTransitionLog(kind: string): { readonly log: TransitionLog; r
   const isComplete = isCurrent && replay.tell(0, frontierMicros, REPLAY_BUDGET_MS);
   useEffect(() => {
     if (isComplete) return;
-    const request = requestAnimationFrame(rerender);
+    // Renders again only when the replay has reached the moment on screen, or else the frontier.
+    const targetMicros = isCurrent ? frontierMicros : viewMicros;
+    let request = requestAnimationFrame(function continueReplay() {
+      if (replay.tell(0, targetMicros, REPLAY_BUDGET_MS)) rerender();
+      else request = requestAnimationFrame(continueReplay);
+    });
     return () => cancelAnimationFrame(request);
   });
   return { log: new TransitionLog(replay.heard(), kind, frame.entryCount), isCurrent };

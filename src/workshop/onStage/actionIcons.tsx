@@ -1,16 +1,10 @@
 import type { ReactNode } from 'react';
 import type { StageAction } from '../../scenarios/types.ts';
 import { icon, solid } from '../../ui/drawIcon.tsx';
+import { ScissorsIcon } from '../../ui/index.ts';
 
 const BoltIcon = icon(<path d="M11.4 2.4 4.6 11.2h4.6L8.4 17.6l7-9h-4.8Z" {...solid} />);
 const PauseIcon = icon(<path d="M7 4.4v11.2M13 4.4v11.2" strokeWidth="2.6" />);
-const ScissorsIcon = icon(
-  <>
-    <circle cx="5.2" cy="5.6" r="2.2" />
-    <circle cx="5.2" cy="14.4" r="2.2" />
-    <path d="M7 7l9.6 7.4M7 13l9.6-7.4" />
-  </>,
-);
 const PlugIcon = icon(<path d="M7 2.8v4M13 2.8v4M4.8 6.8h10.4v2.4a5.2 5.2 0 0 1-10.4 0ZM10 14.4v3" />);
 const AgainIcon = icon(<path d="M16 10a6 6 0 1 1-1.8-4.2M16.4 2.8v4h-4" />);
 

@@ -43,18 +43,18 @@ beforeEach(() => {
 
 describe('the States view', () => {
   it('shows each server in its state, and follows the leader', async () => {
-    const session = show('kill-the-leader-scripted', 2_000);
+    const session = show('kill-the-leader-scripted', 1_000);
     const [first, second] = getElections(session);
     await findButton(`${toName(second!)}: leader`);
     button(`${toName(first!)}: down`);
     expect(screen.getAllByRole('button', { name: /^Server \d: follower$/ })).toHaveLength(3);
-    details().getByRole('button', { name: `Choose a process: ${toName(second!)} leader` });
-    details().getByText(/^It wins a majority \(“request vote reply” from server \d\)\.$/);
+    details().getByRole('button', { name: new RegExp(`${toName(second!)} leader$`) });
+    await details().findByText(/^It wins a majority \(“request vote reply” from server \d\)\.$/);
     expect(getFact('Term')).toBe('2');
   });
 
   it('counts what has happened up to the moment on screen, also after rewinding', async () => {
-    const session = show('kill-the-leader-scripted', 2_000);
+    const session = show('kill-the-leader-scripted', 1_500);
     await findButton('Candidate to leader: wins a majority. Taken 2 times');
     const [first] = getElections(session);
     act(() => session.getState().seek(first!.atMicros));
@@ -64,21 +64,21 @@ describe('the States view', () => {
   });
 
   it('forgets the transitions of a future that an action has replaced', async () => {
-    const session = show('kill-the-leader-scripted', 2_000);
+    const session = show('kill-the-leader-scripted', 1_500);
     await findButton(/^Candidate to leader.*2 times/);
     act(() => {
-      session.getState().removeEntry(0);
-      session.getState().seek(2_000_000);
+      session.getState().removeEntry(session.getState().scenario.script.findIndex((entry) => entry.do === 'crash'));
+      session.getState().seek(1_500_000);
     });
     await findButton(/^Candidate to leader.*1 time$/);
   });
 
   it('jumps to when an arrow was last taken, and steps between its times', async () => {
-    const session = show('kill-the-leader-scripted', 2_000);
+    const session = show('kill-the-leader-scripted', 1_500);
     const [first, second] = getElections(session);
     const expectAt = ({ atMicros, address }: TraceEntry) =>
       expect(session.getState()).toMatchObject({ viewMicros: atMicros, selection: { id: address } });
-    await userEvent.click(await findButton(/^Candidate to leader/));
+    await userEvent.click(await findButton(/^Candidate to leader.*aken/));
     expectAt(second!);
     await userEvent.click(await findButton(/^Previous time/));
     expectAt(first!);
@@ -87,21 +87,42 @@ describe('the States view', () => {
     expectAt(second!);
     await userEvent.keyboard('{Escape}');
     expect(screen.queryByRole('group', { name: 'The selected arrow' })).toBeNull();
+    expect(button(/^Candidate to leader/)).toHaveFocus();
+  });
+
+  it('steps through processes that took an arrow at the same instant', async () => {
+    const session = show('kill-the-leader', 100);
+    await userEvent.click(await findButton(/^Down to follower.*Taken/));
+    await userEvent.click(await findButton('Previous time: S4 at 0.000 s'));
+    expect(session.getState().selection).toEqual({ kind: 'address', id: 'server-4' });
+    await findButton('Next time: S5 at 0.000 s');
+  });
+
+  it('marks the processes on the smaller side of a partition', async () => {
+    show('kill-the-leader', 10, { script: [{ atMs: 1, do: 'partition', sides: [['rest'], ['server-2']] }] });
+    await findButton('Server 2: follower, cut off');
+    button('Server 3: follower');
+  });
+
+  it('follows the leader rather than a coordinator that has stepped down', async () => {
+    show('one-way-cut', 14_000);
+    await findButton('Coordinator 1: stepped down');
+    button(/^Choose a process.*Coordinator 3 leader$/);
   });
 
   it('does not run ahead to an arrow that has not been taken, which would spoil a bet', async () => {
-    const session = show('kill-the-leader-scripted', 10);
-    await userEvent.click(await findButton(/^Candidate to leader/));
+    const session = show('kill-the-leader-scripted', 750);
+    await userEvent.click(await findButton(/^Pre-candidate to follower.*Not taken/));
     screen.getByText(/not taken yet/);
-    expect(session.getState()).toMatchObject({ viewMicros: 10_000, frontierMicros: 10_000 });
+    expect(session.getState()).toMatchObject({ viewMicros: 750_000, frontierMicros: 750_000 });
   });
 
   it('only explains an arrow where the run may not be rewound', async () => {
-    const session = show('kill-the-leader-scripted', 2_000, {}, false);
-    await userEvent.click(await findButton(/^Candidate to leader/));
+    const session = show('kill-the-leader-scripted', 1_500, {}, false);
+    await userEvent.click(await findButton(/^Candidate to leader.*aken/));
     screen.getByText(/wins a majority \(2×\)/);
     expect(screen.queryByRole('button', { name: /^Previous time/ })).toBeNull();
-    expect(session.getState().viewMicros).toBe(2_000_000);
+    expect(session.getState().viewMicros).toBe(1_500_000);
   });
 
   it('counts self-transitions, which the trace does not show', async () => {
@@ -141,16 +162,17 @@ describe('the States view', () => {
     expect(screen.queryByRole('button', { name: 'Result store' })).toBeNull();
     await userEvent.click(button('Producer'));
     await findButton('Producer 1: producing');
+    expect(button('Producer')).toHaveFocus();
   });
 });
 
 it('the inspector leads with the key facts, and folds the raw data away', () => {
   const session = sessionOf('kill-the-leader-scripted');
-  session.getState().seek(2_000_000);
+  session.getState().seek(1_500_000);
   const leader = getElections(session).at(-1)!.address;
   session.getState().select({ kind: 'address', id: leader });
   renderIn(session, <Inspector />);
   expect(getFact('Term')).toBe('2');
   expect(getFact('Voted for')).toBe(leader.replace('server-', 'S'));
-  expect(screen.getByText('current term')).not.toBeVisible();
+  expect(screen.getAllByText('current term')[0]).not.toBeVisible();
 });

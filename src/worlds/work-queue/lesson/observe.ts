@@ -43,7 +43,7 @@ export const observe: StageWords = {
     {
       id: 'worker-states',
       heading: 'Inside a worker',
-      say: 'A worker is a *state machine*: it is always in one state, and an event moves it along an arrow to the next. Here is the broken file again, in the *States* view. The circle is the worker. Which arrow does it take only with the broken file? Press that arrow to see when.',
+      say: 'A worker is a *state machine*: it is always in one state, and an event moves it along an arrow to the next. Here is the broken file again, in the *States* view. The circle is the worker. Play the run: which arrow does it take only with the broken file? Then press that arrow to see when.',
       runs: [{ preset: 'poison', view: 'states', label: 'The worker’s states' }],
       notes:
         'The chart is drawn from the code that runs the worker. Point at the count on the arrow for a failed attempt: it grows until the queue gets its limit. The rule that everyone writes in Implement decides what happens after that arrow.',

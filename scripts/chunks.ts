@@ -2,54 +2,40 @@ import { normalizePath, type Rolldown } from 'vite';
 import { WORLD_IDS } from '../src/worlds/order.ts';
 
 /**
- * The named chunks. Each takes the modules whose path contains one of its strings, and all that they import statically, except what
+ * The named chunks. Each takes the modules under its paths in `src/`, and all that they import statically, except what
  * an earlier chunk has taken. `tests/browser/journeys/firstLoad.test.ts` checks what a first visit downloads.
  */
 const CHUNKS: Readonly<Record<string, readonly string[]>> = {
-  // The entry point, and what the start page shares with the playground.
-  page: ['src/app/main.tsx', 'src/panels/Stage/gauge.ts', 'src/workshop/starting.ts', 'src/workshop/wholeAddress.ts'],
-  // With what the worlds share, so that no world depends on another's chunk.
-  playground: ['src/workshop/Playground.tsx', 'src/jobs/', 'src/machines/', 'src/measures/', 'src/stage/figures/'],
-  front: ['src/app/FrontDoor.tsx'],
+  // The entry point, and small modules that several routes share.
+  page: ['app/main.tsx', 'ui/Select.tsx', 'ui/icons.tsx', 'ui/moreIcons.tsx', 'panels/Stage/gauge.ts', 'workshop/starting.ts', 'workshop/wholeAddress.ts', 'workshop/lesson/projected/notesContext.ts'],
+  playground: ['workshop/Playground.tsx'],
+  'qr-code': ['ui/QrCode.tsx'],
+  front: ['app/FrontDoor.tsx'],
+  // What several worlds import, so that no world depends on another's chunk.
+  'worlds-shared': ['jobs/', 'kernel/', 'machines/', 'measures/', 'scenarios/', 'words/', 'promises/chance.ts', 'stage/figures/', 'telling/kernelSentences.ts'],
   ...Object.fromEntries(
-    WORLD_IDS.map((id) => [id, ['catalogue', 'stage', 'lanes'].map((file) => `src/worlds/${id}/${file}.ts`)]),
+    WORLD_IDS.map((id) => [id, ['catalogue', 'stage', 'lanes'].map((file) => `worlds/${id}/${file}.ts`)]),
   ),
-  drawing: ['src/panels/Stage/drawing.ts'],
-  panels: [
-    'src/panels/Charts/',
-    'src/panels/Controls/',
-    'src/panels/Actions/',
-    'src/panels/Promises/',
-    'src/panels/Inspector/',
-    'src/panels/Log/',
-    'src/panels/Jobs/',
-    'src/panels/Leadership/',
-    'src/panels/LogGrid/',
-    'src/panels/Operations/',
-    'src/panels/Hindsight/',
-    'src/workshop/compare/',
-  ],
-  views: ['src/panels/Messages/', 'src/panels/States/'],
-  share: ['src/workshop/share/ShareDialog.tsx'],
-  game: ['src/workshop/game/'],
-  lab: ['src/lab/'],
-  lessons: ['src/workshop/lesson/LessonColumn.tsx', 'src/workshop/lesson/own/', 'src/workshop/lesson/projected/'],
+  drawing: ['panels/Stage/drawing.ts'],
+  panels: ['Actions', 'Charts', 'Controls', 'Inspector', 'Jobs', 'Leadership', 'Log', 'Promises'].map((name) => `panels/${name}/`),
+  'raft-panels': ['panels/LogGrid/', 'panels/Operations/'],
+  views: ['panels/Messages/', 'panels/States/'],
+  hindsight: ['panels/Hindsight/', 'workshop/lesson/lab.ts'],
+  share: ['workshop/share/ShareDialog.tsx'],
+  lessons: ['workshop/lesson/LessonColumn.tsx', 'workshop/lesson/own/', 'workshop/lesson/projected/'],
   ...Object.fromEntries(
-    WORLD_IDS.map((id) => [
-      `lesson-${id}`,
-      [`src/worlds/${id}/lesson/words.ts`, `src/worlds/${id}/lesson/runSheet.ts`],
-    ]),
+    WORLD_IDS.map((id) => [`lesson-${id}`, [`worlds/${id}/lesson/words.ts`, `worlds/${id}/lesson/runSheet.ts`]]),
   ),
-  pages: ['src/workshop/pages/'],
-  editor: ['src/workshop/lesson/build/Editor.tsx'],
-  exercises: ['src/workshop/lesson/build/'],
-  sandbox: ['src/exercises/'],
-  logs: ['src/workshop/log/OwnLog.tsx', 'src/workshop/log/LogCard.tsx'],
-  live: ['src/workshop/live/'],
+  editor: ['workshop/lesson/build/Editor.tsx'],
+  exercises: ['workshop/lesson/build/', 'workshop/onStage/RuleNote.tsx'],
+  logs: ['workshop/log/OwnLog.tsx', 'workshop/log/LogCard.tsx'],
+  // Only a live server's page loads these, so the offline cache and the one-file build leave out `live-*`.
+  live: ['workshop/live/join.tsx'],
+  'live-presenter': ['workshop/live/'],
 };
 
 export const chunkGroups: Rolldown.CodeSplittingGroup[] = Object.entries(CHUNKS).map(([name, paths], index, all) => ({
   name,
-  test: (id) => paths.some((path) => normalizePath(id).includes(path)),
+  test: (id) => paths.some((path) => normalizePath(id).includes(`/src/${path}`)),
   priority: all.length - index,
 }));

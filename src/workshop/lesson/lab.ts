@@ -1,4 +1,3 @@
-import { createLocalWorker } from '../../lab/localWorker.ts';
 import { type LabWorker, runSweep } from '../../lab/pool.ts';
 import type { SweepLine } from '../../lab/sweep.ts';
 import type { FromWorker } from '../../lab/worker.ts';
@@ -10,8 +9,25 @@ import { worldOf } from '../catalogues.ts';
 /** One run of many, in the page: the scenario with another seed and other parameters. */
 export type Wanted = { readonly seed: number; readonly vary: Parameters };
 
+/** Runs jobs on this thread. Imported on demand, because it depends on every world. */
+function createFallbackWorker(): LabWorker {
+  const local = import('../../lab/localWorker.ts').then(({ createLocalWorker }) => createLocalWorker(worldOf));
+  const whenLoaded = (use: (worker: LabWorker) => void) => void local.then(use, () => {});
+  return {
+    aheadCount: 1,
+    post: (message) => whenLoaded((worker) => worker.post(message)),
+    listen(onMessage, onError) {
+      local.then(
+        (worker) => worker.listen(onMessage, onError),
+        () => onError('the background process could not be started'),
+      );
+    },
+    stop: () => whenLoaded((worker) => worker.stop()),
+  };
+}
+
 function createWorker(): LabWorker {
-  if (typeof Worker === 'undefined') return createLocalWorker(worldOf);
+  if (typeof Worker === 'undefined') return createFallbackWorker();
   const worker = new Worker(new URL('../../lab/browserWorker.ts', import.meta.url), { type: 'module' });
   return {
     post: (message) => worker.postMessage(message),

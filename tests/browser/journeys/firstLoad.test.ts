@@ -14,7 +14,7 @@ const MAX_REQUESTS = 15;
 
 /** The files of the built page with which a link has to work: all others come later. */
 const AT_FIRST =
-  /^(|index\.html|favicon\.svg|scenarios\/[\w-]+\.json|assets\/(page|front|room|compare|jobs|rolldown-runtime|work-queue|distribution|leader-election|replicated-queue)-[\w-]{8}\.(js|css)|assets\/[\w-]+\.woff2)$/;
+  /^(|index\.html|favicon\.svg|assets\/(page|front|qr-code|playground|worlds-shared|Sides|panels|rolldown-runtime|work-queue|distribution|leader-election|replicated-queue)-[\w-]{8}\.(js|css)|assets\/[\w-]+\.woff2)$/;
 
 type Fetched = { readonly path: string; readonly bytes: number };
 

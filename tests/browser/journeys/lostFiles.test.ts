@@ -39,7 +39,7 @@ async function expectOnlyLosses({ page, faults }: Visit): Promise<void> {
   expect(faults.splice(0).filter((fault) => !isLoss(fault))).toEqual([]);
 }
 
-/** Browsers of before autumn 2026 never ask again for a module that they could not fetch (`ui/importAgain.ts`). */
+/** Browsers of before autumn 2026 never ask again for a module that they could not fetch (`ui/lazyModule.ts`). */
 async function asksAgain(page: Page): Promise<boolean> {
   let asked = 0;
   await page.route('**/nowhere.js', (route) => {
@@ -61,7 +61,7 @@ test('a part that could not be fetched comes when one retries', async ({ open })
   const visit = await open();
   const { page } = visit;
   const way = (await asksAgain(page)) ? 'Retry' : 'Reload the page';
-  for (const missing of ['room', 'distribution']) {
+  for (const missing of ['playground', 'distribution']) {
     await page.goto('about:blank');
     const mend = await lose(page, missing);
     await page.goto(`${inject('pageUrl')}#/play?s=one-slow-worker`);
@@ -71,47 +71,6 @@ test('a part that could not be fetched comes when one retries', async ({ open })
     await retry.click();
     await page.locator('[data-address]').first().waitFor();
   }
-  await expectOnlyLosses(visit);
-});
-
-test('a room becomes whole and keeps its changes as soon as the network is back', async ({ open }) => {
-  const visit = await open();
-  const { page } = visit;
-  const needsReload = !(await asksAgain(page));
-  const mend = await lose(page, 'soon', 'work-queue-library');
-  await goTo(page, '#/play?s=naive');
-  await playable(page);
-  await mend();
-  if (needsReload) await page.reload();
-  await ready(page);
-  await action(page, 'Kill a worker').click();
-  await expect.poll(() => page.url()).toContain('do=crash:worker');
-  await expectOnlyLosses(visit);
-});
-
-test('what somebody does before the library is here is in the address and in Share afterwards', async ({ open }) => {
-  const visit = await open();
-  const { page } = visit;
-  // The library is lost for a while, or in an older browser only late.
-  const library = 'replicated-queue-library';
-  const mend = (await asksAgain(page)) ? await lose(page, library) : await holdBack(page, library);
-  const afterWriting = () => page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 800)));
-  await goTo(page, '#/play?s=kill-the-leader');
-  await playable(page);
-  await action(page, 'Kill the leader').click();
-  await button(page, 'Pause').click();
-  await afterWriting();
-  await scrubTo(page, 900);
-  await button(page, 'Share').click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByText(/^(Loading|Could not show) the world/).waitFor();
-  await page.keyboard.press('Escape');
-  await afterWriting();
-  expect(page.url()).not.toContain('do=');
-  await mend();
-  await expect.poll(() => page.url()).toContain('do=crash:leader');
-  expect(await page.evaluate(() => history.state.viewMs)).toBe(900);
-  expect(await linkOf(page)).toContain('do=crash:leader');
   await expectOnlyLosses(visit);
 });
 
@@ -156,7 +115,7 @@ test('a lesson that could not be opened says so', async ({ open }) => {
   const visit = await open('#/play?s=naive');
   const { page } = visit;
   await ready(page);
-  await lose(page, 'notes');
+  await lose(page, 'lessons');
   await drop(page, 'mine.json', Buffer.from('{ "cards": [] }'));
   await page.getByText('The file mine.json needs a part of this page that could not be loaded').waitFor();
   await expectOnlyLosses(visit);

@@ -6,7 +6,7 @@ import styles from './GetLog.module.css';
 const systems = logSources.map(({ system }) => ({ value: system, label: system }));
 
 /** The few lines that give the log of somebody's queue, one system at a time. */
-export default function GetLog({ onClose }: { readonly onClose: () => void }) {
+export function GetLog({ onClose }: { readonly onClose: () => void }) {
   const [system, setSystem] = useState(logSources[0]!.system);
   const [said, setSaid] = useState('');
   const { about, code, source } = logSources.find((one) => one.system === system)!;

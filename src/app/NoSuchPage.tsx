@@ -2,7 +2,7 @@ import { LinkButton, Trouble } from '../ui/index.ts';
 import { to } from './route.ts';
 
 /** A link that leads nowhere says so, and shows the way on. */
-export default function NoSuchPage({ path }: { readonly path: string }) {
+export function NoSuchPage({ path }: { readonly path: string }) {
   return (
     <Trouble
       title="This page does not exist."

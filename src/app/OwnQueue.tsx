@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Button, lazyComponent } from '../ui/index.ts';
-import GetLog from './GetLog.tsx';
+import { GetLog } from './GetLog.tsx';
 
 const OwnLog = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
   'what reads a log',

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Button, Dialog, LinkIcon, StatusLine } from '../ui/index.ts';
-import QrCode from '../ui/QrCode.tsx';
+import { QrCode } from '../ui/QrCode.tsx';
 import { useLiveSession } from '../workshop/liveSession.ts';
 import { addressForNow } from '../workshop/wholeAddress.ts';
 import styles from './StartQr.module.css';

@@ -2,7 +2,7 @@ import { encode } from 'uqr';
 import styles from './QrCode.module.css';
 
 /** A QR code of a text, as one path: always dark on white, with the quiet zone that readers need. */
-export default function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
+export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
   const { size, data } = encode(text, { ecc: 'M', border: 4 });
   const path = data.flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : []))).join('');
   return (

@@ -11,7 +11,7 @@ const EVERY_MS = 2_000;
 const SETTLED_MS = 300;
 
 /** Tells screen readers what happens: at most one sentence in two seconds, and nothing while someone drags the timeline. */
-export default function Announcer() {
+export function Announcer() {
   const session = useTheSession();
   const [text, setText] = useState('');
   useEffect(() => {

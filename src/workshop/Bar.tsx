@@ -6,14 +6,14 @@ import type { Scenario } from '../scenarios/types.ts';
 import { Button, FullScreenIcon, IconButton, MenuButton, MoreIcon, ShareIcon } from '../ui/index.ts';
 import styles from './Bar.module.css';
 import { isChangedRun } from './changed.ts';
-import Common from './compare/Common.tsx';
+import { Common } from './compare/Common.tsx';
 import { isRound } from './game/isRound.ts';
 import { useLiveSession } from './liveSession.ts';
 import { hasBegun } from './onStage/isShown.ts';
-import ScenarioMenu from './ScenarioMenu.tsx';
-import ViewSwitch from './ViewSwitch.tsx';
-import Ask from './write/Ask.tsx';
-import Signed from './write/Signed.tsx';
+import { ScenarioMenu } from './ScenarioMenu.tsx';
+import { ViewSwitch } from './ViewSwitch.tsx';
+import { Ask } from './write/Ask.tsx';
+import { Signed } from './write/Signed.tsx';
 
 export type BarProps = {
   readonly isPhone: boolean;

@@ -9,7 +9,7 @@ import { linkTextOf } from './queryLink.ts';
 import { getRepositoryLinks } from './repository.ts';
 
 /** In place of a run that stopped with an error while it started. It leaves with its address. */
-export default function CantStart({
+export function CantStart({
   error,
   query,
   had,

@@ -30,7 +30,7 @@ function addressHere(session: Session, live: LiveHost): string {
 }
 
 /** The other scenarios of the world, the twins of this one first, and what is needed seldom. */
-export default function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
+export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
   const session = useTheSession();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);

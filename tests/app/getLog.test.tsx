@@ -1,6 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import GetLog from '../../src/app/GetLog.tsx';
+import { GetLog } from '../../src/app/GetLog.tsx';
 import { logSources } from '../../src/records/logSources.ts';
 
 it('copies the lines for the chosen system', async () => {

@@ -12,7 +12,7 @@ import { PanelBoundary } from '../../src/panels/PanelBoundary.tsx';
 import { Promises } from '../../src/panels/Promises/Promises.tsx';
 import { Transport } from '../../src/panels/Transport/index.ts';
 import { useWhyQuery } from '../../src/panels/whyStore.ts';
-import Why from '../../src/workshop/onStage/Why.tsx';
+import { Why } from '../../src/workshop/onStage/Why.tsx';
 import { worldOf } from '../../src/worlds/index.ts';
 import { renderIn, sessionOf } from './withSession.tsx';
 

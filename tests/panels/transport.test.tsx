@@ -2,7 +2,7 @@ import { act, fireEvent, renderHook, screen, within } from '@testing-library/rea
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { workWith } from '../../src/panels/labWorker.ts';
-import Bands from '../../src/panels/Transport/Bands.tsx';
+import { Bands } from '../../src/panels/Transport/Bands.tsx';
 import { Transport } from '../../src/panels/Transport/index.ts';
 import { closeWhy, useWhyQuery } from '../../src/panels/whyStore.ts';
 import { renderIn, sessionOf } from './withSession.tsx';

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { scrubbing } from '../../src/panels/scrubbing.ts';
-import Announcer from '../../src/workshop/Announcer.tsx';
+import { Announcer } from '../../src/workshop/Announcer.tsx';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
 test('a screen reader hears of a promise that breaks while the run plays, and where the run stands after a pause', () => {

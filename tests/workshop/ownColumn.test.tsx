@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
 import { setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
-import OwnColumn from '../../src/workshop/lesson/own/OwnColumn.tsx';
+import { OwnColumn } from '../../src/workshop/lesson/own/OwnColumn.tsx';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
 beforeEach(async () => {

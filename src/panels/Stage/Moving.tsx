@@ -40,7 +40,7 @@ export type MovingProps = {
 };
 
 /** All that moves on the stage. While the run plays, its canvas has the figures, too. */
-export default function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
+export function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
   const session = useTheSession();
   const host = useRef<HTMLDivElement>(null);
   const probe = useRef<HTMLElement>(null);

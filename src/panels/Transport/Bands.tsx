@@ -13,7 +13,7 @@ const LETTER_REM = 0.5;
 const PADDING_PX = 12;
 
 /** The run on one line: who led when, what was wrong when, and what was lost. A press on a band tells how it began. */
-export default function Bands() {
+export function Bands() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
   const frontier = useSession((state) => state.frontier);

@@ -11,7 +11,7 @@ import styles from './Transport.module.css';
 type Broken = { readonly id: string; readonly title: string; readonly atMicros: number; readonly because: string };
 
 /** What was done and broken when, and where the run stops by itself: each a place to go to. */
-export default function Marks() {
+export function Marks() {
   const session = useTheSession();
   const second = useSecondSide(session);
   const parted = useSession(({ frontier }) => second && partedAt(frontier, second.getState().frontier));

@@ -5,7 +5,7 @@ import { secondWords, speedsOf, speedWords } from '../speeds.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 
 /** The ways to other moments, and the speeds. */
-export default function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) {
+export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) {
   const session = useTheSession();
   const speed = useSession((state) => state.speed);
   const untilMs = useSession((state) => state.scenario.untilMs);

@@ -4,10 +4,10 @@ import { SMALL_STEP_MICROS } from '../playing.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { useHasVisibleRange } from '../visibleRangeStore.ts';
-import Bands from './Bands.tsx';
-import Marks from './Marks.tsx';
+import { Bands } from './Bands.tsx';
+import { Marks } from './Marks.tsx';
 import styles from './Transport.module.css';
-import WindowFrame from './WindowFrame.tsx';
+import { WindowFrame } from './WindowFrame.tsx';
 
 /**
  * The whole run as the bar that one drags: how far it has come, who led and what was wrong when, where one looks, and what was

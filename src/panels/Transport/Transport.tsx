@@ -17,7 +17,7 @@ import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { speedWords } from '../speeds.ts';
 import { useIsPlaying, useSession, useTheSession } from '../useSession.ts';
 import { Timeline } from './Timeline.tsx';
-import TimeMenu from './TimeMenu.tsx';
+import { TimeMenu } from './TimeMenu.tsx';
 import styles from './Transport.module.css';
 
 /** Below this share of the wanted speed, the transport says that the machine can't keep up. */

@@ -19,7 +19,7 @@ type Drag = {
 };
 
 /** The stretch that a panel shows, as a frame on the timeline: drag it, or one of its edges. A press goes through it. */
-export default function WindowFrame() {
+export function WindowFrame() {
   const session = useTheSession();
   const untilMicros = useSession((state) => state.untilMicros);
   const frame = useRef<HTMLDivElement>(null);

@@ -3,7 +3,7 @@ import { useFrame, useTheSession } from '../../panels/useSession.ts';
 import { formatCounted } from '../../ui/index.ts';
 
 /** What stands in the bar above two sides: what they have in common. Each side shows its own number. */
-export default function Common({ isShort }: { readonly isShort: boolean }) {
+export function Common({ isShort }: { readonly isShort: boolean }) {
   const session = useTheSession();
   const second = useSecondSide(session);
   useFrame(250);

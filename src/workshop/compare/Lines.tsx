@@ -12,7 +12,7 @@ const HEIGHT = 3.75;
 const MARGIN = 1;
 
 /** The number above both sides as two lines in one chart, against the time of both. */
-export default function Lines({ second }: { readonly second: Session }) {
+export function Lines({ second }: { readonly second: Session }) {
   const first = useHeadlineSeries();
   return (
     <SessionContext value={second}>

@@ -8,7 +8,7 @@ import type { SideName } from '../../scenarios/types.ts';
 import { CloseIcon, cx, IconButton } from '../../ui/index.ts';
 import { hasBegun } from '../onStage/isShown.ts';
 import { closeSide } from './alone.ts';
-import Lines from './Lines.tsx';
+import { Lines } from './Lines.tsx';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './Sides.module.css';
 

@@ -15,7 +15,7 @@ import type { SidesProps } from '../compare/Sides.tsx';
 import { ActionRow } from '../onStage/ActionRow.tsx';
 import { Caption } from '../onStage/Caption.tsx';
 import { hasBegun } from '../onStage/isShown.ts';
-import Why from '../onStage/Why.tsx';
+import { Why } from '../onStage/Why.tsx';
 import type { RoomProps } from '../Room.tsx';
 import { useUnit } from '../size.ts';
 import { STAGE_COMPONENTS } from '../stageViews.ts';

@@ -7,7 +7,7 @@ import { addressForNow } from '../wholeAddress.ts';
 import styles from './RoomCode.module.css';
 
 /** The lesson's address, large enough for the last row. */
-export default function RoomCode({
+export function RoomCode({
   lesson: { id, number, title, own },
   onClose,
 }: {

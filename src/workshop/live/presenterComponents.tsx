@@ -4,7 +4,7 @@ import { invariant } from '../../kernel/invariant.ts';
 import { useSession } from '../../panels/useSession.ts';
 import type { Answer } from '../../scenarios/types.ts';
 import { Button, Dialog, Switch } from '../../ui/index.ts';
-import QrCode from '../../ui/QrCode.tsx';
+import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './Live.module.css';
 import type { PresenterClient } from './leadPhones.ts';
 import { questionOf } from './questionOf.ts';

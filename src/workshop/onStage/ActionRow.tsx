@@ -14,7 +14,7 @@ import { useFollowing } from '../liveSession.ts';
 import styles from './ActionRow.module.css';
 import { ACTION_ICONS, RedoIcon, UndoIcon } from './actionIcons.tsx';
 import type { RuleNoteProps } from './RuleNote.tsx';
-import SmallSlider from './SmallSlider.tsx';
+import { SmallSlider } from './SmallSlider.tsx';
 
 // It imports the exercises of every world.
 const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));

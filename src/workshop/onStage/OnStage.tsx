@@ -6,15 +6,15 @@ import { useWhyQuery } from '../../panels/whyStore.ts';
 import type { OpenedLink } from '../../scenarios/linkForm.ts';
 import { cx } from '../../ui/index.ts';
 import { useFollowing, usePresenter } from '../liveSession.ts';
-import AddRemark from '../write/AddRemark.tsx';
-import Remark from '../write/Remark.tsx';
+import { AddRemark } from '../write/AddRemark.tsx';
+import { Remark } from '../write/Remark.tsx';
 import { ActionRow } from './ActionRow.tsx';
 import { Caption } from './Caption.tsx';
 import { hasBegun } from './isShown.ts';
 import styles from './OnStage.module.css';
 import { Question } from './Question.tsx';
 import type { WhyProps } from './Why.tsx';
-import Why from './Why.tsx';
+import { Why } from './Why.tsx';
 
 /** The picture comes first: there is nothing to say before the run begins. */
 

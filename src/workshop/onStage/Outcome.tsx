@@ -3,7 +3,7 @@ import type { Answer, Scenario } from '../../scenarios/types.ts';
 import { Button, CheckIcon, CrossIcon, cx, lazyComponent } from '../../ui/index.ts';
 import { Place } from './Place.tsx';
 import styles from './Question.module.css';
-import RealOutage from './RealOutage.tsx';
+import { RealOutage } from './RealOutage.tsx';
 
 const NextCard = lazyComponent('the next card', () => import('../lesson/own/NextCard.tsx'), { silent: true });
 
@@ -22,16 +22,7 @@ export type OutcomeProps = {
 };
 
 /** What stands on the question's card once nobody can bet any more. */
-export default function Outcome({
-  scenario,
-  isAnswered,
-  isOn,
-  bet,
-  hasPicture,
-  isFollowing,
-  onAgain,
-  onHere,
-}: OutcomeProps) {
+export function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isFollowing, onAgain, onHere }: OutcomeProps) {
   useLayoutEffect(() => onHere(), [onHere]);
   const { answers = [], preset, watch } = scenario;
   const chosen = bet === undefined ? undefined : answers[bet];

@@ -35,7 +35,7 @@ export type WhyProps = {
 const WIDTHS = [27, 24, 21, 18];
 
 /** The answer to "why?": at most three sentences, each time in them a way to that moment, and what would have helped. */
-export default function Why({ asked, show, isSheet, onOpen }: WhyProps) {
+export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
   const { about, answer, isLoading, hasFailed, scenario, side } = asked;
   const mayAnswer = useContext(AnswersContext);
   const id = useId();

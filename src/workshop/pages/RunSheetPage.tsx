@@ -3,7 +3,7 @@ import { happenings, preparation, withoutNetwork } from '../../lessons/facilitat
 import type { Lesson, RoomQuestion, RunSheet, RunSheetRow } from '../../lessons/lesson.ts';
 import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
-import RoomCode from '../lesson/RoomCode.tsx';
+import { RoomCode } from '../lesson/RoomCode.tsx';
 import { usePreset } from '../useCatalogue.ts';
 import page from './page.module.css';
 import styles from './RunSheetPage.module.css';

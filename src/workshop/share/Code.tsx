@@ -1,5 +1,5 @@
 import type { LinkClass } from '../../scenarios/linkForm.ts';
-import QrCode from '../../ui/QrCode.tsx';
+import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
 
 const METER: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {

@@ -15,7 +15,7 @@ const LogCard = lazyComponent<LogCardProps>('what reads a log', () => import('..
 const hasRows = (text: string): boolean => /\n.*\S/.test(text.trim());
 
 /** Opens a scenario's file, a picture of a run, or a log, that is dropped on the room or pasted; a bad one says what is wrong with it. */
-export default function DroppedFile() {
+export function DroppedFile() {
   const session = useTheSession();
   const [log, setLog] = useState<GivenLog>();
   useEffect(() => {

@@ -32,7 +32,7 @@ import { StaleRemarks } from './StaleRemarks.tsx';
 import { saveFile } from './saveFile.ts';
 import { scenarioPage } from './scenarioPage.ts';
 import type { WayProps } from './Ways.tsx';
-import Ways from './Ways.tsx';
+import { Ways } from './Ways.tsx';
 
 type ShareProps = {
   readonly session: Session;

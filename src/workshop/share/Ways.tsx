@@ -21,7 +21,7 @@ export type WayProps = {
 export type Taken = { readonly png: Blob; readonly url: string };
 
 /** The run in other documents: a card for each way. */
-export default function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
+export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {
   const [picture, setPicture] = useState<Taken>();
   const [said, say] = useState('');
   useEffect(() => {

@@ -6,7 +6,7 @@ import styles from './AddRemark.module.css';
 import { remarkAt, startWriting } from './writing.ts';
 
 /** While the run stands still, one can say something about that moment to whoever gets the link. */
-export default function AddRemark() {
+export function AddRemark() {
   const session = useTheSession();
   const { isFollowing } = useFollowing();
   const isOffered = useSession((state) => state.scenario.compare === undefined && !isOnCall(state.scenario));

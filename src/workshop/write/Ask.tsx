@@ -9,7 +9,7 @@ import { plain } from './plain.ts';
 const ANSWERS = 3;
 
 /** The title, and a question with its answers: what others read before they play this run. */
-export default function Ask({ onClose }: { readonly onClose: () => void }) {
+export function Ask({ onClose }: { readonly onClose: () => void }) {
   const session = useTheSession();
   const { scenario } = session.getState();
   const given = scenario.answers ?? [];

@@ -14,7 +14,7 @@ const LETTERS_MOST = 300;
 let left: { readonly scenario: Scenario; readonly atMicros: Micros; readonly text: string } | undefined;
 
 /** The caption as a text field: one writes where others will read. It belongs to the moment at which it was opened. */
-export default function Remark() {
+export function Remark() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
   const [atMicros] = useState(() => session.getState().viewMicros);

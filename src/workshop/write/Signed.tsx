@@ -4,7 +4,7 @@ import { Author } from './Author.tsx';
 import { authorOf } from './authorOf.ts';
 
 /** Says whose words a run brings along; nothing where they are ours. */
-export default function Signed() {
+export function Signed() {
   const scenario = useSession((state) => state.scenario);
   // More can be said when the world's library is here.
   const world = useSession((state) => state.world);

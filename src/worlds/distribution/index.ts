@@ -1,13 +1,62 @@
-import type { World } from '../../scenarios/types.ts';
+import { troubles } from '../../measures/troubles.ts';
+import { naming } from '../../scenarios/mayBreak.ts';
+import type { CommandDescription, World } from '../../scenarios/types.ts';
+import { distributionActions } from './actions.ts';
+import { cast } from './cast.ts';
+import { headlineOfDistribution } from './headlines.ts';
+import { distributionKernelWorld } from './kernelWorld.ts';
+import { MAY_BREAK } from './mayBreak.ts';
+import { distributionMeasure } from './measures/index.ts';
 import { notModelled } from './notModelled.ts';
-import { onStage } from './onStage.ts';
+import { distributionParameters } from './parameters.ts';
 import { distributionWatchers } from './promises/index.ts';
+import { getUnassignedJobs } from './protocol/index.ts';
+import type { DistributionCommand } from './protocol/messages.ts';
 import { tellDistribution } from './sentences.ts';
 import type { Distribution } from './types.ts';
 
+const commands: readonly (CommandDescription & Pick<DistributionCommand, 'do'>)[] = [
+  {
+    do: 'submit',
+    label: 'Upload a photo',
+    sentence: 'A client uploads one more photo.',
+    fields: [],
+    on: ['clients'],
+  },
+  {
+    do: 'assign',
+    label: 'Give it the next job',
+    sentence: 'This worker gets the oldest job that has no worker. Only with the policy "By hand".',
+    fields: [{ name: 'target', kind: 'target', sentence: 'The worker.' }],
+    on: ['worker'],
+  },
+];
+
 /** Clients → dispatcher → workers, each with its own queue → album. */
 export const world: World<Distribution> = {
-  ...onStage,
+  id: 'distribution',
+  title: 'Sharing the work',
+  teaches: 'Load balancing, work stealing, backpressure, and what a dispatcher can’t see.',
+  parameters: naming(distributionParameters, MAY_BREAK),
+  commands,
+  actions: distributionActions,
+  roles: [
+    { name: 'busy-worker', sentence: 'The first worker that has a job.' },
+    { name: 'idle-worker', sentence: 'The first worker that has none.' },
+    { name: 'longest-queue', sentence: 'The worker with the most jobs.' },
+    { name: 'any-worker', sentence: 'A worker that is up, at random.' },
+    { name: 'holder-of:<item>', sentence: 'The worker that has this job.' },
+  ],
+  cast,
+  pressed(address, view) {
+    const isByHand = view.parameters.dispatchPolicy === 'byHand' && view.process(address)?.kind === 'worker';
+    if (!isByHand) return undefined;
+    return getUnassignedJobs(view).length === 0 ? [] : [{ do: 'assign', target: address }];
+  },
+  kernel: distributionKernelWorld,
+  measures: [distributionMeasure, troubles],
+  panels: [],
+  headline: headlineOfDistribution,
   watchers: distributionWatchers,
   notModelled,
   tell: tellDistribution,

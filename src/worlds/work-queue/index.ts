@@ -1,13 +1,85 @@
-import type { World } from '../../scenarios/types.ts';
+import type { CommandOf } from '../../kernel/types.ts';
+import { troubles } from '../../measures/troubles.ts';
+import { naming } from '../../scenarios/mayBreak.ts';
+import type { CommandDescription, World } from '../../scenarios/types.ts';
+import { workQueueActions } from './actions.ts';
+import { cast } from './cast.ts';
+import { headlineOfWorkQueue } from './headlines.ts';
+import { workQueueKernelWorld } from './kernelWorld.ts';
+import { MAY_BREAK } from './mayBreak.ts';
+import { workQueueMeasure } from './measures/index.ts';
 import { notModelled } from './notModelled.ts';
-import { onStage } from './onStage.ts';
+import { workQueueParameters } from './parameters.ts';
 import { workQueueWatchers } from './promises/index.ts';
 import { tellWorkQueue } from './sentences.ts';
+import { checkStartOfWorkQueue } from './start.ts';
 import type { WorkQueue } from './types.ts';
+
+const commands: readonly (CommandDescription & Pick<CommandOf<WorkQueue>, 'do'>)[] = [
+  {
+    do: 'submit',
+    label: 'Submit a job',
+    sentence: 'A person uploads one more job.',
+    fields: [],
+    on: ['producer'],
+  },
+  {
+    do: 'redrive',
+    label: 'Redrive',
+    sentence:
+      'Sends dead letters back to the queue: all at once, one job, or a few each second. Their deliveries are counted from zero again.',
+    fields: [
+      { name: 'item', kind: 'item', optional: true, sentence: 'Only this job.' },
+      {
+        name: 'ratePerSecond',
+        kind: 'number',
+        optional: true,
+        min: 0.1,
+        max: 100,
+        sentence: 'How many dead letters go back each second.',
+      },
+    ],
+    on: ['dead-letter-queue'],
+  },
+  {
+    do: 'outage',
+    label: 'Outage',
+    sentence: 'The photo store refuses every call until it recovers.',
+    fields: [],
+    on: ['photo-store'],
+  },
+  {
+    do: 'recover',
+    label: 'Recover',
+    sentence: 'The photo store works again.',
+    fields: [],
+    on: ['photo-store'],
+  },
+];
 
 /** Producers → broker (queue and dead-letter queue) → workers → result store. */
 export const world: World<WorkQueue> = {
-  ...onStage,
+  id: 'work-queue',
+  title: 'Work queue',
+  teaches: 'Failed work, retries, backoff, dead letters, visibility timeouts, idempotent results.',
+  parameters: naming(workQueueParameters, MAY_BREAK),
+  commands,
+  actions: workQueueActions,
+  roles: [
+    { name: 'busy-worker', sentence: 'The first worker that has a job.' },
+    { name: 'idle-worker', sentence: 'The first worker that has no job.' },
+    { name: 'oldest-worker', sentence: 'The worker that has had its job the longest.' },
+    { name: 'any-worker', sentence: 'A running worker, chosen at random.' },
+    { name: 'any-producer', sentence: 'A running producer, chosen at random.' },
+    { name: 'holder-of:<item>', sentence: 'The worker that has this job.' },
+  ],
+  cast,
+  kernel: workQueueKernelWorld,
+  checkStart: checkStartOfWorkQueue,
+  startsFromRecords: true,
+  measures: [workQueueMeasure, troubles],
+  panels: [],
+  headline: headlineOfWorkQueue,
   watchers: workQueueWatchers,
   notModelled,
   tell: tellWorkQueue,

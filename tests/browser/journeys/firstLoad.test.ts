@@ -55,13 +55,15 @@ const listOf = (fetched: readonly Fetched[]) => fetched.map(({ path, bytes }) =>
 // A world's first scenario, but not the game, which is a room of its own.
 test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id !== 'be-the-dispatcher')!]))(
   'a link into the world %s plays with few and small files',
-  async ([, preset], { browser }) => {
+  async ([world, preset], { browser }) => {
     const { page, fetched } = await visit(browser, `#/play?s=${preset}`);
     await playable(page);
     const opened = await microsOf(page);
     await button(page, 'Play').click();
     await expect.poll(() => microsOf(page)).toBeGreaterThan(opened);
     expect(scriptBytes(fetched), listOf(fetched)).toBeLessThanOrEqual(MAX_SCENARIO_LINK_BYTES);
+    const worlds = worldIndex.filter((one) => fetched.some(({ path }) => path.startsWith(`assets/${one.world}-`)));
+    expect(worlds.map((one) => one.world)).toEqual([world]);
     expect(fetched.length, listOf(fetched)).toBeLessThanOrEqual(MAX_REQUESTS);
     await leave(page);
   },

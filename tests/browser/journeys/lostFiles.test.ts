@@ -1,20 +1,6 @@
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import {
-  action,
-  button,
-  drop,
-  expect,
-  holdBack,
-  LOST_PART,
-  linkOf,
-  PHONE,
-  playable,
-  ready,
-  scrubTo,
-  test,
-  type Visit,
-} from '../../support/journey.ts';
+import { button, drop, expect, LOST_PART, PHONE, ready, test, type Visit } from '../../support/journey.ts';
 
 /** These files don't arrive until the network is mended. Mending waits until the page has missed each of them. */
 async function lose(page: Page, ...names: readonly string[]): Promise<() => Promise<void>> {

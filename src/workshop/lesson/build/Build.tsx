@@ -12,7 +12,6 @@ import { useLessonRoom } from '../room.ts';
 import { Attack } from './Attack.tsx';
 import styles from './Build.module.css';
 import { Checks } from './Checks.tsx';
-import CSharp from './CSharp.tsx';
 import type { EditorProps } from './Editor.tsx';
 import { Hints } from './Hints.tsx';
 import { inCode } from './inCode.tsx';
@@ -21,6 +20,7 @@ import { hasPassed, nextHint, type TriedCode, useTried } from './useTried.ts';
 import { bringBack, keyOf, notePassed, startAgain, useWritten, writeCode } from './written.ts';
 
 const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
+const CSharp = lazyComponent('the C# program', () => import('./CSharp.tsx'));
 
 type Tab = 'typescript' | 'csharp' | 'sliders';
 

@@ -6,7 +6,7 @@ import { saveFile } from '../../share/saveFile.ts';
 import { addressToKeep } from '../../wholeAddress.ts';
 import { keepOwnName } from '../../write/own.ts';
 import { visible } from '../../write/plain.ts';
-import RoomCode from '../RoomCode.tsx';
+import { RoomCode } from '../RoomCode.tsx';
 import { asLesson } from './asLesson.ts';
 import styles from './Own.module.css';
 import type { OwnWork } from './useOwnLesson.ts';

@@ -14,7 +14,7 @@ import { OwnHead, OwnList } from './OwnList.tsx';
 import { type OwnWork, useOwnLesson } from './useOwnLesson.ts';
 
 /** A lesson of one's own beside the run, or somebody else's: its cards, and what one can do with them. */
-export default function OwnColumn({ onClose }: { readonly onClose: () => void }) {
+export function OwnColumn({ onClose }: { readonly onClose: () => void }) {
   const work = useOwnLesson();
   const { kept, here, isOwn, said, before, undo, deleted, bringBack } = work;
   const undoing = useRef<HTMLButtonElement>(null);

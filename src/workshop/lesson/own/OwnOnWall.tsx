@@ -11,7 +11,7 @@ import type { KeptLesson } from './kept.ts';
 import { setLessonPosition, useLessonPosition } from './lessonPosition.ts';
 
 /** Somebody's own lesson on a projector: one card at a time, as our workshops have it. */
-export default function OwnOnWall({ kept: given }: { readonly kept: KeptLesson }) {
+export function OwnOnWall({ kept: given }: { readonly kept: KeptLesson }) {
   const kept = useSettled(given);
   const lesson = asLesson(kept);
   return (

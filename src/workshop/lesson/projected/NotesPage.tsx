@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import type { Card, CardRun, Lesson, RunSheetRow, Stage } from '../../../lessons/lesson.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, lazyComponent, PauseIcon, PlayIcon } from '../../../ui/index.ts';
-import QrCode from '../../../ui/QrCode.tsx';
+import { QrCode } from '../../../ui/QrCode.tsx';
 import { lessons } from '../../../worlds/lessons.ts';
 import { lessonOf, lessonProblemOf } from '../../lessonOf.ts';
 import { useLiveSession } from '../../liveSession.ts';

@@ -12,7 +12,7 @@ import { lessonParts } from '../lessonParts.ts';
 import { NextWorkshop } from '../NextWorkshop.tsx';
 import { CardBody, whenOf } from '../parts/Cards.tsx';
 import { loadRun, runAt, useRun } from '../parts/cardRun.ts';
-import RoomCode from '../RoomCode.tsx';
+import { RoomCode } from '../RoomCode.tsx';
 import { useLessonRoom } from '../room.ts';
 import { WithWords } from '../WithWords.tsx';
 import { headingAt } from './cards.ts';

@@ -6,12 +6,12 @@ import type { Attacked, AttackedCheck, BrokenRun } from './news.ts';
 import { RuleMistake } from './ruleMistake.ts';
 import { placeOf } from './tries.ts';
 
-/** A run is tried this many times without some of its faults. */
-const ATTEMPTS_MOST = 60;
+/** Limit on the runs spent shrinking one failing scenario. */
+const MAX_SHRINK_ATTEMPTS = 60;
 
 /**
- * Tries a rule this many times in every situation, and in one with random faults: first as everybody sees it, then on other seeds in
- * rough weather. Says after each time how the checks stand. Ends where the rule stops.
+ * Stress-tests a rule `runs` times in every situation, plus one with random faults: first with the default seed, then
+ * with other seeds and rough conditions. Yields progress after each round. Stops early if the rule throws.
  */
 export async function* attack(exercise: Exercise, withRule: WithRule, runs: number): AsyncGenerator<Attacked, void> {
   const { randomFaults } = exercise;
@@ -40,41 +40,46 @@ export async function* attack(exercise: Exercise, withRule: WithRule, runs: numb
   }
   const first = checks.find(({ id }) => id === randomFaults.check.id)?.first;
   if (first === undefined) return;
-  const short = await withRule((decide) => withFewerFaults(exercise, first, decide));
-  yield { runs, held, checks: checks.map((one) => (one.first === first ? { ...one, first: short } : one)), broken: [] };
+  const shrunk = await withRule((decide) => shrinkBrokenRun(exercise, first, decide));
+  yield {
+    runs,
+    held,
+    checks: checks.map((one) => (one.first === first ? { ...one, first: shrunk } : one)),
+    broken: [],
+  };
 }
 
-/** Where a rule stopped, its mistake says more than the counts. */
+/** Throws the rule's own error, if it had one: it is more useful than the counts. */
 export function throwWhereStopped({ checks }: Attacked): void {
   const mistake = checks.find(({ first }) => first?.mistake)?.first?.mistake;
   if (mistake) throw new RuleMistake(mistake.sentence, mistake.line);
 }
 
 /**
- * The same run with only the faults that it takes to break the rule. Our solution survives them: what no rule survives would teach
- * nothing.
+ * Shrinks a failing run to the faults needed to break the rule. The reference solution must still pass: a run that no
+ * rule survives teaches nothing.
  */
-function withFewerFaults(exercise: Exercise, whole: BrokenRun, decide: Decide): BrokenRun {
+function shrinkBrokenRun(exercise: Exercise, original: BrokenRun, decide: Decide): BrokenRun {
   const { situation } = exercise.randomFaults;
   const { world } = placeOf(situation);
-  const { rule: _, ...plain } = whole.scenario;
-  let best = whole;
+  const { rule: _, ...plain } = original.scenario;
+  let best = original;
   let attempts = 0;
-  // What happens later can't have broken it.
-  const earlier = unitsOf(plain.script).filter(([first]) => first!.atMs * 1_000 <= whole.fault.atMicros);
-  const isEnough = (units: readonly (typeof earlier)[number][]): boolean => {
-    if (++attempts > ATTEMPTS_MOST) return false;
+  // Faults after the failure can't have caused it.
+  const earlier = unitsOf(plain.script).filter(([first]) => first!.atMs * 1_000 <= original.fault.atMicros);
+  const stillFails = (units: readonly (typeof earlier)[number][]): boolean => {
+    if (++attempts > MAX_SHRINK_ATTEMPTS) return false;
     const fewer = { ...plain, script: units.flat().sort((a, b) => a.atMs - b.atMs) };
-    const faultOf = (by: Decide) => {
+    const findFault = (by: Decide) => {
       const { scenario, checks, mistake } = tryScenario(exercise, situation, fewer, by, world);
       const fault = checks[0]?.fault;
       return fault && !mistake && { scenario, fault };
     };
-    const broken = faultOf(decide);
-    if (!broken || faultOf(decideWith(exercise.solution))) return false;
+    const broken = findFault(decide);
+    if (!broken || findFault(decideWith(exercise.solution))) return false;
     best = broken;
     return true;
   };
-  if (isEnough(earlier)) leaveOut(earlier, isEnough);
+  if (stillFails(earlier)) leaveOut(earlier, stillFails);
   return best;
 }

@@ -1,11 +1,11 @@
 import { type TriedSituation, tryVersion, type Wish } from './tries.ts';
 
-/* Tries rules beside the page: new Worker(new URL('../exercises/browserWorker.ts', import.meta.url), { type: 'module' }). */
+/* Web Worker that grades the built-in versions of a rule off the main thread. */
 
-/** From the worker: one situation after another; then undefined. */
+/** The worker posts one result per situation, then `undefined`. */
 export type FromTries = { readonly id: number; readonly tried: TriedSituation | undefined };
 
-self.addEventListener('message', ({ data: { id, ...wish } }: MessageEvent<Wish & { readonly id: number }>) => {
-  for (const tried of tryVersion(wish)) self.postMessage({ id, tried } satisfies FromTries);
+self.addEventListener('message', ({ data: { id, ...request } }: MessageEvent<Wish & { readonly id: number }>) => {
+  for (const tried of tryVersion(request)) self.postMessage({ id, tried } satisfies FromTries);
   self.postMessage({ id, tried: undefined } satisfies FromTries);
 });

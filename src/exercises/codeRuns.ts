@@ -13,22 +13,26 @@ import { RuleMistake } from './ruleMistake.ts';
 import { type Engine, readRule } from './sandbox/sandbox.ts';
 import { placeOf, plainTried } from './tries.ts';
 
-const PROGRESS_EVERY_MS = 300;
-const ASKED_AGAIN_MOST = 5_000;
-const PRINTED_MOST = 50;
+const PROGRESS_INTERVAL_MS = 300;
+const MAX_REPLAYED_CALLS = 5_000;
+const MAX_PRINTED_LINES = 50;
 
-/** Runs a learner's code as the page wishes. `onQuestion`: called whenever the code is about to decide. */
-export async function* runWish(wish: CodeWish, engine: Engine, onQuestion = () => {}): AsyncGenerator<CodeNews, void> {
-  const exercise = exercises.find(({ id }) => id === wish.exercise);
-  if (exercise === undefined) throw new Error(`there is no exercise ${wish.exercise}`);
+/** Runs a learner's code as requested and yields the results. `onQuestion` is called before each call of the rule. */
+export async function* runWish(
+  request: CodeWish,
+  engine: Engine,
+  onQuestion = () => {},
+): AsyncGenerator<CodeNews, void> {
+  const exercise = exercises.find(({ id }) => id === request.exercise);
+  if (exercise === undefined) throw new Error(`there is no exercise ${request.exercise}`);
   const lines: string[] = [];
   let count = 0;
-  const note = (line: string) => {
-    if (++count <= PRINTED_MOST) lines.push(line);
+  const collectLine = (line: string) => {
+    if (++count <= MAX_PRINTED_LINES) lines.push(line);
   };
-  let onPrint = wish.do === 'try' ? note : undefined;
+  let onPrint = request.do === 'try' ? collectLine : undefined;
   try {
-    const open = readRule(engine, exercise, wish.code);
+    const open = readRule(engine, exercise, request.code);
     const withRule: WithRule = async (use) => {
       const sandbox = await open(onPrint);
       const result = use((question) => {
@@ -38,12 +42,14 @@ export async function* runWish(wish: CodeWish, engine: Engine, onQuestion = () =
       sandbox.close();
       return result;
     };
-    if (wish.do === 'record') yield* recordAgain(exercise, wish.scenario, withRule);
+    if (request.do === 'record') yield* recordDecisions(exercise, request.scenario, withRule);
     else {
-      const { noted, remembers } = watchMemory(withRule);
-      yield* wish.do === 'try' ? inEverySituation(exercise, wish.code, noted) : inManyRuns(exercise, wish, noted);
+      const { noted, remembers } = createStateDetector(withRule);
+      yield* request.do === 'try'
+        ? gradeAllSituations(exercise, request.code, noted)
+        : runStressTest(exercise, request, noted);
       onPrint = undefined;
-      if (await remembers()) throw new RuleMistake(REMEMBERS);
+      if (await remembers()) throw new RuleMistake(STATEFUL_RULE_MESSAGE);
     }
   } catch (error) {
     if (!(error instanceof RuleMistake)) throw error;
@@ -53,8 +59,8 @@ export async function* runWish(wish: CodeWish, engine: Engine, onQuestion = () =
   yield { kind: 'over' };
 }
 
-/** Where the rule stops, there are the decisions until then. */
-async function* recordAgain(
+/** Records the rule's decisions in a scenario. If the rule throws, the decisions up to that point are returned. */
+async function* recordDecisions(
   exercise: Exercise,
   scenario: Scenario,
   withRule: WithRule,
@@ -74,23 +80,27 @@ async function* recordAgain(
   yield { kind: 'recorded', rule: recorded() };
 }
 
-async function* inEverySituation(exercise: Exercise, code: string, withRule: WithRule): AsyncGenerator<CodeNews, void> {
+async function* gradeAllSituations(
+  exercise: Exercise,
+  code: string,
+  withRule: WithRule,
+): AsyncGenerator<CodeNews, void> {
   for (const situation of exercise.situations) {
     const tried = await withRule((decide) => tryRule(exercise, situation, decide, placeOf(situation)));
     yield { kind: 'tried', tried: plainTried(tried, code), ...(tried.mistake && { mistake: tried.mistake }) };
   }
 }
 
-async function* inManyRuns(
+async function* runStressTest(
   exercise: Exercise,
   { code, runs }: Extract<CodeWish, { readonly do: 'attack' }>,
   withRule: WithRule,
 ): AsyncGenerator<CodeNews, void> {
   const withCode = (one: BrokenRun): BrokenRun => ({ ...one, scenario: { ...one.scenario, code } });
-  let toldMs = Number.NEGATIVE_INFINITY;
+  let lastProgressMs = Number.NEGATIVE_INFINITY;
   let last: Attacked | undefined;
   let broken: Attacked['broken'] = [];
-  const news = (): CodeNews => {
+  const progressEvent = (): CodeNews => {
     const checks = last!.checks.map(({ first, ...check }) => (first ? { ...check, first: withCode(first) } : check));
     return {
       kind: 'attacked',
@@ -100,33 +110,38 @@ async function* inManyRuns(
   for await (const attacked of attack(exercise, withRule, runs)) {
     last = attacked;
     broken = [...broken, ...attacked.broken];
-    if (performance.now() - toldMs < PROGRESS_EVERY_MS) continue;
-    yield news();
+    if (performance.now() - lastProgressMs < PROGRESS_INTERVAL_MS) continue;
+    yield progressEvent();
     broken = [];
-    toldMs = performance.now();
+    lastProgressMs = performance.now();
   }
-  yield news();
+  yield progressEvent();
   throwWhereStopped(last!);
 }
 
-const REMEMBERS =
+const STATEFUL_RULE_MESSAGE =
   'Your rule keeps something in a variable. After a restart that is gone. Use what the question tells you.';
 
-/** Notes what is asked. A rule that remembers decides otherwise in a fresh sandbox where the last question comes first. */
-function watchMemory(withRule: WithRule): { readonly noted: WithRule; readonly remembers: () => Promise<boolean> } {
-  const asked: (readonly [question: Json, decision: Json])[] = [];
+/**
+ * Detects a stateful rule: records its calls, replays them in reverse in a fresh sandbox, and compares the decisions.
+ */
+function createStateDetector(withRule: WithRule): {
+  readonly noted: WithRule;
+  readonly remembers: () => Promise<boolean>;
+} {
+  const calls: (readonly [question: Json, decision: Json])[] = [];
   return {
     noted: (use) =>
       withRule((decide) =>
         use((question) => {
           const decision = decide(question);
-          if (asked.length < ASKED_AGAIN_MOST) asked.push([question, decision]);
+          if (calls.length < MAX_REPLAYED_CALLS) calls.push([question, decision]);
           return decision;
         }),
       ),
     remembers: () =>
       withRule((decide) =>
-        asked.reverse().some(([question, decision]) => sortedJson(decide(question)) !== sortedJson(decision)),
+        calls.reverse().some(([question, decision]) => sortedJson(decide(question)) !== sortedJson(decision)),
       ),
   };
 }

@@ -2,37 +2,37 @@ import { runWish } from './codeRuns.ts';
 import { fetchEngine } from './engine.ts';
 import type { CodeNews, CodeWish } from './news.ts';
 
-/* Runs a learner's code beside the page: new Worker(new URL('../exercises/codeWorker.ts', import.meta.url), { type: 'module' }). */
+/* Web Worker that runs a learner's code off the main thread. */
 
 export type ToCodeWorker = { readonly id: number; readonly wish?: CodeWish };
 
-/** Without news it only says that the worker is alive. */
+/** A message without `news` is a heartbeat. */
 export type FromCodeWorker = { readonly id: number; readonly news?: CodeNews };
 
-const ALIVE_EVERY_MS = 100;
+const HEARTBEAT_INTERVAL_MS = 100;
 
-let latest = 0;
-let toldMs = 0;
+let latestRequestId = 0;
+let lastPostMs = 0;
 
-function tell(message: FromCodeWorker): void {
-  toldMs = performance.now();
+function post(message: FromCodeWorker): void {
+  lastPostMs = performance.now();
   self.postMessage(message);
 }
 
 async function run(id: number, wish: CodeWish): Promise<void> {
   const engine = await fetchEngine();
-  const alive = () => performance.now() - toldMs > ALIVE_EVERY_MS && tell({ id });
-  if (latest === id) tell({ id });
-  for await (const news of runWish(wish, engine, alive)) {
-    if (latest !== id) return;
-    tell({ id, news });
-    // Another wish may be waiting.
+  const heartbeat = () => performance.now() - lastPostMs > HEARTBEAT_INTERVAL_MS && post({ id });
+  if (latestRequestId === id) post({ id });
+  for await (const news of runWish(wish, engine, heartbeat)) {
+    if (latestRequestId !== id) return;
+    post({ id, news });
+    // Yield to the event loop: a newer request may be waiting.
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
 self.addEventListener('message', ({ data: { id, wish } }: MessageEvent<ToCodeWorker>) => {
-  latest = id;
-  // The page hears of errors only where nobody awaits them.
+  latestRequestId = id;
+  // Report it as an uncaught error: a rejected promise would not reach the page's `error` listener.
   if (wish !== undefined) run(id, wish).catch((error) => setTimeout(() => reportError(error)));
 });

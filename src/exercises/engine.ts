@@ -3,7 +3,7 @@ import { type Engine, loadEngine } from './sandbox/sandbox.ts';
 
 let engine: Promise<Engine> | undefined;
 
-/** The engine of the sandbox, fetched from beside the page's own files. */
+/** Fetches the QuickJS WebAssembly module from the page's own origin, once. */
 export function fetchEngine(): Promise<Engine> {
   engine ??= fetch(address)
     .then((response) => response.arrayBuffer())

@@ -11,33 +11,35 @@ import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type V
 import type { Mistake } from './news.ts';
 import { RuleMistake } from './ruleMistake.ts';
 
-/** What came of one situation: the run as it can be played again without the rule's code, and how each of its checks stands. */
+/**
+ * The result of one situation: a scenario that replays the run without the rule's code, and the outcome of each check.
+ */
 export type Tried = {
   readonly situation: Situation;
   readonly scenario: Scenario;
   readonly checks: readonly { readonly check: Check; readonly fault: Fault | undefined }[];
-  /** The rule stopped. The run ends just before, and no check holds. */
+  /** Set if the rule threw. The run then ends just before the error, and every check fails. */
   readonly mistake?: Mistake;
 };
 
-/** A rule, wherever it comes from. */
+/** A rule as a function, whether built in or sandboxed. */
 export type Decide = (question: Json) => Json;
 
-/** Does something with a rule that remembers nothing of the time before. */
+/** Calls `use` with a fresh instance of the rule, which has no state from earlier calls. */
 export type WithRule = <Result>(use: (decide: Decide) => Result) => Promise<Result>;
 
-/** Where a situation plays. Without a seed it is the run that everybody sees; with one, in rough weather. */
+/** The world and presets for a situation. Without a seed the default run is used; with one, rough conditions. */
 export type Trial = { readonly world: World; readonly library: readonly Scenario[]; readonly seed?: number };
 
 /** Runs one situation with a rule. */
-export function tryRule(exercise: Exercise, situation: Situation, decide: Decide, place: Trial): Tried {
-  const { world, library, seed } = place;
-  const calm = scenarioOf(situation, library, seed);
-  const scenario = situation.faults ? withFaults(calm, world, situation.faults) : calm;
+export function tryRule(exercise: Exercise, situation: Situation, decide: Decide, context: Trial): Tried {
+  const { world, library, seed } = context;
+  const base = scenarioOf(situation, library, seed);
+  const scenario = situation.faults ? withFaults(base, world, situation.faults) : base;
   return tryScenario(exercise, situation, withoutChance(scenario, world), decide, world);
 }
 
-/** Runs a situation as it is here, which may be another seed or another script. */
+/** Grades the given variant of a situation, which may have another seed or script. */
 export function tryScenario(
   exercise: Exercise,
   situation: Situation,
@@ -53,12 +55,12 @@ export function tryScenario(
     return { situation, scenario, checks: checks.map((check) => ({ check, fault: check.judge(run) })) };
   } catch (error) {
     if (!(error instanceof RuleMistake)) throw error;
-    const { scenario, fault } = untilItStopped({ ...plain, rule: recording.recorded() }, world);
+    const { scenario, fault } = truncateAtRuleError({ ...plain, rule: recording.recorded() }, world);
     return { situation, scenario, checks: checks.map((check) => ({ check, fault })), mistake: error.mistake };
   }
 }
 
-/** Writes down what a rule decides, as a scenario holds it. */
+/** Wraps a rule so that its decisions are recorded in the form that a scenario stores. */
 export function writeDown(
   { rule, written = (answer) => answer }: Exercise,
   decide: Decide,
@@ -66,13 +68,13 @@ export function writeDown(
   return recordRule({ rule, decide: (question) => written(decide(question)) });
 }
 
-/** The part of the run for which there are decisions. */
-function untilItStopped(scenario: Scenario, world: World): { readonly scenario: Scenario; readonly fault: Fault } {
+/** Truncates the scenario to the part that has recorded decisions. */
+function truncateAtRuleError(scenario: Scenario, world: World): { readonly scenario: Scenario; readonly fault: Fault } {
   const simulation = startRun(scenario, world);
   try {
     simulation.runUntil(microsOfMs(scenario.untilMs));
   } catch {
-    // The next question has no decision.
+    // Expected: the recorded decisions have run out.
   }
   const atMicros = simulation.nowMicros;
   const untilMs = Math.max(1, Math.ceil(atMicros / 1_000) - 1);

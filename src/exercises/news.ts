@@ -3,30 +3,30 @@ import type { Fault } from '../telling/entries.ts';
 import type { TriedSituation } from './tries.ts';
 
 /**
- * What is wrong with a learner's code: one sentence, and the line of the code where it is known. The sentence reads on from
- * "Line 3: ", so it may begin with a small letter.
+ * An error in a learner's code: one sentence, and the line number if known. The sentence follows "Line 3: ", so it may
+ * start in lower case.
  */
 export type Mistake = { readonly sentence: string; readonly line?: number };
 
-/** What the page asks of the worker that runs a learner's code. */
+/** A request from the page to the worker that runs a learner's code. */
 export type CodeWish =
-  /** Runs it once in every situation. */
+  /** Run the code once in every situation. */
   | { readonly do: 'try'; readonly exercise: string; readonly code: string }
-  /** Runs it so many times in each situation, with other seeds, rough weather and faults. */
+  /** Run it `runs` times in each situation, with other seeds, rough conditions and faults. */
   | { readonly do: 'attack'; readonly exercise: string; readonly code: string; readonly runs: number }
-  /** Runs this scenario, which somebody changed, and writes down what the code decides in it. */
+  /** Run an edited scenario and record the code's decisions. */
   | { readonly do: 'record'; readonly exercise: string; readonly code: string; readonly scenario: Scenario };
 
-/** How a rule stands after this many runs: in how many everything held, and each check. */
+/** Stress test progress after `runs` rounds. `held` counts the rounds in which every check passed. */
 export type Attacked = {
   readonly runs: number;
   readonly held: number;
   readonly checks: readonly AttackedCheck[];
-  /** Runs that broke since the last news, by their place from 0. */
+  /** Runs that failed since the last progress event, with their zero-based index. */
   readonly broken: readonly (readonly [run: number, BrokenRun])[];
 };
 
-/** `first` is the first run that broke it, to be watched. */
+/** `first` is the first run that failed this check, for replay. */
 export type AttackedCheck = {
   readonly id: string;
   readonly title: string;
@@ -34,18 +34,18 @@ export type AttackedCheck = {
   readonly first?: BrokenRun;
 };
 
-/** A run that broke a check. `mistake`: the rule stopped there. */
+/** A run that failed a check. `mistake` is set if the rule threw. */
 export type BrokenRun = { readonly scenario: Scenario; readonly fault: Fault; readonly mistake?: Mistake };
 
-/** What the worker tells, as it goes. */
+/** Events that the worker emits while it handles a request. */
 export type CodeNews =
-  /** The code can't run; or, after everything was tried, it keeps something between two questions. Either way it is refused. */
+  /** The code is rejected: it can't run, or it turned out to keep state between calls. */
   | { readonly kind: 'mistake'; readonly mistake: Mistake }
-  /** One situation was run. `mistake`: the rule stopped amid it, and the run ends there. */
+  /** One situation was graded. `mistake` is set if the rule threw, which ends the run. */
   | { readonly kind: 'tried'; readonly tried: TriedSituation; readonly mistake?: Mistake }
   | { readonly kind: 'attacked'; readonly attacked: Attacked }
   | { readonly kind: 'recorded'; readonly rule: RecordedRule }
-  /** What `console.log` printed while every situation was tried: the first lines, and how many there were. */
+  /** `console.log` output from grading all situations: the first lines, and the total count. */
   | { readonly kind: 'printed'; readonly lines: readonly string[]; readonly count: number }
-  /** Always the last. */
+  /** Always the last event. */
   | { readonly kind: 'over' };

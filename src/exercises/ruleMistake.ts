@@ -1,6 +1,6 @@
 import type { Mistake } from './news.ts';
 
-/** Thrown where a learner's code can't be read, or stops. */
+/** Thrown when a learner's code fails to compile or to run. */
 export class RuleMistake extends Error {
   readonly mistake: Mistake;
 

@@ -6,7 +6,7 @@ import { worldOf } from '../worlds/index.ts';
 import { catalogue } from '../worlds/released.ts';
 import { decideWith, type Tried, tryRule } from './grade.ts';
 
-/** What came of one situation, as plain data: the run with its decisions, and how each check stands. */
+/** A situation's result as serialisable data: the run with its decisions, and the outcome of each check. */
 export type TriedSituation = {
   readonly situation: string;
   readonly label: string;
@@ -16,7 +16,7 @@ export type TriedSituation = {
 
 export type Wish = { readonly exercise: string; readonly version: string };
 
-/** Runs one of our versions in every situation of its exercise, one after another. */
+/** Grades a built-in version of a rule in each situation of its exercise. */
 export function* tryVersion({ exercise: id, version: name }: Wish): Generator<TriedSituation> {
   const exercise = exercises.find((one) => one.id === id);
   const version = exercise && versionsOf(exercise).find((one) => one.id === name);
@@ -25,7 +25,7 @@ export function* tryVersion({ exercise: id, version: name }: Wish): Generator<Tr
     yield plainTried(tryRule(exercise, situation, decideWith(version), placeOf(situation)), version.code);
 }
 
-/** Where a situation plays. */
+/** Looks up the world and the presets for a situation. */
 export function placeOf({ preset: id }: Situation): { readonly world: World; readonly library: readonly Scenario[] } {
   const library = catalogue.presets;
   return { world: worldOf(library.find(({ preset }) => preset === id)!.world)!, library };

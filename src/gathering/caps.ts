@@ -1,24 +1,26 @@
-/** The most that one server takes, so that no stranger can fill its memory or keep it busy. */
+/** Resource limits of one server, so that no client can exhaust its memory or CPU. */
 export const CAPS = {
   gatherings: 500,
   people: 500,
-  /** Letters of one message: of the wall, which may hold a run as a link, and of anybody else. */
+  /** Maximum message length in characters: from the presenter (it may hold a run as a link), and from anyone else. */
   lead: 64 * 1024,
   say: 8 * 1024,
-  /** Each person may send so many messages at once, and then so many a second. */
+  /** Token bucket per participant: its capacity and refill rate. */
   burst: 20,
   perSecond: 2,
-  /** Letters of a name. */
+  /** Maximum length of a name. */
   name: 24,
-  /** Letters of what somebody writes into a text field, and so many fields. */
+  /** Maximum length of a text answer, and maximum number of answers. */
   sentence: 500,
   sentences: 12,
-  /** So many presses wait for the wall, each no longer than this: whoever pressed has long looked elsewhere by then. */
+  /** Maximum number and age of actions queued for the presenter. An older action would surprise whoever sent it. */
   presses: 20,
   pressMs: 10_000,
-  /** Whoever has broken something waits before the next time, longer where more people are here: so the picture stays readable. */
+  /**
+   * Cooldown between one participant's faults. It grows with the number of participants, to keep the picture readable.
+   */
   againMs: 3_000,
   againMsForEach: 500,
-  /** A gathering is forgotten so long after the last one left. */
+  /** How long an empty session is kept. */
   emptyMs: 30 * 60_000,
 } as const;

@@ -2,38 +2,41 @@ import { CAPS } from './caps.ts';
 import type { Answered, Counts, Led, News, OnBoard, Press, Pressed, Said, Sentences, VotesOnWall } from './messages.ts';
 import { freeName } from './names.ts';
 
-/** Somebody who takes part, named by a print of the key that only their own page knows. */
-type Person = {
-  /** Empty until they have said something: nobody takes the name of others who say theirs again after a restart. */
+/** A participant, identified by a hash of a key that only their own page knows. */
+type Participant = {
+  /**
+   * Empty until their first message, so that a generated name can't take one that someone re-sends after a server
+   * restart.
+   */
   name: string;
   bet: Said['bet'];
   sentences: NonNullable<Said['sentences']>;
   tried: OnBoard | undefined;
-  /** How many of their pages listen. */
+  /** Number of open connections. */
   here: number;
-  /** How many messages they may send at once. */
+  /** Tokens left in their rate limit bucket. */
   left: number;
   askedAtMs: number;
-  /** When they may act again. */
+  /** When their cooldown ends. */
   actsAtMs: number;
 };
 
-/** The page that is projected, the trainer's own phone, and everybody else's. */
+/** The presenter's page, the presenter's own phone, and a participant's device. */
 export type Role = 'wall' | 'notes' | 'phone';
 
-/** Somebody who hears the news. */
+/** A subscriber to session updates. */
 export type Listener = {
   readonly role: Role;
-  /** The version up to which they have heard everything. */
+  /** The last version that it has received. */
   heard: number;
-  /** False where they can't listen now: then they are told later, and only the latest. */
+  /** Returns false under backpressure; the subscriber then gets only the latest values, later. */
   tell(line: string): boolean;
 };
 
 type Topic = Exclude<keyof News, 'heard'>;
 
-/** What not everybody hears. */
-const ONLY_FOR: { readonly [topic in Topic]?: readonly Role[] } = {
+/** Topics restricted to certain roles. */
+const TOPIC_ROLES: { readonly [topic in Topic]?: readonly Role[] } = {
   counts: ['wall', 'notes'],
   sentences: ['wall', 'notes'],
   board: ['wall', 'notes'],
@@ -44,30 +47,29 @@ const ONLY_FOR: { readonly [topic in Topic]?: readonly Role[] } = {
 };
 
 /**
- * A wall with all who joined it. It keeps the latest value of each topic and no queue: whoever comes late, wakes up or connects again
- * hears what is newer than what they heard. It knows neither clock nor network, so both are handed in.
+ * A presenter and their participants. Stores the latest value of each topic instead of a queue: a client that joins
+ * late or reconnects receives the topics that changed since its last version. The clock and the network are injected.
  */
 export class Gathering {
   private version = 0;
   private readonly topics = new Map<Topic, { readonly version: number; readonly value: unknown }>();
-  private readonly people = new Map<string, Person>();
+  private readonly people = new Map<string, Participant>();
   private readonly listeners = new Set<Listener>();
   private leadSinceMs = 0;
   private ask = '';
   private isOpen = false;
   private votes: VotesOnWall = { servers: {} };
   private isCounted = true;
-  /** Since it was begun. */
   private pressCount = 0;
   private presses: readonly (Pressed & { readonly atMs: number })[] = [];
 
-  /** `boot` is another word each time the server starts, because versions begin anew then. */
+  /** `boot` differs on every server start, because version numbers restart then. */
   constructor(
     private readonly boot: string,
     private usedAtMs: number,
   ) {}
 
-  /** The wall says where its run is. False where another wall was opened later: that one leads. */
+  /** Applies the presenter's state. Returns false if a more recently opened presenter page has taken over. */
   lead({ sinceMs, ask, run, place, view, clock, isOpen, deed, votes, notes, done }: Led): boolean {
     if (sinceMs < this.leadSinceMs) return false;
     this.leadSinceMs = sinceMs;
@@ -94,13 +96,13 @@ export class Gathering {
     return true;
   }
 
-  /** Where phones can come in, the best address first, and by which key the trainer's own. */
+  /** Publishes the join addresses (best first) and the key for the presenter's phone. */
   openAt(ways: NonNullable<News['ways']>): void {
     this.set('ways', ways);
     this.tellAll();
   }
 
-  /** Somebody says something about themselves. Undefined where they say too much, or where no more people can come in. */
+  /** Applies a participant's update. Returns undefined if they are rate-limited or the session is full. */
   say(id: string, { name, bet, sentences, tried }: Said, nowMs: number): Answered | undefined {
     const person = this.speakerOf(id, nowMs);
     if (person === undefined) return undefined;
@@ -110,12 +112,12 @@ export class Gathering {
     if (sentences !== undefined) person.sentences = sentences;
     if (tried !== undefined) person.tried = { ...tried, name: person.name, atMs: nowMs };
     this.isCounted = false;
-    return answerTo(person, nowMs);
+    return toReply(person, nowMs);
   }
 
   /**
-   * Somebody wants to act on the wall's run. Undefined where nobody may now, or where they say too much; they have acted where they are told
-   * to wait until the next time, and `isTaken` says so.
+   * Queues a participant's action on the presenter's run. Returns undefined if actions are disabled or the sender is
+   * rate-limited. `isTaken` is false during their cooldown.
    */
   act(id: string, press: Press, nowMs: number): (Answered & { readonly isTaken: boolean }) | undefined {
     const person = this.speakerOf(id, nowMs);
@@ -125,24 +127,24 @@ export class Gathering {
       person.actsAtMs = nowMs + this.againMs();
       this.press({ press, by: this.nameOf(person) }, nowMs);
     }
-    return { ...answerTo(person, nowMs), isTaken };
+    return { ...toReply(person, nowMs), isTaken };
   }
 
-  /** Somebody answers for the server that is asked. Undefined where it isn't theirs. */
+  /** Queues a vote for the server being asked. Returns undefined if that server isn't assigned to this participant. */
   vote(id: string, press: Press, nowMs: number): Answered | undefined {
     const person = this.speakerOf(id, nowMs);
     const { asked, servers } = this.votes;
     if (person === undefined || asked === undefined || !servers[asked.voter]?.includes(person.name)) return undefined;
     this.press({ press, by: person.name }, nowMs);
-    return answerTo(person, nowMs);
+    return toReply(person, nowMs);
   }
 
-  /** The trainer's phone asks the wall for something. */
+  /** Queues a remote-control action from the presenter's phone. */
   steer(press: Press, nowMs: number): void {
     this.press({ press }, nowMs);
   }
 
-  /** Lets somebody hear all that is new to them, from now on. Answers how they leave; undefined where no more people can come in. */
+  /** Subscribes a listener. Returns an unsubscribe function, or undefined if the session is full. */
   listen(listener: Listener, id: string, nowMs: number): ((nowMs: number) => void) | undefined {
     const isPhone = listener.role === 'phone';
     const person = isPhone ? this.personOf(id, nowMs) : undefined;
@@ -160,7 +162,7 @@ export class Gathering {
     };
   }
 
-  /** Tells one listener what they have not heard yet. */
+  /** Sends a listener the topics that it has not received yet. */
   tell(listener: Listener): void {
     this.tellLine(listener, this.newsFor(listener));
   }
@@ -169,7 +171,10 @@ export class Gathering {
     if (line !== undefined && listener.tell(line)) listener.heard = this.version;
   }
 
-  /** Counts again if anything has changed: called a few times a second, however many people bet at once. */
+  /**
+   * Expires old actions and recomputes the aggregates if needed. Called a few times a second, which batches
+   * simultaneous bets.
+   */
   count(nowMs: number): void {
     if (this.presses.some(({ atMs }) => nowMs - atMs > CAPS.pressMs))
       this.keepPresses(this.presses.filter(({ atMs }) => nowMs - atMs <= CAPS.pressMs));
@@ -186,7 +191,7 @@ export class Gathering {
       'people',
       here.map(({ name }) => name).filter((name) => name !== ''),
     );
-    // What people wrote stays when they have gone.
+    // Answers are kept after their authors leave.
     const all = [...this.people.values()];
     const fields = new Set(all.flatMap(({ sentences }) => Object.keys(sentences)));
     const sentences = [...fields].map((field) => [
@@ -201,24 +206,24 @@ export class Gathering {
     this.tellAll();
   }
 
-  /** How many people are here, apart from the trainer. */
+  /** The number of connected participants, excluding the presenter. */
   get here(): number {
     return [...this.people.values()].filter((person) => person.here > 0).length;
   }
 
-  /** Whether it can be forgotten. */
+  /** Whether the session has been empty long enough to be deleted. */
   isOver(nowMs: number): boolean {
     return this.listeners.size === 0 && nowMs - this.usedAtMs > CAPS.emptyMs;
   }
 
-  /** Up to which version somebody has heard everything who names this word. */
+  /** Converts a client's resume cursor to a version; 0 if it predates this server start. */
   versionOf(heard: string): number {
     const [boot, version] = heard.split('.');
     return boot === this.boot ? Math.min(this.version, Number(version) || 0) : 0;
   }
 
-  /** Whoever speaks, if they may now: a few messages at once, and then a few a second. */
-  private speakerOf(id: string, nowMs: number): Person | undefined {
+  /** Returns the participant if their token bucket allows another message. */
+  private speakerOf(id: string, nowMs: number): Participant | undefined {
     const person = this.personOf(id, nowMs);
     if (person === undefined) return undefined;
     const passedMs = Math.max(0, nowMs - person.askedAtMs);
@@ -248,21 +253,21 @@ export class Gathering {
     );
   }
 
-  private nameOf(person: Person): string {
+  private nameOf(person: Participant): string {
     person.name ||= this.nameFor(person, '');
     return person.name;
   }
 
-  private nameFor(person: Person, wished: string): string {
+  private nameFor(person: Participant, preferred: string): string {
     const others = [...this.people.values()].filter((one) => one !== person);
-    return freeName(wished, new Set(others.map(({ name }) => name)));
+    return freeName(preferred, new Set(others.map(({ name }) => name)));
   }
 
-  private personOf(id: string, nowMs: number): Person | undefined {
+  private personOf(id: string, nowMs: number): Participant | undefined {
     const known = this.people.get(id);
     if (known !== undefined) return known;
     if (this.people.size >= CAPS.people && !this.forgetSomebody()) return undefined;
-    const person: Person = {
+    const person: Participant = {
       name: '',
       bet: undefined,
       sentences: {},
@@ -276,7 +281,7 @@ export class Gathering {
     return person;
   }
 
-  /** Makes room for another person: whoever left first. */
+  /** Evicts the earliest-joined participant who is disconnected. */
   private forgetSomebody(): boolean {
     for (const [id, { here }] of this.people) if (here === 0) return this.people.delete(id);
     return false;
@@ -287,7 +292,7 @@ export class Gathering {
     this.topics.set(topic, { version: this.version, value });
   }
 
-  /** Nobody hears anew what has stayed as it was, or what has not begun. */
+  /** Skips unchanged values, and empty initial values other than the counts. */
   private setNew(topic: Topic, value: object): void {
     const before = JSON.stringify(this.topics.get(topic)?.value);
     const text = JSON.stringify(value);
@@ -295,7 +300,7 @@ export class Gathering {
   }
 
   private tellAll(): void {
-    // Most of them have heard the same, so they hear the same line.
+    // Most listeners share a role and version, so serialise each update once.
     const lines = new Map<string, string | undefined>();
     for (const listener of this.listeners) {
       const key = `${listener.role} ${listener.heard}`;
@@ -306,7 +311,7 @@ export class Gathering {
 
   private newsFor({ role, heard }: Listener): string | undefined {
     const news = [...this.topics].filter(
-      ([topic, { version }]) => version > heard && ONLY_FOR[topic]?.includes(role) !== false,
+      ([topic, { version }]) => version > heard && TOPIC_ROLES[topic]?.includes(role) !== false,
     );
     if (news.length === 0) return undefined;
     const values = Object.fromEntries(news.map(([topic, { value }]) => [topic, value]));
@@ -314,7 +319,7 @@ export class Gathering {
   }
 }
 
-const answerTo = ({ name, actsAtMs }: Person, nowMs: number): Answered => ({
+const toReply = ({ name, actsAtMs }: Participant, nowMs: number): Answered => ({
   name,
   waitMs: Math.max(0, actsAtMs - nowMs),
 });

@@ -2,8 +2,8 @@ import { CAPS } from './caps.ts';
 import { Gathering } from './gathering.ts';
 
 /**
- * All gatherings that one server holds, by their names. It may forget any of them, as if it had been started anew: whoever belongs to it
- * says everything again. So no places are kept for gatherings without people when others need them.
+ * The live sessions of one server, by name. Any session may be dropped, as in a restart, because its clients re-send
+ * their state. So a session without participants is evicted when space is needed.
  */
 export class Gatherings {
   private readonly byName = new Map<string, Gathering>();
@@ -12,24 +12,24 @@ export class Gatherings {
     return this.byName.get(name);
   }
 
-  /** Undefined where there are people in each of them, and no place for another. */
+  /** Returns undefined if the server is full and every session has participants. */
   begin(name: string, boot: string, nowMs: number): Gathering | undefined {
     if (!this.hasPlace()) return undefined;
     if (this.byName.size >= CAPS.gatherings) this.byName.delete(this.firstWithoutPeople()!);
-    const begun = new Gathering(boot, nowMs);
-    this.byName.set(name, begun);
-    return begun;
+    const session = new Gathering(boot, nowMs);
+    this.byName.set(name, session);
+    return session;
   }
 
   hasPlace(): boolean {
     return this.byName.size < CAPS.gatherings || this.firstWithoutPeople() !== undefined;
   }
 
-  /** Called a few times a second: counts who is in each, and forgets those that are over. */
+  /** Called a few times a second: updates each session and deletes expired ones. */
   count(nowMs: number): void {
-    for (const [name, gathering] of this.byName) {
-      gathering.count(nowMs);
-      if (gathering.isOver(nowMs)) this.byName.delete(name);
+    for (const [name, session] of this.byName) {
+      session.count(nowMs);
+      if (session.isOver(nowMs)) this.byName.delete(name);
     }
   }
 

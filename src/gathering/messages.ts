@@ -3,108 +3,115 @@ import { STAGE_VIEWS } from '../scenarios/stageView.ts';
 import { CAPS } from './caps.ts';
 
 /*
- * What wall, phones and server say to one another. Whatever comes over the network is read here first, and what is not expected is
- * refused as a whole.
+ * The messages between presenter, participants and server. All network input is validated here, and an invalid message
+ * is rejected whole.
  */
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const finite = v.pipe(v.number(), v.finite(), v.minValue(0));
-/** A run as a link; the reader of links checks what is in it. */
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeNumber = v.pipe(v.number(), v.finite(), v.minValue(0));
+/** A run as a link; the link parser validates its content. */
 const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(CAPS.lead));
 
-/** What controls a terminal, or turns the direction of what stands beside it. */
-const NO_TEXT = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
+/** Whitespace, control characters and bidirectional overrides. */
+const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 
-/** What people write stays text, on one line, and is cut where it is too long. */
-const words = (most: number) =>
+/** User text, sanitised to a single line and truncated. */
+const sanitizedText = (maxLength: number) =>
   v.pipe(
     v.string(),
-    v.transform((text) => text.replace(NO_TEXT, ' ').trim()),
-    v.transform((text) => [...text].slice(0, most).join('')),
+    v.transform((text) => text.replace(UNSAFE_CHARACTERS, ' ').trim()),
+    v.transform((text) => [...text].slice(0, maxLength).join('')),
   );
 
-/** The run on the wall as it was opened, and as it is now where something was done to it. */
+/** The presenter's run as opened, and its current form if it was changed. */
 const run = v.strictObject({ opened: link, now: v.optional(link) });
 
 /**
- * Where the wall's run stood at a moment of the wall's own clock, and how fast it goes on from there: 0 where it stands. One instant can
- * hold several events: `event` says after how many in all it stands.
+ * The presenter's playback position at a time on the presenter's clock, and its speed (0 if paused). One instant can
+ * hold several events, so `event` gives the total number of events processed.
  */
-const clock = v.strictObject({ viewMicros: whole, atMs: finite, speed: finite, event: v.optional(whole) });
+const clock = v.strictObject({
+  viewMicros: nonNegativeInteger,
+  atMs: nonNegativeNumber,
+  speed: nonNegativeNumber,
+  event: v.optional(nonNegativeInteger),
+});
 
-/** Which question the wall asks; empty where it asks nothing. */
+/** The current bet question; empty if there is none. */
 const ask = v.pipe(v.string(), v.maxLength(500));
 
-/** Which stage of which lesson the wall shows; both are empty where it shows none. Somebody's own lesson is a link, and shows a card. */
+/**
+ * The presenter's lesson and stage; both empty if there is none. A custom lesson is sent as a link and a card index.
+ */
 const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
 const place = v.strictObject({
   lesson: name,
   stage: name,
-  own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link, card: whole })),
+  own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link, card: nonNegativeInteger })),
 });
 
-/** The view of the wall's stage, and the address of the process that is selected there. */
+/** The presenter's stage view, and the address of the selected process. */
 const view = v.strictObject({
   stageView: v.picklist(STAGE_VIEWS),
   selected: v.optional(v.pipe(v.string(), v.maxLength(100))),
 });
 
 /**
- * People answer for the servers of a cluster: who for which one, by their names. `asked`: the server that is asked now, the number of
- * this question in the run, and the question itself, which the pages alone understand.
+ * Participants vote on behalf of a cluster's servers. `servers` assigns their names to servers. `asked` holds the
+ * server being asked, the question's number in the run, and the question, which is opaque to this server.
  */
 const votes = v.strictObject({
-  servers: v.record(v.string(), v.array(words(CAPS.name))),
-  asked: v.optional(v.strictObject({ voter: v.string(), number: whole, question: v.looseObject({}) })),
+  servers: v.record(v.string(), v.array(sanitizedText(CAPS.name))),
+  asked: v.optional(v.strictObject({ voter: v.string(), number: nonNegativeInteger, question: v.looseObject({}) })),
 });
 
-/** What the wall decides. `sinceMs` says when it began to lead: of two walls, the one that was opened last leads. */
-const led = v.strictObject({
-  sinceMs: finite,
+/** The presenter's state. `sinceMs` is when it began presenting: of two presenter pages, the newer one wins. */
+const presenterUpdate = v.strictObject({
+  sinceMs: nonNegativeNumber,
   run: v.optional(run),
   place: v.optional(place),
   view: v.optional(view),
   clock: v.optional(clock),
   ask: v.optional(ask),
-  /** Whether phones may act on the wall's run at present. */
+  /** Whether participants may act on the run now. */
   isOpen: v.optional(v.boolean()),
-  /** Who did what on it last. */
-  deed: v.optional(words(200)),
+  /** A description of the last participant action. */
+  deed: v.optional(sanitizedText(200)),
   votes: v.optional(votes),
-  /** What the notes on the trainer's phone show. Only they look into it. */
+  /** Content for the notes on the presenter's phone; opaque to the server. */
   notes: v.optional(v.looseObject({})),
-  /** Up to which number the presses of others are done. */
-  done: v.optional(whole),
+  /** Acknowledges the queued actions up to this number. */
+  done: v.optional(nonNegativeInteger),
 });
 
-/** What people wrote, by the id of the text field. */
+/** Text answers by field id. */
 const sentences = v.pipe(
-  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), words(CAPS.sentence)),
+  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(CAPS.sentence)),
   v.check((fields) => Object.keys(fields).length <= CAPS.sentences),
 );
 
-/** How a rule that people wrote stands: how many checks it keeps, how many of the runs that attack it hold, and a run to watch. */
+/** A participant's exercise result: checks passed, stress test runs passed, and a run to replay. */
 const tried = v.strictObject({
   exercise: v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/)),
-  kept: whole,
-  checks: whole,
-  held: v.optional(whole),
-  runs: v.optional(whole),
+  kept: nonNegativeInteger,
+  checks: nonNegativeInteger,
+  held: v.optional(nonNegativeInteger),
+  runs: v.optional(nonNegativeInteger),
   link,
 });
 
-/** What a phone says of itself. */
-const said = v.strictObject({
-  name: v.optional(words(CAPS.name)),
-  /** The question, and the place of the answer on which its owner bets. */
-  bet: v.optional(v.strictObject({ ask, place: v.pipe(whole, v.maxValue(9)) })),
+/** A participant's update. */
+const participantUpdate = v.strictObject({
+  name: v.optional(sanitizedText(CAPS.name)),
+  /** The question, and the index of the chosen answer. */
+  bet: v.optional(v.strictObject({ ask, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
   sentences: v.optional(sentences),
   tried: v.optional(tried),
 });
 
 /**
- * What somebody wants the wall to do: a command for its run, or a step that its trainer's phone asks for. The wall alone knows whether that
- * makes sense.
+ * An action for the presenter's page: a command for its run, or a step from the remote control. Only that page
+ * validates its content.
  */
 const press = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
 
@@ -113,29 +120,29 @@ export type PlaceOnWall = v.InferOutput<typeof place>;
 export type ViewOnWall = v.InferOutput<typeof view>;
 export type ClockOnWall = v.InferOutput<typeof clock>;
 export type VotesOnWall = v.InferOutput<typeof votes>;
-export type Led = v.InferOutput<typeof led>;
-export type Said = v.InferOutput<typeof said>;
+export type Led = v.InferOutput<typeof presenterUpdate>;
+export type Said = v.InferOutput<typeof participantUpdate>;
 export type Tried = v.InferOutput<typeof tried>;
 export type Press = v.InferOutput<typeof press>;
 
-/** What a phone is answered: how its owner is called here, and how long they wait before they can act again. */
+/** The reply to a participant: their assigned name and remaining cooldown. */
 export type Answered = { readonly name: string; readonly waitMs: number };
 
-/** What somebody else wants of the wall. `by`: their name; the trainer has none. */
+/** A queued action. `by` is the participant's name, absent for the presenter's phone. */
 export type Pressed = { readonly number: number; readonly press: Press; readonly by?: string };
 
-/** For the trainer alone: how many are here, and how many of them bet on each answer to the question on the wall. */
+/** Presenter only: the number of participants, and of bets on each answer to the current question. */
 export type Counts = { readonly here: number; readonly ask: string; readonly bets: readonly number[] };
 
-/** For the trainer alone: what people wrote, by the text field, without their names. */
+/** Presenter only: anonymous text answers by field id. */
 export type Sentences = { readonly [field: string]: readonly string[] };
 
-/** For the trainer alone: the last rule of a person or a pair, and when they changed it, by the server's clock. */
+/** Presenter only: a participant's or pair's latest result, with the server time of the change. */
 export type OnBoard = Tried & { readonly name: string; readonly atMs: number };
 
-/** One line of news: all topics that a listener has not heard in their latest form. */
+/** One line of the update stream: the latest value of each topic that the listener has not received. */
 export type News = {
-  /** What the listener names when it asks again. It begins with another word after the server was started anew. */
+  /** The resume cursor for reconnecting. Its prefix changes when the server restarts. */
   readonly heard: string;
   readonly run?: RunOnWall;
   readonly place?: PlaceOnWall;
@@ -144,20 +151,20 @@ export type News = {
   readonly isOpen?: boolean;
   readonly deed?: string;
   readonly votes?: VotesOnWall;
-  /** For the wall alone: the names of all who are here. */
+  /** Presenter's page only: the names of the connected participants. */
   readonly people?: readonly string[];
   readonly counts?: Counts;
   readonly sentences?: Sentences;
   readonly board?: readonly OnBoard[];
-  /** For the wall alone: at which addresses phones can come in, the best first, and the key of the trainer's own phone. */
+  /** Presenter's page only: the join addresses (best first), and the key for the presenter's phone. */
   readonly ways?: { readonly addresses: readonly string[]; readonly notesKey: string };
-  /** For the wall alone: what it has not done yet. */
+  /** Presenter's page only: unacknowledged actions. */
   readonly presses?: readonly Pressed[];
-  /** For the trainer's phone alone. */
+  /** Presenter's phone only. */
   readonly notes?: { readonly [name: string]: unknown };
 };
 
-const reader =
+const createParser =
   <Message>(schema: v.GenericSchema<unknown, Message>) =>
   (text: string): Message | undefined => {
     try {
@@ -168,7 +175,7 @@ const reader =
     }
   };
 
-/** Undefined where the text is no message of this kind. */
-export const readLed = reader<Led>(led);
-export const readSaid = reader<Said>(said);
-export const readPress = reader<Press>(press);
+/** These parsers return undefined for an invalid message. */
+export const readLed = createParser<Led>(presenterUpdate);
+export const readSaid = createParser<Said>(participantUpdate);
+export const readPress = createParser<Press>(press);

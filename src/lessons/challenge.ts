@@ -3,58 +3,58 @@ import type { RunResult } from '../lab/run.ts';
 import { endingAt } from '../scenarios/scenario.ts';
 import type { Parameters, Scenario, ScenarioEntry } from '../scenarios/types.ts';
 
-/** One thing that must hold at the end of a run with the chosen settings. */
+/** A condition that must hold at the end of a run with the chosen settings. */
 export type Check = { readonly sentence: string; readonly met: (result: RunResult) => boolean };
 
-/** A situation that the chosen settings must stand. */
+/** A situation that the chosen settings must handle. */
 export type Goal<W extends WorldTypes = WorldTypes> = {
-  /** The library scenario that sets it up. */
+  /** Id of the preset that sets it up. */
   readonly preset: string;
   readonly title: string;
-  /** How long each run lasts: enough for the longest waits that still reach every goal. */
+  /** Run duration: long enough for the longest delays that still meet every goal. */
   readonly untilMs: number;
-  /** What differs from the library scenario, whatever is chosen. */
+  /** Overrides of the preset that apply to every choice. */
   readonly changes?: ParamOverrides<W>;
-  /** What happens, where the library scenario's moments fit only its own settings. */
+  /** Replaces the preset's script, if its timing only suits the preset's own settings. */
   readonly script?: readonly ScenarioEntry<W>[];
   readonly checks: readonly Check[];
 };
 
-/** What is chosen in Implement: parameters by name. */
+/** The parameters chosen in the Implement stage, by name. */
 export type Chosen = Parameters;
 
-/** Choosing settings that keep the promises (Implement), and running them over many seeds (Test). */
+/** A task to choose settings that keep the invariants (Implement), and to run them over many seeds (Test). */
 export type Challenge<W extends WorldTypes = WorldTypes> = {
-  /** Id of the lesson; the choice is kept on this device under this name. */
+  /** Lesson id, also the storage key of the chosen settings. */
   readonly lesson: string;
-  /** The parameters to choose, in the order in which they are asked. */
+  /** The parameters to choose, in display order. */
   readonly choices: readonly ParamName<W>[];
-  /** Where the choice begins, where that differs from the first goal's scenario. */
+  /** Initial values, where they differ from the first goal's scenario. */
   readonly start?: ParamOverrides<W>;
-  /** What the chosen settings add up to, shown beside them. It gets the first goal's scenario with these settings. */
+  /** A summary shown beside the settings. Receives the first goal's scenario with the settings applied. */
   readonly readout?: (scenario: Scenario) => string;
   readonly goals: readonly Goal<W>[];
-  /** What Test adds to each situation, so that many seeds are many different days. */
+  /** Overrides that Test adds to each goal, so that different seeds give different runs. */
   readonly roughConditions: ParamOverrides<W>;
   /** How many seeds Test runs, from seed 1 upwards. */
   readonly runCount: number;
 };
 
-/** The goal's situation as it was shown, with the chosen settings. `preset` is the goal's scenario. */
+/** Builds a goal's scenario from its preset and the chosen settings. */
 export function scenarioOfGoal(challenge: Challenge, goal: Goal, preset: Scenario, chosen: Chosen): Scenario {
-  const set = [...challenge.choices, ...Object.keys(goal.changes ?? {})];
+  const fixedNames = [...challenge.choices, ...Object.keys(goal.changes ?? {})];
   const situation = {
     ...preset,
     parameters: { ...preset.parameters, ...goal.changes, ...chosen },
-    // What the script would set of these later is left out: what was chosen holds from beginning to end.
+    // Drop script entries that set these parameters, so that the chosen values hold for the whole run.
     script: (goal.script ?? preset.script).filter(
-      (entry) => !(entry.do === 'set' && set.some((name) => name === entry.parameter)),
+      (entry) => !(entry.do === 'set' && fixedNames.some((name) => name === entry.parameter)),
     ),
   };
   return endingAt(situation, goal.untilMs);
 }
 
-/** The goal's situation in rough conditions, with the chosen settings and this seed: one of Test's runs. */
+/** Builds one run of the Test stage: the goal's scenario with rough conditions and the given seed. */
 export function scenarioOfTest(
   challenge: Challenge,
   goal: Goal,
@@ -62,16 +62,16 @@ export function scenarioOfTest(
   chosen: Chosen,
   seed: number,
 ): Scenario {
-  const shown = scenarioOfGoal(challenge, goal, preset, chosen);
-  return { ...shown, seed, parameters: { ...shown.parameters, ...challenge.roughConditions } };
+  const base = scenarioOfGoal(challenge, goal, preset, chosen);
+  return { ...base, seed, parameters: { ...base.parameters, ...challenge.roughConditions } };
 }
 
-/** Whether the run kept the promise; false for a name that does not exist. */
-export function isKept(result: RunResult, promise: string): boolean {
-  return result.promises.some(({ id, kept }) => id === promise && kept !== false);
+/** Whether the invariant held; false for an unknown id. */
+export function isKept(result: RunResult, invariantId: string): boolean {
+  return result.promises.some(({ id, kept }) => id === invariantId && kept !== false);
 }
 
-/** A figure over the whole run; NaN where there is none, so that no check is met by a name that does not exist. */
+/** A metric over the whole run; NaN if it is missing, so that an unknown id never passes a check. */
 export function figure(result: RunResult, id: string): number {
   const value = result.measures[id];
   if (typeof value === 'number') return value;

@@ -16,7 +16,7 @@ export const withoutNetwork: readonly string[] = [
   'For Implement, several people share a laptop that had opened the page before. Otherwise write the rule together, on the wall.',
 ];
 
-/** What happens in every workshop; each run sheet adds its own. */
+/** Troubleshooting tips for every workshop; each run sheet adds its own. */
 export const happenings: readonly Happening[] = [
   { when: 'Nobody bets', then: '“There is no prize, and no name on your bet.” Then play at once.' },
   { when: 'Everybody is right', then: '“Who can explain it to someone who isn’t?” Then skip the next question.' },

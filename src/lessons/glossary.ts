@@ -1,12 +1,12 @@
 /**
- * One term for one thing, in everything that a person reads: lessons, the stage, controls, promises, the log, errors, READMEs
- * and comments. `tests/laws/words.test.ts` reads them all and finds the words in `not`.
+ * The one term used for a concept in all user-facing text: lessons, the stage, controls, promises, the log, errors and
+ * READMEs. `tests/laws/words.test.ts` checks that text against the patterns in `not`.
  */
 export type Term = {
   readonly term: string;
-  /** What it is, for someone who meets the word for the first time. */
+  /** A definition for newcomers. */
   readonly means: string;
-  /** Words for the same thing that we do not use: patterns, read without regard to case. */
+  /** Synonyms to avoid, as case-insensitive regular expressions. */
   readonly not: readonly string[];
 };
 

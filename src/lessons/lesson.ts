@@ -12,129 +12,131 @@ export type StageId = (typeof stageIds)[number];
 export type Stage = {
   readonly id: StageId;
   readonly title: string;
-  /** One sentence for the rail: what this stage is for. */
+  /** The stage's purpose in one sentence, shown in the lesson rail. */
   readonly aim: string;
-  /** How long it takes in the room, in minutes. */
+  /** Planned duration in a workshop. */
   readonly minutes: number;
-  /** The scenario that stands on the stage when this stage opens and the address names none. */
+  /** The preset shown when this stage opens and the URL names no scenario. */
   readonly opens: string;
 };
 
-/** A run that a card sets up: a scenario of the library, and what it has otherwise. */
+/** A run that a card opens: a preset plus overrides. */
 export type CardRun = {
-  /** Empty where somebody's own run is made from none. */
+  /** Empty for a custom run that isn't based on a preset. */
   readonly preset: string;
-  /** Somebody's own run, as their lesson holds it, in the place of all that follows. */
+  /** A custom run as a custom lesson stores it. Replaces all the fields below. */
   readonly own?: JsonObject;
   readonly parameters?: Parameters;
   readonly seed?: number;
-  /** The rule that people decide in this run, question by question. */
+  /** The rule whose decisions the participants make by hand in this run. */
   readonly rule?: string;
-  /** The view in which it opens; without it, the picture. */
+  /** The initial view; defaults to the picture. */
   readonly view?: StageView;
-  /** What its button says; without it, the scenario's title. */
+  /** Button label; defaults to the scenario's title. */
   readonly label?: string;
 };
 
-/** Asks of a run what would have kept a promise, or where a fault does harm. */
+/** An analysis of a run: what would have kept an invariant, or where a fault does harm. */
 export type CardAsk = CardRun & { readonly promise?: string; readonly fault?: 'crash' | 'pause' | 'cut' };
 
-/** A line in which people write what they think. It is kept on their device under its id, which therefore stays. */
+/** A free-text input. The answer is saved in the browser under `id`, so ids must not change. */
 export type TextField = { readonly id: string; readonly ask: string };
 
-/** Cards that stand folded until somebody asks for them. */
+/** A collapsed group of cards. */
 export type MoreCards = { readonly title: string; readonly cards: readonly Card[] };
 
 /**
- * One thought of a lesson. The texts of a card (`say`, `notes`) are written as `markup.ts` reads them. What a card has stands in the
- * order of these lines.
+ * One unit of a lesson. `say` and `notes` use the syntax of `markup.ts`. The fields are rendered in the order declared
+ * here.
  */
 export type Card = {
-  /** Names it in people's own lessons, where it begins a piece that has no run (`pieces.ts`). It stays. */
+  /** Lets custom lessons refer to a section that has no run (`sections.ts`). Must not change. */
   readonly id?: string;
   /** Begins a section. */
   readonly heading?: string;
-  /** It comes when the last run before it has shown its answer; a text says so in other words than “After the run”. */
+  /** Hides the card until the preceding run has shown its answer. A string replaces the label “After the run”. */
   readonly waits?: true | string;
   readonly say?: string;
-  /** The author of somebody's own lesson says it: what looks like a link stays text. */
+  /** Written by the author of a custom lesson, so links are rendered as plain text. */
   readonly isTheirs?: true;
-  /** A part that is more than text. `ladder` and `policies` belong to Workshops 1 and 2, `hundred` to the sliders. */
+  /** An embedded widget. `ladder` and `policies` belong to Workshops 1 and 2, `hundred` to the sliders. */
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'hundred';
-  /** The number of a question for the room. */
+  /** The number of a discussion question. */
   readonly question?: number;
   readonly guess?: TextField;
-  /** What was written into a field comes back here, with what to think of it now. */
+  /** Shows the answer given in an earlier field, and asks for a second thought. */
   readonly guessAgain?: TextField;
-  /** A rule to write (`exercises/`). With `sliders` there are these words and the lesson's challenge, too. */
+  /** A rule to write. `sliders` adds the lesson's challenge, introduced by these cards. */
   readonly exercise?: { readonly id: string; readonly sliders?: readonly Card[] };
-  /** The exercise whose rule is run a hundred times, with faults. */
+  /** Id of the exercise whose rule is stress-tested in a hundred runs with faults. */
   readonly attack?: string;
   readonly runs?: readonly CardRun[];
   readonly asks?: readonly CardAsk[];
   readonly more?: readonly MoreCards[];
-  /** For whoever leads. They are about the whole section. */
+  /** Facilitator notes for the whole section. */
   readonly notes?: string;
 };
 
 export type StageWords = {
   readonly cards: readonly Card[];
-  /** What leads further than the minutes allow. */
+  /** Optional material beyond the planned time. */
   readonly deeper?: readonly MoreCards[];
 };
 
-/** What a lesson says, and the data that its cards name. */
+/** A lesson's content, and the data that its cards refer to. */
 export type LessonWords = {
   readonly stages: { readonly [stage in StageId]: StageWords };
   readonly questions: readonly RoomQuestion[];
-  /** What is chosen with sliders. */
+  /** The settings to choose with sliders. */
   readonly challenge?: Challenge;
-  /** Our names beside those that people may know already, and where those come from. */
+  /** Our terms beside those that people may already know; `beside` names their source. */
   readonly names?: { readonly beside: string; readonly pairs: readonly NamePair[] };
-  /** In somebody's own lesson: the words of the workshop from which a card was taken. */
+  /** In a custom lesson: the content of the workshop that each card was taken from. */
   readonly from?: ReadonlyMap<Card, LessonWords>;
 };
 
-/** A workshop. Its `id` stands in links. */
+/** A workshop. Its `id` appears in links. */
 export type Lesson = {
   readonly id: string;
-  /** Id of the world that it is about: a room with a scenario of that world offers this lesson. */
+  /** Id of its world. A playground showing that world offers this lesson. */
   readonly world: string;
-  /** Counted from 1. */
+  /** One-based. */
   readonly number: number;
-  /** "Work queues: what happens to a failed job?": the front door shows what stands before the colon. */
+  /** For example "Work queues: what happens to a failed job?". The home page shows the part before the colon. */
   readonly title: string;
-  /** One sentence for the front door. */
+  /** One sentence for the home page. */
   readonly about: string;
   readonly stages: readonly Stage[];
-  /** Of somebody's own lesson: who wrote it, its link, if one can hold it, and that for whoever leads, with the notes. */
+  /**
+   * Only for a custom lesson: its author, its link (if it fits in a URL), and the facilitator's link, which includes
+   * the notes.
+   */
   readonly own?: {
     readonly by: string | undefined;
     readonly link: string | undefined;
     readonly notesLink: string | undefined;
   };
-  /** Its words load only when someone reads it. */
+  /** Lazily loads the content. */
   readonly loadWords: () => Promise<{ readonly words: LessonWords }>;
-  /** What the facilitator does when; for the notes alone. */
+  /** Lazily loads the facilitator's schedule, which only the notes use. */
   readonly loadRunSheet: () => Promise<RunSheet>;
 };
 
-/** A question for the room, with the wrong idea that it hunts and what the leader needs to know. */
+/** A discussion question, with the misconception that it targets and a note for the facilitator. */
 export type RoomQuestion = {
-  /** Counted from 1 within the lesson. */
+  /** One-based, within the lesson. */
   readonly n: number;
   readonly question: string;
-  /** The idea that the question brings to light. It is wrong, and is shown to the leader only. */
+  /** The wrong idea that the question exposes. Shown only to the facilitator. */
   readonly misconception: string;
-  /** For who leads: what to listen for, what to say. */
+  /** For the facilitator: what to listen for, what to say. */
   readonly note: string;
-  /** Scenarios of the library that answer it. */
+  /** Ids of the presets that answer it. */
   readonly presets: readonly string[];
-  /** Where it stands: in Discuss, right below its run in any stage, or with the folded ones that nobody has to ask. */
+  /** Placement: in Discuss, directly below its run in any stage, or among the collapsed optional questions. */
   readonly ask: 'in-discuss' | 'after-its-run' | 'to-go-deeper';
 };
 
-/** A row of the run sheet. */
 export type RunSheetRow = {
   /** Minutes since the start. */
   readonly fromMinute: number;
@@ -144,7 +146,7 @@ export type RunSheetRow = {
   readonly do: string;
   /** What the facilitator asks or says aloud. */
   readonly say?: string;
-  /** Scenarios to put on the wall, in this order; without any it shows the stage. */
+  /** Presets to present, in order. If empty, the lesson stage is shown. */
   readonly presets: readonly string[];
   /** Numbers of the questions to ask. */
   readonly questions?: readonly number[];
@@ -152,23 +154,23 @@ export type RunSheetRow = {
   readonly slack?: string;
 };
 
-/** Something that happens in a room, and what helps then. */
+/** Something that can happen in a workshop, and how to respond. */
 export type Happening = { readonly when: string; readonly then: string };
 
-/** What the facilitator needs on paper. */
+/** The facilitator's printable plan. */
 export type RunSheet = {
   readonly runSheet: readonly RunSheetRow[];
   readonly questions: readonly RoomQuestion[];
-  /** What happens in this workshop; `facilitating.ts` has what happens in all of them. */
+  /** Specific to this workshop; `facilitating.ts` has the common ones. */
   readonly happenings: readonly Happening[];
-  /** The workshop for a talk or a team meeting. */
+  /** A shorter schedule, for a talk or a team meeting. */
   readonly shortSheet?: readonly RunSheetRow[];
 };
 
-/** A name of ours beside the name that it has elsewhere: in the C# workshop series, in the Raft paper, in a product. */
+/** One of our terms and its equivalent elsewhere: in the C# workshop series, the Raft paper or a product. */
 export type NamePair = {
   readonly ours: string;
   readonly theirs: string;
-  /** One sentence: what it is. */
+  /** A one-sentence definition. */
   readonly is: string;
 };

@@ -1,50 +1,53 @@
-/** What stands in a line: plain text, or text with a meaning. */
+/** Inline content: plain or marked-up text. */
 export type Piece =
   | string
   | { readonly is: 'strong' | 'em'; readonly pieces: readonly Piece[] }
   | { readonly is: 'code'; readonly text: string }
-  /** `to` is an address, or the id of a concept. */
+  /** `to` is a URL or a concept id. */
   | { readonly is: 'link'; readonly to: string; readonly pieces: readonly Piece[]; readonly typed: string }
-  /** A number of a scenario: `{servers}`, `{script.pause.atMs}`; with its id in front, of another one: `{naive.seed}`. */
+  /**
+   * A value from the scenario: `{servers}`, `{script.pause.atMs}`; or from another preset, with its id as a prefix:
+   * `{naive.seed}`.
+   */
   | { readonly is: 'number'; readonly of: string; readonly typed: string };
 
 export type Block =
   | { readonly is: 'paragraph'; readonly pieces: readonly Piece[] }
   | { readonly is: 'list'; readonly items: readonly (readonly Piece[])[] };
 
-/** As in Markdown: a star that stands beside a space is a star. */
-const MARK =
+/** As in Markdown, an asterisk next to a space is literal. */
+const INLINE_PATTERN =
   /\*\*(?=\S)(?<strong>.+?)(?<=\S)\*\*(?!\*)|\*(?=[^\s*])(?<em>.+?)(?<=\S)\*|`(?<code>[^`]+)`|\[(?<words>[^[\]]+)\]\((?<to>[^\s()]+)\)|\{(?<of>[\w.-]+(?: as \w+)?)\}/su;
 
-function piecesOf(text: string): readonly Piece[] {
-  const found = MARK.exec(text);
-  if (found === null) return text === '' ? [] : [text];
-  const { strong, em, code, words, to, of } = found.groups!;
-  const [typed] = found;
-  const before = text.slice(0, found.index);
+function parseInline(text: string): readonly Piece[] {
+  const match = INLINE_PATTERN.exec(text);
+  if (match === null) return text === '' ? [] : [text];
+  const { strong, em, code, words, to, of } = match.groups!;
+  const [typed] = match;
+  const before = text.slice(0, match.index);
   return [
     ...(before === '' ? [] : [before]),
-    pieceOf({ strong, em, code, words, to, of }, typed),
-    ...piecesOf(text.slice(found.index + typed.length)),
+    toInlineNode({ strong, em, code, words, to, of }, typed),
+    ...parseInline(text.slice(match.index + typed.length)),
   ];
 }
 
-function pieceOf(
+function toInlineNode(
   { strong, em, code, words, to, of }: { readonly [group: string]: string | undefined },
   typed: string,
 ): Piece {
-  if (strong !== undefined) return { is: 'strong', pieces: piecesOf(strong) };
-  if (em !== undefined) return { is: 'em', pieces: piecesOf(em) };
+  if (strong !== undefined) return { is: 'strong', pieces: parseInline(strong) };
+  if (em !== undefined) return { is: 'em', pieces: parseInline(em) };
   if (code !== undefined) return { is: 'code', text: code };
-  if (to !== undefined) return { is: 'link', to, pieces: piecesOf(words!), typed };
+  if (to !== undefined) return { is: 'link', to, pieces: parseInline(words!), typed };
   return { is: 'number', of: of!, typed };
 }
 
-const ITEM = /^ {0,3}[-*] +(?=\S)/;
+const LIST_ITEM_PATTERN = /^ {0,3}[-*] +(?=\S)/;
 
 /**
- * Reads the text of a card: paragraphs between empty lines, lists of lines that begin with `- `, and in a line `**strong**`, `*em*`,
- * `` `code` ``, `[words](address or concept)` and `{numbers}` of a scenario. Whatever is none of these is text as it was typed.
+ * Parses a card's text: paragraphs separated by blank lines, lists of lines starting with `- `, and inline
+ * `**strong**`, `*em*`, `` `code` ``, `[text](URL or concept)` and `{scenario values}`. Anything else is literal text.
  */
 export function readMarkup(text: string): readonly Block[] {
   return text.split(/\n\s*\n/).flatMap((part): readonly Block[] => {
@@ -52,15 +55,15 @@ export function readMarkup(text: string): readonly Block[] {
     const lines: string[] = [];
     const flush = () => {
       const words = lines.splice(0).join('\n').trim();
-      if (words !== '') blocks.push({ is: 'paragraph', pieces: piecesOf(words) });
+      if (words !== '') blocks.push({ is: 'paragraph', pieces: parseInline(words) });
     };
     for (const line of part.split('\n')) {
-      if (!ITEM.test(line)) {
+      if (!LIST_ITEM_PATTERN.test(line)) {
         lines.push(line);
         continue;
       }
       flush();
-      const item = piecesOf(line.replace(ITEM, '').trim());
+      const item = parseInline(line.replace(LIST_ITEM_PATTERN, '').trim());
       const last = blocks.at(-1);
       if (last?.is === 'list') blocks.splice(-1, 1, { is: 'list', items: [...last.items, item] });
       else blocks.push({ is: 'list', items: [item] });
@@ -70,13 +73,13 @@ export function readMarkup(text: string): readonly Block[] {
   });
 }
 
-/** The same words without their marks. What stands for a number is left to `numberOf`. */
-export function plainWords(pieces: readonly Piece[], numberOf: (of: string, typed: string) => string): string {
+/** Strips the markup. `formatValue` resolves scenario values. */
+export function plainWords(pieces: readonly Piece[], formatValue: (of: string, typed: string) => string): string {
   return pieces
     .map((piece) => {
       if (typeof piece === 'string') return piece;
       if (piece.is === 'code') return piece.text;
-      return piece.is === 'number' ? numberOf(piece.of, piece.typed) : plainWords(piece.pieces, numberOf);
+      return piece.is === 'number' ? formatValue(piece.of, piece.typed) : plainWords(piece.pieces, formatValue);
     })
     .join('');
 }

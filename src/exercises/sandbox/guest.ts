@@ -1,9 +1,9 @@
-/** Characters of a printed line. */
-const PRINTED_CHARACTERS_MOST = 300;
+const MAX_PRINTED_LINE_LENGTH = 300;
 
 /**
- * What stands in the sandbox before a learner's code does, in JavaScript. It hands a question over and takes the decision back, both as
- * text. Whatever the code overwrites, it can only harm its own decisions: who judges them is outside.
+ * JavaScript that runs in the sandbox before a learner's code. It passes the question in and the decision out, both as
+ * JSON text. Code that overwrites any of it can only harm its own decisions, because grading happens outside the
+ * sandbox.
  */
 export const GUEST = `((chance, print) => {
   const { parse, stringify } = JSON;
@@ -47,7 +47,7 @@ export const GUEST = `((chance, print) => {
   const log = (...values) => {
     let line = '';
     for (let at = 0; at < values.length; at++) line += (at > 0 ? ' ' : '') + shown(values[at]);
-    print(apply(slice, line, [0, ${PRINTED_CHARACTERS_MOST}]));
+    print(apply(slice, line, [0, ${MAX_PRINTED_LINE_LENGTH}]));
   };
   globalThis.console = { log, info: log, warn: log, error: log, debug: log, dir: log, table: log, trace: log };
 

@@ -1,10 +1,9 @@
 import { transform } from 'sucrase';
 import { RuleMistake } from '../ruleMistake.ts';
 
-/** What sucrase says of a code that it can't read. */
-type Unreadable = Error & { readonly pos?: number; readonly loc?: { readonly line: number } };
+type SucraseError = Error & { readonly pos?: number; readonly loc?: { readonly line: number } };
 
-/** A learner's TypeScript as JavaScript, with each line where it was. */
+/** Transpiles a learner's TypeScript to JavaScript, preserving line numbers. */
 export function plainCode(code: string): string {
   try {
     return transform(code, {
@@ -13,13 +12,13 @@ export function plainCode(code: string): string {
       preserveDynamicImport: true,
     }).code;
   } catch (error) {
-    const { message, pos, loc } = error as Unreadable;
+    const { message, pos, loc } = error as SucraseError;
     if (loc === undefined) throw new RuleMistake('This is not valid TypeScript.');
-    throw new RuleMistake(said(message, code.slice(pos)), loc.line);
+    throw new RuleMistake(describeSyntaxError(message, code.slice(pos)), loc.line);
   }
 }
 
-function said(message: string, rest: string): string {
+function describeSyntaxError(message: string, rest: string): string {
   const expected = /expected "(.+)"/.exec(message)?.[1];
   if (expected !== undefined) return `expected \`${expected}\`.`;
   const [found] = /^(?:\w+|\S)/.exec(rest.trimStart()) ?? [];

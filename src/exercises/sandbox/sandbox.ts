@@ -5,38 +5,41 @@ import { RuleMistake } from '../ruleMistake.ts';
 import { GUEST } from './guest.ts';
 import { plainCode } from './plainCode.ts';
 
-/** The file that errors of a learner's code name. Everything else in the sandbox has other names. */
+/** The file name of the learner's code in stack traces. Other code in the sandbox uses other names. */
 const RULE_FILE = 'rule.ts';
-/** The engine asks this many times whether it may go on: about a million steps. A count, so that every device gives the same verdict. */
-const POLLS_MOST = 100;
+/**
+ * Limit on interrupt handler calls: about a million steps. A count instead of a timeout, so that every device gives the
+ * same verdict.
+ */
+const MAX_INTERRUPT_POLLS = 100;
 const MEMORY_BYTES = 32 * 2 ** 20;
-/** Less than the browser's own stack, so that a recursion ends as an error of the code. */
+/** Smaller than the browser's stack, so that infinite recursion fails inside the sandbox. */
 const STACK_BYTES = 64 * 2 ** 10;
-const DECISION_MOST = 1_000;
-const SENTENCE_MOST = 300;
-/** What a terminal would obey. */
-const CONTROL = /[^\P{Cc}\n\t]/gu;
+const MAX_DECISION_LENGTH = 1_000;
+const MAX_MESSAGE_LENGTH = 300;
+/** Control characters that a terminal would interpret. */
+const CONTROL_CHARACTERS = /[^\P{Cc}\n\t]/gu;
 
-/** A learner's rule, running where it reaches nothing. `decide` throws a `RuleMistake` where the code goes wrong. */
+/** A learner's rule, isolated from the host. `decide` throws a `RuleCodeError` if the code fails. */
 export type Sandbox = { decide(question: Json): Json; close(): void };
 
-/** What the sandbox must know of an exercise. */
+/** The parts of an exercise that the sandbox needs. */
 export type RuleWords = Pick<Exercise, 'rule' | 'words' | 'refuse'>;
 
-/** The engine, from the bytes of `quickjs-wasi/quickjs.wasm`: whoever calls this knows how to load them. */
+/** QuickJS, compiled from the bytes of `quickjs-wasi/quickjs.wasm`, which the caller loads. */
 export type Engine = { readonly create: typeof QuickJS.create; readonly wasm: WebAssembly.Module };
 
 export async function loadEngine(bytes: BufferSource): Promise<Engine> {
-  // Safari has none, and quickjs-wasi needs it from the moment it loads.
+  // Polyfill: Safari lacks `Symbol.dispose`, and quickjs-wasi needs it at import time.
   if (Symbol.dispose === undefined) Object.defineProperty(Symbol, 'dispose', { value: Symbol('dispose') });
   const [{ QuickJS }, wasm] = await Promise.all([import('quickjs-wasi'), WebAssembly.compile(bytes)]);
   return { create: (options) => QuickJS.create(options), wasm };
 }
 
-/** Hears each line that a learner's code prints with `console.log`. */
+/** Receives each line that a learner's code prints with `console.log`. */
 export type OnPrint = (line: string) => void;
 
-/** Reads a learner's code once. Each call of what it returns opens a fresh sandbox, which remembers nothing. */
+/** Transpiles a learner's code once, and returns a function that opens a fresh sandbox for it. */
 export function readRule(engine: Engine, exercise: RuleWords, code: string): (onPrint?: OnPrint) => Promise<Sandbox> {
   const plain = plainCode(code);
   return (onPrint = () => {}) => openSandbox(engine, exercise, { code, plain }, onPrint);
@@ -53,35 +56,35 @@ async function openSandbox(
     wasm: engine.wasm,
     memoryLimit: MEMORY_BYTES,
     maxStackSize: STACK_BYTES,
-    interruptHandler: () => ++polls > POLLS_MOST,
+    interruptHandler: () => ++polls > MAX_INTERRUPT_POLLS,
     timezoneOffset: 0,
-    wasi: noClockNoChance,
+    wasi: deterministicWasi,
   });
   const { rule, words, refuse } = exercise;
 
-  /** Runs something in the sandbox, and says in a sentence what went wrong there. */
+  /** Runs sandboxed code with a fresh step budget, and converts any failure to a `RuleCodeError`. */
   function guarded<T>(run: () => T): T {
     polls = 0;
     try {
       return run();
     } catch (error) {
       if (error instanceof RuleMistake) throw error;
-      throw mistakeOf(error, { isEndless: polls > POLLS_MOST, code, rule });
+      throw toRuleCodeError(error, { isEndless: polls > MAX_INTERRUPT_POLLS, code, rule });
     }
   }
 
   for (const { word, code: helper } of words)
     if (helper !== undefined) vm.evalCode(`globalThis.${word.replace(/\(.*/, '')} = ${helper}`, 'helpers.js');
   const print = vm.newFunction('print', (line) => {
-    onPrint(line!.toString().replace(CONTROL, '?'));
+    onPrint(line!.toString().replace(CONTROL_CHARACTERS, '?'));
     return vm.undefined;
   });
-  const chance = vm.newString(chanceWords(exercise));
+  const chance = vm.newString(randomErrorMessage(exercise));
   const guest = vm.callFunction(vm.evalCode(GUEST, 'guest.js'), vm.undefined, chance, print);
 
-  const ask = guarded(() => {
+  const callRule = guarded(() => {
     const exported = vm.newObject();
-    // On the same line, so that lines stay right.
+    // The wrapper opens on the code's first line, to preserve line numbers.
     vm.callFunction(vm.evalCode(`(function (exports) {${plain}\n})`, RULE_FILE), vm.undefined, exported);
     const found = exported.getProp(rule);
     if (!found.isFunction)
@@ -93,40 +96,44 @@ async function openSandbox(
     decide: (question) =>
       guarded(() => {
         const text = vm.withScope(() => {
-          const answer = vm.callFunction(ask, vm.undefined, vm.newString(JSON.stringify(question)));
+          const answer = vm.callFunction(callRule, vm.undefined, vm.newString(JSON.stringify(question)));
           return answer.isUndefined ? undefined : answer.toString();
         });
-        const decision = decisionOf(text);
+        const decision = parseDecision(text);
         const expected = refuse(decision);
-        if (expected !== undefined) throw new RuleMistake(`It returned ${shown(decision)}. Return ${expected}.`);
+        if (expected !== undefined)
+          throw new RuleMistake(`It returned ${formatDecision(decision)}. Return ${expected}.`);
         return decision;
       }),
     close: () => vm.dispose(),
   };
 }
 
-function decisionOf(text: string | undefined): Json {
+function parseDecision(text: string | undefined): Json {
   if (text === undefined) throw new RuleMistake('It returned nothing. Is a "return" missing?');
   if (text === 'function') throw new RuleMistake('It returned a function. Are the brackets () missing?');
   if (text === 'promise') throw new RuleMistake('It must answer at once: no async.');
-  if (text.length > DECISION_MOST) throw new RuleMistake(`It returned more than ${DECISION_MOST} characters.`);
+  if (text.length > MAX_DECISION_LENGTH)
+    throw new RuleMistake(`It returned more than ${MAX_DECISION_LENGTH} characters.`);
   return JSON.parse(text);
 }
 
-/** `1000`, or `retryAfter(-1)` where a helper made it. */
-function shown(decision: Json): string {
+/** Formats a decision as the learner wrote it: `1000`, or `retryAfter(-1)` if a helper built it. */
+function formatDecision(decision: Json): string {
   const { do: helper, ...values } = Object(decision) as { readonly [name: string]: Json };
   const text =
-    typeof helper === 'string' ? `${helper}(${Object.values(values).map(written).join(', ')})` : written(decision);
-  return text.slice(0, SENTENCE_MOST);
+    typeof helper === 'string'
+      ? `${helper}(${Object.values(values).map(formatValue).join(', ')})`
+      : formatValue(decision);
+  return text.slice(0, MAX_MESSAGE_LENGTH);
 }
 
-/** Numbers for which JSON has no word come as text. */
-const written = (value: Json): string =>
+/** Numbers that JSON can't represent (NaN, Infinity, bigint) arrive as strings. */
+const formatValue = (value: Json): string =>
   typeof value === 'string' && /^(NaN|-?Infinity|-?\d+n)$/.test(value) ? value : JSON.stringify(value);
 
-/** Time stands still, and chance is always the same: the engine itself gets no other. */
-const noClockNoChance = (memory: WebAssembly.Memory) => ({
+/** WASI overrides that make the engine deterministic: a frozen clock and constant random bytes. */
+const deterministicWasi = (memory: WebAssembly.Memory) => ({
   clock_time_get(_clock: number, _precision: bigint, at: number) {
     new DataView(memory.buffer).setBigUint64(at, 0n, true);
     return 0;
@@ -137,31 +144,31 @@ const noClockNoChance = (memory: WebAssembly.Memory) => ({
   },
 });
 
-function chanceWords({ words }: RuleWords): string {
+function randomErrorMessage({ words }: RuleWords): string {
   const chance = words.find(({ word }) => word.endsWith('.random'));
   return chance === undefined
     ? 'There is no chance here: the same question always gets the same answer.'
     : `Take chance from the question, ${chance.word}: then the run can be played again.`;
 }
 
-/** What the engine says too shortly. */
-const ENGINE_WORDS: { readonly [message: string]: string } = {
+/** Clearer wording for QuickJS's terse error messages. */
+const ENGINE_ERROR_MESSAGES: { readonly [message: string]: string } = {
   'not a function': 'what is called here is not a function.',
   'Maximum call stack size exceeded': 'it calls itself without end.',
   'out of memory': 'this needs too much memory.',
   'string too long': 'this needs too much memory.',
 };
 
-type Circumstances = { readonly isEndless: boolean; readonly code: string; readonly rule: string };
+type ErrorContext = { readonly isEndless: boolean; readonly code: string; readonly rule: string };
 
-function mistakeOf(error: unknown, { isEndless, code, rule }: Circumstances): RuleMistake {
+function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext): RuleMistake {
   const { message, stack } = error as Error;
   const line = Number(new RegExp(`${RULE_FILE}:(\\d+)`).exec(String(stack))?.[1]) || undefined;
   if (isEndless) {
-    // A loop without a body is reported where its function begins.
+    // QuickJS reports an empty loop at the first line of its function, which would mislead.
     const first = code.split('\n').findIndex((one) => one.includes(`function ${rule}`)) + 1;
     return new RuleMistake('This never ends.', line === first ? undefined : line);
   }
-  const sentence = ENGINE_WORDS[message] ?? String(message).slice(0, SENTENCE_MOST);
+  const sentence = ENGINE_ERROR_MESSAGES[message] ?? String(message).slice(0, MAX_MESSAGE_LENGTH);
   return new RuleMistake(/[.!?]$/.test(sentence) ? sentence : `${sentence}.`, line);
 }

@@ -4,9 +4,9 @@ export type CloudRow = {
   readonly aws: readonly string[];
   readonly azure: readonly string[];
   readonly google: readonly string[];
-  /** A scenario of the library that behaves in this way, where we have one. */
+  /** Id of a preset that behaves this way, if there is one. */
   readonly preset?: string;
-  /** Where the parallel ends. */
+  /** Where the analogy breaks down. */
   readonly ends: string;
   /** The vendors' documents, by name. */
   readonly source: string;
@@ -227,7 +227,7 @@ export const cloudFacts: readonly CloudFact[] = [
   },
 ];
 
-/** How a system shares its work unless it is told otherwise, and where the parallel to our dispatcher ends. */
+/** How a system distributes work by default, and where the analogy to our dispatcher breaks down. */
 export type SharingRule = {
   readonly system: string;
   readonly byDefault: string;

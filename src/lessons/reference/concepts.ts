@@ -1,4 +1,4 @@
-/** A word that the lessons use, explained so that you can decide for or against it. */
+/** A concept that the lessons use, with its trade-offs. */
 export type ConceptEntry = {
   readonly id: string;
   readonly name: string;
@@ -10,7 +10,7 @@ export type ConceptEntry = {
   /** When not to; for a challenge: where it does not arise. */
   readonly whenNot: string;
   readonly costs: string;
-  /** The scenario of the library that shows it; undefined: one is coming. */
+  /** Id of the preset that shows it, if there is one. */
   readonly scenario?: string;
   readonly related?: readonly string[];
 };

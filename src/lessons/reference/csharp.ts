@@ -1,13 +1,13 @@
-/** The public C# workshop series: its interfaces stand in `Core/`, and its tests in `Workshop1/`. */
+/** The public C# workshop series. Its interfaces are in `Core/`, its tests in `Workshop1/`. */
 export const SERIES = 'https://github.com/ketilaa/work-distribution-workshop';
 
-/** An interface of our C# programs, beside the one that the series calls so, and what it is in the simulation. */
+/** An interface of our C# programs, with its namesake in the series and its counterpart in the simulation. */
 export type CSharpInterface = {
   readonly name: string;
-  /** The members that it has in the series (`Core/<name>.cs`). None where the series has no such interface. */
+  /** Its members in the series (`Core/<name>.cs`); empty if the series has no such interface. */
   readonly series: readonly string[];
   readonly is: string;
-  /** What someone who knows such an interface would not expect. */
+  /** How ours differs from what a C# developer would expect. */
   readonly here: string;
   /** Its file in `docs/csharp/`. */
   readonly csharp: string;
@@ -16,7 +16,7 @@ export type CSharpInterface = {
   readonly file: string;
   /** The scenario that shows it. */
   readonly preset: string;
-  /** The exercises in which a rule has to do with it. */
+  /** Ids of the related exercises. */
   readonly exercises: readonly string[];
 };
 

@@ -1,9 +1,9 @@
-/** Something to read next. Plain links: the page itself asks nothing of these sites. */
+/** Further reading. These are plain links: the page makes no requests to these sites. */
 export type Reading = {
   readonly title: string;
   readonly by?: string;
   readonly url: string;
-  /** One sentence: why this one. */
+  /** Why it is recommended, in one sentence. */
   readonly why: string;
 };
 

@@ -8,7 +8,7 @@ import { recordRule } from '../scenarios/recordedRule.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import { at, type Fault } from '../telling/entries.ts';
 import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type Version } from '../worlds/exercise.ts';
-import type { Mistake } from './news.ts';
+import type { Mistake } from './ruleMistake.ts';
 import { RuleMistake } from './ruleMistake.ts';
 
 /**

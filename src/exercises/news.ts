@@ -1,12 +1,7 @@
 import type { RecordedRule, Scenario } from '../scenarios/types.ts';
 import type { Fault } from '../telling/entries.ts';
+import type { Mistake } from './ruleMistake.ts';
 import type { TriedSituation } from './tries.ts';
-
-/**
- * An error in a learner's code: one sentence, and the line number if known. The sentence follows "Line 3: ", so it may
- * start in lower case.
- */
-export type Mistake = { readonly sentence: string; readonly line?: number };
 
 /** A request from the page to the worker that runs a learner's code. */
 export type CodeWish =

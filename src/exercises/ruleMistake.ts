@@ -1,4 +1,8 @@
-import type { Mistake } from './news.ts';
+/**
+ * An error in a learner's code: one sentence, and the line number if known. The sentence follows "Line 3: ", so it may
+ * start in lower case.
+ */
+export type Mistake = { readonly sentence: string; readonly line?: number };
 
 /** Thrown when a learner's code fails to compile or to run. */
 export class RuleMistake extends Error {

@@ -1,16 +1,6 @@
-import type { Body, Timer } from './body.ts';
+import type { Body, Due, Timer } from './body.ts';
 import { exhausted } from './invariant.ts';
 import type { Run } from './run.ts';
-import type { Address, InFlight, Micros } from './types.ts';
-
-/** What stands on the agenda. */
-export type Due = { readonly at: Micros; readonly seq: number } & (
-  | { readonly what: 'delivery'; readonly flight: InFlight }
-  | Timer
-  | { readonly what: 'sync'; readonly address: Address }
-  | { readonly what: 'resume'; readonly address: Address; readonly causeId: number }
-  | { readonly what: 'hasten'; readonly address: Address; readonly causeId: number }
-);
 
 /** The next entry that is due. On the way, it removes cancelled entries, and replaces stand-ins by their timers. */
 export function nextDue(run: Run): Due | undefined {

@@ -1,7 +1,7 @@
 import { compareAddresses } from './addresses.ts';
 import { Agenda } from './agenda.ts';
+import type { Due } from './body.ts';
 import { type Body, BodyView, copyBody } from './body.ts';
-import type { Due } from './due.ts';
 import { type FlightList, Flights } from './flights.ts';
 import { FoldRunner } from './fold.ts';
 import { type Digest, digestEntry, digestHex, startDigest } from './hash.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { DrawerId } from './drawers.ts';
+import type { DrawerId } from './registry.tsx';
 
 /** An open drawer, and the panel to scroll to in it. */
 export type OpenDrawer = { readonly drawer: DrawerId; readonly panel?: string | undefined };

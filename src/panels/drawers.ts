@@ -1,7 +1,5 @@
 import type { World } from '../scenarios/types.ts';
-import { type PanelEntry, panelOf, panelsOf } from './registry.tsx';
-
-export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs';
+import { type DrawerId, type PanelEntry, panelOf, panelsOf } from './registry.tsx';
 
 /** An entry of the rail, and what its drawer holds from top to bottom. */
 export type Drawer = {

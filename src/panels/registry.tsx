@@ -1,7 +1,8 @@
 import type { ComponentType } from 'react';
 import type { World } from '../scenarios/types.ts';
 import { lazyComponent } from '../ui/index.ts';
-import type { DrawerId } from './drawers.ts';
+
+export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs';
 
 /** A panel as rooms offer it: its name, the drawer in which it stands, and the component. */
 export type PanelEntry = {

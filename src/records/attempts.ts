@@ -1,25 +1,11 @@
 import { microsOfMs } from '../kernel/time.ts';
 import { formatDuration } from '../words/format.ts';
 import type { Cells } from './cells.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import type { Columns } from './meanings.ts';
 import { withoutRepeats } from './repeats.ts';
 import { seenLast, withUsualEnds } from './snapshots.ts';
 import type { Row, Table } from './table.ts';
-
-/** One attempt as a file tells it, or a job that nobody has tried yet. Times in milliseconds, by the file's own clocks. */
-export type FoundAttempt = {
-  readonly job: string;
-  readonly arrivedMs?: number | undefined;
-  readonly startedMs?: number | undefined;
-  readonly endedMs?: number | undefined;
-  /** It began no earlier, where the file doesn't say when. */
-  readonly notBeforeMs?: number | undefined;
-  readonly worker?: string | undefined;
-  /** Which attempt at the job it was, as the file counts. */
-  readonly count?: number | undefined;
-  /** Undefined: the file doesn't say. */
-  readonly end?: 'done' | 'failed' | undefined;
-};
 
 /** A table with a row for each attempt. */
 export function attemptsOfRows(table: Table, columns: Columns, cells: Cells, odd: string[]): readonly FoundAttempt[] {

@@ -1,8 +1,8 @@
 import { show } from '../scenarios/sentences.ts';
 import { formatCounted } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
 import type { Cells } from './cells.ts';
 import type { Happening } from './eventWords.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { LoggedJob } from './loggedJob.ts';
 import type { Columns } from './meanings.ts';
 import { withoutRepeats } from './repeats.ts';

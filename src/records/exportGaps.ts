@@ -1,6 +1,6 @@
 import { microsOfMs } from '../kernel/time.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 
 /** So many times the usual silence is a gap: the export didn't run. */
 const FAR_LONGER = 50;

@@ -1,5 +1,5 @@
 import { formatCounted } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { checkTimes, unseenIn } from './oddTimes.ts';
 import { withStarts } from './starts.ts';
 

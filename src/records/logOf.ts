@@ -1,5 +1,5 @@
 import { formatCounted } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { type FoundJob, jobsOf } from './jobs.ts';
 import type { End, Log } from './log.ts';
 import { lostIn } from './lostWorkers.ts';

@@ -1,4 +1,4 @@
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 
 type Begun = { readonly atMs: number; readonly worker: string | undefined };
 

@@ -1,6 +1,6 @@
 import { microsOfMs } from '../kernel/time.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { Unreadable } from './unreadable.ts';
 
 type Jobs = readonly (readonly FoundAttempt[])[];

@@ -1,6 +1,6 @@
 import { formatCounted } from '../words/format.ts';
-import type { FoundAttempt } from './attempts.ts';
 import { withoutUnseen } from './exportGaps.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { median } from './median.ts';
 
 /*

@@ -1,7 +1,8 @@
 import { show } from '../scenarios/sentences.ts';
-import { attemptsOfRows, type FoundAttempt } from './attempts.ts';
+import { attemptsOfRows } from './attempts.ts';
 import { type Choices, cellsOf } from './cells.ts';
 import { attemptsOfEvents } from './events.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import type { Columns } from './meanings.ts';
 import type { Table } from './table.ts';
 import { Unreadable } from './unreadable.ts';

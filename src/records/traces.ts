@@ -1,5 +1,5 @@
 import { show } from '../scenarios/sentences.ts';
-import type { FoundAttempt } from './attempts.ts';
+import type { FoundAttempt } from './foundAttempt.ts';
 import { type Span, spansOf } from './spans.ts';
 import { Unreadable } from './unreadable.ts';
 

@@ -2,9 +2,9 @@ import { blockedBy } from '../kernel/network.ts';
 import type { Address, Rule, WorldView } from '../kernel/types.ts';
 import { Pen, r } from './pen.ts';
 import type { Mark } from './picture.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, Way } from './plan.ts';
 import type { SideWords, StageMoment, StageWorld } from './stageWorld.ts';
-import { cutShare, pathAlong, standOn, type Way, wayBetween } from './ways.ts';
+import { cutShare, pathAlong, standOn, wayBetween } from './ways.ts';
 
 /** What lies below everybody: islands and the shore between them, ways, what is cut or slow, the way of a job. */
 export function groundOf(

@@ -5,7 +5,9 @@ import { LEAST_PX } from './pen.ts';
 import type { Furniture, Mark, Room, Traveller } from './picture.ts';
 import { placeRing } from './ring.ts';
 import type { Band, FigureSize, Group, Place, Span } from './stageWorld.ts';
-import type { Way } from './ways.ts';
+
+/** A way between two places: what is drawn, and points along it at equal distances, on which messages travel. */
+export type Way = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
 
 /*
  * Where everyone stands. It depends on the size, on who is there and on who is parted from whom, never on what they do:

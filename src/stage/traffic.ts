@@ -3,9 +3,9 @@ import { around, type Box, centreOf, contains, distance, overlap, type Point } f
 import { looksAlike } from './parts/looksAlike.ts';
 import { CARD } from './pen.ts';
 import type { Face, Flow, Furniture, Traveller } from './picture.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, Way } from './plan.ts';
 import { FALL_MICROS, type Fall, type StageWorld } from './stageWorld.ts';
-import { clearShare, cutShare, standOn, takenBy, type Way, wayBetween } from './ways.ts';
+import { clearShare, cutShare, standOn, takenBy, wayBetween } from './ways.ts';
 
 /** How far to the right of its way a message without a card travels, so that both directions have their side. */
 const ASIDE = 8;

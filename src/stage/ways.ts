@@ -1,11 +1,8 @@
 import type { Address } from '../kernel/types.ts';
 import { around, type Box, centreOf, clamp, distance, overlap, type Point, union } from './parts/box.ts';
 import { r } from './pen.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, Way } from './plan.ts';
 import type { Place } from './stageWorld.ts';
-
-/** A way between two places: what is drawn, and points along it at equal distances, on which messages travel. */
-export type Way = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
 
 const STEPS = 48;
 

@@ -1,8 +1,9 @@
 import { type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { OpenDrawer } from '../panels/drawerStore.ts';
-import { type Drawer, type DrawerId, drawersOf } from '../panels/drawers.ts';
+import { type Drawer, drawersOf } from '../panels/drawers.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
+import type { DrawerId } from '../panels/registry.tsx';
 import { useSession } from '../panels/useSession.ts';
 import { CheckIcon, cx, isFreeEscape, isTyping } from '../ui/index.ts';
 import { useAfterPaint } from '../ui/useAfterPaint.ts';

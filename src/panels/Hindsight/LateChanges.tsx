@@ -7,7 +7,7 @@ import type { Scenario } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import { besideIt } from './besideIt.ts';
 import styles from './Hindsight.module.css';
-import type { HindsightProps } from './Hindsight.tsx';
+import type { HindsightProps } from './types.ts';
 
 export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
   readonly row: ShownRow;

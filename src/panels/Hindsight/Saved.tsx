@@ -6,11 +6,11 @@ import { Button, formatDuration } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 import { besideIt } from './besideIt.ts';
 import styles from './Hindsight.module.css';
-import type { HindsightProps } from './Hindsight.tsx';
 import type { RepairQuery } from './hindsightStore.ts';
 import { LateChanges } from './LateChanges.tsx';
 import { Sheet } from './Sheet.tsx';
 import { actionLike, microsOf, triedWords } from './triedWords.ts';
+import type { HindsightProps } from './types.ts';
 
 /** After this share of the run there is no room for words behind a band. */
 const LATE = 0.55;

@@ -5,10 +5,10 @@ import { formatDuration, formatShare, Segmented } from '../../ui/index.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { askWeak } from './asking.ts';
 import styles from './Hindsight.module.css';
-import type { HindsightProps } from './Hindsight.tsx';
 import type { WeakSpotQuery } from './hindsightStore.ts';
 import { SeveralFaults } from './SeveralFaults.tsx';
 import { Sheet } from './Sheet.tsx';
+import type { HindsightProps } from './types.ts';
 
 const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[] = [
   { value: 'crash', label: 'Crash' },

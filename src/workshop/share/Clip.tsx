@@ -5,8 +5,8 @@ import { presetHere } from '../catalogues.ts';
 import { canEncodeMp4, GIF, MP4 } from './clip/forms.ts';
 import { CLIP_SECONDS, startOf } from './clip/frames.ts';
 import { saveFile } from './saveFile.ts';
+import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
-import type { WayProps } from './Ways.tsx';
 
 type Kind = 'MP4' | 'GIF';
 

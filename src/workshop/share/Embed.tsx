@@ -5,8 +5,8 @@ import { useLiveSession } from '../liveSession.ts';
 import { getViewKeys } from '../viewLink.ts';
 import { addressToKeep, isPassing } from '../wholeAddress.ts';
 import { embedHtml, forbidsFrames } from './embedHtml.ts';
+import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
-import type { WayProps } from './Ways.tsx';
 
 /** The run as a part of somebody else's page: HTML to paste there. */
 export function Embed({ seen, picture, say }: WayProps) {

@@ -6,8 +6,8 @@ import { addressToKeep } from '../wholeAddress.ts';
 import { markdownPicture } from './markdown.ts';
 import { withLink } from './pictureLink.ts';
 import { saveFile } from './saveFile.ts';
+import type { WayProps } from './types.ts';
 import { Way } from './Way.tsx';
-import type { WayProps } from './Ways.tsx';
 
 /** The moment in view as a picture. Its file has the link in it, so that it opens the run where it is dropped on the page. */
 export function Picture({ seen, address, picture, say }: WayProps) {

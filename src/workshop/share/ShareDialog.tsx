@@ -31,7 +31,7 @@ import styles from './ShareDialog.module.css';
 import { StaleRemarks } from './StaleRemarks.tsx';
 import { saveFile } from './saveFile.ts';
 import { scenarioPage } from './scenarioPage.ts';
-import type { WayProps } from './Ways.tsx';
+import type { WayProps } from './types.ts';
 import { Ways } from './Ways.tsx';
 
 type ShareProps = {

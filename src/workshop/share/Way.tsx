@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
+import type { Taken } from './types.ts';
 import styles from './Ways.module.css';
-import type { Taken } from './Ways.tsx';
 
 /** One way to show the run elsewhere: how it looks, what it is, and its buttons. */
 export function Way({

@@ -6,19 +6,8 @@ import { presetHere } from '../catalogues.ts';
 import { Clip } from './Clip.tsx';
 import { Embed } from './Embed.tsx';
 import { Picture } from './Picture.tsx';
+import type { Taken, WayProps } from './types.ts';
 import styles from './Ways.module.css';
-
-export type WayProps = {
-  /** The run as it stood when somebody began to share it. */
-  readonly seen: SessionState;
-  /** The whole address of the link to this run. */
-  readonly address: string;
-  /** The moment in view, as soon as it is drawn. */
-  readonly picture: Taken | undefined;
-  readonly say: (sentence: string) => void;
-};
-
-export type Taken = { readonly png: Blob; readonly url: string };
 
 /** The run in other documents: a card for each way. */
 export function Ways({ seen, address }: Pick<WayProps, 'seen' | 'address'>) {

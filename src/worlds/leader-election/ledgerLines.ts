@@ -1,5 +1,6 @@
 import { isStale, NO_FENCE, passFence } from './protocol/fence.ts';
-import type { LedgerLine, Token } from './protocol/types.ts';
+import type { Token } from './protocol/messages.ts';
+import type { LedgerLine } from './protocol/types.ts';
 
 /** `stale`: accepted although a newer leader's write stood there before. `highest`: the highest token accepted before it. */
 export type LookedLine = LedgerLine & { readonly look: 'accepted' | 'refused' | 'stale'; readonly highest: Token };

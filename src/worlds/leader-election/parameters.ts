@@ -1,7 +1,6 @@
 import { arrivalParameters } from '../../jobs/arrivalParameters.ts';
 import {
   choice,
-  choicesOf,
   count,
   factor,
   group,
@@ -12,14 +11,37 @@ import {
   probability,
 } from '../../scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
-import { strategies } from './protocol/index.ts';
 
 const { arrivalRatePerSecond, arrivals, itemCount, producers } = arrivalParameters;
 
 // No type annotation here: it would erase the names and types that `Params` is inferred from.
 const definitions = [
   ...group('Election', {
-    strategy: choice('Election method', 'How the leader is chosen.', choicesOf(strategies), { changes: 'restart' }),
+    strategy: choice(
+      'Election method',
+      'How the leader is chosen.',
+      {
+        lease: ['Lease', 'The coordinator that holds the lease leads, as long as it renews it in time.'],
+        session: [
+          'Lowest number leads',
+          'Each coordinator gets a number. The lowest number leads, as long as its session lasts.',
+        ],
+        lockDelay: [
+          'Lock with a lock delay',
+          'The coordinator that holds the lock leads. When its session runs out, nobody gets the lock for a while.',
+        ],
+        bully: [
+          'Bully algorithm',
+          'The highest number leads. A coordinator that misses the leader asks all higher numbers, and leads if none answers.',
+        ],
+        static: ['No election', 'Coordinator 1 is the configured leader. No other can replace it.'],
+        heartbeat: [
+          'Heartbeats only',
+          'A coordinator that hears no heartbeat for long enough leads, without asking anyone.',
+        ],
+      },
+      { changes: 'restart' },
+    ),
     coordinators: count('Coordinators', 'How many coordinators there are. One leads, the others are on standby.', 3, {
       min: 1,
       max: 9,

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Attacked, BrokenRun, Mistake } from '../../../exercises/news.ts';
+import type { Attacked, BrokenRun } from '../../../exercises/news.ts';
+import type { Mistake } from '../../../exercises/ruleMistake.ts';
 import { FAULT_WORDS } from '../../../lab/faults.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';

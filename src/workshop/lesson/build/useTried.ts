@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Mistake } from '../../../exercises/news.ts';
+import type { Mistake } from '../../../exercises/ruleMistake.ts';
 import type { TriedSituation } from '../../../exercises/tries.ts';
 import type { Exercise, Hint } from '../../../worlds/exercise.ts';
 import { runCode } from '../codeTries.ts';

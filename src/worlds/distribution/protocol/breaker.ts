@@ -1,22 +1,7 @@
 import { addressOf } from '../../../kernel/addresses.ts';
-import type { PersistentMap } from '../../../kernel/persistentMap.ts';
 import { microsOfMs } from '../../../kernel/time.ts';
 import type { Params } from '../parameters.ts';
-import type { DispatcherEffect } from './dispatcher.ts';
-
-/**
- * The circuit breaker of one worker. An open breaker lets no job through. After a while it is half open, and lets one test
- * job through. The stage draws it as a gate, which is shut while the breaker is open.
- */
-export type Breaker =
-  /** `failures` counts consecutive failures. */
-  | { readonly is: 'closed'; readonly failures: number }
-  | { readonly is: 'open' }
-  /** `test` is the copy id of the test job, once it was sent. */
-  | { readonly is: 'halfOpen'; readonly test?: number };
-
-/** By worker. A missing breaker is closed and has no failures. */
-export type Breakers = PersistentMap<number, Breaker>;
+import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
 
 export const CLOSED: Breaker = { is: 'closed', failures: 0 };
 

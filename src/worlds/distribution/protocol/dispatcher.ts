@@ -3,7 +3,6 @@ import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { BaseEvent, EffectOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import type { Recommendation } from './autoscaler.ts';
-import type { Breakers } from './breaker.ts';
 import type { DispatcherFact } from './facts.ts';
 import type { Health } from './health.ts';
 import type { Job } from './job.ts';
@@ -14,6 +13,20 @@ import type {
   DispatcherToWorker,
   WorkerToDispatcher,
 } from './messages.ts';
+
+/**
+ * The circuit breaker of one worker. An open breaker lets no job through. After a while it is half open, and lets one test
+ * job through. The stage draws it as a gate, which is shut while the breaker is open.
+ */
+export type Breaker =
+  /** `failures` counts consecutive failures. */
+  | { readonly is: 'closed'; readonly failures: number }
+  | { readonly is: 'open' }
+  /** `test` is the copy id of the test job, once it was sent. */
+  | { readonly is: 'halfOpen'; readonly test?: number };
+
+/** By worker. A missing breaker is closed and has no failures. */
+export type Breakers = PersistentMap<number, Breaker>;
 
 export type DispatcherSpec = {
   data: DispatcherData;

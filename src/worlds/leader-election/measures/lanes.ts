@@ -9,7 +9,8 @@ import {
   isCoordinator,
   updateActingLeaders,
 } from '../protocol/actingLeaders.ts';
-import type { EndOfLeadership, Token } from '../protocol/types.ts';
+import type { Token } from '../protocol/messages.ts';
+import type { EndOfLeadership } from '../protocol/types.ts';
 import type { Entry, LeaderElection, View } from '../types.ts';
 
 /** A span of true simulated time; `toMicros` is undefined while it lasts. */

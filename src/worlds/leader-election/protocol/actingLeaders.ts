@@ -1,7 +1,8 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Micros, ProcessOf } from '../../../kernel/types.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
-import type { Coordinator, Token } from './types.ts';
+import type { Token } from './messages.ts';
+import type { Coordinator } from './types.ts';
 
 /*
  * Which coordinators act as leader, by true simulated time, for invariants and metrics. No process reads this.

@@ -3,8 +3,9 @@ import type { BaseEvent, EffectOf, ResultOf } from '../../../machines/typedMachi
 import type { Params } from '../parameters.ts';
 import { NEW_DETECTOR } from './detector.ts';
 import { effectsFor } from './effects.ts';
+import type { Token } from './messages.ts';
 import type { CoordinatorSpec } from './specs.ts';
-import type { Coordinator, Token } from './types.ts';
+import type { Coordinator } from './types.ts';
 
 /*
  * What all files with a coordinator's actions share. A helper that takes `effects` appends to that list.

@@ -1,6 +1,7 @@
 import type { JobFact } from '../../../jobs/world.ts';
 import type { Address } from '../../../kernel/types.ts';
-import type { EndOfLeadership, ExpiryJudge, Token } from './types.ts';
+import type { Token } from './messages.ts';
+import type { EndOfLeadership, ExpiryJudge } from './types.ts';
 
 /*
  * The facts that this world's processes write to the trace. Kinds and field names are part of the trace: don't rename them.

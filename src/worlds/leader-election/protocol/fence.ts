@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import type { Token } from './types.ts';
+import type { Token } from './messages.ts';
 
 /*
  * Which writes are stale, judged by the order in which they reach storage. No process reads this: storage has its own checks, which

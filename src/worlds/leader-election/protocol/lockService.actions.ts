@@ -4,11 +4,19 @@ import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/t
 import type { Params } from '../parameters.ts';
 import { STORAGE } from './addresses.ts';
 import { effectsFor } from './effects.ts';
-import type { LeaseGrant, LeaseRecord, LockReplyBody, LockRequest, SessionPosition } from './messages.ts';
+import type {
+  LeaseGrant,
+  LeaseRecord,
+  LockReplyBody,
+  LockRequest,
+  Revision,
+  SessionPosition,
+  Token,
+} from './messages.ts';
 import { MAY_STILL_ACT } from './rules.ts';
 import type { LockServiceSpec } from './specs.ts';
 import { getLeaseTiming, isJudgedByService } from './timing.ts';
-import type { Grant, LockService, Revision, SessionNode, Token } from './types.ts';
+import type { Grant, LockService, SessionNode } from './types.ts';
 
 /*
  * The lock service grants a lease with a time to live, or gives each candidate a session node. It writes to its disk before it

@@ -1,6 +1,11 @@
 import type { StoreReply, StoreRequest, SubmitCommand, SubmitReply, SubmitRequest } from '../../../jobs/messages.ts';
 import type { Address } from '../../../kernel/types.ts';
-import type { Revision, Token } from './types.ts';
+
+/** The number of a grant, which rises at every grant: a fencing token (Kleppmann 2016; Chubby's sequencer). */
+export type Token = number;
+
+/** A counter of changes of the lease's record, for compare-and-set (etcd's mod revision, Kubernetes' resourceVersion). */
+export type Revision = number;
 
 /*
  * The messages and commands of this world. Kinds and field names are part of the trace: don't rename them.

@@ -1,6 +1,7 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { MachineProcess } from '../../../machines/machineProcess.ts';
-import type { LockRequest } from './messages.ts';
+import type { Params } from '../parameters.ts';
+import type { LockRequest, Revision, Token } from './messages.ts';
 import type { Lease } from './rules.ts';
 
 /*
@@ -9,20 +10,11 @@ import type { Lease } from './rules.ts';
  * jumps changes readings, but not running timers.
  */
 
-/** The number of a grant, which rises at every grant: a fencing token (Kleppmann 2016; Chubby's sequencer). */
-export type Token = number;
-
-/** A counter of changes of the lease's record, for compare-and-set (etcd's mod revision, Kubernetes' resourceVersion). */
-export type Revision = number;
-
 /** How the leader is chosen. */
-export type StrategyId = 'lease' | 'session' | 'lockDelay' | 'bully' | 'static' | 'heartbeat';
+export type StrategyId = Params['strategy'];
 
 export type ElectionStrategy = {
   readonly id: StrategyId;
-  readonly label: string;
-  /** One sentence: which coordinator leads, and why. */
-  readonly sentence: string;
   readonly coordinator: MachineProcess<Coordinator>;
 };
 

@@ -1,10 +1,10 @@
 import type { RaftEnv } from '../parameters.ts';
 import { broadcastAppend, createProgressMap } from './broadcast.ts';
+import type { Configuration, Entry } from './entry.ts';
 import { append } from './log.ts';
-import type { Configuration } from './membership.ts';
 import type { ClientCommand } from './operations.ts';
 import { note, type Output } from './output.ts';
-import { type Draft, type Entry, editDisk, editLeadership, type Server } from './server.ts';
+import { type Draft, editDisk, editLeadership, type Server } from './server.ts';
 
 type Content =
   | { readonly kind: 'noOp' }

@@ -1,9 +1,10 @@
 import type { RaftEnv } from '../parameters.ts';
 import { ApplyCache } from './applyCache.ts';
+import type { Entry, LogIndex } from './entry.ts';
 import { chunkFrom, compact, entryAt, termAt } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';
 import { note, type Output, send } from './output.ts';
-import { type Draft, type Entry, editDisk, editLeadership, type LogIndex, type Server } from './server.ts';
+import { type Draft, editDisk, editLeadership, type Server } from './server.ts';
 import { rememberReply } from './sessions.ts';
 import { type Applied, applyCommand, type StateMachine } from './stateMachine.ts';
 

@@ -3,12 +3,13 @@ import { ruled } from '../../../machines/ruled.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { commitTo } from './apply.ts';
 import { afterConfigurationCommitted } from './configChange.ts';
+import type { LogIndex } from './entry.ts';
 import { termAt } from './log.ts';
 import type { Output } from './output.ts';
 import { quorumIndex } from './quorum.ts';
 import { answerReads } from './reads.ts';
 import { IS_COMMITTED } from './rules.ts';
-import type { LogIndex, Server } from './server.ts';
+import type { Server } from './server.ts';
 
 /** The leader commits what it can, and answers the reads that waited for it. */
 export function advanceCommit(server: Server, env: RaftEnv, out: Output): Server {

@@ -2,7 +2,8 @@ import { microsOfMs } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
-import { applyChange, type Change, type Configuration, isVoter, withoutOutgoing } from './membership.ts';
+import type { Configuration } from './entry.ts';
+import { applyChange, type Change, isVoter, withoutOutgoing } from './membership.ts';
 import { note, type Output } from './output.ts';
 import type { CatchUp, Leadership, Server } from './server.ts';
 

@@ -1,6 +1,8 @@
 import type { Address } from '../../../kernel/types.ts';
+import type { Entry, LogIndex, Term } from './entry.ts';
 import type { Operation, Result } from './operations.ts';
-import type { Entry, LogIndex, StepDownReason, Term } from './server.ts';
+
+export type StepDownReason = 'quorumLost' | 'removed';
 
 /*
  * All facts of this world. Kinds and field names are part of the trace: don't rename them.

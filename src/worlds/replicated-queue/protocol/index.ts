@@ -8,10 +8,12 @@ export {
   serversOf,
   serverUp,
 } from './clusterStatus.ts';
+export type * from './entry.ts';
+export type { Configuration } from './entry.ts';
 export type * from './facts.ts';
 export { contentInWords, entryInWords } from './inspect.ts';
 export { append, EMPTY_LOG, entriesFrom, entryAt, type Log, matches, termAt } from './log.ts';
-export { type Configuration, initialConfiguration, isVoter, peersOf } from './membership.ts';
+export { initialConfiguration, isVoter, peersOf } from './membership.ts';
 export type * from './messages.ts';
 export type * from './operations.ts';
 export { isQuorum, majorityOf, quorumValue } from './quorum.ts';

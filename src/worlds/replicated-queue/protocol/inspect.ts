@@ -1,7 +1,7 @@
 import type { Json } from '../../../kernel/types.ts';
+import type { Configuration, Entry } from './entry.ts';
 import { entriesFrom } from './log.ts';
-import type { Configuration } from './membership.ts';
-import type { Entry, Leadership, Server } from './server.ts';
+import type { Leadership, Server } from './server.ts';
 import { machineJson } from './stateMachine.ts';
 
 /** How many entries of a log the inspector and the terminal show. */

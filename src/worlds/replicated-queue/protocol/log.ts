@@ -1,7 +1,7 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Fresh } from '../../../kernel/fresh.ts';
 import { invariant } from '../../../kernel/invariant.ts';
-import type { Entry, LogIndex, Term } from './server.ts';
+import type { Entry, LogIndex, Term } from './entry.ts';
 
 /**
  * The entries of a server after its snapshot (DISS 3.5, 5). Logs are immutable and share structure, so it costs little to

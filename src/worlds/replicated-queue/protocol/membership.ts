@@ -1,19 +1,9 @@
 import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
+import type { Configuration, LogIndex } from './entry.ts';
 import { entryAt, type Log } from './log.ts';
-import type { LogIndex, Snapshot } from './server.ts';
-
-/**
- * The members of the cluster (DISS 4). `outgoing` is the old set of voters during a joint change (DISS 4.3). As long as it
- * is there, every decision needs a majority of both sets.
- */
-export type Configuration = {
-  readonly voters: readonly Address[];
-  /** They get the log, but have no vote. */
-  readonly learners: readonly Address[];
-  readonly outgoing: readonly Address[] | undefined;
-};
+import type { Snapshot } from './server.ts';
 
 const EMPTY_CONFIGURATION: Configuration = { voters: [], learners: [], outgoing: undefined };
 

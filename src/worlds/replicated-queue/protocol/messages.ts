@@ -1,7 +1,6 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Configuration } from './membership.ts';
+import type { Configuration, Entry, LogIndex, Term } from './entry.ts';
 import type { Operation, Result } from './operations.ts';
-import type { Entry, LogIndex, Term } from './server.ts';
 import type { SnapshotRow } from './snapshotRows.ts';
 
 /*

@@ -1,6 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import type { Configuration } from './membership.ts';
-import type { LogIndex } from './server.ts';
+import type { Configuration, LogIndex } from './entry.ts';
 
 /** How many of `count` are a majority: more than half. */
 export function majorityOf(count: number): number {

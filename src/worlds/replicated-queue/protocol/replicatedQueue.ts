@@ -4,7 +4,7 @@ import type { Fresh } from '../../../kernel/fresh.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { LogIndex } from './server.ts';
+import type { LogIndex } from './entry.ts';
 
 /*
  * The work queue that the cluster replicates. Every job is in exactly one place: waiting, in flight, done, or in the

@@ -1,6 +1,6 @@
 import type { Address } from '../../../kernel/types.ts';
 import { type RulePlace, yesOrNo } from '../../../machines/ruled.ts';
-import type { LogIndex, Term } from './server.ts';
+import type { LogIndex, Term } from './entry.ts';
 
 /** A server wants to lead a term, and asks for a vote. A server that asks in an older term is refused before this question. */
 export type GrantVoteQuestion = {

@@ -2,11 +2,11 @@ import type { Fresh } from '../../../kernel/fresh.ts';
 import type { SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Effect, Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
-import type { ServerFact } from './facts.ts';
+import type { Configuration, LogIndex, Term } from './entry.ts';
+import type { ServerFact, StepDownReason } from './facts.ts';
 import type { Log } from './log.ts';
-import type { Configuration } from './membership.ts';
 import type { ClientReply, ClientRequest, PeerMessage, ServerCommand } from './messages.ts';
-import type { ClientCommand, Operation } from './operations.ts';
+import type { Operation } from './operations.ts';
 import type { Sessions, SessionUse } from './sessions.ts';
 import type { SnapshotRow } from './snapshotRows.ts';
 import type { StateMachine } from './stateMachine.ts';
@@ -32,19 +32,6 @@ export type ServerMessage = PeerMessage | ClientReply;
 type ServerTimer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'disk';
 
 export type ServerEffect = Effect<RaftDisk, ServerMessage, ServerFact, ServerTimer, never>;
-
-/** Counts the attempts to have a leader. Every message has its sender's term, and a lower one is out of date (DISS 3.3). */
-export type Term = number;
-
-/** The place of an entry in the log. The first entry has index 1; 0 stands before all. */
-export type LogIndex = number;
-
-/** A log entry. Entries are never changed, so two logs may share them. */
-export type Entry = { readonly index: LogIndex; readonly term: Term } & (
-  | { readonly kind: 'noOp' }
-  | { readonly kind: 'configuration'; readonly configuration: Configuration }
-  | { readonly kind: 'command'; readonly command: ClientCommand }
-);
 
 /** A snapshot of the state machine. It replaces the log up to `lastIndex` (DISS 5). */
 export type Snapshot = {
@@ -128,8 +115,6 @@ export type CatchUp = {
   readonly targetIndex: LogIndex;
   readonly roundStartedMicros: Micros;
 };
-
-export type StepDownReason = 'quorumLost' | 'removed';
 
 /** The data that only a leader has. Each election starts with new data. */
 export type Leadership = {

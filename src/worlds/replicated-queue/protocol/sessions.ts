@@ -1,7 +1,7 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address } from '../../../kernel/types.ts';
+import type { LogIndex } from './entry.ts';
 import type { Result } from './operations.ts';
-import type { LogIndex } from './server.ts';
 
 /*
  * The sessions of the clients (DISS 6.3). A session has the replies that its client may still ask for again. So a repeated

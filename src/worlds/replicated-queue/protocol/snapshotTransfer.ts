@@ -6,7 +6,7 @@ import { note, type Output, send } from './output.ts';
 import { acceptLeader } from './replication.ts';
 import { editDisk, type Progress, type Server, type Snapshot, type SnapshotSending } from './server.ts';
 import type { SnapshotRow } from './snapshotRows.ts';
-import { fromRows, toRows } from './stateMachine.ts';
+import { fromRows, toRows } from './snapshotRows.ts';
 
 /** The rows of chunk `chunk` of `chunks`. Chunks are about equally large, and the last ones may be empty. */
 function getChunk(rows: readonly SnapshotRow[], chunk: number, chunks: number): readonly SnapshotRow[] {

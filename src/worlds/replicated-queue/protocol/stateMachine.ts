@@ -1,6 +1,7 @@
 import { exhausted } from '../../../kernel/invariant.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Json } from '../../../kernel/types.ts';
+import type { LogIndex } from './entry.ts';
 import type { ClientCommand, Operation, Result } from './operations.ts';
 import {
   completeJob,
@@ -13,11 +14,9 @@ import {
   requeueExpired,
   submitJob,
 } from './replicatedQueue.ts';
-import type { LogIndex } from './server.ts';
 import { askSession, NO_SESSIONS, registerSession, rememberReply, type Sessions, touchSession } from './sessions.ts';
 
 export type { QueueCounts } from './replicatedQueue.ts';
-export { fromRows, toRows } from './snapshotRows.ts';
 
 /*
  * The state that the log builds: the same commands in the same order give the same state on every server (DISS 2.1). Nothing

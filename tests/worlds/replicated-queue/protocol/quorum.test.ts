@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Configuration } from '../../../../src/worlds/replicated-queue/protocol/membership.ts';
+import type { Configuration } from '../../../../src/worlds/replicated-queue/protocol/entry.ts';
 import {
   isQuorum,
   majorityOf,

@@ -8,11 +8,8 @@ import {
   type StateMachine,
 } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { logAfter } from '../../../../src/worlds/replicated-queue/protocol/log.ts';
-import {
-  applyCommand,
-  NEW_STATE_MACHINE,
-  toRows,
-} from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
+import { toRows } from '../../../../src/worlds/replicated-queue/protocol/snapshotRows.ts';
+import { applyCommand, NEW_STATE_MACHINE } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
 import { plainServer, type RaftServer, voters } from '../../../support/raftServer.ts';
 
 /*

@@ -3,15 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { ClientCommand, Operation, Result } from '../../../../src/worlds/replicated-queue/protocol/operations.ts';
 import { earliestVisible } from '../../../../src/worlds/replicated-queue/protocol/replicatedQueue.ts';
 import { MAX_SESSIONS } from '../../../../src/worlds/replicated-queue/protocol/sessions.ts';
+import { fromRows, toRows } from '../../../../src/worlds/replicated-queue/protocol/snapshotRows.ts';
 import {
   applyCommand,
-  fromRows,
   machineJson,
   NEW_STATE_MACHINE,
   queueCounts,
   readKey,
   type StateMachine,
-  toRows,
 } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
 
 const SECOND = 1_000_000;

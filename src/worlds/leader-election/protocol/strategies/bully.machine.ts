@@ -163,8 +163,5 @@ const config: ConfigOf<typeof bullySetup> = {
 
 export const bully: ElectionStrategy = {
   id: 'bully',
-  label: 'Bully algorithm',
-  sentence:
-    'The highest number leads. A coordinator that misses the leader asks all higher numbers, and leads if none answers.',
   coordinator: createCoordinatorProcess(bullySetup.createMachine(config)),
 };

@@ -102,7 +102,5 @@ const config: ConfigOf<typeof heartbeatSetup> = {
 
 export const heartbeat: ElectionStrategy = {
   id: 'heartbeat',
-  label: 'Heartbeats only',
-  sentence: 'A coordinator that hears no heartbeat for long enough leads, without asking anyone.',
   coordinator: createCoordinatorProcess(heartbeatSetup.createMachine(config)),
 };

@@ -168,15 +168,11 @@ const createConfig = (id: string): ConfigOf<typeof leaseSetup> => ({
 /** A lease with a time to live, after the leader election of Kubernetes' client-go. */
 export const lease: ElectionStrategy = {
   id: 'lease',
-  label: 'Lease',
-  sentence: 'The coordinator that holds the lease leads, as long as it renews it in time.',
   coordinator: createCoordinatorProcess(leaseSetup.createMachine(createConfig('coordinator-lease'))),
 };
 
 /** Consul's sessions. Only the timing (`timing.ts`) and the lock service differ from `lease`. */
 export const lockDelay: ElectionStrategy = {
   id: 'lockDelay',
-  label: 'Lock with a lock delay',
-  sentence: 'The coordinator that holds the lock leads. When its session runs out, nobody gets the lock for a while.',
   coordinator: createCoordinatorProcess(leaseSetup.createMachine(createConfig('coordinator-lockDelay'))),
 };

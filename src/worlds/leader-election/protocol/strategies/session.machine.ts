@@ -152,7 +152,5 @@ const config: ConfigOf<typeof sessionSetup> = {
 
 export const session: ElectionStrategy = {
   id: 'session',
-  label: 'Lowest number leads',
-  sentence: 'Each coordinator gets a number. The lowest number leads, as long as its session lasts.',
   coordinator: createCoordinatorProcess(sessionSetup.createMachine(config)),
 };

@@ -66,7 +66,5 @@ const config: ConfigOf<typeof staticSetup> = {
 
 export const staticLeader: ElectionStrategy = {
   id: 'static',
-  label: 'No election',
-  sentence: 'Coordinator 1 is the configured leader. No other can replace it.',
   coordinator: createCoordinatorProcess(staticSetup.createMachine(config)),
 };

@@ -60,8 +60,6 @@ function getBackoff(parameters: Params): Backoff {
 /** Back to the queue, which hides the job for longer each time. */
 export const ExponentialBackoff: RetryStrategy = {
   id: 'exponential',
-  label: 'Exponential backoff',
-  sentence: 'The job goes back to the queue, which hides it for longer after each failure.',
   deletes: 'afterWork',
   afterFailure: (failed) => {
     const { env } = failed;

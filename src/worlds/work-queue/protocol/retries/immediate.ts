@@ -3,8 +3,6 @@ import { attemptsUsedUp, type RetryStrategy } from '../retryStrategy.ts';
 /** The worker tries again at once, until `maxAttempts` is used up. */
 export const ImmediateRetry: RetryStrategy = {
   id: 'immediate',
-  label: 'Immediate',
-  sentence: 'The worker tries again at once, until it has used up its attempts.',
   deletes: 'afterWork',
   afterFailure: (failed) => (attemptsUsedUp(failed) ? { do: 'giveUp' } : { do: 'again' }),
 };

@@ -6,8 +6,6 @@ import type { RetryStrategy } from '../retryStrategy.ts';
  */
 export const naive: RetryStrategy = {
   id: 'none',
-  label: 'None (naive)',
-  sentence: 'The worker deletes the job before it starts. If the attempt fails, the job is lost.',
   deletes: 'beforeWork',
   afterFailure: () => ({ do: 'abandon' }),
 };

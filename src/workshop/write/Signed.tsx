@@ -6,9 +6,7 @@ import { authorOf } from './authorOf.ts';
 /** Says whose words a run brings along; nothing where they are ours. */
 export function Signed() {
   const scenario = useSession((state) => state.scenario);
-  // More can be said when the world's library is here.
-  const world = useSession((state) => state.world);
-  const by = useMemo(() => authorOf(scenario), [scenario, world]);
+  const by = useMemo(() => authorOf(scenario), [scenario]);
   if (by === undefined) return null;
   return <Author by={by || undefined} />;
 }

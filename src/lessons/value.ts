@@ -1,45 +1,48 @@
 import type { Json, Scenario } from '../scenarios/types.ts';
 import { formatNumber, formatShare } from '../words/format.ts';
 
-/** How a value is worded. Without it, the unit at the end of the parameter's name decides. */
-const FORMS = ['percent', 'duration', 'perSecond', 'number', 'list', 'word'] as const;
-export type ValueForm = (typeof FORMS)[number];
+/** How a value is formatted. By default, inferred from the unit suffix of the parameter's name. */
+const VALUE_FORMATS = ['percent', 'duration', 'perSecond', 'number', 'list', 'word'] as const;
+export type ValueForm = (typeof VALUE_FORMATS)[number];
 
 /**
- * What `{…}` in a text names: a number of the card's own run (`servers`, `seed`, `script.pause.atMs`) or of another scenario, whose id then
- * stands in front (`naive.itemCount`). `as number` at its end says how it is worded.
+ * A parsed `{…}` placeholder: a value of the card's own run (`servers`, `seed`, `script.pause.atMs`), or of another
+ * preset whose id is the prefix (`naive.itemCount`). A suffix such as `as number` selects the format.
  */
 export type NumberNamed = {
   readonly preset?: string | undefined;
   /**
-   * `seed` · `untilMs` · `parameters.<name>` · `script.<verb>.atMs` (when it is first done) · `script.<verb>.<field>` (of that command,
-   * such as `value`) · `script.<verb>..<verb>` (the time from the first to the second).
+   * One of `seed`, `untilMs`, `parameters.<name>`, `script.<verb>.atMs` (its first occurrence), `script.<verb>.<field>`
+   * (a field of that command, such as `value`) or `script.<verb>..<verb>` (the time between the two).
    */
   readonly of: string;
   readonly as?: ValueForm | undefined;
 };
 
-const ROOT = /^(?:seed$|untilMs$|parameters\.|script\.)/;
+const ROOT_PATH_PATTERN = /^(?:seed$|untilMs$|parameters\.|script\.)/;
 
 export function numberNamed(text: string): NumberNamed {
   const [path = '', form] = text.split(' as ');
-  const as = FORMS.find((one) => one === form);
+  const as = VALUE_FORMATS.find((one) => one === form);
   const dot = path.indexOf('.');
-  const isOwn = ROOT.test(path) || dot < 0;
+  const isOwn = ROOT_PATH_PATTERN.test(path) || dot < 0;
   const of = isOwn ? path : path.slice(dot + 1);
-  return { preset: isOwn ? undefined : path.slice(0, dot), of: ROOT.test(of) ? of : `parameters.${of}`, as };
+  return {
+    preset: isOwn ? undefined : path.slice(0, dot),
+    of: ROOT_PATH_PATTERN.test(of) ? of : `parameters.${of}`,
+    as,
+  };
 }
 
 /**
- * A number of a scenario, in words: `valueWords(naive, 'parameters.failureProbability')` → "30%"; undefined where it has none.
- * The scenario comes from the catalogue, so that its parameters are complete.
+ * Formats a scenario's value: `formatScenarioValue(naive, 'parameters.failureProbability')` → "30%"; undefined if it is
+ * missing. The scenario must come from the catalogue, so that its parameters are complete.
  */
 export function valueWords(scenario: Scenario, of: string, as?: ValueForm): string | undefined {
   const value = lookUp(scenario, of);
-  return value === undefined || value === null ? undefined : wordsFor(value, as ?? formOf(of));
+  return value === undefined || value === null ? undefined : formatValue(value, as ?? inferFormat(of));
 }
 
-/** The value itself, or undefined where the scenario has none. */
 function lookUp(scenario: Scenario, of: string): Json | undefined {
   const [root = '', ...rest] = of.split('.');
   if (root === 'seed') return scenario.seed;
@@ -55,46 +58,46 @@ function lookUp(scenario: Scenario, of: string): Json | undefined {
   return end === undefined ? undefined : end - start;
 }
 
-/** The unit is the last word of a name. */
-function formOf(of: string): ValueForm {
+/** Infers the format from the name's unit suffix. */
+function inferFormat(of: string): ValueForm {
   if (of.endsWith('Ms') || of.includes('..')) return 'duration';
   if (of.endsWith('PerSecond')) return 'perSecond';
   if (of.endsWith('Probability') || of.endsWith('Share')) return 'percent';
   return 'number';
 }
 
-function wordsFor(value: Json, form: ValueForm): string {
-  if (Array.isArray(value)) return listWords(value.map(String));
+function formatValue(value: Json, form: ValueForm): string {
+  if (Array.isArray(value)) return formatList(value.map(String));
   if (typeof value !== 'number' || form === 'word' || form === 'list') return String(value);
   switch (form) {
     case 'percent':
       return formatShare(value);
     case 'duration':
-      return durationWords(value);
+      return formatSpokenDuration(value);
     case 'perSecond':
-      return rateWords(value);
+      return formatRate(value);
     case 'number':
       return formatNumber(value);
   }
 }
 
-/** Spoken units, since someone reads it aloud; the space does not break. */
-function durationWords(milliseconds: number): string {
+/** Spells out the units for reading aloud, with a non-breaking space. */
+function formatSpokenDuration(milliseconds: number): string {
   if (milliseconds < 1000) return `${formatNumber(milliseconds)}\u00a0ms`;
   const seconds = milliseconds / 1000;
   if (seconds >= 120 && seconds % 60 === 0) return `${formatNumber(seconds / 60)}\u00a0minutes`;
   return seconds === 1 ? '1\u00a0second' : `${formatNumber(seconds)}\u00a0seconds`;
 }
 
-/** Slow rates are easier to imagine the other way round: "one in 2 seconds". */
-function rateWords(perSecond: number): string {
+/** Slow rates are easier to picture as an interval: "one in 2 seconds". */
+function formatRate(perSecond: number): string {
   const every = 1 / perSecond;
   if (perSecond < 1 && Math.abs(every - Math.round(every * 10) / 10) < 1e-9)
-    return `one in ${durationWords(every * 1000)}`;
+    return `one in ${formatSpokenDuration(every * 1000)}`;
   return perSecond === 1 ? 'one a second' : `${formatNumber(perSecond)} a second`;
 }
 
-function listWords(words: readonly string[]): string {
+function formatList(words: readonly string[]): string {
   if (words.length < 2) return words[0] ?? 'none';
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }

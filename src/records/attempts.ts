@@ -7,22 +7,27 @@ import { withoutRepeats } from './repeats.ts';
 import { seenLast, withUsualEnds } from './snapshots.ts';
 import type { Row, Table } from './table.ts';
 
-/** A table with a row for each attempt. */
-export function attemptsOfRows(table: Table, columns: Columns, cells: Cells, odd: string[]): readonly FoundAttempt[] {
-  const timesOf = (row: Row) => {
+/** Parses a table that has one row per attempt. */
+export function attemptsOfRows(
+  table: Table,
+  columns: Columns,
+  cells: Cells,
+  warnings: string[],
+): readonly FoundAttempt[] {
+  const readTimes = (row: Row) => {
     const startedMs = cells.moment('started', row);
     const endedMs = cells.moment('ended', row);
-    const isWhole = startedMs !== undefined && endedMs !== undefined;
-    const lastedMs = isWhole || columns.lasted === undefined ? undefined : cells.lastedMs(row);
-    if (lastedMs === undefined) return { startedMs, endedMs };
+    const hasBothTimes = startedMs !== undefined && endedMs !== undefined;
+    const durationMs = hasBothTimes || columns.lasted === undefined ? undefined : cells.lastedMs(row);
+    if (durationMs === undefined) return { startedMs, endedMs };
     return startedMs === undefined
-      ? { startedMs: endedMs === undefined ? undefined : endedMs - lastedMs, endedMs }
-      : { startedMs, endedMs: startedMs + lastedMs };
+      ? { startedMs: endedMs === undefined ? undefined : endedMs - durationMs, endedMs }
+      : { startedMs, endedMs: startedMs + durationMs };
   };
-  const told = table.rows.map((row): FoundAttempt => {
+  const parsed = table.rows.map((row): FoundAttempt => {
     const job = cells.text('job', row);
     if (job === '') throw cells.refusal(row, `${cells.name('job')} is empty: expected the id of a job.`);
-    const { startedMs, endedMs } = timesOf(row);
+    const { startedMs, endedMs } = readTimes(row);
     if (startedMs !== undefined && endedMs !== undefined && endedMs < startedMs)
       throw cells.refusal(
         row,
@@ -39,14 +44,21 @@ export function attemptsOfRows(table: Table, columns: Columns, cells: Cells, odd
       end: cells.end(row, endedMs !== undefined),
     };
   });
-  const once = withoutRepeats(
-    told,
+  const unique = withoutRepeats(
+    parsed,
     {
-      factsOf: (one) => [one.job, one.startedMs, one.endedMs, one.worker, one.end, one.count],
+      factsOf: (attempt) => [
+        attempt.job,
+        attempt.startedMs,
+        attempt.endedMs,
+        attempt.worker,
+        attempt.end,
+        attempt.count,
+      ],
       momentOf: ({ arrivedMs, startedMs, endedMs }) => arrivedMs ?? startedMs ?? endedMs,
       isOnce: ({ startedMs, endedMs }) => endedMs !== startedMs,
     },
-    odd,
+    warnings,
   );
-  return withUsualEnds(seenLast(once, odd), odd);
+  return withUsualEnds(seenLast(unique, warnings), warnings);
 }

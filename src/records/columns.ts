@@ -3,45 +3,45 @@ import { tellEvents } from './eventWords.ts';
 import { type Bid, bidsOf, type Columns, type Meaning, MOMENTS } from './meanings.ts';
 import type { Table } from './table.ts';
 
-/** A column as a person checks it. */
+/** A column, as shown to the user for confirmation. */
 export type Column = {
   readonly name: string;
   readonly meaning: Meaning | undefined;
-  /** The first three different ones. */
+  /** The first three distinct values. */
   readonly values: readonly string[];
-  /** What a column with such values can mean. */
+  /** The roles that fit its values. */
   readonly mayMean: readonly Meaning[];
 };
 
-const SAMPLES = 200;
+const SAMPLE_SIZE = 200;
 
-/** The first values of a column that aren't empty. */
-function valuesOf(table: Table, column: number): readonly string[] {
+/** The first non-empty values of a column. */
+function sampleValues(table: Table, column: number): readonly string[] {
   const values: string[] = [];
   for (const { cells } of table.rows) {
     if (!/^(?:|null|\\N)$/i.test(cells[column]!)) values.push(cells[column]!);
-    if (values.length === SAMPLES) break;
+    if (values.length === SAMPLE_SIZE) break;
   }
   return values;
 }
 
-function mayMean(values: readonly string[]): readonly Meaning[] {
+function possibleRoles(values: readonly string[]): readonly Meaning[] {
   if (values.length === 0) return [];
-  const moments = values.filter((value) => isMoment(value) || damageOf(value) !== undefined);
-  if (moments.length >= values.length / 2) return MOMENTS;
+  const timestamps = values.filter((value) => isMoment(value) || damageOf(value) !== undefined);
+  if (timestamps.length >= values.length / 2) return MOMENTS;
   const isNumber = values.every((value) => /^\d/.test(value));
   return isNumber ? ['job', 'attempt', 'lasted', 'worker', 'outcome'] : ['job', 'worker', 'outcome', 'event'];
 }
 
-type ColumnBid = Bid & { readonly column: number };
-/** For each column its first values. */
-type Values = readonly (readonly string[])[];
+type ColumnCandidate = Bid & { readonly column: number };
+/** Sample values for each column. */
+type ColumnSamples = readonly (readonly string[])[];
 
-/** The surest name of all chooses first. */
-function assigned(bids: readonly ColumnBid[]): Columns {
+/** Assigns roles greedily, best rank first. */
+function assignRoles(candidates: readonly ColumnCandidate[]): Columns {
   const found: { [meaning in Meaning]?: number } = {};
   const taken = new Set<number>();
-  for (const { meaning, column } of bids.toSorted((a, b) => a.rank - b.rank)) {
+  for (const { meaning, column } of candidates.toSorted((a, b) => a.rank - b.rank)) {
     if (found[meaning] !== undefined || taken.has(column)) continue;
     found[meaning] = column;
     taken.add(column);
@@ -49,53 +49,75 @@ function assigned(bids: readonly ColumnBid[]): Columns {
   return found;
 }
 
-/** A field within a cell is less sure than any column. */
-const INNER = 100;
+/** Rank penalty: a field nested in a cell ranks below any real column. */
+const NESTED_FIELD_PENALTY = 100;
 
-/** Which column tells what: by its name, if its values agree. */
+/** Detects each column's role from its name, provided that its values fit. */
 export function columnsOf(table: Table): Columns {
-  const values = table.head.map((_, column) => valuesOf(table, column));
+  const values = table.head.map((_, column) => sampleValues(table, column));
   const { innerFrom = table.head.length } = table;
-  const bids = table.head.flatMap((name, column) =>
-    bidsOf(name).map(({ meaning, rank }) => ({ meaning, rank: column < innerFrom ? rank : rank + INNER, column })),
+  const candidates = table.head.flatMap((name, column) =>
+    bidsOf(name).map(({ meaning, rank }) => ({
+      meaning,
+      rank: column < innerFrom ? rank : rank + NESTED_FIELD_PENALTY,
+      column,
+    })),
   );
-  const agreeing = bids.filter(
-    ({ meaning, column }) => mayMean(values[column]!).includes(meaning) || isErrorText(table.head[column]!),
+  const agreeing = candidates.filter(
+    ({ meaning, column }) => possibleRoles(values[column]!).includes(meaning) || isErrorText(table.head[column]!),
   );
-  const agreed = assigned(withoutSameHost(agreeing, values));
-  // If we can't read any moment, the first one that we can't read says more than a missing column.
-  const found = MOMENTS.some((meaning) => agreed[meaning] !== undefined) ? agreed : assigned(bids);
-  return asMoments(found, tellingIn(bids, found, values), innerFrom) ?? asAttempts(found);
+  const agreed = assignRoles(dropConstantWorkerColumns(agreeing, values));
+  // If no timestamp parses, ignore the values: an error about the bad timestamp helps more than one about a missing
+  // column.
+  const found = MOMENTS.some((meaning) => agreed[meaning] !== undefined) ? agreed : assignRoles(candidates);
+  return asEventColumns(found, findEventColumn(candidates, found, values), innerFrom) ?? asAttemptColumns(found);
 }
 
-/** The column that says what happened. Others of such a name may hold the text of an error, or a kind of job. */
-function tellingIn(bids: readonly ColumnBid[], { job }: Columns, values: Values): number | undefined {
-  const named = (meaning: Meaning) => bids.filter((one) => one.meaning === meaning).sort((a, b) => a.rank - b.rank);
+/** Finds the event type column. Others with a similar name may hold an error message or a job type. */
+function findEventColumn(
+  candidates: readonly ColumnCandidate[],
+  { job }: Columns,
+  values: ColumnSamples,
+): number | undefined {
+  const named = (meaning: Meaning) =>
+    candidates.filter((candidate) => candidate.meaning === meaning).sort((a, b) => a.rank - b.rank);
   return [...named('event'), ...named('outcome')].find(({ column }) => column !== job && tellEvents(values[column]!))
     ?.column;
 }
 
-/** Several workers on one host are told apart by their processes, unless each job has a process of its own. */
-function withoutSameHost(bids: readonly ColumnBid[], values: Values): readonly ColumnBid[] {
-  const countOf = ({ column }: ColumnBid) => new Set(values[column]).size;
-  const tellsApart = (one: ColumnBid) => countOf(one) > 1 && countOf(one) <= values[one.column]!.length / 5;
-  const workers = bids.filter(({ meaning }) => meaning === 'worker');
-  return workers.some(tellsApart) ? bids.filter((one) => one.meaning !== 'worker' || countOf(one) > 1) : bids;
+/**
+ * Drops constant worker columns (such as one host) if another tells workers apart (such as a process id), unless that
+ * one is nearly unique per job.
+ */
+function dropConstantWorkerColumns(
+  candidates: readonly ColumnCandidate[],
+  values: ColumnSamples,
+): readonly ColumnCandidate[] {
+  const countDistinct = ({ column }: ColumnCandidate) => new Set(values[column]).size;
+  const identifiesWorkers = (candidate: ColumnCandidate) =>
+    countDistinct(candidate) > 1 && countDistinct(candidate) <= values[candidate.column]!.length / 5;
+  const workers = candidates.filter(({ meaning }) => meaning === 'worker');
+  return workers.some(identifiesWorkers)
+    ? candidates.filter((candidate) => candidate.meaning !== 'worker' || countDistinct(candidate) > 1)
+    : candidates;
 }
 
-/** A column with what went wrong: most of its cells are empty. */
+/** Whether the name suggests a column of error messages, which is empty on success. */
 export const isErrorText = (name: string): boolean => /reason|error|exception|fehler/i.test(name);
 
-/** A row for each moment: it says when, and has a word for what happened then. It may repeat when the job arrived. */
-function asMoments(found: Columns, event: number | undefined, innerFrom: number): Columns | undefined {
+/** Interprets the table as one row per event, with a time and an event type. Rows may repeat the job's arrival time. */
+function asEventColumns(found: Columns, event: number | undefined, innerFrom: number): Columns | undefined {
   const { job, worker, lasted, arrived, started = innerFrom, ended = innerFrom } = found;
   const at = found.at ?? arrived;
   if (event === undefined || at === undefined || started < innerFrom || ended < innerFrom) return undefined;
   return { job, worker, lasted, event, at, ...(arrived !== at && { arrived }) };
 }
 
-/** Beside a start or an end, a mere "timestamp" says when the job was sent. Alone, it says when the row was written: at the end. */
-function asAttempts({ event: _, at, ...found }: Columns): Columns {
+/**
+ * A generic "timestamp" is the arrival if there is a start or end column. Otherwise it is when the row was written: the
+ * end.
+ */
+function asAttemptColumns({ event: _, at, ...found }: Columns): Columns {
   if (at === undefined) return found;
   if (found.started === undefined && found.ended === undefined) return { ...found, ended: at };
   return found.arrived === undefined ? { ...found, arrived: at } : found;
@@ -103,12 +125,12 @@ function asAttempts({ event: _, at, ...found }: Columns): Columns {
 
 export function describe(table: Table, columns: Columns): readonly Column[] {
   return table.head.map((name, column) => {
-    const values = valuesOf(table, column);
+    const values = sampleValues(table, column);
     return {
       name,
       meaning: (Object.keys(columns) as Meaning[]).find((meaning) => columns[meaning] === column),
       values: [...new Set(values)].slice(0, 3),
-      mayMean: mayMean(values),
+      mayMean: possibleRoles(values),
     };
   });
 }

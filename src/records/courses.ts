@@ -1,31 +1,31 @@
 import type { Log, RecordedAttempt } from './log.ts';
 
-/** An attempt with what came before it. */
+/** An attempt with context from its job's history. */
 export type Course = RecordedAttempt & {
   /** 0 for the first attempt at a job. */
   readonly retry: number;
-  /** When its job arrived, or the attempt before it ended. */
+  /** When its job arrived, or the previous attempt ended. */
   readonly readyMs: number;
-  /** The file doesn't have the attempt before it, so nobody knows since when it was ready. */
+  /** The previous attempt is missing from the file, so `readyMs` is unreliable. */
   readonly isCutOff: boolean;
   readonly endMs: number;
   readonly hasSameWorker: boolean;
 };
 
-/** All attempts in order of their start. */
+/** All attempts, sorted by start time. */
 export function coursesOf({ jobs }: Log): readonly Course[] {
-  const courses = jobs.flatMap(({ arrivedMs, attempts, unseen = 0 }) =>
-    attempts.map((one, place) => {
-      const before = attempts[place - 1];
+  const timeline = jobs.flatMap(({ arrivedMs, attempts, unseen = 0 }) =>
+    attempts.map((attempt, index) => {
+      const previous = attempts[index - 1];
       return {
-        ...one,
-        retry: place + unseen,
-        readyMs: before === undefined ? arrivedMs : before.startMs + before.workMs,
-        isCutOff: unseen > 0 && before === undefined,
-        endMs: one.startMs + one.workMs,
-        hasSameWorker: before?.worker === one.worker,
+        ...attempt,
+        retry: index + unseen,
+        readyMs: previous === undefined ? arrivedMs : previous.startMs + previous.workMs,
+        isCutOff: unseen > 0 && previous === undefined,
+        endMs: attempt.startMs + attempt.workMs,
+        hasSameWorker: previous?.worker === attempt.worker,
       };
     }),
   );
-  return courses.sort((a, b) => a.startMs - b.startMs);
+  return timeline.sort((a, b) => a.startMs - b.startMs);
 }

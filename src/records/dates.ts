@@ -1,57 +1,56 @@
 /*
- * Moments as databases, Excel and log services write them. Only differences count, so a missing time zone costs nothing, as long as
- * all columns have the same one. `Date` would guess, and each engine in its own way.
+ * Parses timestamps as databases, Excel and log services write them. Only differences matter, so a missing time zone is
+ * harmless if all columns share it. `Date` is avoided because it guesses, differently in each engine.
  */
 
 export type DateOrder = 'day first' | 'month first';
 
-const CLOCK = String.raw`(?<h>\d{1,2}):(?<min>\d{2})(?::(?<s>\d{2})(?:[.,](?<part>\d{1,9}))?)?`;
-const REST = String.raw`\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|[+-]\d{2}(?::?\d{2})?)?(?: ?[A-Z]{3,4})?`;
+const TIME_PATTERN = String.raw`(?<h>\d{1,2}):(?<min>\d{2})(?::(?<s>\d{2})(?:[.,](?<part>\d{1,9}))?)?`;
+const SUFFIX_PATTERN = String.raw`\s*(?:(?<half>[ap])\.?m\.?)?\s*(?<zone>Z|[+-]\d{2}(?::?\d{2})?)?(?: ?[A-Z]{3,4})?`;
 const YEAR = String.raw`(?<y>\d{4}|\d{2})`;
-const form = (date: string): RegExp => new RegExp(`^${date}${CLOCK}${REST}$`, 'i');
+const timestampPattern = (date: string): RegExp => new RegExp(`^${date}${TIME_PATTERN}${SUFFIX_PATTERN}$`, 'i');
 
-const YEAR_FIRST = form(String.raw`(?<y>\d{4})[-/.](?<m>\d{1,2})[-/.](?<d>\d{1,2})(?:T|,? +)`);
-const YEAR_LAST = form(String.raw`(?<a>\d{1,2})(?<mark>[-/.])(?<b>\d{1,2})[-/.]${YEAR},? +`);
-const FORMS = [
+const YEAR_FIRST = timestampPattern(String.raw`(?<y>\d{4})[-/.](?<m>\d{1,2})[-/.](?<d>\d{1,2})(?:T|,? +)`);
+const YEAR_LAST = timestampPattern(String.raw`(?<a>\d{1,2})(?<mark>[-/.])(?<b>\d{1,2})[-/.]${YEAR},? +`);
+const TIMESTAMP_PATTERNS = [
   YEAR_FIRST,
   YEAR_LAST,
   // 23 Dec 2026 22:43:05, 23/Dec/2026:22:43:05 +0000, Wed, 23 Dec 2026 22:43:05 GMT
-  form(String.raw`(?:[a-z]{3,9},? )?(?<d>\d{1,2})[-/. ]+(?<name>[a-z]{3})[a-z]*[-/. ]+${YEAR}[:T,@ ]+`),
+  timestampPattern(String.raw`(?:[a-z]{3,9},? )?(?<d>\d{1,2})[-/. ]+(?<name>[a-z]{3})[a-z]*[-/. ]+${YEAR}[:T,@ ]+`),
   // Dec 23, 2026 @ 22:43:05.771
-  form(String.raw`(?:[a-z]{3,9},? )?(?<name>[a-z]{3})[a-z]*\.? (?<d>\d{1,2}),? ${YEAR}[:T,@ ]+`),
+  timestampPattern(String.raw`(?:[a-z]{3,9},? )?(?<name>[a-z]{3})[a-z]*\.? (?<d>\d{1,2}),? ${YEAR}[:T,@ ]+`),
   /^(?<h>\d{1,2}):(?<min>\d{2}):(?<s>\d{2})(?:[.,](?<part>\d{1,9}))?$/,
 ];
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
-/** How many milliseconds a unit of Unix time has, by the digits before the point: seconds to nanoseconds. */
-const UNIX: { readonly [digits: number]: number } = { 10: 1_000, 13: 1, 16: 1e-3, 19: 1e-6 };
-/** 1 January 1970, counted from the year 1, and as Excel counts. */
+/** Milliseconds per unit of Unix time, by the number of integer digits: seconds to nanoseconds. */
+const UNIX_UNIT_MS: { readonly [digits: number]: number } = { 10: 1_000, 13: 1, 16: 1e-3, 19: 1e-6 };
+/** The day number of 1 January 1970: counted from the year 1, and in Excel. */
 const EPOCH_DAYS = 719_163;
 const EXCEL_EPOCH_DAYS = 25_569;
 export const DAY_MS = 86_400_000;
 
-/** No moment needs more characters. */
-const LONGEST = 60;
+const MAX_TIMESTAMP_LENGTH = 60;
 
 type Parts = { readonly [name: string]: string | undefined };
 
-function partsOf(text: string): Parts | undefined {
-  for (const one of FORMS) {
-    const found = one.exec(text);
+function matchParts(text: string): Parts | undefined {
+  for (const pattern of TIMESTAMP_PATTERNS) {
+    const found = pattern.exec(text);
     if (found) return found.groups;
   }
   return undefined;
 }
 
 const isLeap = (year: number): boolean => (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-const lengthOf = (year: number, month: number): number =>
+const daysInMonth = (year: number, month: number): number =>
   month === 2 ? (isLeap(year) ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31;
 
-function daysOf(year: number, month: number, day: number): number | undefined {
-  if (month < 1 || month > 12 || day < 1 || day > lengthOf(year, month)) return undefined;
+function daysSinceEpoch(year: number, month: number, day: number): number | undefined {
+  if (month < 1 || month > 12 || day < 1 || day > daysInMonth(year, month)) return undefined;
   const before = year - 1;
   let days = before * 365 + Math.floor(before / 4) - Math.floor(before / 100) + Math.floor(before / 400);
-  for (let earlier = 1; earlier < month; earlier++) days += lengthOf(year, earlier);
+  for (let earlier = 1; earlier < month; earlier++) days += daysInMonth(year, earlier);
   return days + day - EPOCH_DAYS;
 }
 
@@ -60,53 +59,58 @@ function zoneMinutes(zone = ''): number {
   return sign === undefined ? 0 : (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
 }
 
-function dayOf({ y, m, d, a, b, name }: Parts, order: DateOrder): number | undefined {
+function parseDay({ y, m, d, a, b, name }: Parts, order: DateOrder): number | undefined {
   if (y === undefined) return 0;
   const year = y.length === 2 ? 2_000 + Number(y) : Number(y);
-  if (name !== undefined) return daysOf(year, MONTHS.indexOf(name.toLowerCase()) + 1, Number(d));
-  if (a === undefined) return daysOf(year, Number(m), Number(d));
-  return order === 'day first' ? daysOf(year, Number(b), Number(a)) : daysOf(year, Number(a), Number(b));
+  if (name !== undefined) return daysSinceEpoch(year, MONTHS.indexOf(name.toLowerCase()) + 1, Number(d));
+  if (a === undefined) return daysSinceEpoch(year, Number(m), Number(d));
+  return order === 'day first'
+    ? daysSinceEpoch(year, Number(b), Number(a))
+    : daysSinceEpoch(year, Number(a), Number(b));
 }
 
-/** Unix time and Excel's day numbers. */
-function numberMs(text: string): number | undefined {
+/** Parses Unix time and Excel serial dates. */
+function parseNumericTimestamp(text: string): number | undefined {
   const [, whole, part = ''] = /^(\d{5,19})(?:[.,](\d+))?$/.exec(text) ?? [];
   if (whole === undefined) return undefined;
   if (whole.length === 5)
     return part === '' ? undefined : Math.round((Number(`${whole}.${part}`) - EXCEL_EPOCH_DAYS) * DAY_MS);
-  const unitMs = UNIX[whole.length];
-  // Nanoseconds are more than a double holds: what is finer than a microsecond is cut off before.
+  const unitMs = UNIX_UNIT_MS[whole.length];
+  // Nanoseconds exceed a double's precision, so truncate to microseconds first.
   if (unitMs === 1e-6) return Number(whole.slice(0, -3)) / 1_000;
   return unitMs === undefined ? undefined : Number(`${whole}.${part || 0}`) * unitMs;
 }
 
-/** `1.798065785771E+12`, if no digit got lost. */
-function withoutExponent(text: string): string {
+/** Expands scientific notation such as `1.798065785771E+12`, unless significant digits were lost. */
+function expandExponent(text: string): string {
   const [, first, rest = '', exponent] = /^(\d)(?:[.,](\d+))?e\+?(\d{1,2})$/i.exec(text) ?? [];
   const places = Number(exponent);
   if (first === undefined || rest.length < places - 3) return text;
   return `${first}${rest.slice(0, places).padEnd(places, '0')}.${rest.slice(places) || 0}`;
 }
 
-/** Milliseconds of Unix time, or of the day where the text has no date; undefined where it is no moment. */
+/**
+ * Returns Unix milliseconds, or milliseconds since midnight if the text has no date; undefined if it isn't a timestamp.
+ */
 export function momentMs(text: string, order: DateOrder = 'day first'): number | undefined {
-  if (text.length > LONGEST) return undefined;
-  const parts = partsOf(text);
-  if (parts === undefined) return numberMs(withoutExponent(text));
+  if (text.length > MAX_TIMESTAMP_LENGTH) return undefined;
+  const parts = matchParts(text);
+  if (parts === undefined) return parseNumericTimestamp(expandExponent(text));
   const { h, min, s = '0', part = '0', half, zone } = parts;
-  const day = dayOf(parts, order);
+  const day = parseDay(parts, order);
   const hour = half === undefined ? Number(h) : (Number(h) % 12) + (half.toLowerCase() === 'p' ? 12 : 0);
   if (day === undefined || hour > 23 || Number(min) > 59 || Number(s) > 60) return undefined;
   const minutes = (day * 24 + hour) * 60 + Number(min) - zoneMinutes(zone);
   return minutes * 60_000 + Number(s) * 1_000 + Number(`0.${part}`) * 1_000;
 }
 
-/** Whether a text looks like a moment, in either order. */
+/** Whether the text parses as a timestamp in either date order. */
 export const isMoment = (text: string): boolean =>
   momentMs(text, 'day first') !== undefined || momentMs(text, 'month first') !== undefined;
 
 /**
- * `03/04/2026`: which comes first? Within one day it makes no difference. Undefined where it does, and no line tells.
+ * Detects the order in dates like `03/04/2026`. It is irrelevant if there is only one date. Returns undefined if it is
+ * ambiguous.
  */
 export function dateOrderOf(texts: Iterable<string>): DateOrder | undefined {
   const dates = new Set<string>();
@@ -120,7 +124,7 @@ export function dateOrderOf(texts: Iterable<string>): DateOrder | undefined {
   return dates.size > 1 ? undefined : 'day first';
 }
 
-/** What a spreadsheet did to a moment, and how to get it back. */
+/** Detects a timestamp that a spreadsheet has truncated, and returns advice for exporting it again. */
 export function damageOf(text: string): string | undefined {
   if (/^\d{1,2}:\d{2}[.,]\d+$/.test(text) || /^\d[.,]\d+e\+\d+$/i.test(text) || /^#+$/.test(text))
     return 'The spreadsheet has shortened it. Give the column the format yyyy-mm-dd hh:mm:ss.000, and save again.';

@@ -1,12 +1,11 @@
-/** What a word says of a job. */
 export type Happening = 'arrived' | 'received' | 'delayed' | 'started' | 'done' | 'failed';
 
-const WORDS: readonly (readonly [Happening, string])[] = [
+const KEYWORDS: readonly (readonly [Happening, string])[] = [
   [
     'arrived',
     'enqueued queued queueing queuing created arrived sent submitted published publish send pushed waiting pending available eingang eingegangen',
   ],
-  // By a worker, or by the queue.
+  // Ambiguous: received by a worker, or by the queue.
   ['received', 'received'],
   ['delayed', 'delayed scheduled'],
   [
@@ -22,48 +21,56 @@ const WORDS: readonly (readonly [Happening, string])[] = [
     'fail failed failure error errored exception raised retry retrying retried retryable discarded dead deadlettered dead_letter dead-letter rejected nack nacked timeout timedout timed_out timed aborted cancelled canceled false fehler fehlgeschlagen abgebrochen status_code_error',
   ],
 ];
-const HAPPENINGS = new Map(WORDS.flatMap(([happening, words]) => words.split(' ').map((word) => [word, happening])));
+const EVENT_TYPE_BY_KEYWORD = new Map(
+  KEYWORDS.flatMap(([type, words]) => words.split(' ').map((word) => [word, type])),
+);
 
-/** Said between a failure and the next attempt, or after the end. */
-const SAYS_NOTHING = /^(?:$|(?:null|none|unknown|awaiting|deleted|progress|stalled|counted)\b|n\/a$|-$|\\n$)/i;
+/** Statuses that carry no information: they occur between attempts, or after the end. */
+const IGNORED_STATUS = /^(?:$|(?:null|none|unknown|awaiting|deleted|progress|stalled|counted)\b|n\/a$|-$|\\n$)/i;
 
-/** Some lines are very long. */
-const READ = 200;
-const WORDS_READ = 8;
+/** Only the start of a line is examined, because some are very long. */
+const MAX_SCANNED_LENGTH = 200;
+const MAX_SCANNED_WORDS = 8;
 
-/** What is over is told by such a word, also behind "processing". Before a noun it says something else: "retrying failed job 7". */
-const IS_OVER = /^(?:done|finished|completed|succeeded|failed)(?! (?:job|task|message)s?\b)/;
-/** Other words mean this only at the beginning: who logs "invoice created" or "mail sent" may have done the job. */
-const IS_SURE = /^(?:enqueued|queued|started|starting|processing)$/;
-const DENIES = /^(?:not|never|no|without)$/;
+/** A terminal word wins, even after "processing", unless it is an adjective: "retrying failed job 7". */
+const TERMINAL_WORD = /^(?:done|finished|completed|succeeded|failed)(?! (?:job|task|message)s?\b)/;
+/**
+ * Words that count in any position. Others count only at the start: "invoice created" or "mail sent" may describe
+ * finished work.
+ */
+const UNAMBIGUOUS_WORD = /^(?:enqueued|queued|started|starting|processing)$/;
+const NEGATION = /^(?:not|never|no|without)$/;
 
-/** `Thumbnail 4711 failed, trying again` says it with a later word than `processing thumbnail 4711`. */
-function happeningIn(sentence: string): Happening | undefined {
+/** The keyword need not be first: compare `Thumbnail 4711 failed, trying again` with `processing thumbnail 4711`. */
+function classifySentence(sentence: string): Happening | undefined {
   const words = sentence
     .toLowerCase()
     .split(/[:,;(!]|\.(?:\s|$)/, 1)[0]!
-    .split(/\s+/, WORDS_READ);
-  const denied = words.findIndex((word) => DENIES.test(word));
-  const said = denied < 0 ? words : words.slice(0, denied);
-  const over = said.find((_, place) => IS_OVER.test(words.slice(place).join(' ')));
+    .split(/\s+/, MAX_SCANNED_WORDS);
+  const negationIndex = words.findIndex((word) => NEGATION.test(word));
+  const said = negationIndex < 0 ? words : words.slice(0, negationIndex);
+  const over = said.find((_, index) => TERMINAL_WORD.test(words.slice(index).join(' ')));
   return (
-    HAPPENINGS.get(over ?? '') ??
-    HAPPENINGS.get(said[0] ?? '') ??
-    HAPPENINGS.get(said.find((word) => IS_SURE.test(word)) ?? '')
+    EVENT_TYPE_BY_KEYWORD.get(over ?? '') ??
+    EVENT_TYPE_BY_KEYWORD.get(said[0] ?? '') ??
+    EVENT_TYPE_BY_KEYWORD.get(said.find((word) => UNAMBIGUOUS_WORD.test(word)) ?? '')
   );
 }
 
-/** `Task resize[4711] succeeded in 0.2s` and `completed.` say it with their first word about the job. */
+/** Classifies a status or message, ignoring a job prefix: `Task resize[4711] succeeded in 0.2s`, `completed.` */
 export function happeningOf(text: string): Happening | 'nothing' | undefined {
   const said = text
-    .slice(0, READ)
+    .slice(0, MAX_SCANNED_LENGTH)
     .normalize('NFKC')
     .replace(/^(?:task|job|message)\b(?:[ :.-]+\S+(?=\s))?[ :.-]+/i, '');
-  if (SAYS_NOTHING.test(said)) return 'nothing';
-  return happeningIn(said);
+  if (IGNORED_STATUS.test(said)) return 'nothing';
+  return classifySentence(said);
 }
 
-/** Whether words tell of beginnings, too. In a table of jobs only a few are still at work, and all others have ended. */
+/**
+ * Whether the values are events rather than final statuses. In a table of jobs, nearly all values are "done" or
+ * "failed".
+ */
 export function tellEvents(words: readonly string[]): boolean {
   const known = words.map(happeningOf).filter((one) => one !== undefined && one !== 'nothing');
   const ends = known.filter((one) => one === 'done' || one === 'failed').length;

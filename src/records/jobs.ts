@@ -3,67 +3,67 @@ import type { FoundAttempt } from './foundAttempt.ts';
 import { checkTimes, unseenIn } from './oddTimes.ts';
 import { withStarts } from './starts.ts';
 
-/** A job as the file tells it. */
 export type FoundJob = {
   readonly name: string;
   readonly arrivedMs: number;
-  /** Those that began, in order. */
+  /** The attempts that started, in order. */
   readonly attempts: readonly FoundAttempt[];
-  /** How many came before them. */
+  /** The number of earlier attempts that are missing from the file. */
   readonly unseen: number;
 };
 
-const LATER = Number.POSITIVE_INFINITY;
+const NEVER = Number.POSITIVE_INFINITY;
 
-/** The attempts at each job, in order. An id may come back for a new job, after the last one was done. */
-function byJob(found: readonly FoundAttempt[]): readonly (readonly FoundAttempt[])[] {
+/** Groups attempts by job, in order. An id may be reused for a new job once the old one is done. */
+function groupByJob(parsed: readonly FoundAttempt[]): readonly (readonly FoundAttempt[])[] {
   const jobs: FoundAttempt[][] = [];
-  const lastOf = new Map<string, FoundAttempt[]>();
-  const momentOf = ({ startedMs, arrivedMs }: FoundAttempt) => startedMs ?? arrivedMs ?? LATER;
-  for (const one of found.toSorted((a, b) => momentOf(a) - momentOf(b) || 0)) {
-    const same = lastOf.get(one.job);
+  const latestById = new Map<string, FoundAttempt[]>();
+  const getTime = ({ startedMs, arrivedMs }: FoundAttempt) => startedMs ?? arrivedMs ?? NEVER;
+  for (const attempt of parsed.toSorted((a, b) => getTime(a) - getTime(b) || 0)) {
+    const same = latestById.get(attempt.job);
     const before = same?.at(-1);
-    const isNew = before?.end === 'done' && one.arrivedMs !== undefined && one.arrivedMs >= before.endedMs!;
+    const isNew = before?.end === 'done' && attempt.arrivedMs !== undefined && attempt.arrivedMs >= before.endedMs!;
     if (same && !isNew) {
-      same.push(one);
+      same.push(attempt);
       continue;
     }
-    const job = [one];
+    const job = [attempt];
     jobs.push(job);
-    lastOf.set(one.job, job);
+    latestById.set(attempt.job, job);
   }
   return jobs;
 }
 
-/** If a job was tried again, the queue took the attempt before as failed, whatever the worker says. */
-function withEnds(attempts: readonly FoundAttempt[]): readonly FoundAttempt[] {
+/** An attempt that was followed by a retry counts as failed, whatever the worker reported. */
+function resolveOutcomes(attempts: readonly FoundAttempt[]): readonly FoundAttempt[] {
   const last = attempts.length - 1;
-  return attempts.map((one, place) =>
-    one.endedMs === undefined ? one : { ...one, end: place < last ? 'failed' : (one.end ?? 'done') },
+  return attempts.map((attempt, index) =>
+    attempt.endedMs === undefined ? attempt : { ...attempt, end: index < last ? 'failed' : (attempt.end ?? 'done') },
   );
 }
 
-const firstStartOf = ({ attempts: [first] }: FoundJob): number => first?.startedMs ?? LATER;
+const getFirstStart = ({ attempts: [first] }: FoundJob): number => first?.startedMs ?? NEVER;
 
-/** The jobs in order of arrival, and of their start where they arrived together. */
-export function jobsOf(found: readonly FoundAttempt[], odd: string[]): readonly FoundJob[] {
-  const timed = found.filter((one) => (one.arrivedMs ?? one.startedMs ?? one.endedMs) !== undefined);
-  const left = found.length - timed.length;
-  if (left > 0) odd.push(`${formatCounted(left, 'row has', 'rows have')} no time. We leave them out.`);
-  const jobs = byJob(withStarts(timed, odd));
-  checkTimes(jobs, odd);
-  const again = jobs.filter((attempts) => attempts.slice(0, -1).some(({ end }) => end === 'done')).length;
-  if (again > 0)
-    odd.push(
-      `${formatCounted(again, 'job was', 'jobs were')} done, and then done again. We let the first attempt fail.`,
+/** Builds the jobs, sorted by arrival and then by first start. */
+export function jobsOf(parsed: readonly FoundAttempt[], warnings: string[]): readonly FoundJob[] {
+  const timed = parsed.filter((attempt) => (attempt.arrivedMs ?? attempt.startedMs ?? attempt.endedMs) !== undefined);
+  const untimedCount = parsed.length - timed.length;
+  if (untimedCount > 0)
+    warnings.push(`${formatCounted(untimedCount, 'row has', 'rows have')} no time. We leave them out.`);
+  const jobs = groupByJob(withStarts(timed, warnings));
+  checkTimes(jobs, warnings);
+  const redoneCount = jobs.filter((attempts) => attempts.slice(0, -1).some(({ end }) => end === 'done')).length;
+  if (redoneCount > 0)
+    warnings.push(
+      `${formatCounted(redoneCount, 'job was', 'jobs were')} done, and then done again. We let the first attempt fail.`,
     );
   const unseen = unseenIn(jobs);
   return jobs
-    .map((attempts, place) => ({
+    .map((attempts, index) => ({
       name: attempts[0]!.job,
-      arrivedMs: attempts.reduce((a, { arrivedMs = a, startedMs = a }) => Math.min(a, arrivedMs, startedMs), LATER),
-      attempts: withEnds(attempts.filter(({ startedMs }) => startedMs !== undefined)),
-      unseen: unseen[place]!,
+      arrivedMs: attempts.reduce((a, { arrivedMs = a, startedMs = a }) => Math.min(a, arrivedMs, startedMs), NEVER),
+      attempts: resolveOutcomes(attempts.filter(({ startedMs }) => startedMs !== undefined)),
+      unseen: unseen[index]!,
     }))
-    .sort((a, b) => a.arrivedMs - b.arrivedMs || firstStartOf(a) - firstStartOf(b) || 0);
+    .sort((a, b) => a.arrivedMs - b.arrivedMs || getFirstStart(a) - getFirstStart(b) || 0);
 }

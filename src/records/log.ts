@@ -1,10 +1,10 @@
 import type { Outage } from './outages.ts';
 
-/** How an attempt ended. `failedInOutage`: nearly everything failed at that moment, so it says nothing about the job. */
+/** An attempt's outcome. `failedInOutage`: nearly everything failed at that time, so it says nothing about the job. */
 export type End = 'done' | 'failed' | 'failedInOutage' | 'unknown';
 
 export type RecordedAttempt = {
-  /** The number of the worker, from 1. */
+  /** One-based worker number. */
   readonly worker: number;
   readonly startMs: number;
   readonly workMs: number;
@@ -16,20 +16,20 @@ export type RecordedJob = {
   readonly name: string;
   readonly arrivedMs: number;
   readonly attempts: readonly RecordedAttempt[];
-  /** Attempts before these that the file counts, but doesn't have. */
+  /** The number of earlier attempts that the file counts but doesn't contain. */
   readonly unseen?: number;
 };
 
 export type LostWorker = { readonly worker: number; readonly atMs: number; readonly backMs: number | undefined };
 
-/** What happened in a queue: whole milliseconds from the first arrival, and jobs in the order in which they came. */
+/** A queue's history, with jobs in order of arrival. Times are whole milliseconds since the first arrival. */
 export type Log = {
   readonly jobs: readonly RecordedJob[];
-  /** Their names in the file. A worker that does two jobs at once stands there twice. */
+  /** Worker names from the file. A worker that runs two jobs at once is listed twice. */
   readonly workers: readonly string[];
   readonly outages: readonly Outage[];
   readonly lostWorkers: readonly LostWorker[];
   readonly lengthMs: number;
-  /** How fine the file's times are. */
+  /** The resolution of the file's timestamps. */
   readonly precisionMs: number;
 };

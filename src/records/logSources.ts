@@ -1,13 +1,14 @@
 /*
- * How people get a log that `readLog` reads out of the systems that they have. `tests/records/logSources.test.ts` reads what each one gives.
+ * Recipes for exporting a log that `readLog` can read from common systems. `tests/records/logSources.test.ts` parses
+ * the output of each.
  */
 
 export type LogSource = {
   readonly system: string;
-  /** What to do with the lines, in a few words. */
+  /** Brief instructions for using `code`. */
   readonly about: string;
   readonly code: string;
-  /** The documentation of what the lines ask for. */
+  /** URL of the relevant documentation. */
   readonly source: string;
 };
 

@@ -1,12 +1,12 @@
 import type { FoundAttempt } from './foundAttempt.ts';
 
-type Begun = { readonly atMs: number; readonly worker: string | undefined };
+type OpenAttempt = { readonly atMs: number; readonly worker: string | undefined };
 
-/** What is known of a job on the way through the log. */
+/** Tracks one job while the log's events are processed, and emits its attempts. */
 export class LoggedJob {
-  /** Since when no attempt can have begun unseen. */
+  /** The time of the job's latest event: a lower bound for an unlogged start. */
   private seenMs: number | undefined;
-  private open: readonly Begun[] = [];
+  private open: readonly OpenAttempt[] = [];
   private isTried = false;
   isDone = false;
 
@@ -21,7 +21,7 @@ export class LoggedJob {
     return this.arrivedMs !== undefined;
   }
 
-  /** Some queues don't say that an attempt failed, only that its job waits again. */
+  /** Fails the open attempts. Some queues log only that the job is waiting again, not that it failed. */
   comeBack(atMs: number): void {
     for (const { worker } of this.open) this.end(atMs, worker, 'failed', () => undefined);
   }
@@ -34,31 +34,34 @@ export class LoggedJob {
     this.seenMs = atMs;
   }
 
-  /** A worker that starts a job again has lost its last attempt. At the same moment it is another worker, whose line came too early. */
-  start(begun: Begun): void {
-    const lost = this.open.find(({ worker, atMs }) => worker === begun.worker && atMs < begun.atMs);
+  /**
+   * If the same worker starts the job again, its previous attempt was lost. A start at the same instant is another
+   * worker's, logged early.
+   */
+  start(attempt: OpenAttempt): void {
+    const lost = this.open.find(({ worker, atMs }) => worker === attempt.worker && atMs < attempt.atMs);
     if (lost) this.close(lost, {});
-    this.open = [...this.open, begun];
+    this.open = [...this.open, attempt];
   }
 
   end(endedMs: number, worker: string | undefined, end: 'done' | 'failed', lastedMs: () => number | undefined): void {
-    const begun = this.open.findLast((one) => (one.worker ?? worker) === (worker ?? one.worker));
-    const worked = begun ? undefined : lastedMs();
-    const startedMs = worked === undefined ? begun?.atMs : endedMs - worked;
-    this.close(begun, { startedMs, endedMs, worker: worker ?? begun?.worker, end });
+    const attempt = this.open.findLast((one) => (one.worker ?? worker) === (worker ?? one.worker));
+    const worked = attempt ? undefined : lastedMs();
+    const startedMs = worked === undefined ? attempt?.atMs : endedMs - worked;
+    this.close(attempt, { startedMs, endedMs, worker: worker ?? attempt?.worker, end });
     this.isDone ||= end === 'done';
   }
 
-  /** The log is over, or the job is. */
+  /** Closes the open attempts when the log or the job ends. */
   leave(): void {
-    for (const begun of this.open) this.close(begun, {});
+    for (const attempt of this.open) this.close(attempt, {});
     if (!this.isTried) this.close(undefined, {});
   }
 
-  private close(begun: Begun | undefined, known: Partial<FoundAttempt>): void {
+  private close(attempt: OpenAttempt | undefined, known: Partial<FoundAttempt>): void {
     const { job, arrivedMs, seenMs: notBeforeMs } = this;
-    this.attempts.push({ job, arrivedMs, startedMs: begun?.atMs, notBeforeMs, worker: begun?.worker, ...known });
-    this.open = this.open.filter((one) => one !== begun);
+    this.attempts.push({ job, arrivedMs, startedMs: attempt?.atMs, notBeforeMs, worker: attempt?.worker, ...known });
+    this.open = this.open.filter((one) => one !== attempt);
     this.isTried = true;
   }
 }

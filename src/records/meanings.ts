@@ -1,4 +1,4 @@
-/** What a column may tell of an attempt; `event` and `at` where each row is a moment instead. */
+/** The roles that a column can have, with their labels. `event` and `at` apply to tables with one row per event. */
 export const meanings = {
   job: 'Job',
   attempt: 'Number of the attempt',
@@ -14,13 +14,13 @@ export const meanings = {
 
 export type Meaning = keyof typeof meanings;
 
-/** For each meaning its column. */
+/** The column index for each role. */
 export type Columns = { readonly [meaning in Meaning]?: number };
 
 export const MOMENTS: readonly Meaning[] = ['arrived', 'started', 'ended', 'at'];
 
-/** The names that people and programs give to columns, the surest first: in small letters, without signs. */
-const NAMES: { readonly [meaning in Meaning]: string } = {
+/** Common column names for each role, best match first: lower case, letters only. */
+const KNOWN_NAMES: { readonly [meaning in Meaning]: string } = {
   job: 'jobid taskid messageid msgid jid uuid requestid id job auftrag auftragsnummer task message',
   attempt:
     'attempt attempts attemptnumber attemptsmade deliverycount receivecount approximatereceivecount retrycount retries try versuch',
@@ -39,42 +39,42 @@ const NAMES: { readonly [meaning in Meaning]: string } = {
   at: 'timestamp time ts at datetime loggedat occurredat eventtime zeit zeitpunkt',
 };
 
-/** `duration_ms`, `durationMs` and `Dauer (s)` name their unit, too. */
-const UNIT = /[\s_([-]+(?:ms|s|secs?|seconds|millis|milliseconds|µs|us)[\])]?$/i;
+/** A unit suffix, as in `duration_ms`, `durationMs` and `Dauer (s)`. */
+const UNIT_SUFFIX = /[\s_([-]+(?:ms|s|secs?|seconds|millis|milliseconds|µs|us)[\])]?$/i;
 
-/** `created_on`, `EnqueuedTimeUtc` and `finishedDate` are other names for `createdAt` and so on. */
-const OTHER_AT = /(?:on|time|date|timestamp)(?:utc)?$/;
+/** Suffixes equivalent to "at", as in `created_on`, `EnqueuedTimeUtc` and `finishedDate`. */
+const TIME_SUFFIX = /(?:on|time|date|timestamp)(?:utc)?$/;
 
-/** As Log Analytics writes it behind a name. */
-const ZONE = / \[(?:UTC|Local Time)\]$/;
+/** The time zone suffix that Log Analytics adds. */
+const ZONE_SUFFIX = / \[(?:UTC|Local Time)\]$/;
 
-const plain = (name: string): string =>
+const normalizeName = (name: string): string =>
   name
     .normalize('NFKC')
-    .replace(ZONE, '')
+    .replace(ZONE_SUFFIX, '')
     .replace(/(?<=[a-z])(?=(?:Ms|Seconds)$)/, ' ')
-    .replace(UNIT, '')
+    .replace(UNIT_SUFFIX, '')
     .toLowerCase()
     .replace(/[^a-zäöüß]/g, '');
 
 const RANKS = new Map(
-  Object.entries(NAMES).map(([meaning, names]) => [
+  Object.entries(KNOWN_NAMES).map(([meaning, names]) => [
     meaning as Meaning,
     new Map(names.split(' ').map((name, rank) => [name, rank])),
   ]),
 );
 
-/** No name of ours has more characters, and a title above the table may be long. */
-const LONGEST = 60;
+/** No known name is longer, but a title above the table may be. */
+const MAX_NAME_LENGTH = 60;
 
 export type Bid = { readonly meaning: Meaning; readonly rank: number };
 
-/** What a column's name may say, and how surely: 0 is the surest. */
+/** The roles that a column's name suggests. Rank 0 is the best match. */
 export function bidsOf(name: string): readonly Bid[] {
-  if (name.length > LONGEST) return [];
-  const word = plain(name);
+  if (name.length > MAX_NAME_LENGTH) return [];
+  const word = normalizeName(name);
   return [...RANKS].flatMap(([meaning, ranks]) => {
-    const rank = ranks.get(word) ?? ranks.get(word.replace(OTHER_AT, 'at'));
+    const rank = ranks.get(word) ?? ranks.get(word.replace(TIME_SUFFIX, 'at'));
     return rank === undefined ? [] : [{ meaning, rank }];
   });
 }

@@ -1,4 +1,4 @@
-/** The middle one in order of size; 0 for none. */
+/** The upper median; 0 for an empty list. */
 export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }

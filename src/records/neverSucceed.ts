@@ -1,8 +1,8 @@
-/** How a job of a record came out, without what happened in an outage. */
+/** A job's outcome, excluding attempts during outages. */
 export type Tries = { readonly failures: number; readonly isDone: boolean };
 
-/** So many steps are far more than it takes. */
-const STEPS = 60;
+/** Far more than needed to converge. */
+const EM_ITERATIONS = 60;
 
 const power = (base: number, exponent: number): number => {
   let result = 1;
@@ -11,26 +11,26 @@ const power = (base: number, exponent: number): number => {
 };
 
 /**
- * How likely it is that a job can never succeed, by how many of its attempts have failed. Some jobs fail by chance, and some always do, because
- * of what is in them: which share of each there is follows from how the jobs of the record came out (expectation maximisation). A single
- * attempt tells nothing about that, so where no job was tried twice, chance is to blame.
+ * Returns the probability that a job can never succeed, given its number of failures. Fits a mixture of poison jobs and
+ * jobs that fail at random to the log, by expectation maximisation. Single attempts can't tell the two apart, so
+ * without retries all failures count as random.
  */
 export function neverSucceed(jobs: readonly Tries[]): (failures: number) => number {
   const givenUp = jobs.filter(({ isDone }) => !isDone);
-  let broken = givenUp.filter(({ failures }) => failures > 1).length / Math.max(1, jobs.length);
-  let chance = 0.5;
-  const isBroken = (failures: number): number =>
-    broken === 0 ? 0 : broken / (broken + (1 - broken) * power(chance, failures));
-  for (let step = 0; step < STEPS && broken > 0; step++) {
+  let poisonShare = givenUp.filter(({ failures }) => failures > 1).length / Math.max(1, jobs.length);
+  let failureRate = 0.5;
+  const poisonProbability = (failures: number): number =>
+    poisonShare === 0 ? 0 : poisonShare / (poisonShare + (1 - poisonShare) * power(failureRate, failures));
+  for (let step = 0; step < EM_ITERATIONS && poisonShare > 0; step++) {
     let [count, failed, tried] = [0, 0, 0];
     for (const { failures, isDone } of jobs) {
-      const share = isDone ? 0 : isBroken(failures);
+      const share = isDone ? 0 : poisonProbability(failures);
       count += share;
       failed += (1 - share) * failures;
       tried += (1 - share) * (failures + (isDone ? 1 : 0));
     }
-    broken = count / jobs.length;
-    chance = tried === 0 ? chance : failed / tried;
+    poisonShare = count / jobs.length;
+    failureRate = tried === 0 ? failureRate : failed / tried;
   }
-  return isBroken;
+  return poisonProbability;
 }

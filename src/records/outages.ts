@@ -1,7 +1,7 @@
 import { log } from '../kernel/mathematics.ts';
 import { median } from './median.ts';
 
-/** A stretch of time in which nearly everything failed: that belongs to the moment, not to the jobs. */
+/** An interval in which nearly every attempt failed, regardless of the job. */
 export type Outage = {
   readonly fromMs: number;
   readonly toMs: number;
@@ -11,81 +11,93 @@ export type Outage = {
 };
 
 export type Tried = {
-  /** Its place among the jobs. */
+  /** The job's index. */
   readonly job: number;
   readonly startMs: number;
   readonly workMs: number;
   readonly isFailed: boolean;
 };
 
-/** Below this many attempts, failures and jobs a stretch may well be chance. */
-const ATTEMPTS = 20;
-const FAILURES = 10;
-const JOBS = 5;
-/** The logarithm of how many times likelier it is that a stretch is an outage than that it isn't. */
-const EVIDENCE = 15;
+/** With fewer attempts, failures or jobs, a run of failures may be chance. */
+const MIN_ATTEMPTS = 20;
+const MIN_FAILURES = 10;
+const MIN_JOBS = 5;
+/** The minimum log-likelihood ratio of an outage against normal operation. */
+const MIN_LOG_LIKELIHOOD_RATIO = 15;
 const RATE_IN_OUTAGE = 0.9;
 
-/** Attempts from one place to before another. */
-type Stretch = { readonly from: number; readonly to: number };
+/** A half-open range of attempt indexes. */
+type IndexRange = { readonly from: number; readonly to: number };
 
-const failuresIn = (tried: readonly Tried[]): readonly Tried[] => tried.filter(({ isFailed }) => isFailed);
+const getFailures = (attempts: readonly Tried[]): readonly Tried[] => attempts.filter(({ isFailed }) => isFailed);
 
-/** What a failure says for an outage, and a success against it, if usually this share fails. */
-function weights(usualRate: number): (one: Tried) => number {
-  const rate = Math.min(0.8, Math.max(0.01, usualRate));
-  const [forIt, againstIt] = [log(RATE_IN_OUTAGE / rate), log((1 - RATE_IN_OUTAGE) / (1 - rate))];
-  return ({ isFailed }) => (isFailed ? forIt : againstIt);
+/** Returns each attempt's log-likelihood ratio for an outage, given the baseline failure rate. */
+function createScorer(baselineRate: number): (attempt: Tried) => number {
+  const rate = Math.min(0.8, Math.max(0.01, baselineRate));
+  const [failureScore, successScore] = [log(RATE_IN_OUTAGE / rate), log((1 - RATE_IN_OUTAGE) / (1 - rate))];
+  return ({ isFailed }) => (isFailed ? failureScore : successScore);
 }
 
-/** The stretch in which most speaks for an outage; undefined where too little does. */
-function likeliest(tried: readonly Tried[], { from, to }: Stretch, weigh: (one: Tried) => number): Stretch | undefined {
-  let [sum, start, most] = [0, from, EVIDENCE];
-  let best: Stretch | undefined;
-  for (let place = from; place < to; place++) {
-    if (sum <= 0) [sum, start] = [0, place];
-    sum += weigh(tried[place]!);
-    if (sum > most) [most, best] = [sum, { from: start, to: place + 1 }];
+/** Finds the range with the most evidence (Kadane's maximum subarray); undefined if it is below the threshold. */
+function findBestRange(
+  attempts: readonly Tried[],
+  { from, to }: IndexRange,
+  score: (attempt: Tried) => number,
+): IndexRange | undefined {
+  let [sum, start, bestSum] = [0, from, MIN_LOG_LIKELIHOOD_RATIO];
+  let best: IndexRange | undefined;
+  for (let index = from; index < to; index++) {
+    if (sum <= 0) [sum, start] = [0, index];
+    sum += score(attempts[index]!);
+    if (sum > bestSum) [bestSum, best] = [sum, { from: start, to: index + 1 }];
   }
   return best;
 }
 
-/** All stretches that look like one, in order. */
-function candidates(tried: readonly Tried[], part: Stretch, weigh: (one: Tried) => number): readonly Stretch[] {
-  if (part.to - part.from < ATTEMPTS) return [];
-  const found = likeliest(tried, part, weigh);
+/** Recursively finds all ranges that look like outages, in order. */
+function findCandidates(
+  attempts: readonly Tried[],
+  part: IndexRange,
+  score: (attempt: Tried) => number,
+): readonly IndexRange[] {
+  if (part.to - part.from < MIN_ATTEMPTS) return [];
+  const found = findBestRange(attempts, part, score);
   if (found === undefined) return [];
   const { from, to } = found;
-  const failed = failuresIn(tried.slice(from, to));
-  if (failed.length < FAILURES || new Set(failed.map(({ job }) => job)).size < JOBS) return [];
-  const before = candidates(tried, { from: part.from, to: from }, weigh);
-  return [...before, found, ...candidates(tried, { from: to, to: part.to }, weigh)];
+  const failed = getFailures(attempts.slice(from, to));
+  if (failed.length < MIN_FAILURES || new Set(failed.map(({ job }) => job)).size < MIN_JOBS) return [];
+  const before = findCandidates(attempts, { from: part.from, to: from }, score);
+  return [...before, found, ...findCandidates(attempts, { from: to, to: part.to }, score)];
 }
 
-/** In whole seconds most failures may take no time at all. All together they took some. */
-const usualOf = (works: readonly number[]): number =>
-  median(works) || Math.round(works.reduce((sum, workMs) => sum + workMs, 0) / works.length);
+/** With times in whole seconds the median may be 0; fall back to the mean. */
+const typicalDuration = (durations: readonly number[]): number =>
+  median(durations) || Math.round(durations.reduce((sum, workMs) => sum + workMs, 0) / durations.length);
 
-function outageIn(tried: readonly Tried[], { from, to }: Stretch): Outage {
-  const inside = tried.slice(from, to);
-  const failed = failuresIn(inside);
+function toOutage(attempts: readonly Tried[], { from, to }: IndexRange): Outage {
+  const inside = attempts.slice(from, to);
+  const failed = getFailures(inside);
   const lastMs = failed.at(-1)!.startMs;
-  const next = tried[to];
+  const next = attempts[to];
   return {
     fromMs: inside[0]!.startMs,
     toMs: next === undefined ? lastMs + 1 : Math.ceil((lastMs + next.startMs) / 2),
     failureRate: failed.length / inside.length,
-    failAfterMs: usualOf(failed.map(({ workMs }) => workMs)),
+    failAfterMs: typicalDuration(failed.map(({ workMs }) => workMs)),
   };
 }
 
-/** The outages among attempts in order of their start. How many fail usually is seen beside them. */
-export function outagesIn(tried: readonly Tried[]): readonly Outage[] {
-  const roughly = weights(Math.min(0.3, failuresIn(tried).length / tried.length / 2));
-  const found = candidates(tried, { from: 0, to: tried.length }, roughly);
-  const beside = tried.filter((_, place) => !found.some(({ from, to }) => place >= from && place < to));
-  const exactly = beside.length < ATTEMPTS ? roughly : weights(failuresIn(beside).length / beside.length);
+/** Detects outages among attempts sorted by start. Candidates are confirmed against the failure rate outside them. */
+export function outagesIn(attempts: readonly Tried[]): readonly Outage[] {
+  const initialScore = createScorer(Math.min(0.3, getFailures(attempts).length / attempts.length / 2));
+  const found = findCandidates(attempts, { from: 0, to: attempts.length }, initialScore);
+  const outside = attempts.filter((_, index) => !found.some(({ from, to }) => index >= from && index < to));
+  const refinedScore =
+    outside.length < MIN_ATTEMPTS ? initialScore : createScorer(getFailures(outside).length / outside.length);
   return found
-    .filter(({ from, to }) => tried.slice(from, to).reduce((sum, one) => sum + exactly(one), 0) >= EVIDENCE)
-    .map((stretch) => outageIn(tried, stretch));
+    .filter(
+      ({ from, to }) =>
+        attempts.slice(from, to).reduce((sum, attempt) => sum + refinedScore(attempt), 0) >= MIN_LOG_LIKELIHOOD_RATIO,
+    )
+    .map((range) => toOutage(attempts, range));
 }

@@ -13,17 +13,20 @@ import { attemptsOfTraces } from './traces.ts';
 import { type Question, Unreadable } from './unreadable.ts';
 import { tableOfWorker } from './workerLines.ts';
 
-/** What was understood of a file. A person confirms it before anything plays. */
+/** A successfully parsed file. The user confirms it before anything plays. */
 export type Reading = {
   readonly ok: true;
-  /** None where the file has traces. */
+  /** Empty for a file of traces. */
   readonly columns: readonly Column[];
   readonly log: Log;
-  /** What a person should know, one sentence each. */
+  /** Warnings for the user, one sentence each. */
   readonly odd: readonly string[];
 };
 
-/** One sentence with where, what and what was expected. An answer to the question, or other meanings of the columns, may help. */
+/**
+ * A rejected file: where the problem is, and what was expected. Answering `question` or changing the column roles may
+ * fix it.
+ */
 export type Refusal = {
   readonly ok: false;
   readonly problem: Problem;
@@ -31,23 +34,29 @@ export type Refusal = {
   readonly question: Question | undefined;
 };
 
-const chosen = (meanings: readonly (Meaning | undefined)[]): Columns =>
+const toColumnMapping = (meanings: readonly (Meaning | undefined)[]): Columns =>
   Object.fromEntries(meanings.flatMap((meaning, column) => (meaning === undefined ? [] : [[meaning, column]])));
 
-/** Reads the log of a queue. Whatever the file, it answers with a reading or a refusal. */
+/** Parses a queue's log. Bad input gives a failure result, not an exception. */
 export function readLog(file: Uint8Array | string, choices: Choices = {}): Reading | Refusal {
   let columns: readonly Column[] = [];
-  const odd: string[] = [];
+  const warnings: string[] = [];
   try {
     const text = textOf(file);
     const json = isJson(text) ? entriesOf(text) : undefined;
     const values = json?.entries.map(({ value }) => value) ?? [];
-    if (values.some(isTrace)) return { ok: true, columns, log: logOf(attemptsOfTraces(values, odd), odd), odd };
+    if (values.some(isTrace))
+      return { ok: true, columns, log: logOf(attemptsOfTraces(values, warnings), warnings), odd: warnings };
     const table = withInnerFields(json ? tableOfEntries(json) : (tableOfWorker(text) ?? tableOf(text)));
-    odd.push(...(table.odd ?? []));
-    const meant = choices.meanings ? chosen(choices.meanings) : columnsOf(table);
-    columns = describe(table, meant);
-    return { ok: true, columns, log: logOf(attemptsOfTable(table, meant, choices, odd), odd), odd };
+    warnings.push(...(table.odd ?? []));
+    const mapping = choices.meanings ? toColumnMapping(choices.meanings) : columnsOf(table);
+    columns = describe(table, mapping);
+    return {
+      ok: true,
+      columns,
+      log: logOf(attemptsOfTable(table, mapping, choices, warnings), warnings),
+      odd: warnings,
+    };
   } catch (error) {
     if (!(error instanceof Unreadable)) throw error;
     const { where, message: sentence, question } = error;

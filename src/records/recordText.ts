@@ -1,8 +1,9 @@
 import type { End, Log } from './log.ts';
 
 /**
- * A record as a scenario holds it: a text for each column, numbers in milliseconds with a space between them. `arrivals` are counted from the
- * arrival before, and `waits` from the arrival or the end of the attempt before.
+ * A log as a scenario stores it: one string per column, with space-separated numbers and times in milliseconds.
+ * `arrivals` are deltas from the previous arrival; `waits` are measured from the arrival or the end of the previous
+ * attempt.
  */
 export type RecordText = {
   readonly arrivals: string;
@@ -14,25 +15,30 @@ export type RecordText = {
   readonly names?: string;
 };
 
-const MARKS: { readonly [end in End]: string } = { done: '.', failed: '!', failedInOutage: '~', unknown: '?' };
+const OUTCOME_SYMBOLS: { readonly [end in End]: string } = {
+  done: '.',
+  failed: '!',
+  failedInOutage: '~',
+  unknown: '?',
+};
 
-/** The most that fits into nine digits, and longer than any run. */
-const MOST_MS = 999_999_999;
+/** The largest nine-digit value, longer than any run. */
+const MAX_ENCODED_MS = 999_999_999;
 
 export function recordText({ jobs }: Log, keepNames: boolean): RecordText {
   const attempts = jobs.flatMap((job) =>
-    job.attempts.map((one, place) => {
-      const before = job.attempts[place - 1];
-      const readyMs = before === undefined ? job.arrivedMs : before.startMs + before.workMs;
-      return { ...one, waitMs: one.startMs - readyMs };
+    job.attempts.map((attempt, index) => {
+      const previous = job.attempts[index - 1];
+      const readyMs = previous === undefined ? job.arrivedMs : previous.startMs + previous.workMs;
+      return { ...attempt, waitMs: attempt.startMs - readyMs };
     }),
   );
   return {
-    arrivals: jobs.map(({ arrivedMs }, place) => arrivedMs - (jobs[place - 1]?.arrivedMs ?? 0)).join(' '),
+    arrivals: jobs.map(({ arrivedMs }, index) => arrivedMs - (jobs[index - 1]?.arrivedMs ?? 0)).join(' '),
     attempts: jobs.map((job) => job.attempts.length).join(' '),
-    waits: attempts.map(({ waitMs }) => Math.min(waitMs, MOST_MS)).join(' '),
-    works: attempts.map(({ workMs }) => Math.min(workMs, MOST_MS)).join(' '),
-    ends: attempts.map(({ end }) => MARKS[end]).join(''),
+    waits: attempts.map(({ waitMs }) => Math.min(waitMs, MAX_ENCODED_MS)).join(' '),
+    works: attempts.map(({ workMs }) => Math.min(workMs, MAX_ENCODED_MS)).join(' '),
+    ends: attempts.map(({ end }) => OUTCOME_SYMBOLS[end]).join(''),
     workers: attempts.map(({ worker }) => worker).join(' '),
     ...(keepNames && { names: jobs.map(({ name }) => name.replace(/\s+/g, ' ')).join('\n') }),
   };

@@ -1,34 +1,36 @@
 import { formatCounted } from '../words/format.ts';
 
-type Told<One> = {
-  /** What makes two of them equal. */
-  readonly factsOf: (one: One) => readonly unknown[];
-  readonly momentOf: (one: One) => number | undefined;
-  /** It can't have happened twice. */
-  readonly isOnce?: (one: One) => boolean;
+type DedupeOptions<Item> = {
+  /** The values that identify an item. */
+  readonly factsOf: (item: Item) => readonly unknown[];
+  readonly momentOf: (item: Item) => number | undefined;
+  /** Whether an identical item is always a duplicate. */
+  readonly isOnce?: (item: Item) => boolean;
 };
 
 /**
- * A file to which an export is added every minute has some rows twice. The same row again is a repeat if the log had gone on in between. Side by
- * side, two of them may well be two attempts in the same second.
+ * Removes the duplicate rows of a file to which exports are appended. An identical row is a duplicate if the log's time
+ * has changed in between; otherwise the two may be separate attempts in the same second.
  */
-export function withoutRepeats<One>(
-  all: readonly One[],
-  { factsOf, momentOf, isOnce = () => false }: Told<One>,
-  odd: string[],
-): readonly One[] {
+export function withoutRepeats<Item>(
+  items: readonly Item[],
+  { factsOf, momentOf, isOnce = () => false }: DedupeOptions<Item>,
+  warnings: string[],
+): readonly Item[] {
   const seen = new Map<string, number>();
   let [sinceMs, since]: [number | undefined, number] = [undefined, 0];
-  const once = all.filter((one, place) => {
-    const ms = momentOf(one);
-    if (ms !== sinceMs) [sinceMs, since] = [ms, place];
-    const facts = factsOf(one).join('\0');
-    const before = seen.get(facts);
-    seen.set(facts, place);
-    return before === undefined || (before >= since && !isOnce(one));
+  const unique = items.filter((item, index) => {
+    const ms = momentOf(item);
+    if (ms !== sinceMs) [sinceMs, since] = [ms, index];
+    const key = factsOf(item).join('\0');
+    const before = seen.get(key);
+    seen.set(key, index);
+    return before === undefined || (before >= since && !isOnce(item));
   });
-  const repeats = all.length - once.length;
-  if (repeats > 0)
-    odd.push(`${formatCounted(repeats, 'row is a repeat. We leave it out', 'rows are repeats. We leave them out')}.`);
-  return once;
+  const duplicateCount = items.length - unique.length;
+  if (duplicateCount > 0)
+    warnings.push(
+      `${formatCounted(duplicateCount, 'row is a repeat. We leave it out', 'rows are repeats. We leave them out')}.`,
+    );
+  return unique;
 }

@@ -8,39 +8,40 @@ import { recordText } from './recordText.ts';
 
 export type Wishes = {
   readonly title?: string;
-  /** The ids of the file stay out of links, unless somebody wants them there. */
+  /** Include the file's job ids. Off by default, so that they stay out of links. */
   readonly keepNames?: boolean;
-  /** Whether somebody keeps the jobs that were given up. No log tells. */
+  /** Whether abandoned jobs are kept. A log doesn't reveal this. */
   readonly hasDeadLetters?: boolean;
 };
 
-/** Somebody who changes the settings still meets the outage, until its entries are taken out. */
-function entriesOfOutage({ fromMs, toMs, failureRate }: Outage): readonly ScenarioEntry[] {
+/** The outage becomes script entries, so that it still occurs when the user changes the settings. */
+function outageToScript({ fromMs, toMs, failureRate }: Outage): readonly ScenarioEntry[] {
   const set = (atMs: number, value: number) => ({ atMs, do: 'set', parameter: 'failureProbability', value });
   return [set(Math.max(0, fromMs - 1), Math.round(failureRate * 100) / 100), set(toMs, 0)];
 }
 
-/** It is back just before its next attempt. */
-function entriesOfLost({ worker, atMs, backMs }: LostWorker): readonly ScenarioEntry[] {
+/** The worker restarts just before its next attempt. */
+function crashToScript({ worker, atMs, backMs }: LostWorker): readonly ScenarioEntry[] {
   const target = `worker-${worker}`;
   const crash = { atMs, do: 'crash', target };
   return backMs === undefined ? [crash] : [crash, { atMs: Math.max(atMs, backMs - 1), do: 'restart', target }];
 }
 
-const mostAttempts = ({ jobs }: Log): number => jobs.reduce((most, { attempts }) => Math.max(most, attempts.length), 1);
+const maxAttemptCount = ({ jobs }: Log): number =>
+  jobs.reduce((max, { attempts }) => Math.max(max, attempts.length), 1);
 
-const REST_MS = 2_000;
-const SPEED_MOST = 1_000;
-const PLAYS_MS = 90_000;
+const END_PADDING_MS = 2_000;
+const MAX_SPEED = 1_000;
+const TARGET_PLAYBACK_MS = 90_000;
 
-/** The record as a run of the world `work-queue` that follows it, until somebody changes something. */
+/** Builds a `work-queue` scenario that replays the log until the user changes something. */
 export function scenarioOf(
   log: Log,
   settings: Parameters,
   { title = 'Your queue', keepNames = false, hasDeadLetters = false }: Wishes = {},
 ): Scenario {
-  const untilMs = Math.min(DAY_MS, Math.ceil((log.lengthMs + REST_MS) / 1_000) * 1_000);
-  const script = [...log.outages.flatMap(entriesOfOutage), ...log.lostWorkers.flatMap(entriesOfLost)];
+  const untilMs = Math.min(DAY_MS, Math.ceil((log.lengthMs + END_PADDING_MS) / 1_000) * 1_000);
+  const script = [...log.outages.flatMap(outageToScript), ...log.lostWorkers.flatMap(crashToScript)];
   const failAfterMs = Math.round(median(log.outages.map((outage) => outage.failAfterMs)));
   return {
     format: 1,
@@ -49,11 +50,11 @@ export function scenarioOf(
     title,
     seed: 1,
     untilMs,
-    speed: Math.min(SPEED_MOST, Math.max(1, Math.round(untilMs / PLAYS_MS))),
+    speed: Math.min(MAX_SPEED, Math.max(1, Math.round(untilMs / TARGET_PLAYBACK_MS))),
     parameters: {
       ...settings,
       failAfterMs: Math.min(600_000, failAfterMs),
-      maxReceiveCount: hasDeadLetters ? mostAttempts(log) : 0,
+      maxReceiveCount: hasDeadLetters ? maxAttemptCount(log) : 0,
       asRecorded: true,
     },
     script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),

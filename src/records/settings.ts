@@ -4,32 +4,35 @@ import { type Course, coursesOf } from './courses.ts';
 import type { Log } from './log.ts';
 import { median } from './median.ts';
 
-/** What takes far longer than usual between two jobs is something else: a pause, a deployment. */
-const FAR_LONGER = 20;
-const KNOWN_BY = 5;
+/** Gaps between jobs are capped at this multiple of the median: longer ones are pauses or deployments. */
+const OUTLIER_FACTOR = 20;
+const MIN_SAMPLES = 5;
 
-/** How long a worker needs from one job to the next while others wait: the way to the queue and back. */
-function betweenJobsMs(courses: readonly Course[], precisionMs: number): number {
+/** A worker's mean gap between jobs while others are waiting: the round trip to the queue. */
+function betweenJobsMs(timeline: readonly Course[], precisionMs: number): number {
   const last = new Map<number, Course>();
   const gaps: number[] = [];
-  for (const one of courses) {
-    const before = last.get(one.worker);
+  for (const one of timeline) {
+    const previous = last.get(one.worker);
     // A retry may have waited for its backoff.
-    if (before !== undefined && before.end !== 'unknown' && one.retry === 0 && one.readyMs < before.endMs)
-      gaps.push(one.startMs - before.endMs);
+    if (previous !== undefined && previous.end !== 'unknown' && one.retry === 0 && one.readyMs < previous.endMs)
+      gaps.push(one.startMs - previous.endMs);
     last.set(one.worker, one);
   }
-  if (gaps.length < KNOWN_BY || precisionMs > 1) return 2;
-  const most = FAR_LONGER * Math.max(1, median(gaps));
-  return gaps.reduce((sum, gap) => sum + Math.min(gap, most), 0) / gaps.length;
+  if (gaps.length < MIN_SAMPLES || precisionMs > 1) return 2;
+  const max = OUTLIER_FACTOR * Math.max(1, median(gaps));
+  return gaps.reduce((sum, gap) => sum + Math.min(gap, max), 0) / gaps.length;
 }
 
-/** For how long the queue hid the jobs of lost workers. If it noticed a broken connection, that is shorter than the work, and tells nothing. */
+/**
+ * Infers how long the queue hid the jobs of lost workers. A delay shorter than the longest job means that the queue
+ * noticed a broken connection, and is ignored.
+ */
 function visibilityTimeoutMs({ jobs }: Log, longestMs: number): number {
   const hidden = jobs.flatMap(({ attempts }) =>
-    attempts.slice(1).flatMap((one, place) => {
-      const before = attempts[place]!;
-      return before.end === 'unknown' ? [one.startMs - before.startMs] : [];
+    attempts.slice(1).flatMap((one, index) => {
+      const previous = attempts[index]!;
+      return previous.end === 'unknown' ? [one.startMs - previous.startMs] : [];
     }),
   );
   const hiddenMs = median(hidden);
@@ -37,11 +40,11 @@ function visibilityTimeoutMs({ jobs }: Log, longestMs: number): number {
 }
 
 /**
- * The most attempts that a job got, if any was given up; 0 if none was. A lost worker hasn't failed, so many queues don't count that attempt.
- * At the end of the file a failed job may still come back, and the pause before that may be longer than any before.
+ * The highest attempt count of any job, or 0 if no job was given up. Attempts of lost workers are excluded, as in many
+ * queues. A job that failed near the end of the file may still be retried, after a longer delay than any so far.
  */
-function maxAttempts({ jobs, lengthMs }: Log, courses: readonly Course[]): number {
-  const longestPauseMs = courses.reduce(
+function maxAttempts({ jobs, lengthMs }: Log, timeline: readonly Course[]): number {
+  const longestPauseMs = timeline.reduce(
     (a, one) => (one.retry > 0 && !one.isCutOff ? Math.max(a, one.startMs - one.readyMs) : a),
     0,
   );
@@ -51,32 +54,31 @@ function maxAttempts({ jobs, lengthMs }: Log, courses: readonly Course[]): numbe
     return hasFailed && last.startMs + last.workMs + 2 * longestPauseMs < lengthMs;
   });
   if (!isGivenUp) return 0;
-  const most = jobs.reduce(
+  const max = jobs.reduce(
     (a, { attempts, unseen = 0 }) => Math.max(a, unseen + attempts.filter(({ end }) => end !== 'unknown').length),
     0,
   );
-  return Math.min(50, most);
+  return Math.min(50, max);
 }
 
-/** No further than the world's settings go. */
-const within = (least: number, value: number, most: number): number => Math.min(most, Math.max(least, value));
+const clamp = (min: number, value: number, max: number): number => Math.min(max, Math.max(min, value));
 
-/** The settings of the world `work-queue` under which the record came about, as far as it tells. */
+/** Infers the `work-queue` parameters that produced the log, as far as possible. */
 export function settingsOf(log: Log): Parameters {
-  const courses = coursesOf(log);
-  const betweenMs = betweenJobsMs(courses, log.precisionMs);
-  const works = courses.flatMap(({ end, workMs }) => (end === 'done' ? [workMs] : []));
-  const longestMs = works.reduce((a, b) => Math.max(a, b), 0);
-  const meanMs = works.reduce((sum, one) => sum + one, 0) / Math.max(1, works.length);
+  const timeline = coursesOf(log);
+  const betweenMs = betweenJobsMs(timeline, log.precisionMs);
+  const durations = timeline.flatMap(({ end, workMs }) => (end === 'done' ? [workMs] : []));
+  const longestMs = durations.reduce((a, b) => Math.max(a, b), 0);
+  const meanMs = durations.reduce((sum, one) => sum + one, 0) / Math.max(1, durations.length);
   return {
     workers: Math.max(1, log.workers.length),
     itemCount: log.jobs.length,
-    // In rounded times, shorter waits than two of their units are none.
-    ...backoffOf(courses, Math.max(betweenMs, log.precisionMs / 10, 1)),
-    maxAttempts: maxAttempts(log, courses),
-    processingMs: within(1, Math.round(meanMs), 600_000),
+    // With rounded timestamps, waits below their resolution can't be detected.
+    ...backoffOf(timeline, Math.max(betweenMs, log.precisionMs / 10, 1)),
+    maxAttempts: maxAttempts(log, timeline),
+    processingMs: clamp(1, Math.round(meanMs), 600_000),
     visibilityTimeoutMs: Math.min(43_200_000, visibilityTimeoutMs(log, longestMs)),
-    linkMs: betweenMs < 1 || log.precisionMs > 1 ? 0 : within(1, Math.round(betweenMs * 5) / 10, 10_000),
+    linkMs: betweenMs < 1 || log.precisionMs > 1 ? 0 : clamp(1, Math.round(betweenMs * 5) / 10, 10_000),
     storeLinkMs: 0,
   };
 }

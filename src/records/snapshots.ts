@@ -4,54 +4,61 @@ import type { FoundAttempt } from './foundAttempt.ts';
 import { median } from './median.ts';
 
 /*
- * Many queues keep one row for each job, and write over it. An export every minute shows a job at work, and later at its end, or at the next
- * attempt.
+ * Many queues keep one row per job and overwrite it. Periodic exports then show a job running, and later finished or in
+ * its next attempt.
  */
 
-const LATER = Number.POSITIVE_INFINITY;
+const NEVER = Number.POSITIVE_INFINITY;
 
-/** When the next attempt at the same job began. */
+/** Maps each attempt to the start of its job's next attempt. */
 function nextStarts(attempts: readonly FoundAttempt[]): ReadonlyMap<FoundAttempt, number> {
   const next = new Map<FoundAttempt, number>();
   const after = new Map<string, number>();
-  for (const one of attempts.toSorted((a, b) => (b.startedMs ?? 0) - (a.startedMs ?? 0))) {
-    if (one.startedMs === undefined) continue;
-    next.set(one, after.get(one.job) ?? LATER);
-    after.set(one.job, one.startedMs);
+  for (const attempt of attempts.toSorted((a, b) => (b.startedMs ?? 0) - (a.startedMs ?? 0))) {
+    if (attempt.startedMs === undefined) continue;
+    next.set(attempt, after.get(attempt.job) ?? NEVER);
+    after.set(attempt.job, attempt.startedMs);
   }
   return next;
 }
 
-/** Of an attempt that was seen several times, only the last sight counts. If the next attempt has begun since, it has failed. */
-export function seenLast(attempts: readonly FoundAttempt[], odd: string[]): readonly FoundAttempt[] {
-  const keyOf = ({ job, startedMs }: FoundAttempt) => `${startedMs} ${job}`;
+/** Keeps only the last snapshot of each attempt. An unfinished attempt counts as failed if the next one has started. */
+export function seenLast(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
+  const getKey = ({ job, startedMs }: FoundAttempt) => `${startedMs} ${job}`;
   const last = new Map<string, FoundAttempt>();
-  for (const one of attempts)
-    if (one.endedMs !== undefined || last.get(keyOf(one))?.endedMs === undefined) last.set(keyOf(one), one);
-  const seen = attempts.filter((one) => one.endedMs !== undefined || last.get(keyOf(one)) === one);
+  for (const attempt of attempts)
+    if (attempt.endedMs !== undefined || last.get(getKey(attempt))?.endedMs === undefined)
+      last.set(getKey(attempt), attempt);
+  const seen = attempts.filter((attempt) => attempt.endedMs !== undefined || last.get(getKey(attempt)) === attempt);
   if (seen.length === attempts.length) return attempts;
   const next = nextStarts(seen);
   return withoutUnseen(
-    seen.map((one) => (one.endedMs === undefined && next.get(one)! < LATER ? { ...one, end: 'failed' } : one)),
-    odd,
+    seen.map((attempt) =>
+      attempt.endedMs === undefined && next.get(attempt)! < NEVER ? { ...attempt, end: 'failed' } : attempt,
+    ),
+    warnings,
   );
 }
 
-/** Where a file says how an attempt ended, but not when, it took the usual time. */
-export function withUsualEnds(attempts: readonly FoundAttempt[], odd: string[]): readonly FoundAttempt[] {
-  const lacking = attempts.filter((one) => one.startedMs !== undefined && one.endedMs === undefined && one.end);
-  const worksOf = (wanted?: FoundAttempt['end']) =>
+/** Gives the median duration to attempts that have an outcome but no end time. */
+export function withUsualEnds(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
+  const lacking = attempts.filter(
+    (attempt) => attempt.startedMs !== undefined && attempt.endedMs === undefined && attempt.end,
+  );
+  const getDurations = (wanted?: FoundAttempt['end']) =>
     attempts.flatMap(({ startedMs, endedMs, end }) =>
       startedMs === undefined || endedMs === undefined || (wanted && end !== wanted) ? [] : [endedMs - startedMs],
     );
-  const all = worksOf();
+  const all = getDurations();
   if (lacking.length === 0 || all.length === 0) return attempts;
-  const usualOf = (works: readonly number[]) => median(works.length === 0 ? all : works);
-  const usualMs = { done: usualOf(worksOf('done')), failed: usualOf(worksOf('failed')) };
+  const medianOrOverall = (durations: readonly number[]) => median(durations.length === 0 ? all : durations);
+  const medianMs = { done: medianOrOverall(getDurations('done')), failed: medianOrOverall(getDurations('failed')) };
   const next = nextStarts(attempts);
-  odd.push(`${formatCounted(lacking.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
+  warnings.push(`${formatCounted(lacking.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
   const isLacking = new Set(lacking);
-  return attempts.map((one) =>
-    isLacking.has(one) ? { ...one, endedMs: Math.min(next.get(one)!, one.startedMs! + usualMs[one.end!]) } : one,
+  return attempts.map((attempt) =>
+    isLacking.has(attempt)
+      ? { ...attempt, endedMs: Math.min(next.get(attempt)!, attempt.startedMs! + medianMs[attempt.end!]) }
+      : attempt,
   );
 }

@@ -1,6 +1,6 @@
 /*
- * Spans of messages, as OpenTelemetry writes them in JSON (OTLP). The names of their attributes changed over the years, and the programs of
- * today still write old ones.
+ * Parses messaging spans from OpenTelemetry's JSON format (OTLP). Attribute names have changed over the years, and old
+ * ones are still in use.
  */
 
 export type Span = {
@@ -8,9 +8,9 @@ export type Span = {
   readonly id: string;
   readonly parentId: string;
   readonly linkIds: readonly string[];
-  /** Empty where the broker gave none. */
+  /** Empty if the broker gave none. */
   readonly messageId: string;
-  /** Where the message was sent to. */
+  /** The message's destination. */
   readonly queue: string;
   readonly startMs: number;
   readonly endMs: number;
@@ -26,7 +26,7 @@ const MESSAGE_ID = ['messaging.message.id', 'messaging.message_id', 'messaging.m
 const DESTINATION = ['messaging.destination.name', 'messaging.destination'];
 const ROUTING_KEY = ['messaging.rabbitmq.destination.routing_key', 'messaging.rabbitmq.routing_key'];
 const WORKER = ['service.instance.id', 'k8s.pod.name', 'host.name', 'process.pid', 'service.name'];
-const KINDS: { readonly [operation: string]: Span['kind'] } = {
+const KIND_BY_OPERATION: { readonly [operation: string]: Span['kind'] } = {
   send: 'send',
   publish: 'send',
   create: 'send',
@@ -34,64 +34,66 @@ const KINDS: { readonly [operation: string]: Span['kind'] } = {
   deliver: 'process',
   consume: 'process',
 };
-/** What a span is called by its kind, where it names no operation. */
-const KINDS_OF_OLD: { readonly [kind: string]: Span['kind'] } = {
+/** Fallback for spans without an operation attribute. */
+const KIND_BY_SPAN_KIND: { readonly [kind: string]: Span['kind'] } = {
   4: 'send',
   SPAN_KIND_PRODUCER: 'send',
   5: 'process',
   SPAN_KIND_CONSUMER: 'process',
 };
 
-const listOf = (value: unknown): readonly Json[] =>
+const toObjectArray = (value: unknown): readonly Json[] =>
   Array.isArray(value) ? value.filter((one) => typeof one === 'object' && one !== null) : [];
 
-function attributesOf(holder: unknown): Attributes {
-  const list = listOf((holder as Json | undefined)?.attributes);
+function parseAttributes(holder: unknown): Attributes {
+  const list = toObjectArray((holder as Json | undefined)?.attributes);
   return new Map(list.map(({ key, value }) => [String(key), String(Object.values(value ?? {})[0] ?? '')]));
 }
 
-const first = (attributes: Attributes, names: readonly string[]): string =>
+const firstAttribute = (attributes: Attributes, names: readonly string[]): string =>
   names.map((name) => attributes.get(name)).find((value) => value) ?? '';
 
-/** Nanoseconds are more than a double holds, so the last three digits are cut off before. */
-const msOfNanos = (nanos: unknown): number => Number(String(nanos ?? '').slice(0, -3)) / 1_000;
+/** Nanoseconds exceed a double's precision, so drop the last three digits first. */
+const nanosToMs = (nanos: unknown): number => Number(String(nanos ?? '').slice(0, -3)) / 1_000;
 
-function spanOf(span: Json, resource: Attributes): Span | undefined {
-  const attributes = attributesOf(span);
+function parseSpan(span: Json, resource: Attributes): Span | undefined {
+  const attributes = parseAttributes(span);
   const isAboutMessages = [...attributes.keys()].some((key) => key.startsWith('messaging.'));
-  const operation = first(attributes, OPERATION);
-  const kind = operation === '' ? KINDS_OF_OLD[String(span.kind)] : KINDS[operation];
-  const [startMs, endMs] = [msOfNanos(span.startTimeUnixNano), msOfNanos(span.endTimeUnixNano)];
+  const operation = firstAttribute(attributes, OPERATION);
+  const kind = operation === '' ? KIND_BY_SPAN_KIND[String(span.kind)] : KIND_BY_OPERATION[operation];
+  const [startMs, endMs] = [nanosToMs(span.startTimeUnixNano), nanosToMs(span.endTimeUnixNano)];
   if (!isAboutMessages || kind === undefined || !(startMs > 0 && endMs >= startMs)) return undefined;
   const code = (span.status as Json | undefined)?.code;
   return {
     kind,
     id: String(span.spanId),
     parentId: String(span.parentSpanId ?? ''),
-    linkIds: listOf(span.links).map(({ spanId }) => String(spanId)),
-    messageId: first(attributes, MESSAGE_ID),
-    queue: [first(attributes, DESTINATION), first(attributes, ROUTING_KEY)].filter((name) => name !== '').join('/'),
+    linkIds: toObjectArray(span.links).map(({ spanId }) => String(spanId)),
+    messageId: firstAttribute(attributes, MESSAGE_ID),
+    queue: [firstAttribute(attributes, DESTINATION), firstAttribute(attributes, ROUTING_KEY)]
+      .filter((name) => name !== '')
+      .join('/'),
     startMs,
     endMs,
-    worker: attributes.get('messaging.client.id') ?? first(resource, WORKER),
+    worker: attributes.get('messaging.client.id') ?? firstAttribute(resource, WORKER),
     isFailed: code === 2 || code === 'STATUS_CODE_ERROR',
   };
 }
 
-/** The resources in one object of a file; undefined where it holds no traces. */
-function resourcesOf(value: unknown): readonly Json[] | undefined {
+/** The resources in one JSON value; undefined if it holds no traces. */
+function getResources(value: unknown): readonly Json[] | undefined {
   const { resourceSpans, batches } = (value ?? {}) as Json;
-  return resourceSpans === undefined && batches === undefined ? undefined : listOf(resourceSpans ?? batches);
+  return resourceSpans === undefined && batches === undefined ? undefined : toObjectArray(resourceSpans ?? batches);
 }
 
-export const isTrace = (value: unknown): boolean => resourcesOf(value) !== undefined;
+export const isTrace = (value: unknown): boolean => getResources(value) !== undefined;
 
 export function spansOf(values: readonly unknown[]): readonly Span[] {
   return values
-    .flatMap((value) => resourcesOf(value) ?? [])
+    .flatMap((value) => getResources(value) ?? [])
     .flatMap((one) => {
-      const resource = attributesOf(one.resource);
-      const scopes = listOf(one.scopeSpans ?? one.instrumentationLibrarySpans);
-      return scopes.flatMap(({ spans }) => listOf(spans).flatMap((span) => spanOf(span, resource) ?? []));
+      const resource = parseAttributes(one.resource);
+      const scopes = toObjectArray(one.scopeSpans ?? one.instrumentationLibrarySpans);
+      return scopes.flatMap(({ spans }) => toObjectArray(spans).flatMap((span) => parseSpan(span, resource) ?? []));
     });
 }

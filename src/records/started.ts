@@ -1,36 +1,36 @@
-/** An attempt that began. Rounded times may overlap by a little, so it moves until they don't. */
+/** A started attempt. Its times are adjusted in place to remove overlaps caused by rounding. */
 export type Started = {
-  /** Its place among the jobs. */
+  /** The job's index. */
   readonly job: number;
   startMs: number;
-  /** Undefined: the file never says that it ended. */
+  /** Undefined if the file has no end for it. */
   endMs: number | undefined;
   readonly worker: string | undefined;
   end: 'done' | 'failed' | undefined;
 };
 
-/** How far clocks and durations are off: a little, or as much as the file leaves out of its times. */
+/** Tolerance for clock and rounding errors. With coarse timestamps, it is twice their resolution instead. */
 const ROUNDING_MS = 25;
 export const slackOf = (precisionMs: number): number => (precisionMs === 1 ? ROUNDING_MS : 2 * precisionMs);
 
-/** In whole seconds the end is no better known than the start, so the attempt takes as long as before. */
-export function startLater(one: Started, startMs: number, precisionMs: number): void {
-  if (startMs <= one.startMs) return;
-  if (one.endMs !== undefined)
-    one.endMs = precisionMs === 1 ? Math.max(one.endMs, startMs) : one.endMs + startMs - one.startMs;
-  one.startMs = startMs;
+/** Delays an attempt's start. With coarse timestamps the end is equally uncertain, so the duration is preserved. */
+export function startLater(attempt: Started, startMs: number, precisionMs: number): void {
+  if (startMs <= attempt.startMs) return;
+  if (attempt.endMs !== undefined)
+    attempt.endMs = precisionMs === 1 ? Math.max(attempt.endMs, startMs) : attempt.endMs + startMs - attempt.startMs;
+  attempt.startMs = startMs;
 }
 
 /**
- * The attempts at one job follow one another. If the queue delivered it to a second worker while the first was still at work, the first attempt
- * ends there. Returns whether that was so.
+ * Orders an attempt after its job's previous one. If the job was redelivered while that one was still running, ends it
+ * there as failed and returns true.
  */
-export function follow(one: Started, before: Started, precisionMs: number): boolean {
-  const readyMs = before.endMs ?? before.startMs;
-  const isTwice = readyMs > one.startMs + slackOf(precisionMs);
-  startLater(one, isTwice ? before.startMs : readyMs, precisionMs);
-  if (!isTwice) return false;
-  before.endMs = one.startMs;
-  before.end = 'failed';
+export function follow(attempt: Started, previous: Started, precisionMs: number): boolean {
+  const readyMs = previous.endMs ?? previous.startMs;
+  const isRedelivered = readyMs > attempt.startMs + slackOf(precisionMs);
+  startLater(attempt, isRedelivered ? previous.startMs : readyMs, precisionMs);
+  if (!isRedelivered) return false;
+  previous.endMs = attempt.startMs;
+  previous.end = 'failed';
   return true;
 }

@@ -5,32 +5,32 @@ import { median } from './median.ts';
 import { Unreadable } from './unreadable.ts';
 
 /**
- * Some programs say when a failed attempt ended, but not when it began. Then it took the usual time, or less if its worker was still busy with
- * another job.
+ * Some programs log the end of a failed attempt but not its start. Assumes the median duration, or less if the worker
+ * was still busy with another job.
  */
-export function withStarts(found: readonly FoundAttempt[], odd: string[]): readonly FoundAttempt[] {
-  const lacking = found.filter(({ startedMs, endedMs }) => startedMs === undefined && endedMs !== undefined).length;
-  if (lacking === 0) return found;
-  const works = found.flatMap(({ startedMs, endedMs }) =>
+export function withStarts(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
+  const lacking = attempts.filter(({ startedMs, endedMs }) => startedMs === undefined && endedMs !== undefined).length;
+  if (lacking === 0) return attempts;
+  const durations = attempts.flatMap(({ startedMs, endedMs }) =>
     startedMs === undefined || endedMs === undefined ? [] : [endedMs - startedMs],
   );
-  if (works.length === 0)
+  if (durations.length === 0)
     throw new Unreadable(
       'columns',
       'The file says when jobs end, but not when they start: expected a column with the start or the duration.',
     );
-  const usualMs = median(works);
-  odd.push(
-    `${formatCounted(lacking, 'attempt has', 'attempts have')} an end but no start. We take the usual time, ${formatDuration(microsOfMs(usualMs))}.`,
+  const medianMs = median(durations);
+  warnings.push(
+    `${formatCounted(lacking, 'attempt has', 'attempts have')} an end but no start. We take the usual time, ${formatDuration(microsOfMs(medianMs))}.`,
   );
   const freeMs = new Map<string | undefined, number>();
-  return found
+  return attempts
     .toSorted((a, b) => (a.endedMs ?? 0) - (b.endedMs ?? 0))
-    .map((one) => {
-      const { worker, startedMs, endedMs, notBeforeMs = 0 } = one;
-      if (endedMs === undefined) return one;
+    .map((attempt) => {
+      const { worker, startedMs, endedMs, notBeforeMs = 0 } = attempt;
+      if (endedMs === undefined) return attempt;
       const earliestMs = Math.max(notBeforeMs, worker === undefined ? 0 : (freeMs.get(worker) ?? 0));
       freeMs.set(worker, endedMs);
-      return { ...one, startedMs: startedMs ?? Math.min(endedMs, Math.max(earliestMs, endedMs - usualMs)) };
+      return { ...attempt, startedMs: startedMs ?? Math.min(endedMs, Math.max(earliestMs, endedMs - medianMs)) };
     });
 }

@@ -9,18 +9,18 @@ export type Row = { readonly line: number; readonly cells: readonly string[] };
 export type Table = {
   readonly head: readonly string[];
   readonly rows: readonly Row[];
-  /** What a row is called in a sentence: where JSON stands on many lines, only its place is known. */
+  /** What error messages call a row. In multi-line JSON only the entry's index is known. */
   readonly counts: 'Line' | 'Entry';
-  /** From this column on, they are fields of objects that stand in the cells of others. */
+  /** Index of the first column that was expanded from JSON cells. */
   readonly innerFrom?: number;
-  /** What a person should know of the program that wrote it. */
+  /** Warnings for the user. */
   readonly odd?: readonly string[];
 };
 
 const SEPARATORS = [',', ';', '\t', '|'];
 
-/** The one that cuts most of the first lines into the same number of cells, and into the most. */
-function separatorOf(text: string): string {
+/** Picks the separator that splits the first lines most consistently, and into the most cells. */
+function detectSeparator(text: string): string {
   const beginning = text.slice(0, 20_000);
   const scores = SEPARATORS.map((separator) => {
     const widths = dsvFormat(separator)
@@ -33,36 +33,39 @@ function separatorOf(text: string): string {
   return SEPARATORS[scores.indexOf(Math.max(...scores))]!;
 }
 
-/** Lines that databases draw in the terminal, and the count below them. */
-const isDrawing = (cells: readonly string[]): boolean =>
+/** Border lines and the row count that database clients print. */
+const isDecoration = (cells: readonly string[]): boolean =>
   cells.every((cell) => /^[-+=:]*$/.test(cell)) || /^\(\d+ rows?\)$/.test(cells.join(''));
 
-function rowsOf(text: string, separator: string, firstLine: number): readonly Row[] {
+function parseRows(text: string, separator: string, firstLine: number): readonly Row[] {
   let next = firstLine;
   const rows: Row[] = [];
   for (const cells of dsvFormat(separator).parseRows(text)) {
     const line = next;
     next += 1 + cells.reduce((sum, cell) => sum + (/[\r\n]/.test(cell) ? cell.split(/\r\n|[\r\n]/).length - 1 : 0), 0);
     const trimmed = cells.map((cell) => cell.trim());
-    if (!isDrawing(trimmed)) rows.push({ line, cells: trimmed });
+    if (!isDecoration(trimmed)) rows.push({ line, cells: trimmed });
   }
   return rows;
 }
 
-const SEARCHED = 20;
+const HEADER_SEARCH_ROWS = 20;
 
-const isNamed = (cells: readonly string[]): boolean => cells.filter((cell) => bidsOf(cell).length > 0).length >= 2;
+const looksLikeHeader = (cells: readonly string[]): boolean =>
+  cells.filter((cell) => bidsOf(cell).length > 0).length >= 2;
 
-/** Above the names of the columns there may be a title. Where no row has such names, the first moment begins the data. */
-function headOf(rows: readonly Row[]): number {
-  const first = rows.slice(0, SEARCHED);
-  const named = first.findIndex(({ cells }) => isNamed(cells));
+/**
+ * Finds the header row, which may follow a title. Without known column names, it is the row before the first timestamp.
+ */
+function findHeaderIndex(rows: readonly Row[]): number {
+  const first = rows.slice(0, HEADER_SEARCH_ROWS);
+  const named = first.findIndex(({ cells }) => looksLikeHeader(cells));
   if (named >= 0) return named;
   return first.findIndex(({ cells }) => cells.some(isMoment)) - 1;
 }
 
-/** As many cells as there are columns. Some programs end each row with a separator too many. */
-function fitted({ line, cells }: Row, head: readonly string[]): Row {
+/** Fits a row to the header's width. Some programs end each row with an extra separator. */
+function fitRow({ line, cells }: Row, head: readonly string[]): Row {
   const width = head.findLastIndex((name) => name !== '') + 1;
   if (cells.length < width || cells.slice(head.length).some((cell) => cell !== ''))
     throw new Unreadable(
@@ -73,24 +76,24 @@ function fitted({ line, cells }: Row, head: readonly string[]): Row {
 }
 
 export function tableOf(text: string): Table {
-  // Excel's own first line.
+  // Excel's `sep=` hint.
   const named = /^sep=(.)\r?\n/i.exec(text);
   const body = named ? text.slice(named[0].length) : text;
-  const rows = rowsOf(body, named?.[1] ?? separatorOf(body), named ? 2 : 1);
-  const place = Math.max(-1, headOf(rows));
-  const data = rows.slice(place + 1);
-  const head = rows[place]?.cells ?? data[0]?.cells.map((_, column) => `Column ${column + 1}`) ?? [];
-  // Any text has lines and commas.
+  const rows = parseRows(body, named?.[1] ?? detectSeparator(body), named ? 2 : 1);
+  const headerIndex = Math.max(-1, findHeaderIndex(rows));
+  const data = rows.slice(headerIndex + 1);
+  const head = rows[headerIndex]?.cells ?? data[0]?.cells.map((_, column) => `Column ${column + 1}`) ?? [];
+  // Lines and commas alone don't make a table: require known column names, or timestamps and a constant width.
   const isTable =
-    isNamed(head) ||
-    (data.slice(0, SEARCHED).some(({ cells }) => cells.some(isMoment)) &&
+    looksLikeHeader(head) ||
+    (data.slice(0, HEADER_SEARCH_ROWS).some(({ cells }) => cells.some(isMoment)) &&
       data.every(({ cells }) => cells.length === head.length));
   if (!isTable)
     throw new Unreadable(
       'file',
       'This is no log that we can read: expected a table, lines of JSON, OpenTelemetry, or what a worker of Celery, Sidekiq or RQ prints.',
     );
-  // If an export is added to the file every minute, the names come each time.
-  const own = data.filter(({ cells }) => !isNamed(cells) || cells.some(isMoment));
-  return { head, rows: own.map((row) => fitted(row, head)), counts: 'Line' };
+  // Appended exports repeat the header.
+  const dataRows = data.filter(({ cells }) => !looksLikeHeader(cells) || cells.some(isMoment));
+  return { head, rows: dataRows.map((row) => fitRow(row, head)), counts: 'Line' };
 }

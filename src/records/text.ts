@@ -1,28 +1,28 @@
 import { Unreadable } from './unreadable.ts';
 
-const startsWith = (bytes: Uint8Array, ...signs: readonly number[]): boolean =>
-  signs.every((sign, place) => bytes[place] === sign);
+const startsWith = (bytes: Uint8Array, ...signature: readonly number[]): boolean =>
+  signature.every((byte, index) => bytes[index] === byte);
 
-/** Excel's "Unicode text" is UTF-16. Nearly all else is UTF-8, and what isn't comes from an older program on Windows. */
-function encodingOf(bytes: Uint8Array): string {
+/** Detects UTF-16 (Excel's "Unicode text") by its byte order mark. Invalid UTF-8 later falls back to Windows-1252. */
+function detectEncoding(bytes: Uint8Array): string {
   if (startsWith(bytes, 0xff, 0xfe)) return 'utf-16le';
   if (startsWith(bytes, 0xfe, 0xff)) return 'utf-16be';
   return 'utf-8';
 }
 
-function decoded(bytes: Uint8Array): string {
+function decode(bytes: Uint8Array): string {
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
   } catch {
     return new TextDecoder('windows-1252').decode(bytes);
   }
 }
 
-/** Colours of a terminal, and the fence of a chat around the lines. */
+/** ANSI colour codes and Markdown code fences. */
 const DECORATION = /[^\P{Cc}\s]\[[\d;]*m|^```.*$/gmu;
 
-/** Browsers write one before "PM". (What has no mark and is UTF-16 all the same has a zero beside each letter: those go, too.) */
-const HARD_SPACES = /[\u00a0\u202f]/g;
+/** Non-breaking spaces, which browsers write before "PM". */
+const NON_BREAKING_SPACES = /[\u00a0\u202f]/g;
 
 export function textOf(file: Uint8Array | string): string {
   if (typeof file !== 'string') {
@@ -30,10 +30,10 @@ export function textOf(file: Uint8Array | string): string {
       throw new Unreadable('file', 'This is an Excel workbook or a ZIP file. Save the sheet as CSV, and open that.');
     if (startsWith(file, 0x1f, 0x8b)) throw new Unreadable('file', 'This file is compressed (gzip). Unpack it first.');
   }
-  const text = (typeof file === 'string' ? file : decoded(file))
+  const text = (typeof file === 'string' ? file : decode(file))
     .replace(/^\ufeff/, '')
     .replace(DECORATION, '')
-    .replace(HARD_SPACES, ' ')
+    .replace(NON_BREAKING_SPACES, ' ')
     .replaceAll('\0', '');
   if (text.trim() === '') throw new Unreadable('file', 'The file is empty.');
   return text;

@@ -3,7 +3,6 @@ import type { FoundAttempt } from './foundAttempt.ts';
 import { type Span, spansOf } from './spans.ts';
 import { Unreadable } from './unreadable.ts';
 
-/** The name that most of them have. */
 function mostCommon(names: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -11,49 +10,49 @@ function mostCommon(names: readonly string[]): string {
 }
 
 /**
- * Where each job began. A worker that sends a message to the queue from which it has just got one puts the job back: that attempt has failed, and
- * the next one is at the same job.
+ * Traces each message back to its job's first send. A worker that sends to the queue it is consuming from requeues the
+ * job: that attempt has failed, and the next belongs to the same job.
  */
-function originsOf(sends: readonly Span[], works: readonly Span[]) {
+function traceOrigins(sends: readonly Span[], processSpans: readonly Span[]) {
   const byId = new Map(sends.flatMap((one) => [[one.id, one] as const, [one.messageId || one.id, one] as const]));
-  const workById = new Map(works.map((one) => [one.id, one]));
-  const sendOf = ({ messageId, linkIds, parentId }: Span): Span | undefined =>
+  const processSpanById = new Map(processSpans.map((one) => [one.id, one]));
+  const findSend = ({ messageId, linkIds, parentId }: Span): Span | undefined =>
     [messageId, ...linkIds, parentId].map((id) => byId.get(id)).find((one) => one !== undefined);
   const putBack = new Set<Span>();
   const origins = new Map<Span, Span>();
   for (const send of sends.toSorted((a, b) => a.startMs - b.startMs)) {
-    const work = workById.get(send.parentId);
-    const before = work?.queue === send.queue ? sendOf(work) : undefined;
-    // What was sent before has its origin already. More than one message from the same attempt are new jobs.
-    const isPutBack = before !== undefined && origins.has(before) && !putBack.has(work!);
-    if (isPutBack) putBack.add(work!);
-    origins.set(send, isPutBack ? origins.get(before)! : send);
+    const work = processSpanById.get(send.parentId);
+    const before = work?.queue === send.queue ? findSend(work) : undefined;
+    // Earlier sends already have their origin. Further messages from the same attempt are new jobs.
+    const isRequeue = before !== undefined && origins.has(before) && !putBack.has(work!);
+    if (isRequeue) putBack.add(work!);
+    origins.set(send, isRequeue ? origins.get(before)! : send);
   }
-  return { putBack, originOf: (work: Span) => origins.get(sendOf(work) ?? work), origins };
+  return { putBack, originOf: (work: Span) => origins.get(findSend(work) ?? work), origins };
 }
 
 /** A "send" is the arrival of a job, and each "process" an attempt. */
-export function attemptsOfTraces(values: readonly unknown[], odd: string[]): readonly FoundAttempt[] {
+export function attemptsOfTraces(values: readonly unknown[], warnings: string[]): readonly FoundAttempt[] {
   const spans = spansOf(values);
-  const works = spans.filter(({ kind }) => kind === 'process');
-  if (works.length === 0)
+  const processSpans = spans.filter(({ kind }) => kind === 'process');
+  if (processSpans.length === 0)
     throw new Unreadable(
       'file',
       'No span in this file says that a message was processed: expected spans with messaging.operation.type "process".',
     );
-  const queues = works.map((one) => one.queue);
+  const queues = processSpans.map((one) => one.queue);
   const queue = mostCommon(queues);
   const others = new Set(queues).size - 1;
-  if (others > 0) odd.push(`We read the queue ${show(queue)}, and leave out ${others} with fewer messages.`);
-  odd.push('If only some messages were traced, the real queue was longer.');
+  if (others > 0) warnings.push(`We read the queue ${show(queue)}, and leave out ${others} with fewer messages.`);
+  warnings.push('If only some messages were traced, the real queue was longer.');
 
-  const isHere = (one: Span) => one.queue === queue;
-  const { putBack, originOf, origins } = originsOf(
+  const isInQueue = (one: Span) => one.queue === queue;
+  const { putBack, originOf, origins } = traceOrigins(
     spans.filter(({ kind }) => kind === 'send'),
-    works,
+    processSpans,
   );
   const tried = new Set<Span>();
-  const attempts = works.filter(isHere).map((work): FoundAttempt => {
+  const attempts = processSpans.filter(isInQueue).map((work): FoundAttempt => {
     const origin = originOf(work);
     if (origin) tried.add(origin);
     return {
@@ -65,6 +64,6 @@ export function attemptsOfTraces(values: readonly unknown[], odd: string[]): rea
       end: work.isFailed || putBack.has(work) ? 'failed' : 'done',
     };
   });
-  const waiting = [...new Set(origins.values())].filter((origin) => isHere(origin) && !tried.has(origin));
+  const waiting = [...new Set(origins.values())].filter((origin) => isInQueue(origin) && !tried.has(origin));
   return [...attempts, ...waiting.map(({ id, endMs }) => ({ job: id, arrivedMs: endMs }))];
 }

@@ -2,13 +2,13 @@ import type { DateOrder } from './dates.ts';
 import type { DurationUnit } from './durations.ts';
 import type { Happening } from './eventWords.ts';
 
-/** What only a person can tell. The answer goes into the choices with which the file is read again. */
+/** An ambiguity that only the user can resolve. The answer goes into the `ImportChoices` for parsing the file again. */
 export type Question =
   | { readonly about: 'dateOrder'; readonly answers: readonly DateOrder[] }
   | { readonly about: 'durationUnit'; readonly answers: readonly DurationUnit[] }
   | { readonly about: 'word'; readonly word: string; readonly answers: readonly Happening[] };
 
-/** Thrown within this folder only: `readLog` answers with the sentence. */
+/** Internal to this folder: `readLog` converts it to a failure result. */
 export class Unreadable extends Error {
   readonly where: string;
   readonly question: Question | undefined;

@@ -3,10 +3,13 @@ import { Unreadable } from './unreadable.ts';
 
 type Worker = { readonly name: string; freeMs: number; last?: Started };
 
-/** The stage has room for this many. */
-const MOST = 100;
+/** The most that the stage can show. */
+const MAX_WORKERS = 100;
 
-/** Who did what. A worker that does two jobs at once counts as two. Where the file names none, there are as many as the jobs need. */
+/**
+ * Assigns attempts to workers. A worker that runs two jobs at once counts as two. If the file names none, workers are
+ * added as needed.
+ */
 export class Workers {
   private readonly all: Worker[] = [];
   private readonly byName = new Map<string, Worker[]>();
@@ -16,31 +19,34 @@ export class Workers {
 
   constructor(private readonly precisionMs: number) {}
 
-  /** Gives an attempt its worker. They come in order of their starts. */
-  place(one: Started): void {
-    const worker = this.freeFor(one) ?? this.added(one.worker ?? '');
-    if (worker.last?.endMs !== undefined) startLater(one, worker.freeMs, this.precisionMs);
-    if (worker.last !== undefined) this.nexts.set(worker.last, one);
-    worker.last = one;
-    // What takes no time takes a moment, so that two of them still follow one another.
-    worker.freeMs = Math.max(one.endMs ?? Number.POSITIVE_INFINITY, one.startMs + 1);
-    this.of.set(one, worker);
+  /** Assigns an attempt to a worker. Call it in order of start time. */
+  place(attempt: Started): void {
+    const worker = this.freeFor(attempt) ?? this.added(attempt.worker ?? '');
+    if (worker.last?.endMs !== undefined) startLater(attempt, worker.freeMs, this.precisionMs);
+    if (worker.last !== undefined) this.nexts.set(worker.last, attempt);
+    worker.last = attempt;
+    // An attempt occupies at least 1 ms, so that zero-length attempts stay ordered.
+    worker.freeMs = Math.max(attempt.endMs ?? Number.POSITIVE_INFINITY, attempt.startMs + 1);
+    this.of.set(attempt, worker);
   }
 
   private freeFor({ worker, startMs }: Started): Worker | undefined {
     const same = this.byName.get(worker ?? '') ?? [];
     const free = same.find(({ freeMs }) => freeMs <= startMs);
     if (free !== undefined) return free;
-    // A duration in milliseconds beside whole seconds makes jobs overlap that one worker did one after another.
+    // Millisecond durations with whole-second timestamps make consecutive jobs seem to overlap.
     const latestMs = startMs + (worker === undefined ? this.precisionMs : slackOf(this.precisionMs));
-    const soon = same.find(({ freeMs }) => freeMs <= latestMs && same.every((one) => freeMs <= one.freeMs));
-    // A worker that starts something new, and never ended its last attempt, has lost it.
+    const soon = same.find(({ freeMs }) => freeMs <= latestMs && same.every((other) => freeMs <= other.freeMs));
+    // A worker that starts a new attempt without ending its last one has lost that one.
     return soon ?? (worker === undefined ? undefined : same.find(({ last }) => last?.endMs === undefined));
   }
 
   private added(name: string): Worker {
-    if (this.all.length === MOST)
-      throw new Unreadable('columns', `More than ${MOST} workers are at work in this file: expected at most ${MOST}.`);
+    if (this.all.length === MAX_WORKERS)
+      throw new Unreadable(
+        'columns',
+        `More than ${MAX_WORKERS} workers are at work in this file: expected at most ${MAX_WORKERS}.`,
+      );
     const worker: Worker = { name, freeMs: 0 };
     this.all.push(worker);
     this.ordered = undefined;
@@ -48,22 +54,22 @@ export class Workers {
     return worker;
   }
 
-  numberOf(one: Started): number {
-    return this.inOrder.indexOf(this.of.get(one)!) + 1;
+  numberOf(attempt: Started): number {
+    return this.inOrder.indexOf(this.of.get(attempt)!) + 1;
   }
 
-  /** Where their names end in numbers, they stand in that order: “worker-3” is worker 3. */
+  /** If all names end in numbers, workers are sorted by them: “worker-3” is worker 3. */
   private get inOrder(): readonly Worker[] {
-    const numberIn = ({ name }: Worker) => Number(/\d+$/.exec(name)?.[0]);
-    this.ordered ??= this.all.every((one) => numberIn(one) > 0)
-      ? this.all.toSorted((a, b) => numberIn(a) - numberIn(b))
+    const trailingNumber = ({ name }: Worker) => Number(/\d+$/.exec(name)?.[0]);
+    this.ordered ??= this.all.every((worker) => trailingNumber(worker) > 0)
+      ? this.all.toSorted((a, b) => trailingNumber(a) - trailingNumber(b))
       : this.all;
     return this.ordered;
   }
 
-  /** What the same worker did next. */
-  after(one: Started): Started | undefined {
-    return this.nexts.get(one);
+  /** The same worker's next attempt. */
+  after(attempt: Started): Started | undefined {
+    return this.nexts.get(attempt);
   }
 
   get names(): readonly string[] {

@@ -1,66 +1,72 @@
 import { DAY_MS, HOUR_MS } from '../scenarios/commands.ts';
 import type { Log, RecordedAttempt, RecordedJob } from './log.ts';
 
-/** What a run has room for. */
-const JOBS_MOST = 20_000;
-const RUN_MOST_MS = DAY_MS;
+/** The limits of one run. */
+const MAX_JOBS = 20_000;
+const MAX_RUN_MS = DAY_MS;
 
-export const isTooLarge = ({ jobs, lengthMs }: Log): boolean => lengthMs > RUN_MOST_MS || jobs.length > JOBS_MOST;
+export const isTooLarge = ({ jobs, lengthMs }: Log): boolean => lengthMs > MAX_RUN_MS || jobs.length > MAX_JOBS;
 
-/** A shorter wait is only the way to the worker. */
+/** A shorter wait is only delivery latency. */
 const NO_WAIT_MS = 50;
 
-const waitOf = ({ arrivedMs, attempts: [first] }: RecordedJob): number => {
+const getWaitMs = ({ arrivedMs, attempts: [first] }: RecordedJob): number => {
   const waitMs = (first?.startMs ?? arrivedMs) - arrivedMs;
   return waitMs < NO_WAIT_MS ? 0 : waitMs;
 };
 
-/** Where the hour begins in which jobs waited longest, all together. */
-function worstFrom(jobs: readonly RecordedJob[]): number {
-  let [from, waitedMs, worst, mostMs] = [0, 0, 0, -1];
+/** The index of the first job of the hour with the largest total wait. */
+function findWorstHourStart(jobs: readonly RecordedJob[]): number {
+  let [from, waitedMs, worst, maxWaitMs] = [0, 0, 0, -1];
   for (const job of jobs) {
-    waitedMs += waitOf(job);
-    while (jobs[from]!.arrivedMs < job.arrivedMs - HOUR_MS) waitedMs -= waitOf(jobs[from++]!);
-    if (waitedMs > mostMs) [worst, mostMs] = [from, waitedMs];
+    waitedMs += getWaitMs(job);
+    while (jobs[from]!.arrivedMs < job.arrivedMs - HOUR_MS) waitedMs -= getWaitMs(jobs[from++]!);
+    if (waitedMs > maxWaitMs) [worst, maxWaitMs] = [from, waitedMs];
   }
   return worst;
 }
 
-/** The last job up to this one that found nobody waiting. So no job is missing that stood in the way of another. */
-function calmBefore(jobs: readonly RecordedJob[], place: number): number {
+/**
+ * The last job up to `index` that arrived at an empty queue. Starting there includes every job that delayed another.
+ */
+function findEmptyQueueBefore(jobs: readonly RecordedJob[], index: number): number {
   let [calm, waitingUntilMs] = [0, 0];
-  for (const [here, job] of jobs.slice(0, place + 1).entries()) {
-    if (waitingUntilMs <= job.arrivedMs) calm = here;
-    if (waitOf(job) > 0) waitingUntilMs = Math.max(waitingUntilMs, job.arrivedMs + waitOf(job));
+  for (const [current, job] of jobs.slice(0, index + 1).entries()) {
+    if (waitingUntilMs <= job.arrivedMs) calm = current;
+    if (getWaitMs(job) > 0) waitingUntilMs = Math.max(waitingUntilMs, job.arrivedMs + getWaitMs(job));
   }
   return calm;
 }
 
-/** What is left of an attempt at some moment, which becomes the new zero. */
-function leftOf(one: RecordedAttempt, zeroMs: number): RecordedAttempt {
+/** Clips an attempt at `zeroMs`, and makes its times relative to it. */
+function clipAttempt(one: RecordedAttempt, zeroMs: number): RecordedAttempt {
   const startMs = Math.max(one.startMs, zeroMs);
   return { ...one, startMs: startMs - zeroMs, workMs: one.startMs + one.workMs - startMs };
 }
 
-/** The part of a large log that is worth looking at. A job that came before it, and wasn't done yet, comes in when it goes on. */
+/**
+ * Cuts a large log down to its most congested hour. An earlier, unfinished job arrives when its next attempt starts.
+ */
 export function worstHour(log: Log): Log {
-  const worst = worstFrom(log.jobs);
-  const from = calmBefore(log.jobs, worst);
+  const worst = findWorstHourStart(log.jobs);
+  const from = findEmptyQueueBefore(log.jobs, worst);
   const zeroMs = log.jobs[from]!.arrivedMs;
-  const fullMs = (log.jobs[from + JOBS_MOST]?.arrivedMs ?? Number.POSITIVE_INFINITY) - 1;
+  const fullMs = (log.jobs[from + MAX_JOBS]?.arrivedMs ?? Number.POSITIVE_INFINITY) - 1;
   const endMs = Math.min(log.lengthMs, log.jobs[worst]!.arrivedMs + HOUR_MS, zeroMs + HOUR_MS, fullMs);
   const lengthMs = endMs - zeroMs;
-  const jobs = log.jobs.flatMap((job, place) => {
+  const jobs = log.jobs.flatMap((job, index) => {
     if (job.arrivedMs > endMs) return [];
     const attempts = job.attempts.filter(({ startMs, workMs }) => startMs + workMs > zeroMs || startMs >= zeroMs);
-    if (place < from && attempts.length === 0) return [];
-    const left = attempts.map((one) => leftOf(one, zeroMs));
-    return [{ name: job.name, arrivedMs: place < from ? left[0]!.startMs : job.arrivedMs - zeroMs, attempts: left }];
+    if (index < from && attempts.length === 0) return [];
+    const clipped = attempts.map((one) => clipAttempt(one, zeroMs));
+    return [
+      { name: job.name, arrivedMs: index < from ? clipped[0]!.startMs : job.arrivedMs - zeroMs, attempts: clipped },
+    ];
   });
   return {
     ...log,
     lengthMs,
-    jobs: jobs.sort((a, b) => a.arrivedMs - b.arrivedMs).slice(0, JOBS_MOST),
+    jobs: jobs.sort((a, b) => a.arrivedMs - b.arrivedMs).slice(0, MAX_JOBS),
     outages: log.outages
       .filter((one) => one.toMs > zeroMs && one.fromMs < endMs)
       .map((one) => ({

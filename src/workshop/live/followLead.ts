@@ -67,14 +67,15 @@ export type ParticipantClient = {
 
 const ownLessons = lazyModule(() => import('../lesson/own/ofLink.ts'));
 
-const TAKEN = 200;
-const REFUSED = [400, 413];
-const RETRY_MS = 1_000;
-/** What its owner said of themselves, kept for this tab. */
-const SAID = 'lockstep.said';
+const HTTP_OK = 200;
+const REJECTED_STATUSES = [400, 413];
+const RETRY_DELAY_MS = 1_000;
+const MAX_CACHED_SCENARIOS = 20;
+/** The `sessionStorage` key of the participant's name, bet, sentences and exercise result. */
+const SUBMISSION_KEY = 'lockstep.said';
 
 const READ_ONLY_NOTICE = 'The wall plays this run. To play it yourself, choose “On my own”.';
-const STANDS_NOTICE = 'The wall stands still. You can do that as soon as it plays.';
+const PAUSED_NOTICE = 'The wall stands still. You can do that as soon as it plays.';
 
 const INITIAL_STATE: ParticipantState = {
   isConnected: true,
@@ -92,176 +93,177 @@ const INITIAL_STATE: ParticipantState = {
 
 /** Follows the presenter: opens the same run and shows the same moment. Sends the participant's bets, texts and actions. */
 export function createParticipantClient(name: string, key: string): ParticipantClient {
-  const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...saidBefore(name) }));
+  const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...readSubmission(name) }));
   const chronicle = openChronicle(name);
-  const isAlone = () => !store.getState().isFollowing;
-  let boot = '';
+  const isFollowing = () => store.getState().isFollowing;
+  let serverId = '';
   let run: RunOnWall | undefined;
   let place: PlaceOnWall | undefined;
   let clock: ClockOnWall | undefined;
   let view: ViewOnWall | undefined;
-  /** The wall's view as last applied here. Until the wall changes it, the phone's owner may look at another one. */
+  /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
   let appliedView: ViewOnWall | undefined;
-  /** Which card of somebody's own lesson was last. */
-  let followed = '';
-  let stopFollowing = () => {};
-  /** Where its owner was in a lesson, until the part that follows lessons is here. */
-  let theirPlace: LessonPosition | undefined;
-  /** The address of the wall's run, as it stands in this page. */
+  /** Identifies the card of a user-written lesson that was synced last. */
+  let syncedLesson = '';
+  let cancelLessonSync = () => {};
+  /** The participant's own position in a lesson, held while the code that follows lessons loads. */
+  let ownPosition: LessonPosition | undefined;
+  /** The URL fragment of the presenter's run. */
   let fragment: string | undefined;
-  let room: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
+  let attached: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
 
-  let isFetching = false;
-  /** Fetches a part of the page that the wall's run needs. */
-  async function fetchPart(load: () => Promise<unknown>): Promise<void> {
-    if (isFetching) return;
-    isFetching = true;
-    const isHere = await load().then(
+  let isLoading = false;
+  /** Loads the world of the presenter's run. */
+  async function loadWorld(load: () => Promise<unknown>): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
+    const isLoaded = await load().then(
       () => true,
       () => false,
     );
-    // What a browser could not fetch once, it never fetches again for the same page. A new page needs a server that answers.
-    while (!isHere && !isAlone()) {
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    // Browsers cache a failed import until the page is reloaded, so reload as soon as the server answers.
+    while (!isLoaded && isFollowing()) {
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
       const answer = await fetch(location.href, { cache: 'no-store' }).catch(() => undefined);
-      if (answer?.ok && !isAlone()) return location.reload();
+      if (answer?.ok && isFollowing()) return location.reload();
     }
-    isFetching = false;
-    goOn();
+    isLoading = false;
+    sync();
   }
 
-  const opened = new Map<string, Scenario>();
-  /** What a link of the wall opens; undefined where nothing does. */
-  function scenarioOf(link: string): Scenario | 'coming' | undefined {
-    const known = opened.get(link);
+  const scenarioCache = new Map<string, Scenario>();
+  /** Returns the scenario of a link from the presenter, or undefined if the link is invalid. */
+  function resolveLink(link: string): Scenario | 'loading' | undefined {
+    const known = scenarioCache.get(link);
     if (known !== undefined) return known;
     const opening = openLink(link);
     if (opening.ok === undefined) {
-      fetchPart(opening.missingWorld.load);
-      return 'coming';
+      loadWorld(opening.missingWorld.load);
+      return 'loading';
     }
     if (!opening.ok) return undefined;
-    // Only the latest ones are asked for again.
-    if (opened.size > 20) opened.clear();
-    opened.set(link, opening.value.scenario);
+    if (scenarioCache.size > MAX_CACHED_SCENARIOS) scenarioCache.clear();
+    scenarioCache.set(link, opening.value.scenario);
     return opening.value.scenario;
   }
 
-  /** The scenario that a session has opened, and the wall's own form of it. */
-  let known: readonly [there: Scenario, first: Scenario] | undefined;
-  function openThere(session: Session, first: Scenario): void {
-    const there = session.getState().opened;
-    if (known?.[0] === there && known[1] === first) return;
-    if (!isSameScenario(there, first)) session.getState().open(first, { isByAddress: true });
-    known = [session.getState().opened, first];
-    // On this question they may have bet before.
-    const place = readBet(first);
-    if (place !== undefined) bet(first, place);
+  /** The last pair of scenarios found to be equal, to avoid a deep comparison for every message. */
+  let known: readonly [inSession: Scenario, original: Scenario] | undefined;
+  function openInSession(session: Session, original: Scenario): void {
+    const inSession = session.getState().opened;
+    if (known?.[0] === inSession && known[1] === original) return;
+    if (!isSameScenario(inSession, original)) session.getState().open(original, { isByAddress: true });
+    known = [session.getState().opened, original];
+    // Send a bet that the participant placed on this question earlier.
+    const place = readBet(original);
+    if (place !== undefined) placeBet(original, place);
   }
 
   function applyView(session: Session): void {
-    if (isAlone() || view === undefined) return;
+    if (!isFollowing() || view === undefined) return;
     appliedView = view;
     const { setStageView, select } = session.getState();
     select(view.selected === undefined ? undefined : { kind: 'address', id: view.selected });
     setStageView(view.stageView);
   }
 
-  /** Brings this page to the wall's run, view and moment. */
-  function goOn(): void {
-    if (isAlone() || run === undefined) return;
-    const first = scenarioOf(run.opened);
-    const now = run.now === undefined ? first : scenarioOf(run.now);
-    // Until all that the run needs is here, this page stays as it is.
-    if (first === 'coming' || now === 'coming') return;
-    if (room !== undefined && first !== undefined) openThere(room.session, first);
-    if (room !== undefined && appliedView !== view) applyView(room.session);
-    if (clock?.speed && first !== undefined)
-      chronicle.note(first, { opened: linkOf(first) ?? run.opened, now: run.now });
-    const here = inLesson(run.opened, place?.lesson || undefined, place?.stage);
-    // Somebody may be in a lesson of their own.
+  /** Brings this page to the presenter's run, view and moment. */
+  function sync(): void {
+    if (!isFollowing() || run === undefined) return;
+    const original = resolveLink(run.opened);
+    const current = run.now === undefined ? original : resolveLink(run.now);
+    // Leave the page unchanged until the world has loaded.
+    if (original === 'loading' || current === 'loading') return;
+    if (attached !== undefined && original !== undefined) openInSession(attached.session, original);
+    if (attached !== undefined && appliedView !== view) applyView(attached.session);
+    if (clock?.speed && original !== undefined)
+      chronicle.note(original, { opened: linkOf(original) ?? run.opened, now: run.now });
+    const nextFragment = inLesson(run.opened, place?.lesson || undefined, place?.stage);
+    // Read before `location.replace` clears it.
     const before: LessonPosition | undefined = history.state?.lesson;
-    if (fragment !== here) {
-      fragment = here;
+    if (fragment !== nextFragment) {
+      fragment = nextFragment;
       location.replace(fragment);
-      followed = '';
+      syncedLesson = '';
     }
-    // Where no lesson is led, nothing needs to be fetched for that.
+    // Load the code for user-written lessons only if one is involved.
     const own = place?.own;
-    const led = JSON.stringify(own) ?? 'none';
-    if (led !== followed && (own || followed || before)) {
-      followed = led;
-      stopFollowing();
-      theirPlace ??= before;
-      stopFollowing = keepTrying(ownLessons.load, ({ followOwn }) => {
-        if (!isAlone()) followOwn(own, theirPlace);
-        theirPlace = undefined;
+    const lessonKey = JSON.stringify(own) ?? 'none';
+    if (lessonKey !== syncedLesson && (own || syncedLesson || before)) {
+      syncedLesson = lessonKey;
+      cancelLessonSync();
+      ownPosition ??= before;
+      cancelLessonSync = keepTrying(ownLessons.load, ({ followOwn }) => {
+        if (isFollowing()) followOwn(own, ownPosition);
+        ownPosition = undefined;
       });
     }
     if (!store.getState().hasRun) store.setState({ hasRun: true });
-    if (room !== undefined && first !== undefined && now !== undefined) room.show(ownedOf(now, first));
+    if (attached !== undefined && original !== undefined && current !== undefined)
+      attached.show(toOwnedScenario(current, original));
   }
 
-  let said: Said | undefined;
-  let isSaying = false;
-  /** Says who and what its owner bets until the server has heard the latest. */
-  async function say(): Promise<void> {
-    if (isSaying) return;
-    isSaying = true;
+  let acknowledged: Said | undefined;
+  let isSending = false;
+  /** Sends the participant's name, bet and texts, and retries until the server has the latest version. */
+  async function sendSubmission(): Promise<void> {
+    if (isSending) return;
+    isSending = true;
     for (;;) {
-      const { name: called, bet, sentences, tried } = store.getState();
-      const news = { name: called, bet, sentences, tried } satisfies Said;
-      sessionStorage.setItem(SAID, JSON.stringify({ workshop: name, news }));
-      if (said !== undefined && isEqual(said, news)) break;
-      const { status, answered } = await line.post('say', news);
-      // What the server can't take, it will not take the next time either.
-      if (REFUSED.includes(status)) said = news;
-      else if (answered === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      const { name: currentName, bet, sentences, tried } = store.getState();
+      const news = { name: currentName, bet, sentences, tried } satisfies Said;
+      sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news }));
+      if (acknowledged !== undefined && isSameSubmission(acknowledged, news)) break;
+      const { status, answered } = await connection.post('say', news);
+      // Don't retry a rejected message.
+      if (REJECTED_STATUSES.includes(status)) acknowledged = news;
+      else if (answered === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
       else {
-        said = { ...news, name: answered.name };
-        // Somebody may have written another name meanwhile.
-        if (store.getState().name === called && answered.name !== called) store.setState({ name: answered.name });
+        acknowledged = { ...news, name: answered.name };
+        // Keep a name that was entered while the request was in flight.
+        if (store.getState().name === currentName && answered.name !== currentName)
+          store.setState({ name: answered.name });
       }
     }
-    isSaying = false;
+    isSending = false;
   }
 
-  function bet(opened: Scenario, place: number): void {
+  function placeBet(opened: Scenario, place: number): void {
     const ask = questionOf(opened);
     const last = store.getState().bet;
-    if (isAlone() || (last?.ask === ask && last.place === place)) return;
+    if (!isFollowing() || (last?.ask === ask && last.place === place)) return;
     store.setState({ bet: { ask, place } });
     chronicle.count(
       ask,
       (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
     );
-    say();
+    sendSubmission();
   }
 
-  /** Asks the wall to do something to its run: a moment later it is seen there, and here. */
-  async function act(session: Session, command: Command): Promise<void> {
-    if (!clock?.speed) return session.setState({ notice: STANDS_NOTICE });
+  /** Asks the presenter's page to perform a command. The result arrives with its next update. */
+  async function requestAction(session: Session, command: Command): Promise<void> {
+    if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
     if (store.getState().nextActionAtMs > Date.now()) return;
     store.setState({ nextActionAtMs: Date.now() + 1_000 });
-    const { answered } = await line.post('act', command);
+    const { answered } = await connection.post('act', command);
     store.setState({ nextActionAtMs: Date.now() + (answered?.waitMs ?? 0) });
   }
 
-  /** Answers for the owner's server, as long as this is what it is asked. */
+  /** Votes for the participant's server, and retries while the question is open. */
   async function vote(number: number, isGranted: boolean): Promise<void> {
     while (store.getState().votes.asked?.number === number) {
-      const { status } = await line.post('act', { do: 'vote', number, isGranted });
-      if (status === TAKEN) return;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      const { status } = await connection.post('act', { do: 'vote', number, isGranted });
+      if (status === HTTP_OK) return;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     }
   }
 
-  function hear(news: News): void {
-    const [bootNow = ''] = news.heard.split('.');
-    // The server was started anew, and has forgotten everybody.
-    if (boot !== bootNow) said = undefined;
-    boot = bootNow;
-    say();
+  function onMessage(news: News): void {
+    const [currentServerId = ''] = news.heard.split('.');
+    // A restarted server has lost all participants.
+    if (serverId !== currentServerId) acknowledged = undefined;
+    serverId = currentServerId;
+    sendSubmission();
     run = news.run ?? run;
     place = news.place ?? place;
     view = news.view ?? view;
@@ -269,24 +271,26 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (news.deed !== undefined) store.setState({ lastAction: news.deed });
     if (news.votes !== undefined) store.setState({ votes: news.votes });
     if (news.isOpen !== undefined) store.setState({ areActionsAllowed: news.isOpen });
-    goOn();
+    sync();
   }
 
-  const beAlone = () => store.setState({ isFollowing: false });
-  const line = openLine(
+  const stopFollowing = () => store.setState({ isFollowing: false });
+  const connection = openLine(
     { name, key },
-    hear,
+    onMessage,
     (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
   );
-  say();
-  // Someone who goes to another page wants to read there.
+  sendSubmission();
+  // Navigating to another page stops following.
   window.addEventListener('hashchange', () => {
-    if (!isAlone() && fragment !== undefined && location.hash !== new URL(fragment, location.href).hash) beAlone();
+    if (isFollowing() && fragment !== undefined && location.hash !== new URL(fragment, location.href).hash)
+      stopFollowing();
   });
 
   function createRemoteControl(session: Session): RemoteControl {
     const explain = () => session.setState({ notice: READ_ONLY_NOTICE });
-    const request = (command: Command) => (store.getState().areActionsAllowed ? act(session, command) : explain());
+    const request = (command: Command) =>
+      store.getState().areActionsAllowed ? requestAction(session, command) : explain();
     return {
       onPerform: request,
       onSetParameter: (parameter, value) => request({ do: 'set', parameter, value }),
@@ -295,7 +299,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       },
       onBlocked: explain,
       // For example by a ▶ in a lesson's text: that run is not the presenter's.
-      onOpen: beAlone,
+      onOpen: stopFollowing,
     };
   }
 
@@ -303,43 +307,43 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     store,
     chronicle,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
-    placeBet: bet,
+    placeBet,
     submit(change) {
       store.setState(change);
-      say();
+      sendSubmission();
     },
     vote,
-    stopFollowing: beAlone,
+    stopFollowing,
     startFollowing() {
       fragment = undefined;
       appliedView = undefined;
       store.setState({ isFollowing: true });
-      goOn();
+      sync();
     },
     attach(session) {
       const comparison = comparisonOf(session);
       let player: ReturnType<typeof createPlayer> | undefined;
       let follower: ReturnType<typeof followWall> | undefined;
-      const setFollowing = (isFollowing: boolean) => {
+      const updatePlayer = () => {
         player?.destroy();
-        session.setRemoteControl(isFollowing ? createRemoteControl(session) : undefined);
-        follower = isFollowing ? followWall(session, comparison, Date.now) : undefined;
+        session.setRemoteControl(isFollowing() ? createRemoteControl(session) : undefined);
+        follower = isFollowing() ? followWall(session, comparison, Date.now) : undefined;
         player = createPlayer(follower?.playable ?? comparison.playable);
       };
-      setFollowing(store.getState().isFollowing);
-      const unsubscribeStore = store.subscribe(({ isFollowing }, previous) => {
-        if (isFollowing !== previous.isFollowing) setFollowing(isFollowing);
+      updatePlayer();
+      const unsubscribeStore = store.subscribe((state, previous) => {
+        if (state.isFollowing !== previous.isFollowing) updatePlayer();
       });
-      const here = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
-      room = here;
+      const attachment = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
+      attached = attachment;
       appliedView = undefined;
-      // Opening a run resets the view, also where the wall's has not changed.
+      // Opening a run resets the view, even if the presenter's has not changed.
       const unsubscribe = session.subscribe((state, before) => state.opened !== before.opened && applyView(session));
-      const stops = [unsubscribeStore, writeDigest(session), unsubscribe];
-      goOn();
+      const cleanups = [unsubscribeStore, writeDigest(session), unsubscribe];
+      sync();
       return () => {
-        if (room === here) room = undefined;
-        for (const stop of stops) stop();
+        if (attached === attachment) attached = undefined;
+        for (const stop of cleanups) stop();
         player?.destroy();
         session.setRemoteControl(undefined);
       };
@@ -347,18 +351,18 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   };
 }
 
-/** Of an earlier workshop only the name still holds. */
-function saidBefore(workshop: string): Said {
-  const kept = JSON.parse(sessionStorage.getItem(SAID) ?? '{}');
-  return kept.workshop === workshop ? kept.news : { name: kept.news?.name ?? '' };
+/** From an earlier live session, only the name is kept. */
+function readSubmission(workshop: string): Said {
+  const stored = JSON.parse(sessionStorage.getItem(SUBMISSION_KEY) ?? '{}');
+  return stored.workshop === workshop ? stored.news : { name: stored.news?.name ?? '' };
 }
 
-const isEqual = (one: Said, other: Said): boolean =>
+const isSameSubmission = (one: Said, other: Said): boolean =>
   one.name === other.name && one.bet === other.bet && one.sentences === other.sentences && one.tried === other.tried;
 
-/** The wall's run as a session has it: what is not in the scenario that was opened was done by hand. */
-function ownedOf(scenario: Scenario, first: Scenario): OwnedScenario {
-  const left = first.script.map((entry) => JSON.stringify(entry));
+/** Marks the script entries that the original scenario lacks as user actions. */
+function toOwnedScenario(scenario: Scenario, original: Scenario): OwnedScenario {
+  const left = original.script.map((entry) => JSON.stringify(entry));
   const own = scenario.script.map((entry) => {
     const at = left.indexOf(JSON.stringify(entry));
     if (at >= 0) left.splice(at, 1);

@@ -66,20 +66,19 @@ export type PresenterClient = {
   readonly takeOver: () => void;
 };
 
-/** As soon as the run stands so far from where phones believe it to be, in wall time, they hear of it. */
-const OFF_MS = 40;
-/** And at least this often, while it plays. */
-const AGAIN_MS = 500;
-const RETRY_MS = 500;
+/** The clock is sent when the participants' estimate is off by this much real time. */
+const MAX_DRIFT_MS = 40;
+/** While the run plays, the clock is sent at least this often. */
+const CLOCK_INTERVAL_MS = 500;
+const RETRY_DELAY_MS = 500;
 
-/** So many of the last deeds can be read on the wall. */
-const DEEDS_SHOWN = 2;
+const MAX_RECENT_ACTIONS = 2;
 
-const DONE = 204;
-const TOO_LONG = 'The phones can’t follow this run, because it is too long for a link.';
+const HTTP_NO_CONTENT = 204;
+const TOO_LONG_NOTICE = 'The phones can’t follow this run, because it is too long for a link.';
 
-const REPLACED = 409;
-const REFUSED = [400, 413];
+const HTTP_CONFLICT = 409;
+const REJECTED_STATUSES = [400, 413];
 
 const INITIAL_STATE: PresenterState = {
   participantCount: 0,
@@ -104,83 +103,83 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   const chronicle = openChronicle(name);
   let sinceMs = Date.now();
   let session: Session | undefined;
-  let boot = '';
-  let saidClock: ClockOnWall | undefined;
-  let saidRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
-  let saidPlace: PlaceOnWall | undefined;
+  let serverId = '';
+  let sentClock: ClockOnWall | undefined;
+  let sentRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
+  let sentPlace: PlaceOnWall | undefined;
   let sentView: ViewOnWall | undefined;
   let links: RunOnWall | undefined;
   let canFollow = true;
-  let saidOpen: boolean | undefined;
-  let saidNotes: string | undefined;
+  let sentOpen: boolean | undefined;
+  let sentNotes: string | undefined;
   const votes = leadVotes();
-  let saidVotes: string | undefined;
-  /** Up to which number the presses of others are done. */
+  let sentVotes: string | undefined;
+  /** The number of the last remote action that was applied. */
   let done = 0;
-  let waiting: Omit<Led, 'sinceMs'> = {};
+  let pending: Omit<Led, 'sinceMs'> = {};
   let isSending = false;
   const getBaseUrl = () => `${store.getState().joinUrls[0] ?? location.origin}/`;
   const liveNotes: LiveNotes = {
     ...createLiveNotes(store, chronicle, () => session, { getBaseUrl }),
-    publish: tellNotes,
+    publish: sendNotes,
   };
 
-  /** One message at a time, with the latest of all that has changed meanwhile: so none overtakes another. */
+  /** Sends pending changes, one request at a time, so that they arrive in order. */
   async function send(): Promise<void> {
     if (isSending) return;
     isSending = true;
-    while (Object.keys(waiting).length > 0 && !store.getState().isReplaced) {
-      const message = waiting;
-      waiting = {};
-      const { status } = await line.post('lead', { sinceMs, ...message } satisfies Led);
-      if (status === REPLACED) store.setState({ isReplaced: true });
-      // What the server can't take, it will not take the next time either.
-      else if (!REFUSED.includes(status) && status !== DONE) {
-        waiting = { ...message, ...waiting };
-        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    while (Object.keys(pending).length > 0 && !store.getState().isReplaced) {
+      const message = pending;
+      pending = {};
+      const { status } = await connection.post('lead', { sinceMs, ...message } satisfies Led);
+      if (status === HTTP_CONFLICT) store.setState({ isReplaced: true });
+      // Retry, unless the server rejected the message.
+      else if (!REJECTED_STATUSES.includes(status) && status !== HTTP_NO_CONTENT) {
+        pending = { ...message, ...pending };
+        await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
       }
     }
     isSending = false;
   }
 
-  function look(): void {
-    tellNotes();
+  function sync(): void {
+    sendNotes();
     if (session === undefined) return;
     const state = session.getState();
-    const place = placeOf(toldOf(session, liveNotes));
-    if (JSON.stringify(saidPlace) !== JSON.stringify(place)) {
-      saidPlace = place;
-      waiting = { ...waiting, place };
-      // The run may stand still for long.
+    const place = getLessonPlace(toldOf(session, liveNotes));
+    if (JSON.stringify(sentPlace) !== JSON.stringify(place)) {
+      sentPlace = place;
+      pending = { ...pending, place };
+      // Send now: a paused run causes no further update.
       send();
     }
-    if (saidRun?.opened !== state.opened || saidRun.scenario !== state.scenario) {
-      links = linksOf(state);
+    if (sentRun?.opened !== state.opened || sentRun.scenario !== state.scenario) {
+      links = getRunLinks(state);
       // What packs links is on its way.
       if (links === undefined) return;
-      const isAnother = saidRun !== undefined && saidRun.opened !== state.opened;
-      saidRun = { opened: state.opened, scenario: state.scenario };
-      // What people did belongs to the run that they did it to.
-      if (isAnother) tellDeeds([]);
+      const isAnother = sentRun !== undefined && sentRun.opened !== state.opened;
+      sentRun = { opened: state.opened, scenario: state.scenario };
+      // The recent actions belong to the previous run.
+      if (isAnother) setRecentActions([]);
       canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= LINK_CHARACTERS_MOST;
-      if (canFollow) waiting = { ...waiting, run: links, ask: questionOf(state.opened) };
-      else session.setState({ notice: TOO_LONG });
-      saidClock = undefined;
+      if (canFollow) pending = { ...pending, run: links, ask: questionOf(state.opened) };
+      else session.setState({ notice: TOO_LONG_NOTICE });
+      sentClock = undefined;
     }
-    // The phones wait where they are.
+    // The participants stay where they are.
     if (!canFollow) return;
     if (state.playing && links !== undefined) chronicle.note(state.opened, links);
     const isOpen = store.getState().areActionsAllowed && canBeBroken(session);
-    if (isOpen !== saidOpen) {
-      saidOpen = isOpen;
-      waiting = { ...waiting, isOpen };
+    if (isOpen !== sentOpen) {
+      sentOpen = isOpen;
+      pending = { ...pending, isOpen };
     }
-    tellVotes(session);
+    sendVotes(session);
     sendView(state);
-    const clock = clockOf(session);
-    if (saidClock !== undefined && !isNews(clock, saidClock)) return;
-    saidClock = clock;
-    waiting = { ...waiting, clock };
+    const clock = getClock(session);
+    if (sentClock !== undefined && !shouldSendClock(clock, sentClock)) return;
+    sentClock = clock;
+    pending = { ...pending, clock };
     send();
   }
 
@@ -188,37 +187,37 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     const selected = selection?.kind === 'address' ? selection.id : undefined;
     if (sentView?.stageView === stageView && sentView.selected === selected) return;
     sentView = { stageView, selected };
-    waiting = { ...waiting, view: sentView };
+    pending = { ...pending, view: sentView };
     send();
   }
 
-  function tellDeeds(deeds: readonly string[]): void {
-    waiting = { ...waiting, deed: deeds[0] ?? '' };
-    store.setState({ recentActions: deeds.slice(0, DEEDS_SHOWN) });
+  function setRecentActions(actions: readonly string[]): void {
+    pending = { ...pending, deed: actions[0] ?? '' };
+    store.setState({ recentActions: actions.slice(0, MAX_RECENT_ACTIONS) });
   }
 
-  /** Says who answers for which server, and what one of them is asked. */
-  function tellVotes(session: Session): void {
+  /** Sends who answers for which server, and the open question. */
+  function sendVotes(session: Session): void {
     const next = votes.look(session, store.getState().participantNames);
     const text = JSON.stringify(next);
-    if (text === saidVotes) return;
-    saidVotes = text;
-    waiting = { ...waiting, votes: next };
+    if (text === sentVotes) return;
+    sentVotes = text;
+    pending = { ...pending, votes: next };
     send();
   }
 
-  /** Says what the trainer's phone shows, where that is new. */
-  function tellNotes(): void {
-    const notes = withoutLong(toldOf(session, liveNotes));
+  /** Sends the notes for the presenter's phone if they have changed. */
+  function sendNotes(): void {
+    const notes = omitLongFields(toldOf(session, liveNotes));
     const text = JSON.stringify(notes);
-    if (text === saidNotes) return;
-    saidNotes = text;
-    waiting = { ...waiting, notes };
+    if (text === sentNotes) return;
+    sentNotes = text;
+    pending = { ...pending, notes };
     send();
   }
 
-  /** Does what others have pressed, each press once and in their order. */
-  function doPresses(presses: readonly Pressed[]): void {
+  /** Applies the actions from participants and from the presenter's phone, in order and once each. */
+  function applyActions(presses: readonly Pressed[]): void {
     const last = presses.at(-1)?.number;
     if (last === undefined) return;
     for (const { number, press, by } of presses) {
@@ -227,27 +226,27 @@ export function createPresenterClient(name: string, secret: string, isNewSession
       if (by === undefined) obey(press as unknown as Command, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
       else if (session !== undefined) {
-        const deed = letAct(session, press as KernelCommand);
-        if (deed !== undefined) tellDeeds([`${by} ${deed}.`, ...store.getState().recentActions]);
+        const description = letAct(session, press as KernelCommand);
+        if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
       }
     }
-    waiting = { ...waiting, done };
-    look();
+    pending = { ...pending, done };
+    sync();
     send();
   }
 
-  function sayAll(): void {
-    saidRun = undefined;
-    saidPlace = undefined;
+  function resendAll(): void {
+    sentRun = undefined;
+    sentPlace = undefined;
     sentView = undefined;
-    saidClock = undefined;
-    saidOpen = undefined;
-    saidNotes = undefined;
-    saidVotes = undefined;
-    look();
+    sentClock = undefined;
+    sentOpen = undefined;
+    sentNotes = undefined;
+    sentVotes = undefined;
+    sync();
   }
 
-  function hear({ heard, counts, people, sentences, board, ways, presses }: News): void {
+  function onMessage({ heard, counts, people, sentences, board, ways, presses }: News): void {
     if (counts !== undefined) {
       chronicle.count(counts.ask, counts.bets);
       store.setState({ participantCount: counts.here, bets: counts.bets });
@@ -256,26 +255,26 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     if (board !== undefined) store.setState({ board });
     if (people !== undefined) store.setState({ participantNames: people });
     if (ways !== undefined) store.setState({ joinUrls: ways.addresses, notesKey: ways.notesKey });
-    const [bootNow = ''] = heard.split('.');
-    if (boot !== bootNow) {
+    const [currentServerId = ''] = heard.split('.');
+    if (serverId !== currentServerId) {
       done = 0;
-      // The server was started anew and has forgotten everything. The wall has not.
-      if (boot !== '') sayAll();
+      // A restarted server has lost its state.
+      if (serverId !== '') resendAll();
     }
-    boot = bootNow;
-    doPresses(presses ?? []);
+    serverId = currentServerId;
+    applyActions(presses ?? []);
   }
 
-  const line = openLine(
+  const connection = openLine(
     { name, key: secret },
-    hear,
+    onMessage,
     (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
   );
-  // Behind other windows the run stands still.
-  document.addEventListener('visibilitychange', look);
-  subscribeToCardPosition(look);
-  subscribeToLessonPosition(look);
-  store.subscribe(look);
+  // Playback stops while the page is hidden.
+  document.addEventListener('visibilitychange', sync);
+  subscribeToCardPosition(sync);
+  subscribeToLessonPosition(sync);
+  store.subscribe(sync);
 
   return {
     store,
@@ -285,46 +284,46 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     attach(next) {
       session = next;
       const player = createPlayer(comparisonOf(next).playable);
-      const stops = [next.subscribe(look), writeDigest(next), player.destroy];
-      look();
+      const cleanups = [next.subscribe(sync), writeDigest(next), player.destroy];
+      sync();
       return () => {
-        // The phones stay where the wall has left.
+        // Stop the participants' playback when the presenter leaves the run.
         next.getState().pause();
-        for (const stop of stops) stop();
+        for (const stop of cleanups) stop();
         if (session === next) session = undefined;
       };
     },
     takeOver() {
       sinceMs = Date.now();
       store.setState({ isReplaced: false });
-      sayAll();
+      resendAll();
     },
   };
 }
 
-/** The stage of the lesson that the wall shows, or the card of somebody's own. */
-function placeOf(told: ToldNotes): PlaceOnWall {
-  if (told.do !== 'follow' || told.place === undefined) return { lesson: '', stage: '' };
-  const { lesson, stage } = told.place;
+/** The projected stage of a lesson, or the card of a user-written one. */
+function getLessonPlace(notes: ToldNotes): PlaceOnWall {
+  if (notes.do !== 'follow' || notes.place === undefined) return { lesson: '', stage: '' };
+  const { lesson, stage } = notes.place;
   if (!isOwnLessonId(lesson)) return { lesson, stage };
   const link = linkForRoom();
   const own = link && { id: lesson, link, card: getLessonPosition()?.card ?? 0 };
   return { lesson: '', stage: '', ...(own && { own }) };
 }
 
-/** What the server tells the trainer's phone itself, because it can be long. */
-const withoutLong = (told: ToldNotes): ToldNotes =>
-  told.do === 'follow' && told.room ? { ...told, room: { ...told.room, sentences: {}, board: [] } } : told;
+/** The server sends the sentences and the board to the presenter's phone itself. */
+const omitLongFields = (notes: ToldNotes): ToldNotes =>
+  notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
 
-/** The run as it was opened, and as it is now where something was done to it. */
-function linksOf({ opened, scenario }: SessionState): RunOnWall | undefined {
+/** Links to the run as it was opened and, if it has changed, as it is now. */
+function getRunLinks({ opened, scenario }: SessionState): RunOnWall | undefined {
   const first = linkOf(opened);
   const now = linkOf(scenario);
   if (first === undefined || now === undefined) return undefined;
   return { opened: first, ...(first !== now && { now }) };
 }
 
-function clockOf(session: Session): ClockOnWall {
+function getClock(session: Session): ClockOnWall {
   const { playing, goingMicros, viewMicros, effectiveSpeed } = session.getState();
   const isMoving = playing && goingMicros === undefined && !document.hidden;
   const place = { viewMicros: goingMicros ?? viewMicros, atMs: Date.now() };
@@ -332,10 +331,10 @@ function clockOf(session: Session): ClockOnWall {
   return { ...place, speed: 0, event: goingMicros === undefined ? session.eventInView() : undefined };
 }
 
-function isNews(clock: ClockOnWall, said: ClockOnWall): boolean {
-  if (clock.speed === 0 || said.speed === 0)
-    return clock.speed !== said.speed || clock.viewMicros !== said.viewMicros || clock.event !== said.event;
-  const sinceMs = clock.atMs - said.atMs;
-  const believedMicros = said.viewMicros + sinceMs * 1000 * said.speed;
-  return sinceMs > AGAIN_MS || Math.abs(believedMicros - clock.viewMicros) > OFF_MS * 1000 * said.speed;
+function shouldSendClock(clock: ClockOnWall, sent: ClockOnWall): boolean {
+  if (clock.speed === 0 || sent.speed === 0)
+    return clock.speed !== sent.speed || clock.viewMicros !== sent.viewMicros || clock.event !== sent.event;
+  const sinceMs = clock.atMs - sent.atMs;
+  const estimatedMicros = sent.viewMicros + sinceMs * 1000 * sent.speed;
+  return sinceMs > CLOCK_INTERVAL_MS || Math.abs(estimatedMicros - clock.viewMicros) > MAX_DRIFT_MS * 1000 * sent.speed;
 }

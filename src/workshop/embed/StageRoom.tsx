@@ -16,7 +16,7 @@ import { ActionRow } from '../onStage/ActionRow.tsx';
 import { Caption } from '../onStage/Caption.tsx';
 import { hasBegun } from '../onStage/isShown.ts';
 import { Why } from '../onStage/Why.tsx';
-import type { RoomProps } from '../Room.tsx';
+import type { PlaygroundLayoutProps } from '../playground/PlaygroundLayout.tsx';
 import { useUnit } from '../size.ts';
 import { STAGE_COMPONENTS } from '../stageViews.ts';
 import { useKeys } from '../useKeys.ts';
@@ -43,7 +43,7 @@ const ELSEWHERE = {
 const hasNoMore = () => false;
 
 /** A run as a part of somebody else's page: what can be done, the picture, the caption and the timeline. It keeps nothing. */
-export function StageRoom({ session, link }: RoomProps) {
+export function StageRoom({ session, link }: PlaygroundLayoutProps) {
   const unit = useUnit();
   const isNarrow = useMediaQuery('(max-width: 46rem)');
   const isLow = useMediaQuery('(max-height: 22rem)');

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
 import { FollowingContext, LiveSessionContext, type ParticipantSession } from '../liveSession.ts';
-import type { ParticipantClient } from './followLead.ts';
+import type { ParticipantClient } from './participantClient.ts';
 import {
   FollowButton,
   FollowingBar,

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { LiveNotesContext } from '../lesson/projected/notesContext.ts';
 import { LiveSessionContext, type PresenterSession } from '../liveSession.ts';
-import type { PresenterClient } from './leadPhones.ts';
+import type { PresenterClient } from './presenterClient.ts';
 import { Bets, ParticipantsBadge, PresenterClientContext, RecentActions, Sentences } from './presenterComponents.tsx';
 import { votersWords } from './votersWords.ts';
 

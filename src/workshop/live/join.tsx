@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../ui/index.ts';
 import { RemoteNotesContext } from '../lesson/projected/notesContext.ts';
-import { createParticipantClient } from './followLead.ts';
 import { followNotes } from './followNotes.ts';
 import styles from './Live.module.css';
 import { ParticipantProvider } from './ParticipantProvider.tsx';
+import { createParticipantClient } from './participantClient.ts';
 
 /** In a gathering's place: the server watches a folder of logs (`cli/live/watchServer.ts`), and may show the names in them. */
 const FOLDER = /^folder(-with-names)?$/;
@@ -37,7 +37,7 @@ export async function join(name: string, hash: string, page: ReactNode): Promise
     if (isNew && readThemeChoice() === 'system') storeThemeChoice('projector');
     // These need all worlds. A phone is in without them.
     const [{ createPresenterClient }, { PresenterProvider }] = await Promise.all([
-      import('./leadPhones.ts'),
+      import('./presenterClient.ts'),
       import('./PresenterProvider.tsx'),
     ]);
     return <PresenterProvider client={createPresenterClient(name, secret, isNew)}>{page}</PresenterProvider>;

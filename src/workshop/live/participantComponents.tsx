@@ -7,9 +7,9 @@ import { useSession } from '../../panels/useSession.ts';
 import { Button } from '../../ui/index.ts';
 import { isRound } from '../game/isRound.ts';
 import { hasBegun } from '../onStage/isShown.ts';
-import type { ParticipantClient } from './followLead.ts';
 import styles from './Live.module.css';
 import { OwnVote, serverOf } from './OwnVote.tsx';
+import type { ParticipantClient } from './participantClient.ts';
 import { questionOf } from './questionOf.ts';
 
 const NO_CONNECTION = 'No connection to the wall. Trying again …';

@@ -6,7 +6,7 @@ import type { Answer } from '../../scenarios/types.ts';
 import { Button, Dialog, Switch } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './Live.module.css';
-import type { PresenterClient } from './leadPhones.ts';
+import type { PresenterClient } from './presenterClient.ts';
 import { questionOf } from './questionOf.ts';
 
 /** How long the join dialog waits for a first participant before it shows troubleshooting hints. */

@@ -13,7 +13,7 @@ import { saveFile } from '../share/saveFile.ts';
 import type { LiveHost } from '../wholeAddress.ts';
 import type { Chronicle } from './chronicle.ts';
 import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
-import type { PresenterState } from './leadPhones.ts';
+import type { PresenterState } from './presenterClient.ts';
 import { questionOf } from './questionOf.ts';
 import { startVotes } from './startVotes.ts';
 

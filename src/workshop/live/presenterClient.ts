@@ -26,8 +26,8 @@ import { openChronicle } from './chronicle.ts';
 import { leadVotes } from './leadVotes.ts';
 import { canBeBroken, letAct } from './letAct.ts';
 import { openLine } from './line.ts';
+import { createLiveNotes } from './liveNotes.ts';
 import { questionOf } from './questionOf.ts';
-import { createLiveNotes } from './roomNotes.ts';
 import { writeDigest } from './writeDigest.ts';
 
 export type PresenterState = {

@@ -52,8 +52,6 @@ function split(fragment: string): { readonly path: string; readonly query: URLSe
 
 /** Without what stands behind an address in a text: `.`, `)`, `>`, a quote. */
 function withoutEnd(text: string): string {
-  // A browser takes milliseconds to compile a pattern with all the world's letters.
-  if (/^[\w/=-]*$/.test(text)) return text;
   const bare = decode(text).replace(/[^\p{L}\p{N}/=_-]+$/u, '');
   return text.startsWith(bare) ? bare : text;
 }

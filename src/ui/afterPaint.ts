@@ -3,9 +3,7 @@
  * nothing to wait for. What it returns cancels that.
  */
 export function afterPaint(run: () => void): () => void {
-  // Reading the height forces a layout. If somebody has pressed the page, we know that it has a height.
-  const hasHeight = navigator.userActivation?.hasBeenActive || document.body.clientHeight > 0;
-  if (document.hidden || !hasHeight) {
+  if (document.hidden || document.body.clientHeight === 0) {
     run();
     return () => {};
   }

@@ -1,4 +1,4 @@
-import { type ReactNode, type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { OpenDrawer } from '../panels/drawerStore.ts';
 import { type Drawer, drawersOf } from '../panels/drawers.ts';
@@ -6,7 +6,6 @@ import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import type { DrawerId } from '../panels/registry.tsx';
 import { useSession } from '../panels/useSession.ts';
 import { CheckIcon, cx, isFreeEscape, isTyping } from '../ui/index.ts';
-import { useAfterPaint } from '../ui/useAfterPaint.ts';
 import styles from './Drawers.module.css';
 import { BookIcon, ChartIcon, ListIcon, SlidersIcon, StackIcon } from './drawerIcons.tsx';
 
@@ -42,10 +41,9 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   // Where one was reading: on a phone the lesson goes away for each run that it opens.
   const places = useRef(new Map<DrawerId, number>());
   const currentId = current?.id;
-  const restoreScroll = useCallback(() => {
+  useLayoutEffect(() => {
     if (drawer.current && currentId) drawer.current.scrollTop = places.current.get(currentId) ?? 0;
   }, [currentId]);
-  useLayoutEffect(() => restoreScroll(), [restoreScroll]);
   // Opened by a key, it is where the keys go on; Esc closes it and goes back to the rail.
   useEffect(() => {
     if (currentId && isByKey.current) drawer.current?.focus({ preventScroll: true });
@@ -121,31 +119,11 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
             entry?.focus();
           }}
         >
-          <Contents isAtOnce={!isPhone && current.id === 'lesson'} onShown={restoreScroll}>
-            {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
-          </Contents>
+          {current.id === 'lesson' ? lesson : <Panels drawer={current} asked={opened?.panel} />}
         </aside>
       )}
     </div>
   );
-}
-
-/** The drawer opens at once. What is in it comes with the next picture. */
-function Contents({
-  isAtOnce,
-  onShown,
-  children,
-}: {
-  /** Beside the stage, what is in a lesson decides how wide its drawer is. */
-  readonly isAtOnce: boolean;
-  readonly onShown: () => void;
-  readonly children: ReactNode;
-}) {
-  const isShown = useAfterPaint() || isAtOnce;
-  useLayoutEffect(() => {
-    if (isShown) onShown();
-  }, [isShown, onShown]);
-  return isShown && children;
 }
 
 /** The panel that was asked for stands first: those that are still loading can't push it away. */

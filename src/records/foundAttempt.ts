@@ -1,14 +1,16 @@
-/** One attempt as a file tells it, or a job that nobody has tried yet. Times in milliseconds, by the file's own clocks. */
+/**
+ * An attempt as parsed from the file, or a job not yet attempted. Times are in milliseconds, by the file's own clocks.
+ */
 export type FoundAttempt = {
   readonly job: string;
   readonly arrivedMs?: number | undefined;
   readonly startedMs?: number | undefined;
   readonly endedMs?: number | undefined;
-  /** It began no earlier, where the file doesn't say when. */
+  /** A lower bound for the start, if the file doesn't give it. */
   readonly notBeforeMs?: number | undefined;
   readonly worker?: string | undefined;
-  /** Which attempt at the job it was, as the file counts. */
+  /** The attempt number according to the file. */
   readonly count?: number | undefined;
-  /** Undefined: the file doesn't say. */
+  /** Undefined if the file doesn't say. */
   readonly end?: 'done' | 'failed' | undefined;
 };

@@ -8,7 +8,10 @@ import type { Distribution, View } from './types.ts';
 const workers = getParameter('workers');
 const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 
-/** A fault of this worker shows at once. It returns an address, not a role, so that both sides of a comparison hit the same one. */
+/**
+ * A fault is most visible on this worker. Returns an address, not a role, so that both sides of a comparison target the
+ * same one.
+ */
 const getBusiestWorker = (view: View): string | undefined =>
   distributionKernelWorld.resolveRole('longest-queue', view, () => 0);
 

@@ -2,5 +2,5 @@ import { makeCatalogue } from '../../scenarios/catalogue.ts';
 import { world } from './index.ts';
 import { library } from './library/index.ts';
 
-/** Shared work and its library: what the page loads as one part. */
+/** The distribution world and its presets. */
 export const catalogue = makeCatalogue([world], library);

@@ -1,9 +1,9 @@
 import type { Figure } from '../../measures/measure.ts';
 import { formatCounted } from '../../words/format.ts';
 
-/** The one number above the stage, in words, from the figures of the instant. */
-export function headlineOfDistribution(id: string, figures: ReadonlyMap<string, Figure>, isShort = false): string {
-  const value = (name: string) => figures.get(name)?.value ?? 0;
+/** Formats the headline above the stage from the current metrics. */
+export function headlineOfDistribution(id: string, metrics: ReadonlyMap<string, Figure>, isShort = false): string {
+  const value = (name: string) => metrics.get(name)?.value ?? 0;
   const seconds = (name: string) => `${(value(name) / 1_000).toFixed(1)} s`;
   switch (id) {
     case 'inTime':

@@ -1,10 +1,10 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import type { Distribution } from './types.ts';
 
-/** Without health checks nobody stops waiting for a worker. Then a fault lasts as if there were some. */
-const USUAL_PATIENCE_MS = 3_000;
+/** Fault duration for runs without health checks, which have no timeout to derive it from. */
+const DEFAULT_DETECTION_MS = 3_000;
 
-/** What could have saved a run of shared work. */
+/** The changes that the hindsight analysis tries on a failed run. */
 export const hindsight: Hindsight<Distribution> = {
   choices: [
     { setting: 'dispatchPolicy', values: ['leastBusy', 'sharedQueue', 'workStealing', 'twoChoices'] },
@@ -22,8 +22,8 @@ export const hindsight: Hindsight<Distribution> = {
   usefulWork: { kind: 'clientAnswered', data: { isDone: true } },
   replaceable: ['worker'],
   prices: ['refused', 'workerSeconds', 'calls', 'takenOut'],
-  // A client who only gives up later is not saved.
+  // A change that only delays the loss doesn't count as a fix.
   breakCounts: { noJobLost: 'lost' },
   exposed: ['dispatcher', 'worker'],
-  waitMs: ({ healthCheckMs, unhealthyAfter }) => healthCheckMs * unhealthyAfter || USUAL_PATIENCE_MS,
+  waitMs: ({ healthCheckMs, unhealthyAfter }) => healthCheckMs * unhealthyAfter || DEFAULT_DETECTION_MS,
 };

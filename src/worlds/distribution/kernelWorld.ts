@@ -7,17 +7,19 @@ import { distributionParameters, type Params } from './parameters.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber } from './protocol/index.ts';
 import type { Distribution, View } from './types.ts';
 
-const HOLDER_OF = 'holder-of:';
+const HOLDER_ROLE_PREFIX = 'holder-of:';
 
-const hearers = new Map(distributionParameters.map((parameter) => [parameter.name, parameter.hearers ?? []]));
+const subscribersByParameter = new Map(
+  distributionParameters.map((parameter) => [parameter.name, parameter.hearers ?? []]),
+);
 
-/** What the kernel needs to know of shared work. */
+/** The distribution world's interface to the kernel. */
 export const distributionKernelWorld: KernelWorld<Distribution> = {
   id: 'distribution',
   cast: membersUnder(cast),
   link,
   diskSyncMicros: () => 0,
-  parameterHearers: (name) => hearers.get(name) ?? [],
+  parameterHearers: (name) => subscribersByParameter.get(name) ?? [],
   resolveRole,
   perform,
 };
@@ -38,11 +40,11 @@ const countJobs = ({ data }: Worker): number => (data?.queue.size ?? 0) + (data?
 const hasJob = ({ data }: Worker, jobId: number): boolean =>
   data !== undefined && (data.working?.id === jobId || [...data.queue].some(({ id }) => id === jobId));
 
-/** The address that a role means now. Among equals, the first. */
+/** Resolves a role to an address. Ties go to the first worker. */
 function resolveRole(role: string, view: View, random: () => number): Address | undefined {
   const workers = getProcesses(view, 'worker').filter(({ status }) => status !== 'crashed');
-  if (role.startsWith(HOLDER_OF)) {
-    const itemId = Number(role.slice(HOLDER_OF.length));
+  if (role.startsWith(HOLDER_ROLE_PREFIX)) {
+    const itemId = Number(role.slice(HOLDER_ROLE_PREFIX.length));
     return workers.find((worker) => hasJob(worker, itemId))?.address;
   }
   switch (role) {

@@ -2,7 +2,7 @@ import type { MayBreak } from '../../scenarios/mayBreak.ts';
 import { distributionParameters, getParameter } from './parameters.ts';
 import type { Distribution } from './types.ts';
 
-/** How long jobs wait depends on every setting but the looks of the cards. No setting loses a job. */
+/** The invariants that each parameter can break. All but `showSizes` affect waiting times; none loses a job. */
 export const MAY_BREAK: MayBreak<Distribution> = Object.fromEntries(
   distributionParameters
     .filter((parameter) => parameter !== getParameter('showSizes'))

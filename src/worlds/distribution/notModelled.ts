@@ -1,6 +1,6 @@
 import type { World } from '../../scenarios/types.ts';
 
-/** What shared work leaves out here, and what a real service does instead. */
+/** What the distribution world leaves out, and what real services do instead. */
 export const notModelled: World['notModelled'] = [
   {
     what: 'There is one dispatcher, and it counts correctly.',

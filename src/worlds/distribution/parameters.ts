@@ -163,12 +163,12 @@ const definitions = [
   }),
 ];
 
-/** The parameters of shared work, in the order of the page. */
+/** The distribution world's parameters, in display order. */
 export const distributionParameters: readonly ParameterDescription[] = definitions;
 
 /** The parameters' values, as the processes see them. */
 export type Params = ParamsOf<typeof definitions>;
 
-/** Finds a parameter's description by its checked name. */
+/** Looks up a parameter's description by its type-checked name. */
 export const getParameter = (name: keyof Params): ParameterDescription =>
   distributionParameters.find((parameter) => parameter.name === name)!;

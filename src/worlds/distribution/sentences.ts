@@ -14,7 +14,7 @@ const kernelSentence = kernelSentences<Distribution>({
   parameters: distributionParameters,
   ofMessage,
   settings: {
-    brokenWorkers: brokenOnes,
+    brokenWorkers: describeBrokenWorkers,
     processingMs: (ms) => `each photo now takes ${seconds(ms)}`,
     arrivalRatePerSecond: (rate) =>
       rate === 0 ? 'no new jobs arrive now' : `${rate} ${rate === 1 ? 'job arrives' : 'jobs arrive'} each second now`,
@@ -29,7 +29,7 @@ function ofMessage(message: DistributionMessage): DroppedMessage {
 
 const name = (address: Address): string => spoken({ cast }, address);
 
-/** What an entry of shared work means, in a plain sentence; undefined for what is not worth a row. */
+/** Describes a trace entry for the event log; undefined if it gets no row. */
 export function tellDistribution(entry: AnyEntry): Sentence | undefined {
   const address = name(entry.address);
   const { kind, data } = entry;
@@ -41,7 +41,7 @@ export function tellDistribution(entry: AnyEntry): Sentence | undefined {
         data.itemId,
       );
     case 'jobDispatched':
-      return say('detail', `job ${data.itemId} goes to ${name(data.to)}: ${reason(data)}`, data.itemId);
+      return say('detail', `job ${data.itemId} goes to ${name(data.to)}: ${describeDispatch(data)}`, data.itemId);
     case 'jobRefused':
       return say('trouble', `${data.open} jobs are unfinished: job ${data.itemId} is turned away`, data.itemId);
     case 'jobHeldBack':
@@ -62,14 +62,14 @@ export function tellDistribution(entry: AnyEntry): Sentence | undefined {
       const after = data.afterMicros / 1_000;
       return say(
         'detail',
-        `${WITHOUT[data.after]} job ${data.itemId}: its client tries again ${after === 0 ? 'at once' : `in ${seconds(after)}`}`,
+        `${RETRY_CAUSES[data.after]} job ${data.itemId}: its client tries again ${after === 0 ? 'at once' : `in ${seconds(after)}`}`,
         data.itemId,
       );
     }
     case 'clientRefused':
-      return data.isOverBudget === true ? say('trouble', overBudget(data.itemId), data.itemId) : undefined;
+      return data.isOverBudget === true ? say('trouble', describeOverBudget(data.itemId), data.itemId) : undefined;
     case 'clientGaveUp':
-      if (data.isOverBudget === true) return say('trouble', overBudget(data.itemId), data.itemId);
+      if (data.isOverBudget === true) return say('trouble', describeOverBudget(data.itemId), data.itemId);
       return say('trouble', `the client of job ${data.itemId} gives up; nobody tells the workers`, data.itemId);
     case 'breakerOpened':
       return say('milestone', `the circuit breaker of ${name(data.worker)} opens: no more jobs go there`);
@@ -101,21 +101,21 @@ export function tellDistribution(entry: AnyEntry): Sentence | undefined {
   }
 }
 
-const WITHOUT: Readonly<Record<AttemptOutcome, string>> = {
+const RETRY_CAUSES: Readonly<Record<AttemptOutcome, string>> = {
   clientGaveUp: 'no answer in time about',
   clientRefused: 'the dispatcher has turned away',
   clientAnswered: 'a worker has failed',
 };
-const overBudget = (jobId: number): string => `the retry budget is used up: nobody asks for job ${jobId} again`;
+const describeOverBudget = (jobId: number): string => `the retry budget is used up: nobody asks for job ${jobId} again`;
 
-function brokenOnes(numbers: readonly number[]): string {
+function describeBrokenWorkers(numbers: readonly number[]): string {
   if (numbers.length === 0) return 'no worker fails every job any more';
   if (numbers.length === 1) return `worker ${numbers[0]} is broken: it fails every job`;
   return `workers ${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)} are broken: they fail every job`;
 }
 
-/** Why this worker: the rule, and what it saw. */
-function reason({ policy, to, had, looked }: Entry<'jobDispatched'>['data']): string {
+/** Explains why the policy chose this worker. */
+function describeDispatch({ policy, to, had, looked }: Entry<'jobDispatched'>['data']): string {
   const jobs = had === 0 ? 'nothing to do' : had === 1 ? '1 unfinished job' : `${had} unfinished jobs`;
   switch (policy) {
     case 'leastBusy':

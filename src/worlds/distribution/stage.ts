@@ -25,7 +25,7 @@ type Moment = StageMoment<Distribution>;
 /** The entries that show where a job has been. */
 const VISIT_KINDS: readonly Kind[] = ['itemCreated', 'jobDispatched', 'workStarted', 'effectApplied'];
 
-/** Shared work: uploads → dispatcher → workers, each with a queue of its own → album. */
+/** The scene: uploads → dispatcher → workers, each with its own queue → album. */
 export const stage: StageWorld<Distribution> = {
   id: 'distribution',
   lostMicros: 400_000,
@@ -122,11 +122,11 @@ export const stage: StageWorld<Distribution> = {
       const does = working === undefined ? 'has nothing to do' : `works on job ${working.id}, ${waiting} waiting`;
       const isShut = getGate(getWorkerNumber(address), view) === 'shut';
       const state = isStarting ? 'is starting' : isShut ? `${does}, gets no jobs` : does;
-      const said = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
+      const description = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
       // In manual mode, a worker pulses when it is given a job.
-      const had = process.data?.done ?? 0;
-      const given = had + waiting + (working ? 1 : 0) + getIncomingJobs(address, view).length;
-      return view.parameters.dispatchPolicy === 'byHand' ? { ...said, role: String(given) } : said;
+      const doneCount = process.data?.done ?? 0;
+      const given = doneCount + waiting + (working ? 1 : 0) + getIncomingJobs(address, view).length;
+      return view.parameters.dispatchPolicy === 'byHand' ? { ...description, role: String(given) } : description;
     }
     if (address === DISPATCHER) {
       const { waiting, outside } = jobsAtDispatcher(view);
@@ -198,20 +198,20 @@ function getGate(worker: number, view: View): LaneWorkerLooks['gate'] {
 }
 
 function workerLooks(address: Address, view: View): LaneWorkerLooks {
-  const looksOf = jobLooks(view);
+  const getJobLooks = jobLooks(view);
   const process = getProcess(view, 'worker', address)!;
   const { status, state, data, timers, slowFactor } = process;
   const { working, queue } = data ?? {};
   const isStarting = status !== 'crashed' && state === 'starting';
   const number = getWorkerNumber(address);
   const gate = getGate(number, view);
-  const usual = isStarting ? 'starting' : gate === 'shut' ? 'gets no jobs' : gate === 'ajar' ? 'is tested' : '';
+  const statusLabel = isStarting ? 'starting' : gate === 'shut' ? 'gets no jobs' : gate === 'ajar' ? 'is tested' : '';
   return {
     name: `worker ${number}`,
     shortName: `W${number}`,
-    says: status === 'up' ? (slowFactor === 1 ? usual : `${slowFactor}× slower`) : status,
+    says: status === 'up' ? (slowFactor === 1 ? statusLabel : `${slowFactor}× slower`) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' || slowFactor > 1 ? 'suspect' : 'working',
-    job: working && looksOf(working),
+    job: working && getJobLooks(working),
     work:
       working || isStarting
         ? runningOf(
@@ -219,7 +219,7 @@ function workerLooks(address: Address, view: View): LaneWorkerLooks {
             timers.find((timer) => timer.work),
           )
         : undefined,
-    queue: [...(queue ?? [])].slice(0, SHOWN_MOST).map(looksOf),
+    queue: [...(queue ?? [])].slice(0, SHOWN_MOST).map(getJobLooks),
     widest: view.parameters.bigJobEvery === 0 || view.parameters.showSizes === false ? 1 : MAX_CARD_WIDTH,
     isDead: status === 'crashed',
     isStarting,

@@ -13,9 +13,9 @@ const resolveRole = (role: string, view: WorldView<WorkQueue>): Address | undefi
 const workers = workQueueParameters.find(({ name }) => name === ('workers' satisfies ParamName<WorkQueue>))!;
 const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 
-const isStoreOut = (view: WorldView<WorkQueue>): boolean => getProcess(view, 'photo-store')?.state === 'outage';
+const isStoreDown = (view: WorldView<WorkQueue>): boolean => getProcess(view, 'photo-store')?.state === 'outage';
 
-/** Your actions on the stage of the work queue. */
+/** The buttons and sliders on the stage. */
 export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'kill-worker',
@@ -57,10 +57,10 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     shortLabel: 'Outage',
     icon: 'outage',
     sentence: 'While it is down, the photo store refuses every call.',
-    labelNow: (view) => (isStoreOut(view) ? 'Photo store back' : 'Photo store down'),
+    labelNow: (view) => (isStoreDown(view) ? 'Photo store back' : 'Photo store down'),
     command(view) {
       if (getProcess(view, 'photo-store')?.status !== 'up') return undefined;
-      return { do: isStoreOut(view) ? 'recover' : 'outage' };
+      return { do: isStoreDown(view) ? 'recover' : 'outage' };
     },
   },
   {

@@ -1,9 +1,9 @@
 import type { Figure } from '../../measures/measure.ts';
 import { formatCounted } from '../../words/format.ts';
 
-/** The headline above the stage, from the figures of this moment. */
-export function headlineOfWorkQueue(id: string, figures: ReadonlyMap<string, Figure>, isShort = false): string {
-  const value = (name: string) => figures.get(name)?.value ?? 0;
+/** Formats the headline above the stage from the current metrics. */
+export function headlineOfWorkQueue(id: string, metrics: ReadonlyMap<string, Figure>, isShort = false): string {
+  const value = (name: string) => metrics.get(name)?.value ?? 0;
   const count = (name: string) => String(value(name));
   const letters = formatCounted(value('deadLetters'), 'dead letter');
   const submitted = value('arrivals');

@@ -7,7 +7,7 @@ import { emptyQueue } from './protocol/broker.ts';
 import type { BrokerDisk, ImageWorker, QueueMessage } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 
-/* Helpers for the explanations: they read trace entries, and the processes at the end of a run. */
+/* Queries for the "Why?" explanations, over trace entries and the final process states. */
 
 /** A trace entry about one job. */
 export type JobEntry = Extract<TraceEntry<WorkQueue>, { data: { itemId: number } }>;
@@ -38,7 +38,7 @@ export const groupOf = ({ item }: QueueMessage, { run }: Chronicle<WorkQueue>): 
   return groups === 0 ? undefined : item.id % groups;
 };
 
-/** The job of the same FIFO group that has to be done first, because it is hidden. */
+/** The hidden job of the same FIFO group that blocks this one. */
 export function blockerOf(message: QueueMessage, run: Chronicle<WorkQueue>): QueueMessage | undefined {
   const group = groupOf(message, run);
   if (group === undefined) return undefined;
@@ -47,7 +47,7 @@ export function blockerOf(message: QueueMessage, run: Chronicle<WorkQueue>): Que
     .sort((one, other) => one.messageId - other.messageId)[0];
 }
 
-/** When a worker began its present attempt. */
+/** The start of a worker's current attempt. */
 export const startOf = (
   worker: Address,
   itemId: number,

@@ -1,7 +1,7 @@
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import type { WorkQueue } from './types.ts';
 
-/** What could have saved a run of the work queue. */
+/** The changes that the hindsight analysis tries on a failed run. */
 export const hindsight: Hindsight<WorkQueue> = {
   choices: [
     { setting: 'retryStrategy', values: ['requeue', 'exponential', 'immediate'] },
@@ -29,7 +29,7 @@ export const hindsight: Hindsight<WorkQueue> = {
     { setting: 'poisonMended' },
   ],
   usefulWork: { kind: 'effectApplied', data: { times: 1 } },
-  // The jobs of a record are all there are. Without a dead-letter queue, each of them has to be done.
+  // An imported log has a fixed set of jobs. Without a dead-letter queue, all of them must complete.
   isUnfinished: ({ start, parameters }, work) =>
     start !== undefined && parameters.maxReceiveCount === 0 && work < parameters.itemCount,
   replaceable: ['worker'],

@@ -18,18 +18,20 @@ import { DEAD_LETTER_QUEUE, type LeasedJob } from './protocol/index.ts';
 import { startDisksOfWorkQueue } from './start.ts';
 import type { WorkQueue } from './types.ts';
 
-const HOLDER_OF = 'holder-of:';
-const ANY = 'any-';
+const HOLDER_ROLE_PREFIX = 'holder-of:';
+const ANY_ROLE_PREFIX = 'any-';
 
-const hearers = new Map(workQueueParameters.map((parameter) => [parameter.name, parameter.hearers ?? []]));
+const subscribersByParameter = new Map(
+  workQueueParameters.map((parameter) => [parameter.name, parameter.hearers ?? []]),
+);
 
-/** What the kernel needs to know about the work-queue world. */
+/** The work-queue world's interface to the kernel. */
 export const workQueueKernelWorld: KernelWorld<WorkQueue> = {
   id: 'work-queue',
   cast: membersUnder(cast),
   link,
   diskSyncMicros: (address, parameters) => (address.startsWith('producer') ? 0 : microsOfMs(parameters.diskSyncMs)),
-  parameterHearers: (name) => hearers.get(name) ?? [],
+  parameterHearers: (name) => subscribersByParameter.get(name) ?? [],
   resolveRole,
   perform,
   startDisks: startDisksOfWorkQueue,
@@ -67,7 +69,7 @@ function getActiveJob({ state, data }: Worker): LeasedJob | undefined {
   return state.startsWith('working') ? data?.holding : undefined;
 }
 
-/** The address that a role stands for at this moment. If several fit, the first in natural order. */
+/** Resolves a role to an address. Ties go to the first in natural order. */
 function resolveRole(role: string, view: WorldView<WorkQueue>, random: () => number): Address | undefined {
   const workers = getProcesses(view, 'worker').filter(({ status }) => status !== 'crashed');
   const busy = workers.filter((worker) => getActiveJob(worker) !== undefined);
@@ -77,13 +79,13 @@ function resolveRole(role: string, view: WorldView<WorkQueue>, random: () => num
     const receivedMicros = (worker: Worker) => getActiveJob(worker)!.receivedMicros;
     return busy.toSorted((a, b) => receivedMicros(a) - receivedMicros(b))[0]?.address;
   }
-  if (role.startsWith(HOLDER_OF)) {
-    const itemId = Number(role.slice(HOLDER_OF.length));
+  if (role.startsWith(HOLDER_ROLE_PREFIX)) {
+    const itemId = Number(role.slice(HOLDER_ROLE_PREFIX.length));
     const hasPrefetched = ({ data }: Worker) => data?.fetched.some(({ item }) => item.id === itemId);
     return busy.find((worker) => getActiveJob(worker)?.item.id === itemId || hasPrefetched(worker))?.address;
   }
-  if (role.startsWith(ANY)) {
-    const kind = role.slice(ANY.length);
+  if (role.startsWith(ANY_ROLE_PREFIX)) {
+    const kind = role.slice(ANY_ROLE_PREFIX.length);
     const all = view.addresses().map((address) => view.process(address)!);
     const candidates = all.filter((process) => process.kind === kind && process.status !== 'crashed');
     return candidates.length === 0 ? undefined : candidates[Math.floor(random() * candidates.length)]!.address;
@@ -100,8 +102,8 @@ function perform(command: CommandOf<WorkQueue>, view: WorldView<WorkQueue>): Com
     case 'redrive': {
       const deadLetters = getProcess(view, DEAD_LETTER_QUEUE)?.data;
       const waiting = deadLetters?.letters.filter((letter) => letter.redriveTries === 0) ?? [];
-      const isThere = waiting.some((letter) => command.item === undefined || letter.item.id === command.item);
-      if (deadLetters !== undefined && !isThere) {
+      const hasMatch = waiting.some((letter) => command.item === undefined || letter.item.id === command.item);
+      if (deadLetters !== undefined && !hasMatch) {
         const reason =
           command.item === undefined
             ? 'the dead-letter queue is empty'

@@ -2,7 +2,7 @@ import { ANSWER, JOB, shortName, workOn } from '../../jobs/lanes.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { WorkQueue } from './types.ts';
 
-/** What stands on the lanes, where all messages are drawn. */
+/** The lanes of the Messages view. */
 export const lanes: LaneDescription<WorkQueue> = {
   shortName,
   standing({ kind, state, data }) {

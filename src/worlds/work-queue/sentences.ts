@@ -25,19 +25,19 @@ const kernelSentence = kernelSentences<WorkQueue>({
   settings: {
     asRecorded: (value) =>
       value ? 'from now on all is as it was' : 'up to here all is as it was, from now on the settings decide',
-    // An outage, whatever its cause, and its end.
+    // An imported log models the start and end of an outage with this parameter.
     failureProbability: (value) =>
       value >= 0.8
         ? 'an outage begins: nearly every attempt fails'
         : value === 0
           ? 'attempts no longer fail by chance'
           : undefined,
-    itemCount: (most) => (most === 0 ? 'from now on, jobs keep coming' : `no more jobs come after ${most}`),
+    itemCount: (limit) => (limit === 0 ? 'from now on, jobs keep coming' : `no more jobs come after ${limit}`),
     poisonMended: (isFixed) => `the workers can ${isFixed ? 'now' : 'no longer'} handle the broken files`,
   },
 });
 
-/** The job that a message is about. */
+/** Describes a dropped message and the jobs that it is about. */
 function ofMessage(message: WorkQueueMessage): DroppedMessage {
   const id = 'itemId' in message ? message.itemId : getCarriedItem(message)?.id;
   const others = getOtherDeliveries(message).map(({ item }) => item.id);
@@ -45,7 +45,7 @@ function ofMessage(message: WorkQueueMessage): DroppedMessage {
   return { level: 'trouble', words: message.kind, about, itemId: id };
 }
 
-/** An address as people say it: "worker 1", "the queue". */
+/** The display name of an address: "worker 1", "the queue". */
 function name(address: Address): string {
   return spoken({ cast }, address);
 }
@@ -58,7 +58,7 @@ function times(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
-/** A row of the log in plain words; undefined for entries that get no row. */
+/** Describes a trace entry for the event log; undefined if it gets no row. */
 export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefined {
   const { kind, data } = entry;
   const address = name(entry.address);
@@ -89,7 +89,7 @@ export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefine
     case 'workFailed':
       return say(
         'trouble',
-        `${address} fails at ${job(data)}, attempt ${data.attempt}: ${data.reason}${whatFollows(data)}`,
+        `${address} fails at ${job(data)}, attempt ${data.attempt}: ${data.reason}${describeDecision(data)}`,
         data.itemId,
       );
     case 'workFinished':
@@ -107,7 +107,11 @@ export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefine
     case 'resultIgnored':
       return say('trouble', `the result store ignores the result of ${job(data)}, and has no other`, data.itemId);
     case 'itemDeleted':
-      return say('detail', `${job(data)} is deleted from the queue${DELETED_WHY[data.why] ?? ''}`, data.itemId);
+      return say(
+        'detail',
+        `${job(data)} is deleted from the queue${DELETE_REASON_SUFFIXES[data.why] ?? ''}`,
+        data.itemId,
+      );
     case 'itemReleased':
       return say(
         'detail',
@@ -133,7 +137,7 @@ export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefine
     case 'staleReceiptRefused':
       return say(
         'trouble',
-        `the queue does not let ${name(data.from)} ${operation(data.operation)} ${job(data)}: the receipt is no longer valid`,
+        `the queue does not let ${name(data.from)} ${describeOperation(data.operation)} ${job(data)}: the receipt is no longer valid`,
         data.itemId,
       );
     case 'deliveryIgnored':
@@ -169,12 +173,12 @@ export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefine
   }
 }
 
-const DELETED_WHY: { readonly [Why in DeleteReason]?: string } = {
+const DELETE_REASON_SUFFIXES: { readonly [Why in DeleteReason]?: string } = {
   beforeWork: ', before the work begins',
   givenUp: ' after its last attempt',
 };
 
-function whatFollows({ decision, delayMs = 0 }: EntryOf<WorkQueue, 'workFailed'>['data']): string {
+function describeDecision({ decision, delayMs = 0 }: EntryOf<WorkQueue, 'workFailed'>['data']): string {
   switch (decision) {
     case 'again':
       return '; it tries again at once';
@@ -189,7 +193,7 @@ function whatFollows({ decision, delayMs = 0 }: EntryOf<WorkQueue, 'workFailed'>
   }
 }
 
-function operation(kind: LeaseRequest['kind']): string {
+function describeOperation(kind: LeaseRequest['kind']): string {
   switch (kind) {
     case 'delete':
       return 'delete';

@@ -7,8 +7,9 @@ import { show } from '../../scenarios/sentences.ts';
 import type { Params } from './parameters.ts';
 
 /*
- * A run can begin with the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers, names } }`
- * (`jobs/recordedJobs.ts`). It lies on the producers' disks, and they submit its jobs instead of their own.
+ * A run can start from the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers, names
+ * } }` (`jobs/recordedJobs.ts`). It is stored on the producers' disks, and they submit its jobs instead of generating
+ * their own.
  */
 
 const REQUIRED_COLUMNS = ['arrivals', 'attempts', 'works', 'ends'] as const;
@@ -16,7 +17,7 @@ const COLUMNS: readonly string[] = [...REQUIRED_COLUMNS, 'waits', 'workers', 'na
 const MAX_JOBS = 20_000;
 const NUMBERS = /^(\d{1,9}( \d{1,9})*)?$/;
 
-/** `start` has passed `checkStartOfWorkQueue`. */
+/** `start` must have passed `validateWorkQueueStart`. */
 export function startDisksOfWorkQueue(start: Json, parameters: Params): ReadonlyMap<Address, unknown> {
   const jobs = readRecord((start as { readonly record: RecordText }).record);
   const disk: ProducerDisk = { made: 0, madeByHand: 0, record: { jobs, odds: oddsOf(jobs) } };
@@ -24,7 +25,7 @@ export function startDisksOfWorkQueue(start: Json, parameters: Params): Readonly
   return new Map(producers.map((address) => [address, disk]));
 }
 
-/** One sentence if this is no record, undefined if it is one. */
+/** Returns an error message if `start` is not a valid record. */
 export function checkStartOfWorkQueue(start: Json): string | undefined {
   if (!isObject(start) || !isObject(start.record)) return `start is ${show(start)}: expected an object with record`;
   const { record } = start;
@@ -44,19 +45,22 @@ function checkColumns(record: RecordText): string | undefined {
     if (!NUMBERS.test(column))
       return `start.record.${name} is ${show(column)}: expected whole numbers with a space between them`;
   if (!/^[.!~?]*$/.test(ends)) return `start.record.ends is ${show(ends)}: expected only . ! ~ and ?`;
-  const jobs = countOf(record.arrivals);
+  const jobs = countEntries(record.arrivals);
   if (jobs === 0 || jobs > MAX_JOBS) return `start.record has ${jobs} jobs: expected 1 to ${MAX_JOBS}`;
   const attempts = record.attempts.split(' ').reduce((sum, count) => sum + Number(count), 0);
   const expected: readonly (readonly [name: string, count: number | undefined, most: number, of: string])[] = [
-    ['attempts', countOf(record.attempts), jobs, 'job'],
-    ['works', countOf(record.works), attempts, 'attempt'],
+    ['attempts', countEntries(record.attempts), jobs, 'job'],
+    ['works', countEntries(record.works), attempts, 'attempt'],
     ['ends', ends.length, attempts, 'attempt'],
-    ['waits', record.waits === undefined ? undefined : countOf(record.waits), attempts, 'attempt'],
-    ['workers', record.workers === undefined ? undefined : countOf(record.workers), attempts, 'attempt'],
+    ['waits', record.waits === undefined ? undefined : countEntries(record.waits), attempts, 'attempt'],
+    ['workers', record.workers === undefined ? undefined : countEntries(record.workers), attempts, 'attempt'],
     ['names', names?.split('\n').length, jobs, 'job'],
   ];
-  const wrong = expected.find(([, count, most]) => count !== undefined && count !== most);
-  return wrong && `start.record.${wrong[0]} has ${wrong[1]} entries: expected ${wrong[2]}, one for each ${wrong[3]}`;
+  const mismatch = expected.find(([, count, expectedCount]) => count !== undefined && count !== expectedCount);
+  return (
+    mismatch &&
+    `start.record.${mismatch[0]} has ${mismatch[1]} entries: expected ${mismatch[2]}, one for each ${mismatch[3]}`
+  );
 }
 
-const countOf = (column: string): number => (column === '' ? 0 : column.split(' ').length);
+const countEntries = (column: string): number => (column === '' ? 0 : column.split(' ').length);

@@ -3,15 +3,15 @@ import type { Distribution } from '../types.ts';
 
 const untilMs = 20_000;
 
-const waitsAtMost = (mostMs: number): Check => ({
-  sentence: `Nobody waits more than ${mostMs / 1_000} s.`,
-  met: (result) => (figure(result, 'longestWaitMs') ?? 0) <= mostMs,
+const waitsAtMost = (maxMs: number): Check => ({
+  sentence: `Nobody waits more than ${maxMs / 1_000} s.`,
+  met: (result) => (figure(result, 'longestWaitMs') ?? 0) <= maxMs,
 });
 const nobodyTurnedAway: Check = {
   sentence: 'Nobody is turned away.',
   met: (result) => figure(result, 'refused') === 0,
 };
-const inTimeLeast = 28;
+const MIN_IN_TIME = 28;
 
 export const challenge: Challenge = {
   lesson: '02-sharing-work',
@@ -31,8 +31,8 @@ export const challenge: Challenge = {
       untilMs,
       checks: [
         {
-          sentence: `At least ${inTimeLeast} photos arrive in time.`,
-          met: (result) => (figure(result, 'inTime') ?? 0) >= inTimeLeast,
+          sentence: `At least ${MIN_IN_TIME} photos arrive in time.`,
+          met: (result) => (figure(result, 'inTime') ?? 0) >= MIN_IN_TIME,
         },
       ],
     },

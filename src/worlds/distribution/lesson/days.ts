@@ -1,19 +1,19 @@
-/** A day of the workshop: a library scenario, and the figure by which its policies are compared. */
+/** A "day" in the lesson's policy table: a preset, and the metric by which policies are compared. */
 export type Day = {
   readonly preset: string;
   readonly title: string;
   readonly figure: string;
-  /** What the numbers mean. */
+  /** The metric's label. */
   readonly says: string;
   readonly isMoreBetter?: true;
 };
 
 const wait = { figure: 'longestWaitMs', says: 'longest wait, in seconds' } as const;
 
-/** Until then, in milliseconds, each policy shows what it makes of a day. */
+/** The duration of each run. */
 export const DAY_MS = 20_000;
 
-/** The days on which no policy wins everywhere. */
+/** Chosen so that no policy wins them all. */
 export const days: readonly Day[] = [
   { preset: 'one-slow-worker', title: 'One worker is slow', ...wait },
   { preset: 'every-fourth-a-video', title: 'Every fourth job is a video', ...wait },

@@ -1,6 +1,6 @@
 import type { NamePair } from '../../../lessons/lesson.ts';
 
-/** The words of Workshop 2, beside the names in our C# programs (`docs/csharp`). */
+/** The terms of Workshop 2 and their names in our C# programs (`docs/csharp`). */
 export const names: readonly NamePair[] = [
   {
     ours: 'Dispatcher',

@@ -2,7 +2,7 @@ import type { Happening, RunSheetRow } from '../../../lessons/lesson.ts';
 
 export { questions } from './questions.ts';
 
-/** What the facilitator does in the 90 minutes. */
+/** The facilitator's 90-minute schedule. */
 export const runSheet: readonly RunSheetRow[] = [
   {
     fromMinute: 0,

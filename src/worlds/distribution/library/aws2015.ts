@@ -3,12 +3,12 @@ import { secondsOf } from '../../../words/inWords.ts';
 import { distributionScenario } from './define.ts';
 
 const cutAtMs = 8_000;
-const mendAtMs = 13_000;
+const healAtMs = 13_000;
 const link = { from: 'clients', to: 'dispatcher' } as const;
 
 export const aws2015 = distributionScenario('aws-2015', {
   title: 'AWS 2015: a short interruption',
-  watch: `Watch the calls per second after ${secondsOf(mendAtMs)}.`,
+  watch: `Watch the calls per second after ${secondsOf(healAtMs)}.`,
   parameters: {
     dispatchPolicy: 'leastBusy',
     workers: 4,
@@ -19,14 +19,14 @@ export const aws2015 = distributionScenario('aws-2015', {
   },
   script: [
     { atMs: cutAtMs, do: 'cut', ...link },
-    { atMs: mendAtMs, do: 'mend', ...link },
+    { atMs: healAtMs, do: 'mend', ...link },
   ],
   seed: 3,
   headline: 'calls',
   actions: ['limit', 'budget', 'add-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { after: 'mend', figure: 'gaveUp', min: 10 },
-  question: `Clients can’t reach the service for ${secondsOf(mendAtMs - cutAtMs)}. When are they answered in time again?`,
+  question: `Clients can’t reach the service for ${secondsOf(healAtMs - cutAtMs)}. When are they answered in time again?`,
   answers: [
     { text: 'As soon as the link works again.' },
     { text: 'After about 10 more seconds.' },

@@ -2,7 +2,9 @@ import { distributionScenario } from './define.ts';
 
 const itemCount = 24;
 
-/** The game: a person picks the worker for each job. What the policies make of the same jobs is shown afterwards. */
+/**
+ * A game in which the user picks the worker for each job. The policies' results on the same jobs are shown afterwards.
+ */
 export const beTheDispatcher = distributionScenario('be-the-dispatcher', {
   title: 'Be the dispatcher',
   watch: 'Watch the jobs that wait for you.',

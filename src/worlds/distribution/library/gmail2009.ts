@@ -1,7 +1,7 @@
 import { capital, inWords } from '../../../words/inWords.ts';
 import { distributionScenario } from './define.ts';
 
-const moreAtMs = 8_000;
+const slowdownAtMs = 8_000;
 const workers = 5;
 
 export const gmail2009 = distributionScenario('gmail-2009', {
@@ -17,8 +17,8 @@ export const gmail2009 = distributionScenario('gmail-2009', {
     unhealthyAfter: 1,
     clientTimeoutMs: 5_000,
   },
-  // All workers together could still do it: at most 3.8 jobs a second.
-  script: [{ atMs: moreAtMs, do: 'set', parameter: 'processingMs', value: 1_300 }],
+  // Total capacity is still sufficient: 3.8 jobs a second.
+  script: [{ atMs: slowdownAtMs, do: 'set', parameter: 'processingMs', value: 1_300 }],
   headline: 'inTime',
   actions: ['add-worker', 'limit', 'jobs'],
   panels: ['charts', 'promises'],
@@ -34,7 +34,7 @@ export const gmail2009 = distributionScenario('gmail-2009', {
     { text: 'Nothing: they have their own jobs.' },
   ],
   expects: [
-    { figure: 'takenOut', atMs: moreAtMs, max: 0 },
+    { figure: 'takenOut', atMs: slowdownAtMs, max: 0 },
     { figure: 'takenOut', atMs: 60_000, min: 2 * workers },
     { promise: 'answeredInTime', is: 'broken', byMs: 30_000 },
   ],

@@ -16,7 +16,7 @@ import { shortRush } from './shortRush.ts';
 import { slowSpell } from './slowSpell.ts';
 import { stormCures } from './stormCures.ts';
 
-/** The library scenarios of shared work, in the order of Workshop 2. */
+/** The distribution presets, in the order of Workshop 2. */
 export const library: readonly Scenario[] = [
   beTheDispatcher,
   oneSlowWorker,

@@ -6,7 +6,7 @@ import { distributionScenario, SETTLED_MS } from './define.ts';
 const [BEGINS_MS, ENDS_MS] = [4_000, 9_000];
 export const ATTEMPTS = 3;
 
-/** All workers are slow for five seconds, and clients don't wait for ever. */
+/** All workers are slow for five seconds, and clients time out. */
 export const SPELL: Partial<Preset<Distribution>> = {
   parameters: { dispatchPolicy: 'leastBusy', clientTimeoutMs: 3_000 },
   script: [

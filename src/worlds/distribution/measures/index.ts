@@ -31,10 +31,10 @@ const TOTAL_LABELS: readonly (readonly [keyof Totals, string])[] = [
   ['takenOut', 'Workers taken out'],
 ];
 
-/** Every figure and chart of shared work. */
+/** The metrics and charts of the distribution world. */
 export const distributionMeasure: Measure<DistributionLedger, Distribution> = {
   ...distributionLedger,
-  figures,
+  figures: getMetricValues,
   series: ({ buckets }) => charts(buckets),
   jobPlaces: jobPlacesOfDistribution,
   bands: ({ tracker }) =>
@@ -51,7 +51,7 @@ export const distributionMeasure: Measure<DistributionLedger, Distribution> = {
     ),
 };
 
-function figures(ledger: DistributionLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonly Figure[] {
   const list: Figure[] = [];
   const add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) =>
     list.push({ id, label, unit, value, window });
@@ -76,18 +76,18 @@ function figures(ledger: DistributionLedger, nowMicros: Micros): readonly Figure
   );
   const given: number[] = [];
   for (const [address, busy] of [...workers].sort(([a], [b]) => compareAddresses(a, b))) {
-    const spent = busy.totalMicros + (busy.sinceMicros === undefined ? 0 : nowMicros - busy.sinceMicros);
+    const busyMicros = busy.totalMicros + (busy.sinceMicros === undefined ? 0 : nowMicros - busy.sinceMicros);
     given.push(busy.given);
     add(`given:${address}`, `Jobs given to ${spokenAddress(address)}`, 'count', busy.given, 'run');
     add(
       `busy:${address}`,
       `Busy: ${spokenAddress(address)}`,
       'share',
-      nowMicros > 0 ? spent / nowMicros : undefined,
+      nowMicros > 0 ? busyMicros / nowMicros : undefined,
       'run',
     );
   }
-  add('fairness', 'How equal the numbers of jobs are (Jain’s index)', 'ratio', jain(given), 'run');
+  add('fairness', 'How equal the numbers of jobs are (Jain’s index)', 'ratio', jainFairnessIndex(given), 'run');
   return list;
 }
 
@@ -99,12 +99,12 @@ function callsPerSecond({ buckets }: DistributionLedger): number {
 }
 
 /** (Σx)² ÷ (n · Σx²): 1 when all got the same number. Jain, Chiu and Hawe, 1984. */
-function jain(shares: readonly number[]): number | undefined {
+function jainFairnessIndex(shares: readonly number[]): number | undefined {
   const sum = shares.reduce((a, b) => a + b, 0);
   return sum === 0 ? undefined : (sum * sum) / (shares.length * shares.reduce((a, b) => a + b * b, 0));
 }
 
-/** Rates are taken over a second. */
+/** Rates are averaged over one second. */
 const RATE_BUCKETS = 4;
 
 const CHARTS: readonly Chart<Bucket>[] = [

@@ -5,7 +5,7 @@ import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
 import type { View } from '../types.ts';
 import type { DistributionLedger } from './ledger.ts';
 
-/** Where the jobs are: on their way or waiting, in work, lost, done. The copies of a job are one job. */
+/** Groups the jobs by location: in transit or waiting, in progress, lost, done. Copies of a job count once. */
 export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLedger): readonly JobPlace[] {
   const place = (title: string, rank: number, copies: readonly (readonly [number, Address | undefined])[]) => ({
     title,
@@ -15,24 +15,24 @@ export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLed
       .map(([copy, who]): JobThere => ({ id: toJobId(copy), ...(who !== undefined && { who }) })),
   });
   const waiting = [...tracker.waiting].map(([copy, { at }]) => [copy, at] as const);
-  const [atNobody, atWorkers] = [waiting.filter(([, at]) => at === undefined), waiting.filter(([, at]) => at)];
+  const [unassigned, assigned] = [waiting.filter(([, at]) => at === undefined), waiting.filter(([, at]) => at)];
   const endedBy = (how: 'failed' | 'refused') =>
     [...tracker.ended].flatMap(([id, end]) => (end === how ? [[id, undefined] as const] : []));
   const results = getProcess(view, RESULTS)?.data;
-  const asking = getProcess(view, CLIENTS)?.data?.waiting ?? [];
+  const awaited = getProcess(view, CLIENTS)?.data?.waiting ?? [];
   const recent = new Set(results?.recent);
   const places = inOnePlace(
     [
-      place('Without a worker', 2, atNobody),
-      place('Waiting for their worker', 3, atWorkers),
+      place('Without a worker', 2, unassigned),
+      place('Waiting for their worker', 3, assigned),
       place('In work', 4, [...tracker.working]),
       { ...place('On the way to the album', 5, [...tracker.sent]), isRare: true },
-      // The last copy is gone, but its client still waits, and will ask again.
+      // The last copy is gone, but its client is still waiting and will retry.
       {
         ...place(
           'To be uploaded again',
           -1,
-          [...asking].map(([id]) => [id, undefined]),
+          [...awaited].map(([id]) => [id, undefined]),
         ),
         isRare: true,
       },

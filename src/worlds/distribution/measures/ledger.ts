@@ -8,16 +8,16 @@ import type { AnyEntry, Distribution } from '../types.ts';
 
 export type Totals = {
   readonly arrivals: number;
-  /** Uploads, with those of clients who try again. */
+  /** Uploads, including retries. */
   readonly calls: number;
   readonly completions: number;
   readonly failures: number;
   readonly refused: number;
   readonly gaveUp: number;
-  /** Done, and the client was still there. */
+  /** Completed before the client gave up. */
   readonly inTime: number;
   readonly steals: number;
-  /** How many times a health check took a worker out. */
+  /** How many times a health check ejected a worker. */
   readonly takenOut: number;
 };
 
@@ -31,7 +31,7 @@ export type Bucket = {
   readonly lost: number;
 };
 
-/** The current number of workers, and their total time. A worker counts from its order until it leaves. */
+/** The current number of workers, and their total time. A worker counts from when it is provisioned until it leaves. */
 export type Staff = { readonly count: number; readonly sinceMicros: Micros; readonly totalMicros: Micros };
 
 export type DistributionLedger = {
@@ -116,7 +116,7 @@ function closeBuckets(ledger: DistributionLedger, atMicros: Micros): Distributio
 
 export const openJobs = ({ tracker }: DistributionLedger): number => tracker.waiting.size + tracker.working.size;
 
-/** The longest wait so far: of a job that was started, or of one that still waits. */
+/** The longest wait so far, including jobs that are still waiting. */
 export function longestWait({ longestMicros, tracker }: DistributionLedger, nowMicros: Micros): Micros {
   let longest = longestMicros;
   tracker.waiting.forEach(({ sinceMicros }) => {
@@ -125,7 +125,7 @@ export function longestWait({ longestMicros, tracker }: DistributionLedger, nowM
   return longest;
 }
 
-/** What all jobs have waited, added up. */
+/** The sum of all jobs' waits. */
 export function totalWait({ sumMicros, tracker }: DistributionLedger, nowMicros: Micros): Micros {
   let sum = sumMicros;
   tracker.waiting.forEach(({ sinceMicros }) => {

@@ -5,7 +5,7 @@ import { noJobLost } from './noJobLost.ts';
 import { openJobsBounded } from './openJobsBounded.ts';
 import { takenOutGetsNothing } from './takenOutGetsNothing.ts';
 
-/** What sharing work must never lead to. */
+/** The invariant checkers of the distribution world. */
 export const distributionWatchers: readonly Watcher[] = [
   noJobLost,
   noIdleBesideQueue,

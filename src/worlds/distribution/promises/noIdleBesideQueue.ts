@@ -10,7 +10,7 @@ import type { Distribution, View } from '../types.ts';
 /** A shorter imbalance doesn't count. */
 const MAX_IMBALANCE_MICROS = microsOfMs(3_000);
 
-/** A worker with nothing to do beside one with waiting jobs. */
+/** An idle worker, and another with queued jobs. */
 type Imbalance = { readonly idle: Address; readonly busy: Address };
 type Since = Imbalance & { readonly atMicros: Micros; readonly entryId: number };
 
@@ -20,7 +20,7 @@ type State = Workers & { readonly since?: Since; readonly first?: Since };
 
 const NONE: Workers = { idle: emptyMap(), busy: emptyMap() };
 
-/** No worker has nothing to do for long while a job waits for another one. */
+/** No worker stays idle for long while a job is queued at another. */
 export const noIdleBesideQueue: Watcher<State, Distribution> = {
   id: 'noIdleBesideQueue',
   title: 'No worker idles beside a queue',
@@ -48,7 +48,7 @@ export const noIdleBesideQueue: Watcher<State, Distribution> = {
     const { first, since } = state;
     if (first) return state;
     if (since && atMicros - since.atMicros >= MAX_IMBALANCE_MICROS) return { ...state, first: since };
-    // A dispatcher that crashes forgets who gets no jobs.
+    // A crashed dispatcher forgets which workers it had ejected.
     const affectsAll = kind === 'parameterChanged' || (kind === 'crashed' && address === DISPATCHER);
     const workers = affectsAll
       ? view.addresses().reduce((all, one) => reclassify(all, one, view), NONE)
@@ -88,12 +88,12 @@ function reclassify(workers: Workers, address: Address, view: View): Workers {
     getWorkerNumber(address) <= view.parameters.workers &&
     !isExempt(address, view);
   if (isIdle === workers.idle.has(address) && isBusy === workers.busy.has(address)) return workers;
-  const marked = (map: PersistentMap<Address, true>, is: boolean) =>
-    is ? map.set(address, true) : map.delete(address);
-  return { idle: marked(workers.idle, isIdle), busy: marked(workers.busy, isBusy) };
+  const withMembership = (map: PersistentMap<Address, true>, isMember: boolean) =>
+    isMember ? map.set(address, true) : map.delete(address);
+  return { idle: withMembership(workers.idle, isIdle), busy: withMembership(workers.busy, isBusy) };
 }
 
-/** A worker that is still starting, or that gets no jobs, doesn't count as idle. */
+/** A worker that is starting or ejected doesn't count as idle. */
 function isExempt(address: Address, view: View): boolean {
   const dispatcher = getProcess(view, DISPATCHER)?.data;
   const worker = getWorkerNumber(address);

@@ -5,7 +5,7 @@ import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 
 type State = {
-  /** As many as were unfinished at the last look. */
+  /** The number of unfinished jobs at the previous dispatch. */
   readonly open: number;
   readonly first?: { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 };

@@ -26,7 +26,7 @@ export const takenOutGetsNothing: Watcher<State, Distribution> = {
       case 'left':
         return out.includes(address) ? { out: out.filter((one) => one !== address) } : state;
       case 'crashed':
-        // It forgets what it has learned, and begins its checks anew.
+        // A crashed dispatcher forgets its health check results.
         return address === DISPATCHER ? { out: [] } : state;
       case 'parameterChanged':
         return data.name === 'healthCheckMs' && data.value === 0 ? { out: [] } : state;

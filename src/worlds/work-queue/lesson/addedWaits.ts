@@ -4,28 +4,29 @@ import { formatNumber } from '../../../words/format.ts';
 import type { Params } from '../parameters.ts';
 import { waitsBetweenAttempts } from '../protocol/waits.ts';
 
-/** More waits than this are shortened to the first ones and the last. */
-const LISTED = 6;
+/** Longer lists of waits are abbreviated. */
+const MAX_LISTED_WAITS = 6;
 
 /** "Waits: 1 + 2 + 4 + 8 = 15 seconds. The outage lasts 6 seconds." */
 export function addedWaits(scenario: Scenario): string {
   // The lesson's scenarios are validated, so they have all parameters of this world.
-  return `${waitsInWords(scenario.parameters as Params)} The outage lasts ${valueWords(scenario, 'script.outage..recover')}.`;
+  return `${describeWaits(scenario.parameters as Params)} The outage lasts ${valueWords(scenario, 'script.outage..recover')}.`;
 }
 
-function waitsInWords(parameters: Params): string {
+function describeWaits(parameters: Params): string {
   const { waitsMs, isEndless } = waitsBetweenAttempts(parameters);
   if (waitsMs.length === 0) return 'There is only one attempt.';
   const totalMs = waitsMs.reduce((sum, ms) => sum + ms, 0);
   if (totalMs === 0) return 'There is no wait between attempts.';
   const start = parameters.jitter === 'none' ? 'Waits' : 'Typical waits, because jitter makes them random';
-  const seconds = waitsMs.map(inSeconds);
-  if (isEndless) return `${start}: ${seconds.slice(0, LISTED).join(' + ')} + … seconds, without end.`;
-  const terms = seconds.length > LISTED ? [...seconds.slice(0, LISTED - 2), '…', seconds.at(-1)] : seconds;
-  const sum = terms.length === 1 ? '' : ` = ${inSeconds(totalMs)}`;
-  return `${start}: ${terms.join(' + ')}${sum} ${inSeconds(totalMs) === '1' ? 'second' : 'seconds'}.`;
+  const seconds = waitsMs.map(formatSeconds);
+  if (isEndless) return `${start}: ${seconds.slice(0, MAX_LISTED_WAITS).join(' + ')} + … seconds, without end.`;
+  const terms =
+    seconds.length > MAX_LISTED_WAITS ? [...seconds.slice(0, MAX_LISTED_WAITS - 2), '…', seconds.at(-1)] : seconds;
+  const sum = terms.length === 1 ? '' : ` = ${formatSeconds(totalMs)}`;
+  return `${start}: ${terms.join(' + ')}${sum} ${formatSeconds(totalMs) === '1' ? 'second' : 'seconds'}.`;
 }
 
-function inSeconds(ms: number): string {
+function formatSeconds(ms: number): string {
   return formatNumber(Math.round(ms / 10) / 100);
 }

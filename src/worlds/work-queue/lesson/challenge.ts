@@ -2,7 +2,7 @@ import { type Challenge, type Check, figure, isKept } from '../../../lessons/cha
 import type { WorkQueue } from '../types.ts';
 import { addedWaits } from './addedWaits.ts';
 
-/** Enough for the longest waits that still reach every goal. */
+/** Long enough for the longest delays that still meet every goal. */
 const untilMs = 60_000;
 
 const noJobIsLost: Check = { sentence: 'No job is lost.', met: (result) => isKept(result, 'noJobLost') };
@@ -24,7 +24,7 @@ export const challenge: Challenge = {
       preset: 'retry-at-once',
       title: 'The outage',
       untilMs,
-      // All jobs there are must have ended when the run does.
+      // Limit the jobs, so that all can finish before the run ends.
       changes: { itemCount: 24 },
       checks: [
         noJobIsLost,
@@ -53,7 +53,7 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  // Photos arrive at random, and now and then an attempt fails by chance.
+  // Photos arrive at random, and some attempts fail by chance.
   roughConditions: { arrivals: 'poisson', failureProbability: 0.1 },
   runCount: 100,
 } satisfies Challenge<WorkQueue>;

@@ -2,28 +2,28 @@ import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import type { WorkQueue } from '../types.ts';
 
-/** One way to deal with failure, on the same jobs and the same seed as the rungs above it. */
+/** One failure-handling strategy. All rungs use the same jobs and seed. */
 export type Rung = {
   readonly id: string;
   readonly title: string;
   /** What it fixes and what it leaves open, in one sentence. */
   readonly sentence: string;
-  /** What differs from the rung above. */
+  /** Changes from the previous rung. */
   readonly changes: Partial<Params>;
 };
 
 /**
- * Seven strategies on one seed: a store that goes down for a while, one broken file among many good ones, and a worker that
- * is paused during a job for longer than the visibility timeout. Each rung keeps what those above it changed.
+ * Seven cumulative strategies on one seed, facing a store outage, one broken file, and a worker that is paused for
+ * longer than the visibility timeout.
  */
 export const ladder: {
   readonly preset: string;
-  /** What makes the library scenario hard enough for all seven rungs. */
+  /** Overrides that make the preset hard enough for all seven rungs. */
   readonly ground: Partial<Params>;
   readonly groundScript: readonly ScenarioEntry<WorkQueue>[];
   readonly untilMs: number;
   readonly rungs: readonly Rung[];
-  /** What the strip shows of each rung: figures at the end of its run. */
+  /** The table's columns: metrics at the end of each run. */
   readonly columns: readonly { readonly figure: string; readonly title: string }[];
 } = {
   preset: 'retry-at-once',
@@ -83,16 +83,20 @@ export const ladder: {
   ],
 };
 
-/** Where somebody's own rule decides what follows a failure: nothing else ends the attempts. */
-const OWN: Partial<Params> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
+/** With a learner's rule, only the rule may end the attempts. */
+const CUSTOM_RULE_PARAMETERS: Partial<Params> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
 
-/** The same jobs for a rule that somebody wrote. */
+/** The same scenario for a learner's rule. */
 export function scenarioOfOwnRule(preset: Scenario): Scenario {
   const first = scenarioOfRung(preset, 0);
-  return { ...first, title: `${preset.title}: your rule`, parameters: { ...first.parameters, ...OWN } };
+  return {
+    ...first,
+    title: `${preset.title}: your rule`,
+    parameters: { ...first.parameters, ...CUSTOM_RULE_PARAMETERS },
+  };
 }
 
-/** The run of a rung, from the scenario that `ladder.preset` names. */
+/** Builds a rung's scenario from the preset that `ladder.preset` names. */
 export function scenarioOfRung(preset: Scenario, index: number): Scenario {
   const changes = ladder.rungs.slice(0, index + 1).map((rung) => rung.changes);
   const rung = ladder.rungs[index];
@@ -101,7 +105,7 @@ export function scenarioOfRung(preset: Scenario, index: number): Scenario {
     title: `${preset.title}: ${rung?.title ?? ''}`,
     untilMs: ladder.untilMs,
     parameters: Object.assign({}, preset.parameters, ladder.ground, ...changes),
-    // The rungs are compared on the same jobs: no more of them come.
+    // Keep the job count fixed, so that all rungs get the same jobs.
     script: [...preset.script.filter(({ parameter }) => parameter !== 'itemCount'), ...ladder.groundScript].sort(
       (a, b) => a.atMs - b.atMs,
     ),

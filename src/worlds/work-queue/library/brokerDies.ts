@@ -7,7 +7,7 @@ const upAtMs = 24_000;
 export const brokerDies = workQueueScenario('broker-dies', {
   title: 'The queue crashes',
   watch: `Watch the workers after ${secondsOf(downAtMs)}.`,
-  // Short polls, so that the workers soon ask again. When the queue crashes, it forgets who was waiting.
+  // Short polls, so that the workers soon poll again: a crashed queue forgets its pending requests.
   parameters: { submitAttempts: 2, longPollMs: 1_000 },
   script: [
     { atMs: downAtMs, do: 'crash', target: 'broker' },

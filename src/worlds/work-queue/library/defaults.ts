@@ -16,37 +16,37 @@ const shared = {
 } as const satisfies ParamOverrides<WorkQueue>;
 
 /** Amazon SQS: visibility timeout 30 s by default (API reference, ChangeMessageVisibility); no dead letters unless set up. */
-const SQS_HIDES_MS = 30_000;
+const SQS_VISIBILITY_TIMEOUT_MS = 30_000;
 /** Azure Service Bus: lock 1 minute by default; MaxDeliveryCount 10 (QueueProperties). */
-const SERVICE_BUS_LOCKS_MS = 60_000;
+const SERVICE_BUS_LOCK_MS = 60_000;
 const SERVICE_BUS_DELIVERIES = 10;
 /** Google Pub/Sub: acknowledgement deadline 10 s by default; no dead-letter topic unless set up. */
 const PUB_SUB_DEADLINE_MS = 10_000;
 
 /** How many times the long job is delivered: each visibility timeout that ends before the work does leads to one more. */
-const deliveriesWhen = (hiddenMs: number): number => Math.ceil(shared.processingMs / hiddenMs);
+const countDeliveries = (timeoutMs: number): number => Math.ceil(shared.processingMs / timeoutMs);
 const [bySqs, byServiceBus, byPubSub] = [
-  deliveriesWhen(SQS_HIDES_MS),
-  deliveriesWhen(SERVICE_BUS_LOCKS_MS),
-  deliveriesWhen(PUB_SUB_DEADLINE_MS),
+  countDeliveries(SQS_VISIBILITY_TIMEOUT_MS),
+  countDeliveries(SERVICE_BUS_LOCK_MS),
+  countDeliveries(PUB_SUB_DEADLINE_MS),
 ] as const;
 
-/** Each service is asked about alone; its two twins supply the wrong answers. */
-function asks(
+/** Builds the question about one service; the other two supply the wrong answers. */
+function createQuestion(
   service: string,
-  hidesMs: number,
+  timeoutMs: number,
   /** What the client libraries do about it. */
   clients: string,
 ): Pick<Preset, 'question' | 'answers' | 'shownWhen' | 'headline' | 'untilMs' | 'speed' | 'panels'> {
-  const because = `By default it hides a job for ${secondsOf(hidesMs)}. Whenever that time ends before the work does, it delivers the job again. ${clients}`;
+  const because = `By default it hides a job for ${secondsOf(timeoutMs)}. Whenever that time ends before the work does, it delivers the job again. ${clients}`;
   const answers = [byServiceBus, bySqs, byPubSub].map((times) => ({
     text: times === 1 ? '1 time.' : `${times} times.`,
-    ...(times === deliveriesWhen(hidesMs) && { right: true as const, because }),
+    ...(times === countDeliveries(timeoutMs) && { right: true as const, because }),
   }));
   return {
     question: `Nobody renews the timeout. How many times does ${service} deliver a ${shared.processingMs / 1_000}-second job?`,
     answers,
-    // The long job was delivered for the last time.
+    // By the first completion, the long job has had its last delivery.
     shownWhen: { figure: 'completions', min: 1 },
     headline: 'deliveries',
     untilMs: 400_000,
@@ -56,10 +56,10 @@ function asks(
 }
 
 export const defaultsSqs = workQueueScenario('defaults-sqs', {
-  ...asks('Amazon SQS', SQS_HIDES_MS, 'A worker that needs longer has to renew the timeout.'),
+  ...createQuestion('Amazon SQS', SQS_VISIBILITY_TIMEOUT_MS, 'A worker that needs longer has to renew the timeout.'),
   title: 'Defaults of Amazon SQS',
   watch: 'Watch job 1.',
-  parameters: { ...shared, visibilityTimeoutMs: SQS_HIDES_MS },
+  parameters: { ...shared, visibilityTimeoutMs: SQS_VISIBILITY_TIMEOUT_MS },
   pair: ['defaults-service-bus', 'defaults-pub-sub'],
   expects: [
     { figure: 'deadLetters', atMs: 400_000, max: 0 },
@@ -68,12 +68,12 @@ export const defaultsSqs = workQueueScenario('defaults-sqs', {
 });
 
 export const defaultsServiceBus = workQueueScenario('defaults-service-bus', {
-  ...asks('Azure Service Bus', SERVICE_BUS_LOCKS_MS, 'Here the work is done in time.'),
+  ...createQuestion('Azure Service Bus', SERVICE_BUS_LOCK_MS, 'Here the work is done in time.'),
   title: 'Defaults of Azure Service Bus',
   watch: 'Watch job 1.',
   parameters: {
     ...shared,
-    visibilityTimeoutMs: SERVICE_BUS_LOCKS_MS,
+    visibilityTimeoutMs: SERVICE_BUS_LOCK_MS,
     maxReceiveCount: SERVICE_BUS_DELIVERIES,
     returnTo: 'front',
   },
@@ -91,7 +91,7 @@ export const defaultsServiceBus = workQueueScenario('defaults-service-bus', {
 });
 
 export const defaultsPubSub = workQueueScenario('defaults-pub-sub', {
-  ...asks(
+  ...createQuestion(
     'Google Pub/Sub',
     PUB_SUB_DEADLINE_MS,
     'Google’s client libraries renew it by themselves, for up to an hour.',

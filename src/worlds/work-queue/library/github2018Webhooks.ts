@@ -2,7 +2,7 @@ import { secondsOf } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 
 const stopAtMs = 8_000;
-const goOnAtMs = 38_000;
+const resumeAtMs = 38_000;
 const retentionMs = 20_000;
 const workers = 3;
 
@@ -12,12 +12,12 @@ export const github2018Webhooks = workQueueScenario('github-2018-webhooks', {
   parameters: { workers, processingMs: 1_000, retentionMs, linkMs: 100, storeLinkMs: 50 },
   script: [
     { atMs: stopAtMs, do: 'set', parameter: 'workers', value: 0 },
-    { atMs: goOnAtMs, do: 'set', parameter: 'workers', value: workers },
+    { atMs: resumeAtMs, do: 'set', parameter: 'workers', value: workers },
   ],
   untilMs: 60_000,
   panels: ['jobs', 'charts', 'promises'],
   shownWhen: { promise: 'noJobLost', is: 'broken' },
-  question: `Nobody works for ${secondsOf(goOnAtMs - stopAtMs)}. The queue accepts every job. Are all of them done later?`,
+  question: `Nobody works for ${secondsOf(resumeAtMs - stopAtMs)}. The queue accepts every job. Are all of them done later?`,
   answers: [
     {
       text: 'No: the oldest are thrown away.',
@@ -28,7 +28,7 @@ export const github2018Webhooks = workQueueScenario('github-2018-webhooks', {
     { text: 'Yes, only later.' },
   ],
   expects: [
-    { figure: 'lost', atMs: goOnAtMs, min: 8, max: 12 },
+    { figure: 'lost', atMs: resumeAtMs, min: 8, max: 12 },
     { figure: 'inQueue', atMs: 60_000, max: 3 },
     { promise: 'noJobLost', is: 'broken', byMs: stopAtMs + retentionMs + 2_000 },
     { promise: 'eachJobTakesEffectOnce', is: 'kept' },

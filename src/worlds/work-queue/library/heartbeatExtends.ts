@@ -4,13 +4,13 @@ import { shortVisibilityParameters } from './visibilityTooShort.ts';
 
 const { processingMs, visibilityTimeoutMs } = shortVisibilityParameters;
 const heartbeatMs = 1_000;
-const deathAtMs = 12_000;
+const crashAtMs = 12_000;
 
 export const heartbeatExtends = workQueueScenario('heartbeat-extends', {
   title: 'A short timeout with heartbeats',
   watch: 'Watch the ring around a job.',
   parameters: { ...shortVisibilityParameters, heartbeatMs },
-  script: [{ atMs: deathAtMs, do: 'crash', target: 'busy-worker' }],
+  script: [{ atMs: crashAtMs, do: 'crash', target: 'busy-worker' }],
   headline: 'duplicates',
   panels: ['jobs'],
   shownWhen: { after: 'crash', figure: 'retries', min: 1 },
@@ -26,7 +26,7 @@ export const heartbeatExtends = workQueueScenario('heartbeat-extends', {
   ],
   expects: [
     { figure: 'duplicates', atMs: 40_000, max: 0 },
-    { figure: 'retries', atMs: deathAtMs, max: 0 },
+    { figure: 'retries', atMs: crashAtMs, max: 0 },
     { figure: 'retries', atMs: 15_500, min: 1, max: 1 },
     { promise: 'noJobLost', is: 'kept' },
   ],

@@ -5,7 +5,7 @@ import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
-/** What both twins share: twelve workers, twelve jobs at once, a photo store that serves three at a time. */
+/** Shared with `herd-with-jitter`: twelve workers, twelve jobs at once, a photo store that serves three at a time. */
 export const herdParameters = {
   workers: 12,
   arrivals: 'bursts',

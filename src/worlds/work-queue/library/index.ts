@@ -23,7 +23,7 @@ import { visibilityTooShort } from './visibilityTooShort.ts';
 import { workerDies } from './workerDies.ts';
 import { yourQueue } from './yourQueue.ts';
 
-/** The library scenarios of the work queue, in the order of the front door. */
+/** The work-queue presets, in the order of the home page. */
 export const library: readonly Scenario[] = [
   naive,
   oneIsNotEnough,

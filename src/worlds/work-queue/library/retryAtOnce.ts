@@ -6,7 +6,7 @@ import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
-/** What both runs share: the photo store is down from 4 to 10 seconds. */
+/** Shared with `requeue` and `exponential`: the photo store is down from 4 to 10 seconds. */
 export const outageParameters = {
   workers: 4,
   arrivalRatePerSecond: 1.5,
@@ -26,8 +26,8 @@ export const outageScript = [
   moreComeFrom(26_000),
 ] as const satisfies readonly ScenarioEntry<WorkQueue>[];
 
-const outAtMs = momentOf(outageScript, 'outage');
-export const outForMs = momentOf(outageScript, 'recover') - outAtMs;
+const outageStartMs = momentOf(outageScript, 'outage');
+export const outForMs = momentOf(outageScript, 'recover') - outageStartMs;
 const { maxAttempts, dependencyRefuseMs, storeLinkMs } = outageParameters;
 const attempts = inWords(maxAttempts);
 /** In each attempt the worker calls the store and waits for the refusal. */

@@ -3,7 +3,7 @@ import { secondsOf } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
-/** What the three twins share: the work takes longer than the visibility timeout. */
+/** Shared with `idempotent` and `heartbeat-extends`: the work takes longer than the visibility timeout. */
 export const shortVisibilityParameters = {
   workers: 4,
   arrivalRatePerSecond: 0.4,

@@ -3,7 +3,7 @@ import type { ScenarioEntry } from '../../../scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
-/** What both twins share: a worker crashes in the middle of a job. */
+/** Shared with `ack-first`: a worker crashes in the middle of a job. */
 export const deathParameters = {
   workers: 3,
   arrivalRatePerSecond: 0.25,

@@ -3,8 +3,8 @@ import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 
 /**
- * The log of somebody's queue plays as this scenario, with its own record and settings. Without them it is an example: the service
- * that the workers call is down for five seconds, and five attempts without a pause don't outlast that.
+ * An imported log plays as this preset, with its own record and settings. By default it is an example: the service that
+ * the workers call is down for five seconds, longer than five immediate attempts last.
  */
 export const yourQueue: Scenario = {
   format: 1,

@@ -37,21 +37,21 @@ const COUNTERS: readonly (readonly [name: keyof Totals, label: string])[] = [
   ['callsRefused', 'Refused calls'],
 ];
 
-/** Every figure and chart of the work-queue world. */
+/** The metrics and charts of the work-queue world. */
 export const workQueueMeasure: Measure<WorkQueueLedger, WorkQueue, LedgerKind> = {
   ...workQueueLedger,
-  figures,
-  series: ({ buckets }) => chartsOfWorkQueue(buckets),
+  figures: getMetricValues,
+  series: ({ buckets }) => getCharts(buckets),
   jobPlaces: jobPlacesOfWorkQueue,
-  bands: ({ tracker }) => tracker.losses.map(lossMark),
+  bands: ({ tracker }) => tracker.losses.map(toLossBand),
 };
 
-function lossMark({ itemId, atMicros, because }: Loss): Band {
+function toLossBand({ itemId, atMicros, because }: Loss): Band {
   const when = { fromMicros: atMicros, toMicros: atMicros };
   return { kind: 'lost', ...when, words: `job ${itemId} is lost`, because, short: [], jobId: itemId };
 }
 
-function figures(ledger: WorkQueueLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly Figure[] {
   const { totals, gauge, tracker } = ledger;
   const list: Figure[] = [];
   const add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) =>
@@ -105,12 +105,12 @@ function figures(ledger: WorkQueueLedger, nowMicros: Micros): readonly Figure[] 
     let busyMicros = 0;
     let presentMicros = 0;
     for (const [address, busy] of [...ledger.busy.entries()].sort(([a], [b]) => compareAddresses(a, b))) {
-      const until = spent(busy, nowMicros);
-      const from = window === 'run' ? NOTHING_SPENT : spent(before?.busy.get(address), startMicros);
-      const [busyHere, presentHere] = [until.busy - from.busy, until.present - from.present];
-      busyMicros += busyHere;
-      presentMicros += presentHere;
-      const share = presentHere > 0 ? busyHere / presentHere : undefined;
+      const until = getWorkerTime(busy, nowMicros);
+      const from = window === 'run' ? ZERO_WORKER_TIME : getWorkerTime(before?.busy.get(address), startMicros);
+      const [workerBusy, workerPresent] = [until.busy - from.busy, until.present - from.present];
+      busyMicros += workerBusy;
+      presentMicros += workerPresent;
+      const share = workerPresent > 0 ? workerBusy / workerPresent : undefined;
       add(`utilisation${suffix}:${address}`, `Busy: ${spokenAddress(address)}`, 'share', share, window);
     }
     const share = presentMicros > 0 ? busyMicros / presentMicros : undefined;
@@ -137,11 +137,11 @@ function addDurations(
   }
 }
 
-const NOTHING_SPENT = { busy: 0, present: 0 };
+const ZERO_WORKER_TIME = { busy: 0, present: 0 };
 
 /** How long a worker was busy and present until an instant. */
-function spent(busy: Busy | undefined, atMicros: Micros): { readonly busy: Micros; readonly present: Micros } {
-  if (busy === undefined) return NOTHING_SPENT;
+function getWorkerTime(busy: Busy | undefined, atMicros: Micros): { readonly busy: Micros; readonly present: Micros } {
+  if (busy === undefined) return ZERO_WORKER_TIME;
   const open = (sinceMicros: Micros | undefined) => (sinceMicros === undefined ? 0 : atMicros - sinceMicros);
   return {
     busy: busy.totalMicros + open(busy.sinceMicros),
@@ -172,9 +172,9 @@ function ageOfOldestMs(ledger: WorkQueueLedger, nowMicros: Micros): number | und
   return oldest === undefined ? undefined : msOfMicros(nowMicros - oldest);
 }
 
-const atHalf = 'Half are faster';
-const at95 = '95% are faster';
-const at99 = '99% are faster';
+const P50_LABEL = 'Half are faster';
+const P95_LABEL = '95% are faster';
+const P99_LABEL = '99% are faster';
 
 const QUEUE_CHARTS: readonly Chart<Bucket>[] = [
   {
@@ -207,9 +207,9 @@ const QUEUE_CHARTS: readonly Chart<Bucket>[] = [
     title: 'How long does a job take?',
     unit: 'ms',
     lines: [
-      { id: 'timeInSystemP50Ms', label: atHalf, at: ({ p50Micros }) => inMs(p50Micros) },
-      { id: 'timeInSystemP95Ms', label: at95, tone: 'suspect', at: ({ p95Micros }) => inMs(p95Micros) },
-      { id: 'timeInSystemP99Ms', label: at99, tone: 'failed', at: ({ p99Micros }) => inMs(p99Micros) },
+      { id: 'timeInSystemP50Ms', label: P50_LABEL, at: ({ p50Micros }) => inMs(p50Micros) },
+      { id: 'timeInSystemP95Ms', label: P95_LABEL, tone: 'suspect', at: ({ p95Micros }) => inMs(p95Micros) },
+      { id: 'timeInSystemP99Ms', label: P99_LABEL, tone: 'failed', at: ({ p99Micros }) => inMs(p99Micros) },
     ],
   },
 ];
@@ -223,7 +223,7 @@ const STORE_CHART: Chart<Bucket> = {
   ],
 };
 
-const chartsOfWorkQueue = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 2 }, (buckets) =>
+const getCharts = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 2 }, (buckets) =>
   // Only some scenarios have a photo store.
   (buckets.at(-1)?.totals.calls ?? 0) > 0 ? [...QUEUE_CHARTS, STORE_CHART] : QUEUE_CHARTS,
 );

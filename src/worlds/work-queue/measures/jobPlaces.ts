@@ -15,32 +15,32 @@ import type { RedriveCommand } from '../protocol/messages.ts';
 import type { WorkQueue } from '../types.ts';
 import type { WorkQueueLedger } from './ledger.ts';
 
-/** Where the jobs of the work queue are. */
+/** Groups the jobs by location. */
 export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: WorkQueueLedger): readonly JobPlace[] {
   const queue = getDataOrDisk(getProcess(view, BROKER));
   const messages = queue === undefined ? [] : [...queue.messages.values()];
-  const line = [...(queue?.line ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
+  const ready = [...(queue?.line ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
   const hidden = (state: QueueMessage['state']): readonly JobThere[] =>
     messages
       .filter((message) => message.state === state)
       .sort((a, b) => a.visibleMicros - b.visibleMicros || a.messageId - b.messageId)
       .map((message) => ({
-        ...jobOf(message),
+        ...toListedJob(message),
         ...(state === 'inFlight' && { who: message.holder }),
         backMicros: message.visibleMicros,
       }));
   const lost = tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because }));
-  // Whatever else is known of jobs that have not ended: a message carries them, or their producer will submit them again.
+  // Fallback for unfinished jobs: a message carries them, or their producer will resubmit them.
   const open = [...tracker.open.keys()].sort((a, b) => a - b).map((id) => ({ id }));
-  // Done jobs of which the album has forgotten the result, but somebody still has a copy.
+  // Completed jobs whose result the album has lost, but of which a copy still exists.
   const isDone = hasResult(view);
   const stillSomewhere = [...tracker.open.values()].filter(
     ({ itemId, status }) => status === 'completed' && !isDone(itemId),
   );
   const places: readonly Candidates[] = [
-    { title: 'Not accepted yet', rank: -1, jobs: submittedAgain(view), isRare: true },
+    { title: 'Not accepted yet', rank: -1, jobs: getResubmittedJobs(view), isRare: true },
     { title: 'On the way', rank: 0, jobs: open, isRare: true },
-    { title: 'Waiting', rank: 3, jobs: line.map(jobOf) },
+    { title: 'Waiting', rank: 3, jobs: ready.map(toListedJob) },
     { title: 'In flight', rank: 5, jobs: hidden('inFlight') },
     { title: 'Only with a worker', rank: 5, jobs: deletedBeforeWork(view), isRare: true },
     { title: 'Delayed', rank: 4, jobs: hidden('delayed') },
@@ -57,7 +57,7 @@ export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: Wo
   return [...inOnePlace(places, isDone), doneJobs(view)];
 }
 
-function jobOf({ item, receiveCount }: QueueMessage): JobThere {
+function toListedJob({ item, receiveCount }: QueueMessage): JobThere {
   return {
     id: item.id,
     isPoison: item.poison,
@@ -66,7 +66,7 @@ function jobOf({ item, receiveCount }: QueueMessage): JobThere {
 }
 
 /** Jobs that their producer had to submit again: the queue was full, or did not answer. */
-const submittedAgain = (view: WorldView<WorkQueue>): readonly JobThere[] =>
+const getResubmittedJobs = (view: WorldView<WorkQueue>): readonly JobThere[] =>
   getProcesses(view, 'producer').flatMap(({ address: who, data }) => {
     const pending = data?.pending ?? [];
     return pending.flatMap(({ item, tries }) => (tries > 1 ? [{ id: item.id, isPoison: item.poison, who }] : []));
@@ -81,7 +81,7 @@ const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly JobThere[] =>
 
 function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly Candidates[] {
   const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue);
-  // Those on their way there are in no other place any more.
+  // Include the letters in transit, which no other group has.
   const all = [...letters, ...(queue?.outgoing.values() ?? [])];
   // Without a maximum number of deliveries there are no dead letters.
   if (all.length === 0 && view.parameters.maxReceiveCount === 0) return [];

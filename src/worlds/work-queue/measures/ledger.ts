@@ -79,7 +79,7 @@ export type WorkQueueLedger = {
 /** Width of a chart's bucket. */
 export const BUCKET_MICROS: Micros = 500_000;
 
-const NO_TOTALS: Totals = {
+const ZERO_TOTALS: Totals = {
   arrivals: 0,
   completions: 0,
   attempts: 0,
@@ -115,10 +115,10 @@ function copyTotals(totals: Totals): Fresh<Totals> {
   };
 }
 
-const NO_GAUGE: Gauge = { ready: 0, delayed: 0, inFlight: 0, letters: 0 };
+const ZERO_GAUGE: Gauge = { ready: 0, delayed: 0, inFlight: 0, letters: 0 };
 
 /** Entries that are counted here but not by the tracker. */
-const ALSO_HEARS = [
+const EXTRA_ENTRY_KINDS = [
   'itemDelivered',
   'itemReleased',
   'itemVisible',
@@ -132,16 +132,16 @@ const ALSO_HEARS = [
   'restarted',
 ] as const;
 
-export type LedgerKind = TrackedKind | (typeof ALSO_HEARS)[number];
+export type LedgerKind = TrackedKind | (typeof EXTRA_ENTRY_KINDS)[number];
 type LedgerEntry = EntryOf<WorkQueue, LedgerKind>;
 
 export const workQueueLedger: Fold<WorkQueueLedger, WorkQueue, LedgerKind> = {
   id: 'workQueueLedger',
-  hears: [...TRACKED_KINDS, ...ALSO_HEARS],
+  hears: [...TRACKED_KINDS, ...EXTRA_ENTRY_KINDS],
   start: {
     tracker: workTrackerFold.start,
-    totals: NO_TOTALS,
-    gauge: NO_GAUGE,
+    totals: ZERO_TOTALS,
+    gauge: ZERO_GAUGE,
     timeInSystem: noDurations(),
     waiting: noDurations(),
     busy: emptyMap(),
@@ -266,7 +266,7 @@ function countEntry(ledger: WorkQueueLedger, entry: LedgerEntry): WorkQueueLedge
   }
 }
 
-const NEVER_SEEN: Busy = { totalMicros: 0, sinceMicros: undefined, presentMicros: 0, presentSinceMicros: undefined };
+const NEW_WORKER: Busy = { totalMicros: 0, sinceMicros: undefined, presentMicros: 0, presentSinceMicros: undefined };
 
 function setBusy(
   ledger: WorkQueueLedger,
@@ -275,7 +275,7 @@ function setBusy(
   isBusy: boolean,
   isPresent = true,
 ): WorkQueueLedger {
-  const known = ledger.busy.get(address) ?? NEVER_SEEN;
+  const known = ledger.busy.get(address) ?? NEW_WORKER;
   const { sinceMicros, presentSinceMicros } = known;
   if (isBusy === (sinceMicros !== undefined) && isPresent === (presentSinceMicros !== undefined)) return ledger;
   const after: Busy = {

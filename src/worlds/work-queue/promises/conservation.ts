@@ -10,7 +10,7 @@ type State = {
 };
 
 /** Everything that can change the queue. */
-const HEARS = ['started', 'restarted', 'messageDelivered', 'timerFired', 'diskSynced', 'crashed'] as const;
+const ENTRY_KINDS = ['started', 'restarted', 'messageDelivered', 'timerFired', 'diskSynced', 'crashed'] as const;
 
 /** Enqueued = ready + delayed + in flight + deleted + dead-lettered + expired, after every event at the broker. */
 export const conservation: Watcher<State, WorkQueue> = {
@@ -18,13 +18,13 @@ export const conservation: Watcher<State, WorkQueue> = {
   title: 'The queue accounts for every job',
   sentence:
     'Every job that entered the queue is waiting, delayed, in flight, deleted, expired or in the dead-letter queue.',
-  hears: HEARS,
+  hears: ENTRY_KINDS,
   start: { first: undefined },
   step: (state, entry, view) => {
     if (state.first !== undefined || entry.address !== BROKER) return state;
     const queue = getDataOrDisk(getProcess(view, BROKER));
-    const wrong = queue === undefined ? undefined : imbalance(queue);
-    return wrong === undefined ? state : { first: { atMicros: entry.atMicros, entryId: entry.id, because: wrong } };
+    const problem = queue === undefined ? undefined : imbalance(queue);
+    return problem === undefined ? state : { first: { atMicros: entry.atMicros, entryId: entry.id, because: problem } };
   },
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),
 };

@@ -20,7 +20,7 @@ export const deadLetterKeepsReason: Watcher<State, WorkQueue, 'letterArrived'> =
     if (state.first !== undefined) return state;
     const queue = getProcess(view, DEAD_LETTER_QUEUE)?.data;
     const letter = queue?.letters.find((one) => one.messageId === entry.data.messageId);
-    const wrong =
+    const problem =
       letter === undefined
         ? 'it is not in the dead-letter queue'
         : letter.reason === ''
@@ -30,8 +30,8 @@ export const deadLetterKeepsReason: Watcher<State, WorkQueue, 'letterArrived'> =
             : letter.firstFailureMicros > letter.lastFailureMicros
               ? 'its first failure is after its last'
               : undefined;
-    if (wrong === undefined) return state;
-    const because = `Job ${entry.data.itemId} became a dead letter, but ${wrong}.`;
+    if (problem === undefined) return state;
+    const because = `Job ${entry.data.itemId} became a dead letter, but ${problem}.`;
     return { first: { atMicros: entry.atMicros, entryId: entry.id, because } };
   },
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),

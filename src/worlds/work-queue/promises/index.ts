@@ -5,7 +5,7 @@ import { deadLetterKeepsReason } from './deadLetterKeepsReason.ts';
 import { noJobLost } from './noJobLost.ts';
 import { queueBounded } from './queueBounded.ts';
 
-/** The promises of the work queue. */
+/** The invariant checkers of the work-queue world. */
 export const workQueueWatchers: readonly Watcher[] = [
   noJobLost,
   eachJobTakesEffectOnce,

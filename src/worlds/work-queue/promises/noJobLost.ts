@@ -18,11 +18,11 @@ export const noJobLost: Watcher<WorkTracker, WorkQueue, TrackedKind> = {
       kind: 'broken',
       atMicros: first.atMicros,
       entryId: first.entryId,
-      because: `${sentence(first.because)}${others}.`,
+      because: `${capitalize(first.because)}${others}.`,
     };
   },
 };
 
-function sentence(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -52,7 +52,7 @@ export type WorkTracker = {
   readonly lostCount: number;
   /** The latest losses, the newest last. The stage shows them falling. */
   readonly recentLosses: readonly Loss[];
-  /** Dead letters that were thrown away, while the queue still waits to hear that they have arrived. */
+  /** Expired dead letters whose arrival the broker has not yet seen acknowledged. */
   readonly thrownAway: readonly number[];
 };
 
@@ -96,7 +96,7 @@ const trackedKinds: ReadonlySet<string> = new Set(TRACKED_KINDS);
 
 export const isTracked = (entry: TraceEntry<WorkQueue>): entry is TrackedEntry => trackedKinds.has(entry.kind);
 
-const START: WorkTracker = {
+const EMPTY_TRACKER: WorkTracker = {
   acknowledged: 0,
   open: emptyMap(),
   counts: { submitted: 0, started: 0, failed: 0, completed: 0, deadLettered: 0, lost: 0 },
@@ -120,11 +120,11 @@ function copyItem(item: TrackedItem): Fresh<TrackedItem> {
 export const workTrackerFold: Fold<WorkTracker, WorkQueue, TrackedKind> = {
   id: 'workTracker',
   hears: TRACKED_KINDS,
-  start: START,
+  start: EMPTY_TRACKER,
   step: memoizedStep,
 };
 
-/** The last step, cached: several folds use the tracker, and the step is a pure function. */
+/** Cache of the last step: several folds use the tracker, and the step is a pure function. */
 let last: { readonly tracker: WorkTracker; readonly entry: TrackedEntry; readonly after: WorkTracker } | undefined;
 
 function memoizedStep(tracker: WorkTracker, entry: TrackedEntry, view: WorldView<WorkQueue>): WorkTracker {
@@ -178,12 +178,12 @@ function findLostLetters(tracker: WorkTracker, entry: TrackedEntry, view: WorldV
   return { ...after, thrownAway };
 }
 
-/** By number, because the order of a map is not fixed. */
+/** Sorted, because the map's iteration order is unspecified. */
 function getOpenIds(tracker: WorkTracker): readonly number[] {
   return [...tracker.open.keys()].sort((a, b) => a - b);
 }
 
-function count(tracker: WorkTracker, from: WorkStatus | undefined, to: WorkStatus): WorkTracker['counts'] {
+function updateCounts(tracker: WorkTracker, from: WorkStatus | undefined, to: WorkStatus): WorkTracker['counts'] {
   if (from === to) return tracker.counts;
   const { submitted, started, failed, completed, deadLettered, lost } = tracker.counts;
   const counts = { submitted, started, failed, completed, deadLettered, lost };
@@ -196,7 +196,7 @@ function count(tracker: WorkTracker, from: WorkStatus | undefined, to: WorkStatu
 function withItem(tracker: WorkTracker, before: TrackedItem | undefined, item: TrackedItem): Fresh<WorkTracker> {
   const next = copyTracker(tracker);
   next.open = tracker.open.set(item.itemId, item);
-  next.counts = count(tracker, before?.status, item.status);
+  next.counts = updateCounts(tracker, before?.status, item.status);
   return next;
 }
 
@@ -254,7 +254,7 @@ function recordEnded(tracker: WorkTracker, itemId: number, status: WorkStatus, e
   return withItem(tracker, item, changed);
 }
 
-/** Something disappeared. Finds the jobs among these that nobody has any more. */
+/** Records as lost those of `itemIds` that no process or message holds any more. */
 function findLost(
   tracker: WorkTracker,
   itemIds: readonly number[],
@@ -272,13 +272,13 @@ function findLost(
     if (item.status === 'completed') continue;
     if (getLedger(view, 'disk')?.has(itemId)) {
       // It took effect, but the result store crashed before it could report that.
-      next.counts = count(next, item.status, 'completed');
+      next.counts = updateCounts(next, item.status, 'completed');
     } else {
       // The queue deleted it because a worker gave up, so that worker lost it.
       const by = entry.kind === 'itemDeleted' ? entry.data.by : entry.address;
       const because = describeLoss(itemId, entry);
       const loss: Loss = { itemId, atMicros: entry.atMicros, entryId: entry.id, because, by };
-      next.counts = count(next, item.status, 'lost');
+      next.counts = updateCounts(next, item.status, 'lost');
       if (next.losses.length < MAX_LOSSES) next.losses = [...next.losses, loss];
       next.lostCount += 1;
       next.recentLosses = [...next.recentLosses, loss].slice(-MAX_RECENT_LOSSES);
@@ -325,7 +325,7 @@ function createHeldCheck(view: WorldView<WorkQueue>, count: number): (itemId: nu
   };
 }
 
-/** Goes through all jobs that somebody outside the queue has, until `matches` accepts one. */
+/** Whether `matches` accepts any job held outside the queue. Stops at the first match. */
 function isOutsideTheQueue(
   view: WorldView<WorkQueue>,
   queues: readonly BrokerDisk[],

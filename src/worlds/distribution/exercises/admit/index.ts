@@ -14,55 +14,55 @@ const RUSH_FROM_MS = 20_000;
 const RUSH_UNTIL_MS = 50_000;
 const MIN_IN_TIME = 180;
 
-const isCalm = ({ atMicros }: AnyEntry): boolean => atMicros < microsOfMs(RUSH_FROM_MS);
+const isBeforeRush = ({ atMicros }: AnyEntry): boolean => atMicros < microsOfMs(RUSH_FROM_MS);
 
-function fewInTime(run: RecordedRun<Distribution>): Fault | undefined {
+function checkServedInTime(run: RecordedRun<Distribution>): Fault | undefined {
   const inTime = all(run, 'clientAnswered').length;
   if (inTime >= MIN_IN_TIME) return undefined;
-  const [left, refused] = [all(run, 'clientGaveUp'), all(run, 'jobRefused')];
+  const [gaveUp, refused] = [all(run, 'clientGaveUp'), all(run, 'jobRefused')];
   const others = [
-    ...(left.length > 0 ? [`${left.length} waited for nothing`] : []),
+    ...(gaveUp.length > 0 ? [`${gaveUp.length} waited for nothing`] : []),
     ...(refused.length > 0 ? [`${refused.length} were turned away`] : []),
   ];
   const because = `Only ${inTime} of ${all(run, 'itemCreated').length} customers were served in time. ${others.join(', and ')}.`;
-  const { atMicros } = left[0] ?? refused.find((entry) => !isCalm(entry)) ?? refused[0]!;
+  const { atMicros } = gaveUp[0] ?? refused.find((entry) => !isBeforeRush(entry)) ?? refused[0]!;
   return { atMicros, because };
 }
 
-function letInForNothing(run: RecordedRun<Distribution>): Fault | undefined {
-  const [left] = all(run, 'clientGaveUp');
-  if (left === undefined) return undefined;
+function checkNoWastedAdmission(run: RecordedRun<Distribution>): Fault | undefined {
+  const [gaveUp] = all(run, 'clientGaveUp');
+  if (gaveUp === undefined) return undefined;
   const isAnswer = ({ address, data: { message } }: Entry<'messageDelivered'>) =>
-    address === left.address && 'itemId' in message && message.itemId === left.data.itemId;
+    address === gaveUp.address && 'itemId' in message && message.itemId === gaveUp.data.itemId;
   const answer = all(run, 'messageDelivered').find(isAnswer);
-  const patience = span(run.scenario.parameters.clientTimeoutMs);
+  const timeout = span(run.scenario.parameters.clientTimeoutMs);
   const then = answer
-    ? `Its photo came ${span(msOfMicros(answer.atMicros - left.atMicros))} later`
+    ? `Its photo came ${span(msOfMicros(answer.atMicros - gaveUp.atMicros))} later`
     : 'Its photo never came';
-  return { atMicros: left.atMicros, because: `The customer of job ${jobOf(left)} left after ${patience}. ${then}.` };
+  return { atMicros: gaveUp.atMicros, because: `The customer of job ${jobOf(gaveUp)} left after ${timeout}. ${then}.` };
 }
 
-function turnedAwayInCalm(run: RecordedRun<Distribution>): Fault | undefined {
-  const first = all(run, 'jobRefused').find(isCalm);
+function checkNoRefusalBeforeRush(run: RecordedRun<Distribution>): Fault | undefined {
+  const first = all(run, 'jobRefused').find(isBeforeRush);
   if (first === undefined) return undefined;
   const { workers } = run.scenario.parameters;
   const because = `Job ${jobOf(first)} was turned away ${at(first)}. The ${workers} workers had only ${first.data.open} jobs.`;
   return { atMicros: first.atMicros, because };
 }
 
-/** Nobody can know that a worker will be paused, so a few may wait for nothing. */
+/** A pause can't be predicted, so a few admitted customers may time out. */
 const MAX_WASTED_SHARE = 0.15;
 
-function manyForNothing(run: RecordedRun<Distribution>): Fault | undefined {
-  const left = all(run, 'clientGaveUp');
-  const letIn = left.length + all(run, 'clientAnswered').length;
-  const tooMany = left[Math.floor(letIn * MAX_WASTED_SHARE)];
+function checkWastedShare(run: RecordedRun<Distribution>): Fault | undefined {
+  const gaveUp = all(run, 'clientGaveUp');
+  const admitted = gaveUp.length + all(run, 'clientAnswered').length;
+  const tooMany = gaveUp[Math.floor(admitted * MAX_WASTED_SHARE)];
   if (tooMany === undefined) return undefined;
-  const because = `${left.length} of the ${letIn} customers that you let in left before their photo came.`;
+  const because = `${gaveUp.length} of the ${admitted} customers that you let in left before their photo came.`;
   return { atMicros: tooMany.atMicros, because };
 }
 
-/** For half a minute, twice as many customers come as can be served. */
+/** For half a minute, customers arrive at twice the capacity. */
 const rush: Omit<Situation<Distribution>, 'id' | 'label'> = {
   preset: 'more-than-they-can-do',
   untilMs: 70_000,
@@ -95,10 +95,20 @@ export const admit: Exercise<Distribution> = {
       id: 'many-in-time',
       title: `At least ${MIN_IN_TIME} customers are served in time`,
       situations: ['rush'],
-      judge: fewInTime,
+      judge: checkServedInTime,
     },
-    { id: 'none-for-nothing', title: 'Nobody is let in for nothing', situations: ['rush'], judge: letInForNothing },
-    { id: 'calm', title: 'Nobody is turned away before the rush', situations: ['rush'], judge: turnedAwayInCalm },
+    {
+      id: 'none-for-nothing',
+      title: 'Nobody is let in for nothing',
+      situations: ['rush'],
+      judge: checkNoWastedAdmission,
+    },
+    {
+      id: 'calm',
+      title: 'Nobody is turned away before the rush',
+      situations: ['rush'],
+      judge: checkNoRefusalBeforeRush,
+    },
   ],
   randomFaults: {
     situation: {
@@ -111,7 +121,7 @@ export const admit: Exercise<Distribution> = {
       id: 'random-faults',
       title: 'Random faults: hardly anybody is let in for nothing',
       situations: ['random-faults'],
-      judge: manyForNothing,
+      judge: checkWastedShare,
     },
   },
   hints: [

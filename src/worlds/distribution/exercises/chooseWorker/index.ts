@@ -16,8 +16,8 @@ const LONG_WAIT_MICROS = microsOfMs(10_000);
 const MAX_LONG_WAIT_SHARE = 0.05;
 const MAX_FAILURE_SHARE = 0.1;
 
-/** The moment at which one customer too many has waited for too long, and who has the jobs then. */
-function longWaits(run: RecordedRun<Distribution>): Fault | undefined {
+/** Fails when the share of long waits exceeds the limit, and reports the queue lengths at that time. */
+function checkLongWaits(run: RecordedRun<Distribution>): Fault | undefined {
   const uploads = all(run, 'itemCreated');
   const started = new Map(all(run, 'workStarted').map((entry) => [jobOf(entry), entry.atMicros]));
   const endMicros = microsOfMs(run.scenario.untilMs);
@@ -34,20 +34,20 @@ function longWaits(run: RecordedRun<Distribution>): Fault | undefined {
   return { atMicros, because };
 }
 
-/** The failure that is one too many, and how many jobs the broken worker got in all. */
-function tooManyFail(run: RecordedRun<Distribution>): Fault | undefined {
+/** Fails when the share of failed jobs exceeds the limit, and reports how many jobs the broken worker received. */
+function checkFailureShare(run: RecordedRun<Distribution>): Fault | undefined {
   const uploads = all(run, 'itemCreated').length;
   const failure = all(run, 'workFailed')[Math.floor(uploads * MAX_FAILURE_SHARE)];
   if (failure === undefined) return undefined;
   const { address, atMicros } = failure;
-  const given = new Map<string, number>();
-  for (const { data } of all(run, 'jobDispatched')) given.set(data.to, (given.get(data.to) ?? 0) + 1);
-  const got = given.get(address)!;
-  const isFavourite = [...given].every(([worker, count]) => worker === address || count * 1.25 < got);
+  const dispatchCounts = new Map<string, number>();
+  for (const { data } of all(run, 'jobDispatched')) dispatchCounts.set(data.to, (dispatchCounts.get(data.to) ?? 0) + 1);
+  const received = dispatchCounts.get(address)!;
+  const isFavourite = [...dispatchCounts].every(([worker, count]) => worker === address || count * 1.25 < received);
   const what = isFavourite
     ? `fails each job in ${span(run.scenario.parameters.failAfterMs)}, so its queue is soon the shortest again`
     : 'fails every job';
-  const because = `${spokenFirst(run.world, address)} ${what}. By the end it had got ${got} of ${uploads} jobs.`;
+  const because = `${spokenFirst(run.world, address)} ${what}. By the end it had got ${received} of ${uploads} jobs.`;
   return { atMicros, because };
 }
 
@@ -91,9 +91,14 @@ export const chooseWorker: Exercise<Distribution> = {
       id: 'short-waits',
       title: '95 of 100 customers wait less than 10 s',
       situations: ['slow-worker'],
-      judge: longWaits,
+      judge: checkLongWaits,
     },
-    { id: 'few-failures', title: 'At most one job in ten fails', situations: ['broken-worker'], judge: tooManyFail },
+    {
+      id: 'few-failures',
+      title: 'At most one job in ten fails',
+      situations: ['broken-worker'],
+      judge: checkFailureShare,
+    },
   ],
   randomFaults: {
     situation: {
@@ -110,7 +115,7 @@ export const chooseWorker: Exercise<Distribution> = {
       id: 'random-faults',
       title: 'Random faults: 95 of 100 customers wait less than 10 s',
       situations: ['random-faults'],
-      judge: longWaits,
+      judge: checkLongWaits,
     },
   },
   hints: [

@@ -2,16 +2,16 @@ import type { GeneratedRule } from '../../../exercise.ts';
 import type { Params } from '../../parameters.ts';
 import type { Jitter } from '../../protocol/retries/exponential.ts';
 
-/** The rule that does the same as these settings of the work queue: the way from sliders to code. */
+/** Generates the rule that is equivalent to these settings, so that learners can move from sliders to code. */
 export function ruleOf(settings: Params): GeneratedRule {
-  const lines = linesOf(settings);
+  const lines = generateLines(settings);
   return {
     code: `export function afterFailure(failed: Failed): Decision {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`,
-    csharp: lines.map(inCSharp),
+    csharp: lines.map(toCSharp),
   };
 }
 
-function linesOf(settings: Params): readonly string[] {
+function generateLines(settings: Params): readonly string[] {
   const { retryStrategy, maxAttempts, jitter } = settings;
   const end = maxAttempts > 0 ? [`if (failed.attempt >= ${maxAttempts}) return giveUp();`] : [];
   const byStrategy: { readonly [Id in Params['retryStrategy']]: readonly string[] } = {
@@ -43,8 +43,8 @@ function backoff(settings: Params): { readonly [jitter in Jitter]: readonly stri
   };
 }
 
-/** What of these few lines is written differently in C#. */
-const DIFFERENT: readonly (readonly [RegExp, string])[] = [
+/** Replacements that translate the generated lines to C#. */
+const CSHARP_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/([\d.]+) \*\* (failed\.attempt|Math\.min\([^)]*\))/, 'Math.Pow($1, $2)'],
   [/failed\.waited/g, 'item.Waited.TotalMilliseconds'],
   [/failed\./g, ''],
@@ -56,4 +56,5 @@ const DIFFERENT: readonly (readonly [RegExp, string])[] = [
   [/giveUp\(\)/, 'Decision.GiveUp'],
 ];
 
-const inCSharp = (line: string): string => DIFFERENT.reduce((text, [from, to]) => text.replace(from, to), line);
+const toCSharp = (line: string): string =>
+  CSHARP_REPLACEMENTS.reduce((text, [from, to]) => text.replace(from, to), line);

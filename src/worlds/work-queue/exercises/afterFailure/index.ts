@@ -17,15 +17,15 @@ type Call = EntryOf<WorkQueue, 'callArrived'>;
 
 /** The worker deletes a job after its work, and only the rule ends its attempts. */
 const ruleDecides: ParamOverrides<WorkQueue> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
-const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', failureProbability: 0.1 };
+const roughConditions: ParamOverrides<WorkQueue> = { arrivals: 'poisson', failureProbability: 0.1 };
 
-/** More calls than this, this close to each other, are a herd. Waits that are spread well lead to seven at most. */
-const MAX_CALLS_TOGETHER = 8;
-const TOGETHER_MICROS = 200_000;
+/** More calls than this within `HERD_WINDOW_MICROS` are a thundering herd. Good jitter leads to at most seven. */
+const MAX_CALLS_PER_WINDOW = 8;
+const HERD_WINDOW_MICROS = 200_000;
 
 const gaveUp = ({ data }: Failure): boolean => data.decision === 'giveUp';
 
-/** The first job that the rule gave up. */
+/** Fails at the first job that the rule gave up. */
 function firstGivenUp(run: RecordedRun<WorkQueue>): Fault | undefined {
   const last = all(run, 'workFailed').find(gaveUp);
   if (last === undefined) return undefined;
@@ -37,24 +37,24 @@ function firstGivenUp(run: RecordedRun<WorkQueue>): Fault | undefined {
       : last.data.reason === REFUSED_REASON
         ? 'The store was busy with the others.'
         : 'The last attempt failed by chance.';
-  return { atMicros: last.atMicros, because: `${givenUp(last)} ${why}` };
+  return { atMicros: last.atMicros, because: `${describeGiveUp(last)} ${why}` };
 }
 
-const givenUp = (last: Failure): string =>
+const describeGiveUp = (last: Failure): string =>
   `Job ${jobOf(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${at(last)}.`;
 
-function brokenFileIsSetAside(run: RecordedRun<WorkQueue>): Fault | undefined {
+function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): Fault | undefined {
   const broken = run.scenario.parameters.poisonItems;
   const failures = all(run, 'workFailed');
   const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(jobOf(entry)));
   if (wrongOne !== undefined)
-    return { atMicros: wrongOne.atMicros, because: `${givenUp(wrongOne)} Nothing was wrong with its file.` };
-  const setAside = new Set(all(run, 'itemDeadLettered').map(jobOf));
-  const last = failures.findLast((entry) => broken.includes(jobOf(entry)) && !setAside.has(jobOf(entry)));
+    return { atMicros: wrongOne.atMicros, because: `${describeGiveUp(wrongOne)} Nothing was wrong with its file.` };
+  const deadLettered = new Set(all(run, 'itemDeadLettered').map(jobOf));
+  const last = failures.findLast((entry) => broken.includes(jobOf(entry)) && !deadLettered.has(jobOf(entry)));
   if (last === undefined) return firstUndone(run, broken);
   const tooLate = failures.find((entry) => gaveUp(entry) && jobOf(entry) === jobOf(last));
   if (tooLate !== undefined) {
-    const because = `${givenUp(tooLate)} That was too late: its visibility timeout had run out, so it was delivered again.`;
+    const because = `${describeGiveUp(tooLate)} That was too late: its visibility timeout had run out, so it was delivered again.`;
     return { atMicros: tooLate.atMicros, because };
   }
   const count = failures.filter((entry) => jobOf(entry) === jobOf(last)).length;
@@ -62,15 +62,15 @@ function brokenFileIsSetAside(run: RecordedRun<WorkQueue>): Fault | undefined {
   return { atMicros: last.atMicros, because };
 }
 
-/** The first moment after the outage at which too many jobs call the store at the same time. */
+/** Fails at the first burst of calls to the store after the outage. */
 function firstHerd(run: RecordedRun<WorkQueue>): Fault | undefined {
   const [back] = all(run, 'outageEnded');
   const calls = all(run, 'callArrived').filter(({ id }) => id > back!.id);
-  const isWith = (first: Call) => (call: Call) =>
-    call.id >= first.id && call.atMicros < first.atMicros + TOGETHER_MICROS;
-  const first = calls.find((call) => calls.filter(isWith(call)).length > MAX_CALLS_TOGETHER);
+  const isInWindowOf = (first: Call) => (call: Call) =>
+    call.id >= first.id && call.atMicros < first.atMicros + HERD_WINDOW_MICROS;
+  const first = calls.find((call) => calls.filter(isInWindowOf(call)).length > MAX_CALLS_PER_WINDOW);
   if (first === undefined) return undefined;
-  const count = new Set(calls.filter(isWith(first)).map(jobOf)).size;
+  const count = new Set(calls.filter(isInWindowOf(first)).map(jobOf)).size;
   const { itemCount } = run.scenario.parameters;
   const who = count === itemCount ? `All ${count} jobs` : `${count} of the ${itemCount} jobs`;
   return {
@@ -79,7 +79,6 @@ function firstHerd(run: RecordedRun<WorkQueue>): Fault | undefined {
   };
 }
 
-/** What broke first. */
 const earliest = (...faults: readonly (Fault | undefined)[]): Fault | undefined =>
   faults.filter((fault) => fault !== undefined).sort((a, b) => a.atMicros - b.atMicros)[0];
 
@@ -117,7 +116,7 @@ export const afterFailure: Exercise<WorkQueue> = {
         { atMs: 4_000, do: 'outage' },
         { atMs: 10_000, do: 'recover' },
       ],
-      rough,
+      rough: roughConditions,
     },
     {
       id: 'broken-file',
@@ -126,7 +125,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       untilMs: 120_000,
       parameters: { ...ruleDecides, itemCount: 20 },
       script: [],
-      rough,
+      rough: roughConditions,
     },
     {
       id: 'together',
@@ -151,7 +150,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'sets-the-broken-file-aside',
       title: 'The broken file is set aside',
       situations: ['broken-file'],
-      judge: brokenFileIsSetAside,
+      judge: checkPoisonJobDeadLettered,
     },
     {
       id: 'does-not-come-back-together',

@@ -11,10 +11,10 @@ import type { WorkQueue } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const many: ParamOverrides<WorkQueue> = { itemCount: 16 };
+const manyJobs: ParamOverrides<WorkQueue> = { itemCount: 16 };
 const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 100 };
 
-/** The first job that the album has twice. */
+/** Fails at the first job that is saved twice. */
 function firstSavedTwice(run: RecordedRun<WorkQueue>): Fault | undefined {
   const saved = all(run, 'effectApplied');
   const again = saved.find(({ data }) => data.times > 1);
@@ -33,7 +33,7 @@ function firstSavedTwice(run: RecordedRun<WorkQueue>): Fault | undefined {
   return { atMicros: again.atMicros, because };
 }
 
-/** The first job of which the album has nothing, although a worker did it. */
+/** Fails at the first job that was done, but has no saved result. */
 function firstIgnored(run: RecordedRun<WorkQueue>): Fault | undefined {
   const saved = new Set(all(run, 'effectApplied').map(jobOf));
   const ignored = all(run, 'resultIgnored').find((entry) => !saved.has(jobOf(entry)));
@@ -75,7 +75,7 @@ export const onResult: Exercise<WorkQueue> = {
       label: 'The work takes longer than the visibility timeout',
       preset: 'visibility-too-short',
       untilMs: 90_000,
-      parameters: many,
+      parameters: manyJobs,
       rough,
     },
     {
@@ -83,7 +83,7 @@ export const onResult: Exercise<WorkQueue> = {
       label: 'A worker is paused',
       preset: 'visibility-too-short',
       untilMs: 90_000,
-      parameters: { ...many, visibilityTimeoutMs: 8_000 },
+      parameters: { ...manyJobs, visibilityTimeoutMs: 8_000 },
       script: [{ atMs: 5_000, do: 'pause', target: 'worker-1', forMs: 25_000 }],
       rough,
     },
@@ -114,7 +114,7 @@ export const onResult: Exercise<WorkQueue> = {
       label: 'Random faults',
       preset: 'visibility-too-short',
       untilMs: 120_000,
-      parameters: { ...many, visibilityTimeoutMs: 8_000 },
+      parameters: { ...manyJobs, visibilityTimeoutMs: 8_000 },
       script: [],
       rough,
       faults: { kinds: ['pause', 'crash', 'drop'], everyMs: 10_000, longestMs: 25_000 },

@@ -5,24 +5,30 @@ import { placeOf } from '../../src/exercises/tries.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 
-const namesIn = (json: Json | undefined): readonly string[] =>
+const collectFieldNames = (json: Json | undefined): readonly string[] =>
   typeof json === 'object' && json !== null
-    ? Object.entries(json).flatMap(([name, value]) => [...(Array.isArray(json) ? [] : [name]), ...namesIn(value)])
+    ? Object.entries(json).flatMap(([name, value]) => [
+        ...(Array.isArray(json) ? [] : [name]),
+        ...collectFieldNames(value),
+      ])
     : [];
 
-// A name that the program doesn't have stays 0 or empty there, without a word.
-it.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s knows all names', (id, exercise) => {
-  const names = new Set<string>();
-  const situation = exercise.situations[0]!;
-  const decide = (question: Json) => {
-    for (const name of namesIn(question)) names.add(name);
-    return decideWith(exercise.starter)(question);
-  };
-  tryRule(exercise, situation, decide, placeOf(situation));
-  expect(names.size).toBeGreaterThan(1);
-  const program = readFileSync(`docs/csharp/${id}/Program.cs`, 'utf8');
-  const missing = [...names].filter(
-    (name) => !new RegExp(`\\b${name[0]!.toUpperCase()}${name.slice(1)}\\b`).test(program),
-  );
-  expect(missing).toEqual([]);
-});
+// A field that the C# program lacks would silently stay 0 or empty.
+it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
+  'the C# program for %s declares every field of the question',
+  (id, exercise) => {
+    const names = new Set<string>();
+    const situation = exercise.situations[0]!;
+    const decide = (question: Json) => {
+      for (const name of collectFieldNames(question)) names.add(name);
+      return decideWith(exercise.starter)(question);
+    };
+    tryRule(exercise, situation, decide, placeOf(situation));
+    expect(names.size).toBeGreaterThan(1);
+    const program = readFileSync(`docs/csharp/${id}/Program.cs`, 'utf8');
+    const missing = [...names].filter(
+      (name) => !new RegExp(`\\b${name[0]!.toUpperCase()}${name.slice(1)}\\b`).test(program),
+    );
+    expect(missing).toEqual([]);
+  },
+);

@@ -11,7 +11,7 @@ import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 
-test.each([afterFailure, chooseWorker])('$id: decides anew in a run that somebody changed', async (exercise) => {
+test.each([afterFailure, chooseWorker])('$id: records new decisions for an edited run', async (exercise) => {
   const { id, rule, solution, situations } = exercise;
   const [situation] = situations;
   const place = placeOf(situation!);
@@ -19,16 +19,16 @@ test.each([afterFailure, chooseWorker])('$id: decides anew in a run that somebod
   const changed = { ...scenario, script: [{ atMs: 2_000, do: 'crash', target: 'worker-1' }, ...scenario.script] };
   const hashOf = (options: object, other = changed) => runScenario(other, place.world, { hash: true, ...options }).hash;
 
-  const news: CodeNews[] = [];
-  const wish = { do: 'record', exercise: id, code: solution.code, scenario: changed } as const;
-  for await (const one of runWish(wish, engine)) news.push(one);
-  const [recorded] = news;
+  const events: CodeNews[] = [];
+  const request = { do: 'record', exercise: id, code: solution.code, scenario: changed } as const;
+  for await (const one of runWish(request, engine)) events.push(one);
+  const [recorded] = events;
   if (recorded?.kind !== 'recorded') throw new Error(`expected decisions, got ${JSON.stringify(recorded)}`);
   const { decisions } = recorded.rule;
   expect(hashOf({}, { ...changed, rule: recorded.rule })).toBe(
     hashOf({ decider: { rule, decide: decideWith(solution) } }),
   );
-  // As short as in the run before: a worker is written down by its name.
+  // The decisions keep their compact form: a worker is recorded by name.
   const kinds = (all: readonly unknown[]) => new Set(all.map((one) => typeof one));
   expect(kinds(decisions)).toEqual(kinds(scenario.rule!.decisions));
 });

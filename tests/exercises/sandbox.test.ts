@@ -14,7 +14,7 @@ import { decisionOf, HOSTILE } from '../support/hostileRules.ts';
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 
 test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
-  '%s: code in the sandbox, our own function and recorded decisions give the same run',
+  '%s: sandboxed code, the built-in function and recorded decisions give the same run',
   async (_, exercise) => {
     const { rule, solution, situations } = exercise;
     const open = readRule(engine, exercise, solution.code);
@@ -34,7 +34,7 @@ test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
   },
 );
 
-/** The body of the function, which begins on line 3, and what its author reads. */
+/** A function body, which starts on line 3, and the expected error. */
 const MISTAKES: readonly (readonly [body: string, sentence: string, line?: number])[] = [
   ['if (failed.attempt >= 5 return giveUp();', 'expected `)`.', 3],
   ['return giveup();', 'giveup is not defined.', 3],
@@ -58,13 +58,13 @@ test.each(MISTAKES.map((mistake) => [mistake[0], mistake] as const))('%s', async
   expect(await decisionOf(engine, body)).toEqual(line === undefined ? { sentence } : { sentence, line });
 });
 
-test('the first line is how the rule is found', () => {
+test('reports a rule that is not exported', () => {
   const open = readRule(engine, afterFailure, 'function afterFailure(failed) {\n  return giveUp();\n}');
   const sentence = 'Keep the line "export function afterFailure(…)": it is how the workers find your rule.';
   return expect(open()).rejects.toMatchObject({ mistake: { sentence } });
 });
 
-test('what is printed is text on a line, short and without what a terminal would obey', async () => {
+test('truncates console output and strips control characters', async () => {
   const printed: string[] = [];
   const [first] = afterFailure.starter.code.split('\n');
   const print = 'console.log("a\\u001b[2J", 1n, [NaN], () => 7, new Error("b")); console.error("x".repeat(1e5));';
@@ -75,7 +75,7 @@ test('what is printed is text on a line, short and without what a terminal would
   expect(printed).toEqual(['a?[2J 1 ["NaN"] () => 7 Error: b', 'x'.repeat(300)]);
 });
 
-test.each(HOSTILE)('%s gets nowhere', async (_, body, outcome) => {
+test.each(HOSTILE)('contains hostile code: %s', async (_, body, outcome) => {
   const came = await decisionOf(engine, body);
   if (typeof outcome === 'string') expect(came).toMatchObject({ sentence: expect.stringContaining(outcome) });
   else expect(came).toEqual({ decision: outcome });

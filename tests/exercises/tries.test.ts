@@ -9,7 +9,7 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
-  test('shows four versions, of which one keeps every promise', () => {
+  test('shows four versions, of which only the solution passes every check', () => {
     const right = exercise.four.filter((version) =>
       [...tryVersion({ exercise: id, version })].every(({ checks }) =>
         checks.every(({ fault }) => fault === undefined),
@@ -20,9 +20,9 @@ describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s
     expect(versionsOf(exercise).map((version) => version.id)).toEqual(expect.arrayContaining([...exercise.four]));
   });
 
-  test('has runs that a link carries, decisions and all', () => {
+  test('its runs round-trip through a link, including the decisions', () => {
     for (const { scenario } of tryVersion({ exercise: id, version: exercise.starter.id })) {
-      // As the page does it: checked first, then written.
+      // Validate before writing, as the page does.
       const checked = checkScenario(scenario, catalogue);
       if (!checked.ok) throw new Error(checked.problem.sentence);
       const link = writeLink(checked.value, {}, catalogue);

@@ -3,39 +3,39 @@ import { CAPS } from '../../src/gathering/caps.ts';
 import type { Listener } from '../../src/gathering/gathering.ts';
 import { Gatherings } from '../../src/gathering/gatherings.ts';
 
-const ear = (): Listener => ({ role: 'phone', heard: 0, tell: () => true });
+const createListener = (): Listener => ({ role: 'phone', heard: 0, tell: () => true });
 
-test('a server forgets a gathering half an hour after the last one left, and no other', () => {
-  const all = new Gatherings();
-  const leave = all.begin('left', 'first', 0)!.listen(ear(), 'a', 0)!;
-  all.begin('used', 'first', 0)!.listen(ear(), 'a', 0);
+test('deletes only sessions that have been empty for half an hour', () => {
+  const registry = new Gatherings();
+  const leave = registry.begin('left', 'first', 0)!.listen(createListener(), 'a', 0)!;
+  registry.begin('used', 'first', 0)!.listen(createListener(), 'a', 0);
   leave(0);
-  all.count(CAPS.emptyMs);
-  expect(all.find('left')).toBeDefined();
-  all.count(CAPS.emptyMs + 1);
-  expect(all.find('left')).toBeUndefined();
-  expect(all.find('used')).toBeDefined();
+  registry.count(CAPS.emptyMs);
+  expect(registry.find('left')).toBeDefined();
+  registry.count(CAPS.emptyMs + 1);
+  expect(registry.find('left')).toBeUndefined();
+  expect(registry.find('used')).toBeDefined();
 });
 
-test('gatherings without people make room for others, and those with people stay', () => {
-  const all = new Gatherings();
-  all.begin('with people', 'first', 0)!.listen(ear(), 'a', 0);
-  // Somebody begins as many as they can.
-  for (let one = 0; one < CAPS.gatherings * 2; one++) all.begin(`${one}`, 'first', 0);
-  expect(all.find('with people')).toBeDefined();
-  expect(all.find('0')).toBeUndefined();
-  expect(all.begin('another', 'first', 0)).toBe(all.find('another'));
+test('evicts empty sessions to make space, and keeps those with participants', () => {
+  const registry = new Gatherings();
+  registry.begin('with people', 'first', 0)!.listen(createListener(), 'a', 0);
+  // Flood the server with sessions.
+  for (let one = 0; one < CAPS.gatherings * 2; one++) registry.begin(`${one}`, 'first', 0);
+  expect(registry.find('with people')).toBeDefined();
+  expect(registry.find('0')).toBeUndefined();
+  expect(registry.begin('another', 'first', 0)).toBe(registry.find('another'));
 });
 
-test('there is a place until people are in each gathering', () => {
-  const all = new Gatherings();
+test('has capacity until every session has participants', () => {
+  const registry = new Gatherings();
   const leave = Array.from({ length: CAPS.gatherings }, (_, one) => {
-    expect(all.hasPlace()).toBe(true);
-    return all.begin(`${one}`, 'first', 0)!.listen(ear(), 'a', 0)!;
+    expect(registry.hasPlace()).toBe(true);
+    return registry.begin(`${one}`, 'first', 0)!.listen(createListener(), 'a', 0)!;
   });
-  expect(all.hasPlace()).toBe(false);
-  expect(all.begin('another', 'first', 0)).toBeUndefined();
+  expect(registry.hasPlace()).toBe(false);
+  expect(registry.begin('another', 'first', 0)).toBeUndefined();
   leave[7]!(0);
-  expect(all.begin('another', 'first', 0)).toBeDefined();
-  expect(all.find('7')).toBeUndefined();
+  expect(registry.begin('another', 'first', 0)).toBeDefined();
+  expect(registry.find('7')).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { allText } from './support/allText.ts';
 
-/** What our text must never teach. A phrase may stand as a question's misconception, where it is named as wrong. */
-const NEVER: readonly (readonly [string, RegExp])[] = [
+/** Claims that the lessons must never make, except as a question's misconception. */
+const FORBIDDEN_CLAIMS: readonly (readonly [string, RegExp])[] = [
   [
     'the receive limit counts receives, not failures',
     /\b(after|of|than) (\w+ )?(n|three|five|ten|\d+|that many|so many) failures\b/i,
@@ -36,22 +36,22 @@ const NEVER: readonly (readonly [string, RegExp])[] = [
   ],
 ];
 
-describe('the text', async () => {
+describe('lesson text', async () => {
   const texts = await allText();
 
-  it.each(NEVER)('never denies that %s', (_, phrase) => {
+  it.each(FORBIDDEN_CLAIMS)('never contradicts: %s', (_, phrase) => {
     const found = texts
       .filter(({ text }) => phrase.test(text))
       .map(({ where, text }) => `${where}: ${text.match(phrase)?.[0]}`);
     expect(found).toEqual([]);
   });
 
-  it('shows no marks of how it was written', () => {
+  it('has no unparsed markup', () => {
     const marked = texts.filter(({ text }) => /\*\p{L}/u.test(text));
     expect(marked.map(({ where }) => where)).toEqual([]);
   });
 
-  it('is caught by these phrases where it would be wrong', () => {
+  it('has patterns that catch known wrong claims', () => {
     const wrong = [
       'A job moves to the tray after 3 failures.',
       'Extending the timeout adds ten seconds.',
@@ -66,7 +66,7 @@ describe('the text', async () => {
     ];
     for (const sentence of wrong)
       expect(
-        NEVER.some(([, phrase]) => phrase.test(sentence)),
+        FORBIDDEN_CLAIMS.some(([, phrase]) => phrase.test(sentence)),
         sentence,
       ).toBe(true);
   });

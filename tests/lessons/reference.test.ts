@@ -7,7 +7,7 @@ import { presetIds } from './support/library.ts';
 describe('the concepts', () => {
   const ids = concepts.map((concept) => concept.id);
 
-  it('hold all that the page promises, each once', () => {
+  it('include every expected id, without duplicates', () => {
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of [
       ...['race-conditions', 'failure-detection', 'consensus', 'fairness', 'consistency', 'message-queues'],
@@ -20,7 +20,7 @@ describe('the concepts', () => {
     }
   });
 
-  it.each(concepts)('$name says what, when, when not and at what cost, and names what exists', (concept) => {
+  it.each(concepts)('$name has all its fields and valid references', (concept) => {
     for (const words of [concept.what, concept.when, concept.whenNot, concept.costs]) expect(words).toMatch(/\S.*\.$/s);
     for (const id of concept.related ?? []) expect(ids).toContain(id);
     expect(concept.related).not.toContain(concept.id);
@@ -28,8 +28,8 @@ describe('the concepts', () => {
   });
 });
 
-describe('the cloud', () => {
-  it('says where each parallel ends, with a source, and opens only scenarios that there are', () => {
+describe('the cloud reference', () => {
+  it('gives each analogy its limits, a source and an existing preset', () => {
     for (const row of cloudTable) {
       expect(row.ends, row.area).toMatch(/\.$/);
       expect(row.source.length, row.area).toBeGreaterThan(10);
@@ -37,7 +37,7 @@ describe('the cloud', () => {
     }
   });
 
-  it('gives a source for every rule by which a system shares its work, and a scenario that shows it', () => {
+  it('gives each load-balancing rule a source and an existing preset', () => {
     expect(new Set(sharingRules.map(({ system }) => system)).size).toBe(sharingRules.length);
     for (const rule of sharingRules) {
       for (const words of [rule.byDefault, rule.ends]) expect(words, rule.system).toMatch(/\.$/);
@@ -57,7 +57,7 @@ describe('the cloud', () => {
 });
 
 describe('the reading list', () => {
-  it('leads to ten works over https, each with a reason', () => {
+  it('links to ten works over https, each with a reason', () => {
     expect(reading.map((entry) => entry.title)).toEqual([
       'Designing Data-Intensive Applications',
       'Database Internals',

@@ -5,13 +5,13 @@ import { lessons } from '../../src/worlds/lessons.ts';
 import { textFields } from '../../src/worlds/textFields.prepared.ts';
 import { readStage } from './support/readStage.ts';
 
-/** What the lessons said in 1.0.0, paragraph by paragraph, and what their text fields asked. */
+/** The lessons' paragraphs and text field prompts in 1.0.0. */
 const SAVED: {
   readonly stages: { readonly [stage: string]: readonly string[] };
   readonly fields: { readonly [id: string]: string };
 } = JSON.parse(readFileSync(join(import.meta.dirname, 'said-1.0.0.json'), 'utf8'));
 
-/** How the paragraphs begin that were written anew, and why. */
+/** The beginnings of rewritten paragraphs, by reason. */
 const REWRITTEN: { readonly [why: string]: readonly string[] } = {
   'they were wrong': [
     'Fair to whom? Show the slow worker: with equal numbers someone waits more than 8 seconds',
@@ -41,20 +41,20 @@ const REWRITTEN: { readonly [why: string]: readonly string[] } = {
 const starts = Object.values(REWRITTEN).flat();
 
 describe('the cards that open the States view', () => {
-  // The wall stores its position as a card index. `count` is the number of cards that the stage had in 1.1.0.
+  // The presenter's position is stored as a card index. `count` is the number of cards that the stage had in 1.1.0.
   it.each([
     ['01-work-queues', 'observe', 8],
     ['03-leader-election', 'observe', 15],
     ['04-consensus', 'context', 8],
-  ] as const)('move no card of 1.1.0 in %s', async (id, stage, count) => {
+  ] as const)('keep the card indexes of 1.1.0 in %s', async (id, stage, count) => {
     const { words } = await lessons.find((lesson) => lesson.id === id)!.loadWords();
     expect(words.stages[stage].cards.findIndex(({ runs }) => runs?.[0]?.view === 'states')).toBe(count);
   });
 });
 
-describe('what the lessons of 1.0.0 said', () => {
+describe('the lesson content of 1.0.0', () => {
   it.each(lessons.flatMap((lesson) => lesson.stages.map((stage) => [`${lesson.id}/${stage.id}`, stage] as const)))(
-    'still stands there, in its order: %s',
+    'is still present, in order: %s',
     async (place, stage) => {
       const { everything } = await readStage(stage);
       const lines = everything.split('\n');
@@ -69,7 +69,7 @@ describe('what the lessons of 1.0.0 said', () => {
     },
   );
 
-  it('was written into text fields whose ids stay', () => {
+  it('keeps its text field ids', () => {
     expect(textFields).toMatchObject(SAVED.fields);
   });
 });

@@ -13,7 +13,7 @@ import { ladder, scenarioOfRung } from '../../src/worlds/work-queue/lesson/ladde
 import { presetNamed, worldOfPreset } from './support/library.ts';
 import { words } from './support/words.ts';
 
-/** Runs a scenario that any page would accept. */
+/** Validates and runs a scenario. */
 function run(scenario: Scenario) {
   const world = worldOfPreset(scenario.preset ?? '');
   const checked = checkScenario(scenario, catalogue);
@@ -24,7 +24,7 @@ function run(scenario: Scenario) {
 const kept = (scenario: Scenario, promise: string) => run(scenario).promises.find(({ id }) => id === promise)?.kept;
 
 describe('the race', () => {
-  it('is won with one seed and lost with the other, all else equal', () => {
+  it('is won with one seed and lost with the other', () => {
     const runs = context.deeper!.flatMap(({ cards }) => cards.flatMap((card) => card.runs ?? []));
     const inTime = runs
       .filter(({ preset }) => preset === 'race')
@@ -37,25 +37,25 @@ describe('the ladder', () => {
   const results = ladder.rungs.map((_, index) => run(scenarioOfRung(presetNamed(ladder.preset), index)));
   const column = (figure: string) => results.map((result) => Number(result.measures[figure]));
 
-  it('shows what its columns promise, as numbers', () => {
+  it('has a numeric value in every column', () => {
     for (const { figure } of ladder.columns) for (const value of column(figure)) expect(value).not.toBeNaN();
   });
 
-  it('loses less from rung to rung, and nothing from the dead letters on', () => {
+  it('loses fewer jobs on each rung, and none once there is a dead-letter queue', () => {
     const lost = column('lost');
     expect([...lost].sort((a, b) => b - a)).toEqual(lost);
     const [naive, immediate, requeue, backoff] = lost as [number, number, number, number];
     expect(naive).toBeGreaterThan(immediate);
     expect(immediate).toBeGreaterThan(requeue);
     expect(requeue).toBeGreaterThan(backoff);
-    // What backoff cannot save is the poison job.
+    // Backoff can't save the poison job.
     expect(backoff).toBe(1);
-    const withTray = ladder.rungs.findIndex((rung) => rung.id === 'dead-letters');
-    expect(lost.slice(withTray)).toEqual([0, 0]);
-    expect(column('deadLetters').slice(withTray)).toEqual([1, 1]);
+    const deadLetterRung = ladder.rungs.findIndex((rung) => rung.id === 'dead-letters');
+    expect(lost.slice(deadLetterRung)).toEqual([0, 0]);
+    expect(column('deadLetters').slice(deadLetterRung)).toEqual([1, 1]);
   });
 
-  it('does a job twice on every rung that works before it deletes, until the effect is idempotent', () => {
+  it('has duplicates on every at-least-once rung until the effect is idempotent', () => {
     const twice = column('duplicates');
     expect(twice[0]).toBe(0);
     for (const count of twice.slice(1, -1)) expect(count).toBeGreaterThan(0);
@@ -76,14 +76,14 @@ describe('the challenge', () => {
     maxReceiveCount: 7,
   };
 
-  /** For each goal, in how many runs of Test each check is met. */
-  const countsOf = (chosen: Chosen) =>
+  /** For each goal, the number of test runs that pass each check. */
+  const countPasses = (chosen: Chosen) =>
     goals.map((goal) => {
       const results = SEEDS.map((seed) => run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), chosen, seed)));
       return goal.checks.map((check) => results.filter(check.met).length);
     });
 
-  it('is not met by the settings that the scenarios came with', () => {
+  it('is not met by the presets’ own settings', () => {
     for (const goal of goals) {
       const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), {}));
       expect(
@@ -93,34 +93,34 @@ describe('the challenge', () => {
     }
   });
 
-  it('is met by the settings in the notes, in calm conditions and in every rough run', () => {
+  it('is met by the settings in the notes, in normal and rough conditions', () => {
     for (const goal of goals) {
       const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), good));
       expect(goal.checks.map((check) => check.met(result))).toEqual([true, true, true]);
     }
-    for (const counts of countsOf(good)) expect(counts).toEqual([12, 12, 12]);
+    for (const counts of countPasses(good)) expect(counts).toEqual([12, 12, 12]);
   });
 
-  it('is met in some runs only with jitter and no more attempts, as the text says', () => {
-    const [outage] = countsOf({ ...good, maxAttempts: 5, maxReceiveCount: 5 });
+  it('is met in only some runs with jitter but no extra attempts, as the text says', () => {
+    const [outage] = countPasses({ ...good, maxAttempts: 5, maxReceiveCount: 5 });
     const [, , allDone] = outage as [number, number, number];
     expect(allDone).toBeGreaterThan(0);
     expect(allDone).toBeLessThan(12);
   });
 
-  it('is not met by filling the tray', () => {
-    const [outage] = countsOf({ ...good, retryStrategy: 'immediate', maxAttempts: 5, maxReceiveCount: 5 });
+  it('is not met by dead-lettering the failed jobs', () => {
+    const [outage] = countPasses({ ...good, retryStrategy: 'immediate', maxAttempts: 5, maxReceiveCount: 5 });
     expect(outage).toEqual([12, 0, 0]);
   });
 
-  it('is not met by trying for ever', () => {
-    const [, poison] = countsOf({ ...good, retryStrategy: 'requeue', maxAttempts: 0, maxReceiveCount: 0 });
+  it('is not met by unlimited retries', () => {
+    const [, poison] = countPasses({ ...good, retryStrategy: 'requeue', maxAttempts: 0, maxReceiveCount: 0 });
     expect(poison?.slice(1)).toEqual([0, 0]);
   });
 });
 
 describe.each(words)('the challenge of $lesson.title', ({ challenge }) => {
-  it('asks in each situation for parameters that exist, and begins within their range', () => {
+  it('uses parameters that exist in each goal, with valid initial values', () => {
     for (const goal of challenge.goals) {
       const names = worldOfPreset(goal.preset).parameters.map((parameter) => parameter.name);
       for (const choice of challenge.choices) expect(names, goal.title).toContain(choice);
@@ -130,7 +130,7 @@ describe.each(words)('the challenge of $lesson.title', ({ challenge }) => {
   });
 });
 
-describe.each(words.filter(({ lesson }) => lesson === consensus))('what $lesson.title asks', ({ challenge }) => {
+describe.each(words.filter(({ lesson }) => lesson === consensus))('the solution to $lesson.title', ({ challenge }) => {
   const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
   const good: Chosen = {
     electionTimeoutMinMs: 150,
@@ -146,7 +146,7 @@ describe.each(words.filter(({ lesson }) => lesson === consensus))('what $lesson.
     return goal.checks.every((check) => check.met(result));
   };
 
-  it('is met by the settings in the notes, in calm conditions and in every rough run', () => {
+  it('passes with the settings in the notes, in normal and rough conditions', () => {
     for (const goal of challenge.goals) {
       expect(isMet(goal.preset, good), goal.title).toBe(true);
       for (const seed of SEEDS) {
@@ -165,67 +165,73 @@ describe.each(words.filter(({ lesson }) => lesson === consensus))('what $lesson.
     ['at-least-once', { delivery: 'atLeastOnce' }],
     ['stale-read', { readMode: 'leaderLocal' }],
     ['stale-read', { readMode: 'stale' }],
-  ] satisfies [string, Chosen][])('is not met in %s with %o', (preset, worse) => {
+  ] satisfies [string, Chosen][])('fails in %s with %o', (preset, worse) => {
     expect(isMet(preset, { ...good, ...worse })).toBe(false);
   });
 });
 
-describe.each(words.filter(({ lesson }) => lesson === leaderElection))('what $lesson.title asks', ({ challenge }) => {
-  const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
-  const good: Chosen = {
-    leaseDurationMs: 5000,
-    renewDeadlineMs: 2500,
-    retryPeriodMs: 800,
-    releasesOnStop: true,
-    storageChecksTokens: true,
-  };
-  const isMet = (title: string, chosen: Chosen) => {
-    const goal = challenge.goals.find((candidate) => candidate.title === title)!;
-    const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), chosen));
-    return goal.checks.every((check) => check.met(result));
-  };
+describe.each(words.filter(({ lesson }) => lesson === leaderElection))(
+  'the solution to $lesson.title',
+  ({ challenge }) => {
+    const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+    const good: Chosen = {
+      leaseDurationMs: 5000,
+      renewDeadlineMs: 2500,
+      retryPeriodMs: 800,
+      releasesOnStop: true,
+      storageChecksTokens: true,
+    };
+    const isMet = (title: string, chosen: Chosen) => {
+      const goal = challenge.goals.find((candidate) => candidate.title === title)!;
+      const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), chosen));
+      return goal.checks.every((check) => check.met(result));
+    };
 
-  it('is met by the settings in the notes, in calm conditions and in every rough run', () => {
-    for (const goal of challenge.goals) {
-      expect(isMet(goal.title, good), goal.title).toBe(true);
-      for (const seed of SEEDS) {
-        const result = run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), good, seed));
-        for (const check of goal.checks)
-          expect(check.met(result), `${goal.title}, seed ${seed}: ${check.sentence}`).toBe(true);
+    it('passes with the settings in the notes, in normal and rough conditions', () => {
+      for (const goal of challenge.goals) {
+        expect(isMet(goal.title, good), goal.title).toBe(true);
+        for (const seed of SEEDS) {
+          const result = run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), good, seed));
+          for (const check of goal.checks)
+            expect(check.met(result), `${goal.title}, seed ${seed}: ${check.sentence}`).toBe(true);
+        }
       }
-    }
-  });
+    });
 
-  it.each([
-    ['The crash', { leaseDurationMs: 10_000 }],
-    ['The deployment', { releasesOnStop: false }],
-    ['The slow clock', { renewDeadlineMs: 4500 }],
-    ['The pause', { storageChecksTokens: false }],
-    ['The unreliable network', { leaseDurationMs: 2000, renewDeadlineMs: 1000 }],
-  ] satisfies [string, Chosen][])('is not met in “%s” with %o', (title, worse) => {
-    expect(isMet(title, { ...good, ...worse })).toBe(false);
-  });
-});
+    it.each([
+      ['The crash', { leaseDurationMs: 10_000 }],
+      ['The deployment', { releasesOnStop: false }],
+      ['The slow clock', { renewDeadlineMs: 4500 }],
+      ['The pause', { storageChecksTokens: false }],
+      ['The unreliable network', { leaseDurationMs: 2000, renewDeadlineMs: 1000 }],
+    ] satisfies [string, Chosen][])('fails in “%s” with %o', (title, worse) => {
+      expect(isMet(title, { ...good, ...worse })).toBe(false);
+    });
+  },
+);
 
-describe.each(words.filter(({ lesson }) => lesson === sharingWork))('what $lesson.title asks', ({ challenge }) => {
-  /** The limits with which a policy survives all days, in calm conditions. */
-  const limitsOf = (dispatchPolicy: string) =>
-    [4, 5, 6, 7, 8, 9, 10].filter((openJobsLimit) =>
-      challenge.goals.every((goal) => {
-        const result = run(
-          scenarioOfGoal(challenge, goal, presetNamed(goal.preset), { dispatchPolicy, openJobsLimit }),
-        );
-        return goal.checks.every((check) => check.met(result));
-      }),
-    );
+describe.each(words.filter(({ lesson }) => lesson === sharingWork))(
+  'the solution to $lesson.title',
+  ({ challenge }) => {
+    /** The limits with which a policy meets every goal, in normal conditions. */
+    const getPassingLimits = (dispatchPolicy: string) =>
+      [4, 5, 6, 7, 8, 9, 10].filter((openJobsLimit) =>
+        challenge.goals.every((goal) => {
+          const result = run(
+            scenarioOfGoal(challenge, goal, presetNamed(goal.preset), { dispatchPolicy, openJobsLimit }),
+          );
+          return goal.checks.every((check) => check.met(result));
+        }),
+      );
 
-  it.each([
-    ['leastBusy', [5, 6, 7, 8, 9]],
-    ['sharedQueue', [5, 6, 7, 8]],
-    ['workStealing', [7, 8, 9]],
-    ['roundRobin', []],
-    ['random', []],
-  ])('is met by %s with the limits in the notes', (policy, limits) => {
-    expect(limitsOf(policy)).toEqual(limits);
-  });
-});
+    it.each([
+      ['leastBusy', [5, 6, 7, 8, 9]],
+      ['sharedQueue', [5, 6, 7, 8]],
+      ['workStealing', [7, 8, 9]],
+      ['roundRobin', []],
+      ['random', []],
+    ])('passes for %s with the limits in the notes', (policy, limits) => {
+      expect(getPassingLimits(policy)).toEqual(limits);
+    });
+  },
+);

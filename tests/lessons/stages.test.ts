@@ -9,7 +9,7 @@ import { presetIds, presetNamed, worldOfPreset } from './support/library.ts';
 import { readStage } from './support/readStage.ts';
 import { words } from './support/words.ts';
 
-/** Words that have an entry of their own: where a stage uses one, it links there. */
+/** Terms with a concept entry. A stage that uses one must link to it. */
 const TERMS: { readonly [id: string]: RegExp } = {
   'race-conditions': /race condition/i,
   'failure-detection': /failure detection/i,
@@ -37,7 +37,7 @@ const TERMS: { readonly [id: string]: RegExp } = {
   'split-brain': /\bsplit brain\b/i,
 };
 
-/** Where each interactive part stands. */
+/** The stage in which each widget belongs. */
 const STAGE_OF_PART: { readonly [part: string]: StageId } = {
   ...{ photo: 'context', names: 'context' },
   exercise: 'implement',
@@ -55,7 +55,7 @@ for (const { lesson, questions } of words) {
       expect(lesson.stages.reduce((sum, stage) => sum + stage.minutes, 0)).toBe(90);
     });
 
-    it('shows every guess of the room again, and asks for it before', async () => {
+    it('asks for each guess once, and revisits all of them in the last stage', async () => {
       const stages = await Promise.all(lesson.stages.map(readStage));
       const asked = stages.slice(0, -1).flatMap((stage) => stage.guesses);
       expect(asked.length).toBeGreaterThan(0);
@@ -69,7 +69,7 @@ for (const { lesson, questions } of words) {
       expect(asked).toEqual(questions.map(({ n, misconception }) => ({ n, misconception })));
     });
 
-    it('uses the interactive parts, each in the stage that it belongs to', async () => {
+    it('places each widget in its stage', async () => {
       const parts = await Promise.all(
         lesson.stages.map(async (stage) => (await readStage(stage)).parts.map((part) => [part, stage.id] as const)),
       );
@@ -98,14 +98,14 @@ for (const { lesson, questions } of words) {
           }
         });
 
-        it('types no number of a scenario by hand', async () => {
+        it('has no hard-coded scenario values', async () => {
           const { prose } = await readStage(stage);
           const without = prose.replace(/Workshop \d|Figure \d|[a-z]+-\d+\.jpg/g, '');
           expect(without).not.toMatch(/\d/);
           expect(without).not.toMatch(COUNTED);
         });
 
-        it('links by https or to a page that there is', async () => {
+        it('links only to https URLs or existing pages', async () => {
           const { links } = await readStage(stage);
           for (const link of links) expect(link).toMatch(/^https:\/\/|^#\/(?:cloud|concepts|csharp|limits|reading)$/);
         });
@@ -118,13 +118,13 @@ for (const { lesson } of words) {
   describe(`${lesson.title} Opened`, () => {
     for (const stage of lesson.stages) {
       describe(stage.title, () => {
-        it('opens only scenarios of the library', async () => {
+        it('opens only existing presets', async () => {
           const { opens, values } = await readStage(stage);
           for (const { preset } of [...opens, ...values]) expect(presetIds).toContain(preset);
           expect(presetIds).toContain(stage.opens);
         });
 
-        it('asks scenarios only for numbers that they have, of a sensible kind', async () => {
+        it('refers only to scenario values that exist and format sensibly', async () => {
           const { values } = await readStage(stage);
           for (const { preset, of, as } of values) {
             const words = valueWords(presetNamed(preset), of, as);
@@ -143,7 +143,7 @@ for (const { lesson } of words) {
           }
         });
 
-        it('asks what would have saved a run that breaks the promise, and where one is weak that keeps them all', async () => {
+        it('requests hindsight only for runs that break the invariant, and fault searches only for runs that break none', async () => {
           const { asks } = await readStage(stage);
           for (const { preset, parameters, promise, fault } of asks) {
             const scenario = sideOf(presetNamed(preset), 'first');
@@ -158,7 +158,7 @@ for (const { lesson } of words) {
   });
 }
 
-it('lets the runs of a question in Discuss decide it', async () => {
+it('shows each question in Discuss with the presets that answer it', async () => {
   for (const { lesson, questions } of words) {
     const { discuss } = (await lesson.loadWords()).words.stages;
     const asked = [...discuss.cards, ...(discuss.deeper ?? []).flatMap(({ cards }) => cards)].filter(
@@ -177,12 +177,12 @@ it('lets the runs of a question in Discuss decide it', async () => {
 });
 
 describe('Observe', () => {
-  it('gives each step a button', async () => {
+  it('has a run for each section', async () => {
     for (const { lesson } of words) {
       const observe = lesson.stages.find((stage) => stage.id === 'observe');
       if (observe === undefined) throw new Error('no such stage');
       const { opens, headings } = await readStage(observe);
-      // One heading, the table of trade-offs, sets nothing up.
+      // One section, the table of trade-offs, has no run.
       expect(opens.length).toBeGreaterThanOrEqual(headings.length - 1);
     }
   });

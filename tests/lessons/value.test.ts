@@ -27,35 +27,35 @@ const scenario: Scenario = {
     { atMs: 10_000, do: 'recover' },
   ],
 };
-const words = (of: string) => valueWords(scenario, of)?.replaceAll('\u00a0', ' ');
+const format = (of: string) => valueWords(scenario, of)?.replaceAll('\u00a0', ' ');
 
-describe('a value in words', () => {
-  it('takes its unit from the last word of its name', () => {
-    expect(words('parameters.latencyMs')).toBe('300 ms');
-    expect(words('parameters.processingMs')).toBe('1.5 seconds');
-    expect(words('parameters.lockMs')).toBe('1 second');
-    expect(words('untilMs')).toBe('3 minutes');
-    expect(words('parameters.failureProbability')).toBe('7%');
-    expect(words('parameters.itemCount')).toBe('20');
-    expect(words('seed')).toBe('42');
+describe('formatScenarioValue', () => {
+  it('infers the unit from the name’s suffix', () => {
+    expect(format('parameters.latencyMs')).toBe('300 ms');
+    expect(format('parameters.processingMs')).toBe('1.5 seconds');
+    expect(format('parameters.lockMs')).toBe('1 second');
+    expect(format('untilMs')).toBe('3 minutes');
+    expect(format('parameters.failureProbability')).toBe('7%');
+    expect(format('parameters.itemCount')).toBe('20');
+    expect(format('seed')).toBe('42');
   });
 
-  it('turns slow rates round', () => {
-    expect(words('parameters.arrivalRatePerSecond')).toBe('one in 2 seconds');
-    expect(words('parameters.busyRatePerSecond')).toBe('1.5 a second');
+  it('formats slow rates as intervals', () => {
+    expect(format('parameters.arrivalRatePerSecond')).toBe('one in 2 seconds');
+    expect(format('parameters.busyRatePerSecond')).toBe('1.5 a second');
   });
 
-  it('lists lists', () => {
-    expect(words('parameters.poisonItems')).toBe('3');
-    expect(words('parameters.twoItems')).toBe('1 and 3');
+  it('formats lists', () => {
+    expect(format('parameters.poisonItems')).toBe('3');
+    expect(format('parameters.twoItems')).toBe('1 and 3');
   });
 
-  it('reads the script: when something is first done, and the time until something after it', () => {
-    expect(words('script.outage.atMs')).toBe('4 seconds');
-    expect(words('script.outage..recover')).toBe('6 seconds');
+  it('reads a script command’s first time, and the time between two commands', () => {
+    expect(format('script.outage.atMs')).toBe('4 seconds');
+    expect(format('script.outage..recover')).toBe('6 seconds');
   });
 
-  it('has none for what the scenario does not have', () => {
+  it('returns undefined for a missing value', () => {
     for (const of of ['parameters.sizeMs', 'script.crash.atMs', 'script.recover..outages', 'title']) {
       expect(valueWords(scenario, of)).toBeUndefined();
     }

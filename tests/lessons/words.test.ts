@@ -3,13 +3,13 @@ import { presetIds } from './support/library.ts';
 import { words } from './support/words.ts';
 
 describe('the lessons', () => {
-  it.each(words)('$lesson.title has a number that its folder bears', ({ lesson }) => {
+  it.each(words)('$lesson.title has an id that starts with its number', ({ lesson }) => {
     expect(lesson.id).toMatch(new RegExp(`^0${lesson.number}-`));
   });
 });
 
 describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheets, names, challenge }) => {
-  it('has run sheets from minute 0 on without a gap, the first over 90 minutes', () => {
+  it('has run sheets without gaps, the main one lasting 90 minutes', () => {
     for (const sheet of [runSheet, ...shortSheets]) {
       let minute = 0;
       for (const row of sheet) {
@@ -20,7 +20,7 @@ describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheet
     expect(runSheet.reduce((sum, row) => sum + row.minutes, 0)).toBe(90);
   });
 
-  it('gives each stage the minutes that the lesson promises', () => {
+  it('schedules each stage for its declared minutes', () => {
     for (const stage of lesson.stages) {
       const rows = runSheet.filter((row) => row.stage === stage.id);
       expect(
@@ -30,13 +30,13 @@ describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheet
     }
   });
 
-  it('asks in its run sheets only questions that there are', () => {
+  it('refers only to existing questions in its run sheets', () => {
     for (const row of [...runSheet, ...shortSheets.flat()]) {
       for (const n of row.questions ?? []) expect(questions.map((question) => question.n)).toContain(n);
     }
   });
 
-  it('asks eight to ten questions, counted from 1, each with a note and scenarios', () => {
+  it('has eight to ten questions, numbered from 1, each with a note and presets', () => {
     expect(questions.map((question) => question.n)).toEqual(questions.map((_, place) => place + 1));
     expect(questions.length).toBeGreaterThanOrEqual(8);
     expect(questions.length).toBeLessThanOrEqual(10);
@@ -47,17 +47,17 @@ describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheet
     }
   });
 
-  it('says of each name what it is, in a sentence or two', () => {
+  it('defines each term once, in one or two sentences', () => {
     expect(new Set(names.map(({ ours }) => ours)).size).toBe(names.length);
     for (const { is } of names) expect(is).toMatch(/^[^.]+\.(?: [^.]+\.)?$/);
   });
 
-  it('has a scenario of its own for each situation that is to be stood', () => {
-    // The page tells the situations apart by it.
+  it('uses a different preset for each goal', () => {
+    // The page identifies goals by their preset.
     expect(new Set(challenge.goals.map(({ preset }) => preset)).size).toBe(challenge.goals.length);
   });
 
-  it('keeps what is chosen under its own name, and lets rough conditions touch no choice', () => {
+  it('stores its choices under the lesson id, and never overrides a choice', () => {
     expect(challenge.lesson).toBe(lesson.id);
     for (const name of Object.keys(challenge.start ?? {})) expect(challenge.choices).toContain(name);
     for (const name of Object.keys(challenge.roughConditions)) expect(challenge.choices).not.toContain(name);
@@ -67,8 +67,8 @@ describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheet
   });
 });
 
-describe.each(words)('$lesson.title, opened,', ({ questions, runSheet, shortSheets, challenge }) => {
-  it('names only scenarios of the library', () => {
+describe.each(words)('the references of $lesson.title', ({ questions, runSheet, shortSheets, challenge }) => {
+  it('name only existing presets', () => {
     for (const row of [...runSheet, ...shortSheets.flat()])
       for (const preset of row.presets) expect(presetIds).toContain(preset);
     for (const entry of questions) for (const preset of entry.presets) expect(presetIds).toContain(preset);

@@ -6,8 +6,8 @@ import { isTooLarge, meanings, readLog, scenarioOf, settingsOf, worstHour } from
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-/** A reading makes a scenario that can be opened; a refusal is one short sentence on one line. */
-function expectAnswer(file: string | Uint8Array, choices = {}): boolean {
+/** A parsed log must give a valid scenario; a failure must be one short line. Returns whether the file parsed. */
+function expectValidResult(file: string | Uint8Array, choices = {}): boolean {
   const answer = readLog(file, choices);
   if (!answer.ok) {
     expect(answer.problem.sentence).toMatch(/^.{10,400}[.?]$/);
@@ -24,8 +24,8 @@ const FILES = readdirSync(FOLDER)
   .filter((name) => name.includes('.'))
   .map((name) => readFileSync(join(FOLDER, name)).subarray(0, 6_000));
 
-/** A part of a file is lost, comes twice, or is overwritten. */
-const damaged = fc
+/** Part of a file is removed or overwritten. */
+const corrupted = fc
   .record({
     file: fc.constantFrom(...FILES),
     at: fc.nat(6_000),
@@ -39,24 +39,24 @@ const damaged = fc
     Buffer.concat([file.subarray(0, at), Buffer.from(instead), file.subarray(at + length)]),
   );
 
-test('a damaged file is read or refused', () => {
+test('a corrupted file is parsed or rejected, without throwing', () => {
   fc.assert(
-    fc.property(damaged, (file) => void expectAnswer(file)),
+    fc.property(corrupted, (file) => void expectValidResult(file)),
     { seed: 1, numRuns: 500 },
   );
 });
 
 const NAMES = 'job attempt created_at started_at finished_at duration_ms worker status error event time'.split(' ');
-const STRANGE = ['', 'null', '-5', '9'.repeat(30), '0001-01-01 00:00:00', '{"a":1}', '1e9', '#####'];
+const INVALID_CELLS = ['', 'null', '-5', '9'.repeat(30), '0001-01-01 00:00:00', '{"a":1}', '1e9', '#####'];
 
-/** A row for each attempt, or for each moment. Sometimes a cell is strange, or the times are in no order. */
+/** A row for an attempt or an event. Some have an invalid cell, or times out of order. */
 const row = fc
   .record({
     times: fc.array(fc.nat(3_000_000), { minLength: 4, maxLength: 4 }),
     isInOrder: fc.nat(50),
     few: fc.array(fc.nat(3), { minLength: 6, maxLength: 6 }),
     strangeAt: fc.nat(300),
-    strange: fc.constantFrom(...STRANGE),
+    strange: fc.constantFrom(...INVALID_CELLS),
   })
   .map(({ times, isInOrder, few, strangeAt, strange }) => {
     const ordered = isInOrder > 0 ? times.toSorted((a, b) => a - b) : times;
@@ -96,11 +96,11 @@ const choices = fc.option(
   { nil: {}, freq: 1 },
 );
 
-test('a table that makes no sense is read or refused, whatever its columns are said to mean', () => {
+test('a random table is parsed or rejected with any column roles', () => {
   let taken = 0;
   fc.assert(
     fc.property(table, choices, (file, given) => {
-      if (expectAnswer(file, given)) taken++;
+      if (expectValidResult(file, given)) taken++;
     }),
     { seed: 1, numRuns: 1_500 },
   );

@@ -7,7 +7,7 @@ import { logOfRun } from '../support/recordedRun.ts';
 
 const FOLDER = join(import.meta.dirname, '../cases/own');
 
-test.each(readdirSync(FOLDER).filter((name) => name.includes('.')))('%s plays as it was', (file) => {
+test.each(readdirSync(FOLDER).filter((name) => name.includes('.')))('%s replays exactly', (file) => {
   const reading = readLog(readFileSync(join(FOLDER, file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   expectAsItWas(reading.log);
@@ -39,11 +39,11 @@ test.each([
     [],
   ],
   ['more workers after a while', {}, [{ atMs: 10_000, do: 'set', parameter: 'workers', value: 8 }]],
-])('a queue with %s plays as it was', (_, parameters, script) => {
+])('a queue with %s replays exactly', (_, parameters, script) => {
   for (let seed = 1; seed <= 5; seed++) expectAsItWas(logOfRun({ ...BUSY, ...parameters }, script, 30_000, seed));
 });
 
-test('a worker that was lost at the very end plays as it was', () => {
+test('a worker lost at the very end replays exactly', () => {
   const rows = ['1,a,09.90,', '1,b,09.95,09.96', '2,c,00.00,10.00'].map((row) => {
     const [job, worker, started, ended] = row.split(',');
     const at = (second: string | undefined) => (second ? `2026-12-23 10:00:${second}` : '');
@@ -54,7 +54,7 @@ test('a worker that was lost at the very end plays as it was', () => {
   expectAsItWas(reading.log);
 });
 
-test('a log that often leaves out the end plays as it was', () => {
+test('a log with many missing end times replays exactly', () => {
   const at = (second: number) => new Date(1_798_000_000_000 + second * 1_000 + 1).toISOString();
   const rows = Array.from({ length: 300 }, (_, n) => `${n},a,${at(n * 2)},${n % 2 === 0 ? at(n * 2 + 1) : ''}`);
   const reading = readLog(['job,worker,started,ended', ...rows].join('\n'));
@@ -64,7 +64,7 @@ test('a log that often leaves out the end plays as it was', () => {
   expectAsItWas(reading.log);
 });
 
-test('retries that follow at once and take no time, as whole seconds have them, play as they were', () => {
+test('immediate zero-length retries with whole-second timestamps replay exactly', () => {
   const rows = Array.from({ length: 12 }, (_, n) => {
     const at = (second: number) => new Date(1_798_000_000_000 + (n * 5 + second) * 1_000).toISOString();
     return [

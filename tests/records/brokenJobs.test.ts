@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fateOf, oddsOf, type RecordedJob } from '../../src/jobs/recordedJobs.ts';
 
-/** Jobs that fail so many times first, and are then done or given up. */
+/** Jobs that fail `failures` times, and then succeed or are given up. */
 const jobs = (count: number, failures: number, isDone: boolean): readonly RecordedJob[] =>
   Array.from({ length: count }, () => ({
     arrivedMicros: 0,
@@ -21,12 +21,12 @@ const successesAfter = (record: readonly RecordedJob[], job: RecordedJob): numbe
   return fates.filter(({ own }) => !own.at(-1)!.fails).length;
 };
 
-test('if no third attempt ever succeeded, and that was no chance, more attempts save nothing', () => {
+test('more attempts save nothing if the failed jobs are probably poison jobs', () => {
   const record = [...jobs(300, 0, true), ...jobs(20, 1, true), ...jobs(7, 3, false)];
   expect(successesAfter(record, record.at(-1)!)).toBe(0);
 });
 
-test('where nobody was tried again, another attempt comes out as any other', () => {
+test('without retries in the log, an extra attempt has the ordinary success rate', () => {
   const record = [...jobs(300, 0, true), ...jobs(9, 1, false)];
   expect(successesAfter(record, record.at(-1)!)).toBe(50);
 });

@@ -23,17 +23,17 @@ test.each([
   '1798065785120000000',
   '1.79806578512E+12',
   '46379.9465870370',
-])('%s is the same moment', (text) => {
+])('parses %s as the same instant', (text) => {
   const order = text.startsWith('12/') ? 'month first' : 'day first';
   expect(momentMs(text, order)).toBeCloseTo(EVENING, 0);
 });
 
-test('midnight and noon, as clocks with twelve hours say them', () => {
+test('parses midnight and noon on a 12-hour clock', () => {
   const hourOf = (text: string) => (momentMs(`12/23/2026 ${text}`, 'month first')! / 3_600_000) % 24;
   expect([hourOf('12:00 AM'), hourOf('1:00 AM'), hourOf('12:00 PM'), hourOf('1:00 p.m.')]).toEqual([0, 1, 12, 13]);
 });
 
-test('days are counted as the calendar has them', () => {
+test('counts calendar days correctly, including leap years', () => {
   for (const day of ['1999-12-31', '2000-02-29', '2024-02-29', '2024-03-01', '2026-12-31', '2100-03-01'])
     expect(momentMs(`${day} 00:00`), day).toBe(Date.parse(day));
 });
@@ -48,7 +48,7 @@ test.each([
   '1.79807E+12',
   '12345',
   'gestern',
-])('%s is no moment', (text) => {
+])('rejects %s', (text) => {
   expect(momentMs(text, 'day first')).toBeUndefined();
 });
 
@@ -58,6 +58,6 @@ test.each([
   [['3/4/2026 10:00', '13/4/2026 10:00'], 'day first'],
   [['3.4.2026 10:00', '3.5.2026 10:00'], 'day first'],
   [['3/4/2026 10:00', '3/4/2026 11:00'], 'day first'],
-])('which comes first in %j: %s', (texts, order) => {
+])('detects the date order of %j: %s', (texts, order) => {
   expect(dateOrderOf(texts)).toBe(order);
 });

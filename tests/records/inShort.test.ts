@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
 import { inShort } from '../../src/records/inShort.ts';
 
-/** A hundred jobs: every 16th is done at its second attempt, and every 25th fails at all of so many. */
-function logOf(isTriedAgain: boolean, attempts: number): string {
+/** A hundred jobs: optionally every 16th succeeds on its second attempt, and every 25th fails `attempts` times. */
+function createCsv(isTriedAgain: boolean, attempts: number): string {
   const at = (second: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, second)).toISOString();
   const rows = Array.from({ length: 100 }, (_, job) => {
     const isLost = attempts > 0 && job % 25 === 7;
@@ -19,14 +19,14 @@ function logOf(isTriedAgain: boolean, attempts: number): string {
   return ['job,enqueued_at,started_at,finished_at,worker,status', ...rows.flat()].join('\n');
 }
 
-const wordsOf = (log: string): string => {
+const summarize = (log: string): string => {
   const reading = readLog(log);
   return reading.ok ? inShort(reading.log) : reading.problem.sentence;
 };
 
-test('says of lost jobs whether later attempts would have helped', () => {
-  expect(wordsOf(logOf(true, 0))).toMatch(/All were done\.$/);
-  // Nobody was tried again, so nothing speaks against it.
-  expect(wordsOf(logOf(false, 1))).toMatch(/4 jobs never got done\.$/);
-  expect(wordsOf(logOf(true, 3))).toMatch(/4 jobs never got done\. They would hardly succeed at a later attempt/);
+test('says whether more attempts would have saved the failed jobs', () => {
+  expect(summarize(createCsv(true, 0))).toMatch(/All were done\.$/);
+  // Without retries there is no evidence of poison jobs.
+  expect(summarize(createCsv(false, 1))).toMatch(/4 jobs never got done\.$/);
+  expect(summarize(createCsv(true, 3))).toMatch(/4 jobs never got done\. They would hardly succeed at a later attempt/);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
 import { logSources } from '../../src/records/logSources.ts';
 
-/** What each system gives for its lines, as it exports them: the same kind of job, done at the first or second attempt. */
+/** Sample output of each system's export recipe, and the expected attempts. */
 const OUTPUTS: { readonly [system: string]: readonly [output: string, attempts: readonly string[]] } = {
   'Azure Service Bus': [
     `\ufeffjob,"arrived [UTC]","started [UTC]","duration_ms",worker,success
@@ -69,11 +69,11 @@ worker-2  | 15:40:17 invoices: Job OK (30b52bf0)
   'Any other queue': [logSources.at(-1)!.code, ['4711 a 1360+1535 done']],
 };
 
-test('each source of logs has an output here', () => {
+test('every log source has a sample', () => {
   expect(Object.keys(OUTPUTS)).toEqual(logSources.map(({ system }) => system));
 });
 
-test.each(Object.entries(OUTPUTS))('what %s gives is read right, without a question', (_, [output, expected]) => {
+test.each(Object.entries(OUTPUTS))('parses the output of %s without asking a question', (_, [output, expected]) => {
   const reading = readLog(output);
   if (!reading.ok) throw new Error(reading.problem.sentence);
   const { jobs, workers } = reading.log;

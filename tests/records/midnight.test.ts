@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
 
-function attemptsIn(lines: readonly string[]) {
+function parseAttempts(lines: readonly string[]) {
   const reading = readLog(lines.join('\n'));
   if (!reading.ok) return reading.problem.sentence;
   return reading.log.jobs.map(
@@ -17,7 +17,7 @@ test.each([
   ['oldest first', [...LATE, ...EARLY]],
   ['newest first', [...LATE, ...EARLY].reverse()],
 ])('times without a date may cross midnight, %s', (_, rows) => {
-  expect(attemptsIn([HEAD, ...rows])).toEqual([
+  expect(parseAttempts([HEAD, ...rows])).toEqual([
     '1 0: 1000+2000',
     '2 2000: 5000+6000',
     '3 9000: 12000+1000',
@@ -25,14 +25,14 @@ test.each([
   ]);
 });
 
-test('a log of several days without dates has all of them', () => {
+test('a log without dates may span several days', () => {
   const rows = Array.from({ length: 20 }, (_, n) => `${String((n * 5) % 24).padStart(2, '0')}:00:00.5`);
-  const read = attemptsIn([HEAD, ...rows.map((at, n) => `${n},${at},${at},${at}`)]);
+  const read = parseAttempts([HEAD, ...rows.map((at, n) => `${n},${at},${at},${at}`)]);
   expect(read.at(-1)).toBe(`19 ${19 * 5 * 3_600_000}: ${19 * 5 * 3_600_000}+0`);
 });
 
-test('a table of one day that is sorted by something else stays within its day', () => {
+test('a one-day table that is not sorted by time stays within its day', () => {
   const hours = ['01', '23', '02', '20', '05', '22', '00', '21', '03', '18', '04', '19'];
-  const read = attemptsIn([HEAD, ...hours.map((hour, n) => `${n},${hour}:00:00.5,${hour}:00:00.5,${hour}:00:01.5`)]);
+  const read = parseAttempts([HEAD, ...hours.map((hour, n) => `${n},${hour}:00:00.5,${hour}:00:00.5,${hour}:00:01.5`)]);
   expect(read.at(-1)).toBe(`1 ${23 * 3_600_000}: ${23 * 3_600_000}+1000`);
 });

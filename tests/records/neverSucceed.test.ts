@@ -23,8 +23,8 @@ test.each<[string, readonly Tries[], number, number, number]>([
     0.25,
   ],
   ['nothing is known', [], 1, 0, 0],
-])('%s', (_, record, failures, least, most) => {
-  const likely = neverSucceed(record)(failures);
-  expect(likely).toBeGreaterThanOrEqual(least);
-  expect(likely).toBeLessThanOrEqual(most);
+])('%s', (_, record, failures, min, max) => {
+  const probability = neverSucceed(record)(failures);
+  expect(probability).toBeGreaterThanOrEqual(min);
+  expect(probability).toBeLessThanOrEqual(max);
 });

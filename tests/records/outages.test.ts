@@ -8,7 +8,7 @@ const set = (atMs: number, value: number) => ({ atMs, do: 'set', parameter: 'fai
 test.each([
   [0.95, 0.05],
   [1, 0.2],
-])('a stretch in which %d of the attempts fail is an outage, beside a usual rate of %d', (rate, usual) => {
+])('detects an outage with failure rate %d against a baseline of %d', (rate, usual) => {
   const log = logOfRun({ ...BUSY, failureProbability: usual, maxAttempts: 5 }, [set(40_000, rate), set(55_000, usual)]);
   expect(log.outages).toHaveLength(1);
   const [{ fromMs, toMs, failureRate }] = log.outages as [(typeof log.outages)[0]];
@@ -19,7 +19,7 @@ test.each([
   expect(ends.filter((end) => end === 'failedInOutage').length).toBeGreaterThan(50);
 });
 
-test.each([0.02, 0.2, 0.5])('chance is no outage: %d', (failureProbability) => {
+test.each([0.02, 0.2, 0.5])('random failures at rate %d are not an outage', (failureProbability) => {
   for (let seed = 1; seed <= 5; seed++)
     expect(
       logOfRun({ ...BUSY, failureProbability, maxAttempts: 5 }, [], 120_000, seed).outages,
@@ -27,11 +27,11 @@ test.each([0.02, 0.2, 0.5])('chance is no outage: %d', (failureProbability) => {
     ).toEqual([]);
 });
 
-test('a job that always fails is no outage', () => {
+test('poison jobs are not an outage', () => {
   expect(logOfRun({ ...BUSY, poisonItems: [20, 21, 22], retryStrategy: 'immediate' }).outages).toEqual([]);
 });
 
-test('somebody who changes the settings still meets the outage', () => {
+test('the outage is scripted, so it still occurs with other settings', () => {
   const log = logOfRun({ ...BUSY, maxAttempts: 5 }, [set(40_000, 1), set(55_000, 0)]);
   const [{ fromMs, toMs }] = log.outages as [(typeof log.outages)[0]];
   const { script } = scenarioOf(log, settingsOf(log));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { happeningOf } from '../../src/records/eventWords.ts';
 import { readLog } from '../../src/records/index.ts';
 
-function attemptsIn(lines: readonly string[]) {
+function parseAttempts(lines: readonly string[]) {
   const reading = readLog(lines.join('\n'));
   if (!reading.ok) return reading.problem.sentence;
   const { jobs, workers } = reading.log;
@@ -23,11 +23,11 @@ test.each([
   ['order was not completed', undefined],
   ['invoice created', undefined],
   ['connection to the database lost', undefined],
-])('“%s” says: %s', (text, happening) => {
+])('classifies “%s” as %s', (text, happening) => {
   expect(happeningOf(text)).toBe(happening);
 });
 
-test('a worker’s own lines of JSON: one column says what happened, and the process which worker it was', () => {
+test('finds the event and worker columns in a worker’s JSON log', () => {
   const line = (ms: number, pid: number, msg: string, more = {}) =>
     JSON.stringify({ time: 1_798_126_000_000 + ms, pid, hostname: 'vm', jobId: '7', ...more, msg });
   const err = { type: 'Error', message: 'connection failed' };
@@ -43,10 +43,10 @@ test('a worker’s own lines of JSON: one column says what happened, and the pro
     line(3_001, 32, 'thumbnail done'),
     ...others.flat(),
   ];
-  expect(attemptsIn(lines).slice(0, 2)).toEqual(['7 31 100+500 failed', '7 32 2600+400 done']);
+  expect(parseAttempts(lines).slice(0, 2)).toEqual(['7 31 100+500 failed', '7 32 2600+400 done']);
 });
 
-test('the lines of RQ, also behind the names that Docker Compose writes', () => {
+test('parses RQ logs, with or without Docker Compose prefixes', () => {
   const lines = [
     '23:59:58 mails: shop.send(1) (aa-1)',
     '23:59:59 mails: Job OK (aa-1)',
@@ -62,17 +62,20 @@ test('the lines of RQ, also behind the names that Docker Compose writes', () => 
     `bb-2 ${worker} 1000+5000 failed`,
     `bb-2 ${worker} 7000+2000 done`,
   ];
-  expect(attemptsIn(lines)).toEqual(expected('worker'));
-  expect(attemptsIn(lines.map((line) => `worker-1  | ${line}`))).toEqual(expected('worker-1'));
+  expect(parseAttempts(lines)).toEqual(expected('worker'));
+  expect(parseAttempts(lines.map((line) => `worker-1  | ${line}`))).toEqual(expected('worker-1'));
 });
 
-test('if a job comes back so fast that a second worker’s line stands before the failure, no worker got lost', () => {
+test('infers no crash when a retry is logged before the failure that caused it', () => {
   const said = ['shop.send(1) (a-1)', 'shop.send(1) (a-1)', 'Job OK (a-1)'].map((text) => `12:00:05 mails: ${text}`);
   const failure = '12:00:05 [Job a-1]: exception raised while executing (shop.send)';
-  expect(attemptsIn([said[0]!, said[1]!, failure, said[2]!])).toEqual(['a-1 worker 0+0 failed', 'a-1 worker 1+0 done']);
+  expect(parseAttempts([said[0]!, said[1]!, failure, said[2]!])).toEqual([
+    'a-1 worker 0+0 failed',
+    'a-1 worker 1+0 done',
+  ]);
 });
 
-test('whole seconds beside a duration in milliseconds need no more workers', () => {
+test('whole-second timestamps with millisecond durations add no workers', () => {
   const worksMs = [1_200, 700, 900, 1_300, 400, 800, 1_700, 600, 900, 1_100];
   let nowMs = 0;
   const rows = worksMs.map((workMs, job) => {
@@ -83,7 +86,7 @@ test('whole seconds beside a duration in milliseconds need no more workers', () 
   expect(reading).toMatchObject({ ok: true, log: { workers: ['worker'] } });
 });
 
-test('of two jobs that began in the same second, one worker did the shorter one first', () => {
+test('orders two jobs that start in the same second shortest first', () => {
   const rows = ['1,05,08', '2,05,05', '3,08,09'].map((row) => row.replace(/,/g, ',2026-12-23 10:00:'));
   const reading = readLog(
     ['job,started,ended', ...rows, ...rows.map((row) => row.replace(/:00:/g, ':01:'))].join('\n'),

@@ -4,26 +4,26 @@ import { describe, expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
 
 const FOLDER = join(import.meta.dirname, '../cases/own');
-const bytesOf = (file: string) => readFileSync(join(FOLDER, file));
+const readFixture = (file: string) => readFileSync(join(FOLDER, file));
 
-function logOf(file: string | Uint8Array, choices = {}) {
+function parseOrThrow(file: string | Uint8Array, choices = {}) {
   const reading = readLog(file, choices);
   if (!reading.ok) throw new Error(reading.problem.sentence);
   return reading.log;
 }
 
-function sentenceOf(file: string | Uint8Array, choices = {}) {
+function getErrorMessage(file: string | Uint8Array, choices = {}) {
   const reading = readLog(file, choices);
   return reading.ok ? 'taken' : reading.problem.sentence;
 }
 
-/** Each attempt as one word, `job worker start+work end`, to read at a glance. */
-const attemptsIn = (log: ReturnType<typeof logOf>) =>
+/** Formats each attempt as `job worker start+work end`. */
+const formatAttempts = (log: ReturnType<typeof parseOrThrow>) =>
   log.jobs.flatMap(({ name, attempts }) =>
     attempts.map((one) => `${name} ${log.workers[one.worker - 1]} ${one.startMs}+${one.workMs} ${one.end}`),
   );
 
-describe('the first jobs of', () => {
+describe('parses the first jobs of', () => {
   test.each([
     ['bullmq-2-workers.csv', ['IMG-1 worker-2 23+391 done', 'IMG-2 worker-1 138+60 done']],
     ['rabbitmq-excel-german.csv', ['IMG-1 host-a/2 12+395 done', 'IMG-2 host-a/1 159+80 done']],
@@ -38,7 +38,7 @@ describe('the first jobs of', () => {
     ],
     ['rabbitmq-opentelemetry.jsonl', ['0ac9100035657392 worker-1 4+403 done']],
   ])('%s', (file, first) => {
-    expect(attemptsIn(logOf(bytesOf(file))).slice(0, first.length)).toEqual(first);
+    expect(formatAttempts(parseOrThrow(readFixture(file))).slice(0, first.length)).toEqual(first);
   });
 });
 
@@ -53,11 +53,11 @@ test.each([
   ['no-date.csv', 'Line 4: "started_at" is "gestern", which is no date with a time.'],
   ['only-names.csv', 'The file has only the names of the columns: expected a row for each attempt below them.'],
   ['unknown-word.csv', 'Line 2: "status" is "parked". Does that mean done or failed?'],
-])('%s is refused with one sentence', (file, sentence) => {
-  expect(sentenceOf(bytesOf(`wrong/${file}`))).toBe(sentence);
+])('rejects %s with one sentence', (file, sentence) => {
+  expect(getErrorMessage(readFixture(`wrong/${file}`))).toBe(sentence);
 });
 
-describe('a question, and its answer', () => {
+describe('ambiguous input that the user resolves', () => {
   const table = (...rows: string[]) => ['id,created,started,ended,status', ...rows].join('\n');
   const twoDays = table(
     '1,3/4/2026 10:00,3/4/2026 10:01,3/4/2026 10:02,ok',
@@ -68,25 +68,25 @@ describe('a question, and its answer', () => {
     ['day first', 31],
     ['month first', 1],
   ])('3/4 and 3/5, %s', (dateOrder, days) => {
-    const [first, second] = logOf(twoDays, { dateOrder }).jobs;
+    const [first, second] = parseOrThrow(twoDays, { dateOrder }).jobs;
     expect((second!.arrivedMs - first!.arrivedMs) / 86_400_000).toBe(days === 31 ? 30 : 1);
   });
 
   test('an unknown word', () => {
-    const file = bytesOf('wrong/unknown-word.csv');
+    const file = readFixture('wrong/unknown-word.csv');
     const reading = readLog(file);
     expect(reading).toMatchObject({ question: { about: 'word', word: 'parked', answers: ['done', 'failed'] } });
-    expect(attemptsIn(logOf(file, { words: { parked: 'failed' } }))[1]).toBe('IMG-2 worker-1 138+60 failed');
+    expect(formatAttempts(parseOrThrow(file, { words: { parked: 'failed' } }))[1]).toBe('IMG-2 worker-1 138+60 failed');
   });
 
   test('a duration without a unit', () => {
     const file = 'job,started,duration\n1,2026-12-23 10:00:00.5,3\n';
-    expect(sentenceOf(file)).toBe('Line 2: "duration" is "3". Are these seconds or milliseconds?');
-    expect(logOf(file, { durationUnit: 'seconds' }).lengthMs).toBe(3_000);
-    expect(logOf(file.replace('duration', 'duration_ms')).lengthMs).toBe(3);
+    expect(getErrorMessage(file)).toBe('Line 2: "duration" is "3". Are these seconds or milliseconds?');
+    expect(parseOrThrow(file, { durationUnit: 'seconds' }).lengthMs).toBe(3_000);
+    expect(parseOrThrow(file.replace('duration', 'duration_ms')).lengthMs).toBe(3);
   });
 
-  test('which column is which: each comes with three values, and can mean something else', () => {
+  test('column roles: each column has sample values, and can be reassigned', () => {
     const file =
       'what,begin,stop\nA,2026-12-23 10:00:00.5,2026-12-23 10:00:01.5\nB,2026-12-23 10:00:02.5,2026-12-23 10:00:04.5\n';
     const reading = readLog(file);
@@ -98,23 +98,23 @@ describe('a question, and its answer', () => {
         {},
       ],
     });
-    const log = logOf(file, { meanings: ['job', 'started', 'ended'] });
-    expect(attemptsIn(log)).toEqual(['A worker 0+1000 done', 'B worker 2000+2000 done']);
+    const log = parseOrThrow(file, { meanings: ['job', 'started', 'ended'] });
+    expect(formatAttempts(log)).toEqual(['A worker 0+1000 done', 'B worker 2000+2000 done']);
   });
 });
 
-test('an id that comes back after its job was done is a new job, and one that comes back by itself is not', () => {
+test('a reused id is a new job only if it arrived after the old one was done', () => {
   const file = (again: string) =>
     [
       'job,worker,created,started,ended,status',
       '1,a,2026-12-23 10:00:00.5,2026-12-23 10:00:01.5,2026-12-23 10:00:02.5,done',
       `1,b,2026-12-23 10:00:${again},2026-12-23 10:00:04.5,2026-12-23 10:00:05.5,done`,
     ].join('\n');
-  expect(logOf(file('03.5')).jobs).toHaveLength(2);
-  expect(attemptsIn(logOf(file('00.5')))).toEqual(['1 a 1000+1000 failed', '1 b 4000+1000 done']);
+  expect(parseOrThrow(file('03.5')).jobs).toHaveLength(2);
+  expect(formatAttempts(parseOrThrow(file('00.5')))).toEqual(['1 a 1000+1000 failed', '1 b 4000+1000 done']);
 });
 
-test('newer and older lines of Sidekiq', () => {
+test('parses old and new Sidekiq formats', () => {
   const forms = [
     (time: string, more: string, word: string) => `INFO  ${time}Z pid=7 tid=a class=A jid=1${more}: ${word}`,
     (time: string, more: string, word: string) =>
@@ -125,43 +125,45 @@ test('newer and older lines of Sidekiq', () => {
       form('2026-12-23T10:00:01.500', '', 'start'),
       form('2026-12-23T10:00:02.500', ' elapsed=1.0', 'done'),
     ];
-    expect(attemptsIn(logOf(lines.join('\n')))).toEqual(['1 7 0+1000 done']);
+    expect(formatAttempts(parseOrThrow(lines.join('\n')))).toEqual(['1 7 0+1000 done']);
   }
 });
 
-test('rows for moments may repeat when the job arrived', () => {
+test('event rows may repeat the arrival time', () => {
   const rows = ['01.5,start', '02.5,done'].map((one) => `2026-12-23 10:00:${one},1,2026-12-23 10:00:00.5`);
-  expect(attemptsIn(logOf(['time,msg,jid,enqueued_at', ...rows].join('\n')))).toEqual(['1 worker 1000+1000 done']);
+  expect(formatAttempts(parseOrThrow(['time,msg,jid,enqueued_at', ...rows].join('\n')))).toEqual([
+    '1 worker 1000+1000 done',
+  ]);
 });
 
-test('in a log of moments, too, an id may come back for a new job', () => {
+test('an event log may reuse an id for a new job', () => {
   const words = ['queued', 'started', 'done', 'queued', 'started', 'failed', 'queued', 'started', 'done'];
   const rows = words.map((word, second) => `2026-12-23 10:00:0${second}.5,${word},1`);
-  expect(attemptsIn(logOf(['time,event,job', ...rows].join('\n')))).toEqual([
+  expect(formatAttempts(parseOrThrow(['time,event,job', ...rows].join('\n')))).toEqual([
     '1 worker 1000+1000 done',
     '1 worker 4000+1000 failed',
     '1 worker 7000+1000 done',
   ]);
 });
 
-test('a log of moments may end before any job does: its queue hangs', () => {
+test('accepts an event log in which no job ends', () => {
   const moment = (second: number, event: string, job?: string) =>
     JSON.stringify({ at: `2026-11-17T10:00:0${second}Z`, event, job, worker: event === 'started' ? 'w' : undefined });
   const arrivals = [moment(0, 'arrived', 'a'), moment(1, 'arrived', 'b')];
-  expect(logOf(arrivals.join('\n')).jobs.map(({ attempts }) => attempts.length)).toEqual([0, 0]);
-  // What belongs to no job says nothing of any.
+  expect(parseOrThrow(arrivals.join('\n')).jobs.map(({ attempts }) => attempts.length)).toEqual([0, 0]);
+  // Events without a job are ignored.
   const started = [...arrivals, moment(2, 'started', 'a'), moment(3, 'over')].join('\n');
-  expect(attemptsIn(logOf(started))).toEqual([expect.stringMatching(/^a w 2000\+\d+ unknown$/)]);
-  expect(sentenceOf([...arrivals, moment(2, 'parked', 'a')].join('\n'))).toContain('never says that a job ended');
+  expect(formatAttempts(parseOrThrow(started))).toEqual([expect.stringMatching(/^a w 2000\+\d+ unknown$/)]);
+  expect(getErrorMessage([...arrivals, moment(2, 'parked', 'a')].join('\n'))).toContain('never says that a job ended');
 });
 
-test('of moments within the same second, the log’s order counts, also if it is the newest first', () => {
+test('events in the same second keep the log’s order, even if it is newest first', () => {
   const rows = ['done', 'started', 'queued'].map((word) => `2026-12-23 10:00:05,${word},1`);
   const file = ['time,event,job', '2026-12-23 10:00:07,queued,2', ...rows].join('\n');
-  expect(attemptsIn(logOf(file))).toEqual(['1 worker 0+0 done']);
+  expect(formatAttempts(parseOrThrow(file))).toEqual(['1 worker 0+0 done']);
 });
 
-test('an attempt of Celery without a start began after the worker got the job', () => {
+test('a Celery attempt without a start begins no earlier than the job was received', () => {
   const line = (second: string, who: string, text: string) =>
     `[2026-12-23 10:00:${second}: INFO/${who}] Task a.b[${text}`;
   const lines = [
@@ -170,21 +172,21 @@ test('an attempt of Celery without a start began after the worker got the job', 
     line('09,000', 'MainProcess', '2] received'),
     line('09,003', 'ForkPoolWorker-1', '2] retry: Retry in 1s'),
   ];
-  expect(attemptsIn(logOf(lines.join('\n')))).toEqual([
+  expect(formatAttempts(parseOrThrow(lines.join('\n')))).toEqual([
     '1 ForkPoolWorker-1 0+4000 done',
     '2 ForkPoolWorker-1 8000+3 failed',
   ]);
 });
 
-test('the table of a queue in a database', () => {
+test('parses a database queue’s job table', () => {
   const file = [
     'id,state,attempt,attempted_by,inserted_at,attempted_at,completed_at',
     '1,completed,1,{web-1},2026-12-23 10:00:00.1,2026-12-23 10:00:01.1,2026-12-23 10:00:02.1',
     '2,executing,1,{web-1},2026-12-23 10:00:00.2,2026-12-23 10:00:02.2,',
     '3,available,0,,2026-12-23 10:00:00.3,,',
   ].join('\n');
-  expect(attemptsIn(logOf(file))).toEqual(['1 {web-1} 1000+1000 done', '2 {web-1} 2100+0 unknown']);
-  expect(logOf(file).jobs).toHaveLength(3);
+  expect(formatAttempts(parseOrThrow(file))).toEqual(['1 {web-1} 1000+1000 done', '2 {web-1} 2100+0 unknown']);
+  expect(parseOrThrow(file).jobs).toHaveLength(3);
   expect(readLog(file)).toMatchObject({ odd: [] });
 });
 
@@ -194,25 +196,27 @@ test.each([
     'the log of something else',
     '12:M 24 Dec 2026 13:58:19.475 * Ready to accept connections\n12:M 24 Dec 2026 13:58:44.100 # Bye, bye\n',
   ],
-])('%s is no log of a queue', (_, text) => {
-  expect(sentenceOf(text)).toContain('This is no log that we can read');
+])('rejects %s', (_, text) => {
+  expect(getErrorMessage(text)).toContain('This is no log that we can read');
 });
 
-test('two workers with the same job at once are told apart', () => {
+test('distinguishes two workers that hold the same job', () => {
   const events = ['05.1,started,a', '07.1,started,b', '08.1,done,a', '09.1,done,b'];
   const file = ['time,event,worker,job', ...events.map((one) => `2026-12-23 10:00:${one},1`)].join('\n');
-  expect(attemptsIn(logOf(file))).toEqual(['1 a 0+2000 failed', '1 b 2000+2000 done']);
+  expect(formatAttempts(parseOrThrow(file))).toEqual(['1 a 0+2000 failed', '1 b 2000+2000 done']);
 });
 
-test('a table of jobs is no log of moments, though some jobs are still at work', () => {
+test('a job table with some running jobs is not mistaken for an event log', () => {
   const rows = [1, 2, 3, 4, 5, 6].map(
     (id) => `${id},2026-12-23 10:00:0${id}.5,700,${id === 6 ? 'active' : 'completed'}`,
   );
-  expect(sentenceOf(['id,created_at,duration_ms,status', ...rows].join('\n'))).toContain('when a job started or ended');
+  expect(getErrorMessage(['id,created_at,duration_ms,status', ...rows].join('\n'))).toContain(
+    'when a job started or ended',
+  );
 });
 
-describe('what is odd gets a sentence', () => {
-  const oddIn = (text: string) => {
+describe('reports anomalies', () => {
+  const getWarnings = (text: string) => {
     const reading = readLog(text);
     return reading.ok ? reading.odd.join(' ') : reading.problem.sentence;
   };
@@ -251,6 +255,6 @@ describe('what is odd gets a sentence', () => {
       'Line 2: "started" is "00:00.1", which is no date with a time. The spreadsheet has shortened it.',
     ],
   ])('%s', (_, file, sentence) => {
-    expect(oddIn(file)).toContain(sentence);
+    expect(getWarnings(file)).toContain(sentence);
   });
 });

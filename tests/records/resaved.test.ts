@@ -9,7 +9,7 @@ const CSV = readFileSync(join(import.meta.dirname, '../cases/own/bullmq-2-worker
   .join('\n')
   .replaceAll('worker-1', 'Prüfer');
 
-function logOf(file: string | Uint8Array) {
+function parseOrThrow(file: string | Uint8Array) {
   const reading = readLog(file);
   if (!reading.ok) throw new Error(reading.problem.sentence);
   return reading.log;
@@ -56,11 +56,11 @@ describe('the same log gives the same result', () => {
     ['as a list of JSON', JSON.stringify({ jobs: objects }, null, 2)],
     ['newest first', [ROWS[0], ...ROWS.slice(1).reverse()].join('\n')],
   ])('%s', (_, file) => {
-    expect(logOf(file)).toEqual(logOf(CSV));
+    expect(parseOrThrow(file)).toEqual(parseOrThrow(CSV));
   });
 });
 
-/** The same attempts, with a row for each moment. */
+/** The same attempts, with one row per event. */
 const EVENTS = ROWS.slice(1)
   .flatMap(([job, attempt, arrived, started, ended, worker, status]) => [
     ...(attempt === '1' ? [[arrived, job, 'enqueued', '']] : []),
@@ -72,6 +72,6 @@ const EVENTS = ROWS.slice(1)
 test.each([
   ['oldest first', EVENTS],
   ['newest first', EVENTS.toReversed()],
-])('a row for each moment gives the same result as one for each attempt: %s', (_, events) => {
-  expect(logOf(['@timestamp,job,event,worker', ...events].join('\n'))).toEqual(logOf(CSV));
+])('event rows give the same result as attempt rows: %s', (_, events) => {
+  expect(parseOrThrow(['@timestamp,job,event,worker', ...events].join('\n'))).toEqual(parseOrThrow(CSV));
 });

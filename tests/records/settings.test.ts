@@ -14,16 +14,14 @@ const BUSY = {
   failureProbability: 0.2,
 };
 
-/*
- * Our own queue writes a log, and the settings are worked out from that alone. The waits before a retry are seldom known to the millisecond.
- */
+/* Simulate a queue, and infer its settings from its log alone. Retry delays can only be recovered approximately. */
 test.each([
   { retryStrategy: 'exponential', backoffBaseMs: 500, backoffFactor: 2, maxAttempts: 0 },
   { retryStrategy: 'exponential', backoffBaseMs: 1_000, backoffFactor: 1, maxAttempts: 0, workers: 4 },
   { retryStrategy: 'exponential', backoffBaseMs: 500, backoffFactor: 3, maxAttempts: 0, workers: 2 },
   { retryStrategy: 'requeue', maxAttempts: 2, workers: 2 },
   { retryStrategy: 'immediate', maxAttempts: 3 },
-])('the settings of a run come back from its log: %j', (given) => {
+])('recovers a run’s settings from its log: %j', (given) => {
   const { backoffBaseMs, backoffFactor, ...exact } = given;
   const settings = settingsOf(logOfRun({ ...BUSY, ...given }));
   expect(settings).toMatchObject({ workers: BUSY.workers, linkMs: BUSY.linkMs, ...exact });
@@ -32,7 +30,7 @@ test.each([
   expect(Math.abs((settings.backoffFactor as number) - backoffFactor!)).toBeLessThan(0.2);
 });
 
-test('the visibility timeout comes back, too, if workers got lost', () => {
+test('recovers the visibility timeout if workers crashed', () => {
   const script = [4_000, 30_000, 60_000].flatMap((atMs) => [
     { atMs, do: 'crash', target: 'worker-1' },
     { atMs: atMs + 5_000, do: 'restart', target: 'worker-1' },
@@ -56,7 +54,7 @@ const logOfRows = (rows: readonly Row[], arrivedMs: (job: number) => number) => 
   return reading.log;
 };
 
-test('where no job seems to wait, most retries may have waited in a long queue, and not for a backoff', () => {
+test('without arrival times, long retry delays are not mistaken for backoff', () => {
   const rows = Array.from({ length: 30 }, (_, job) => {
     const startMs = job * 20_000;
     return [
@@ -67,7 +65,7 @@ test('where no job seems to wait, most retries may have waited in a long queue, 
   expect(settingsOf(logOfRows(rows.flat(), (job) => job * 20_000))).toMatchObject({ retryStrategy: 'requeue' });
 });
 
-test('a queue that delivers the oldest job first still shows its backoff', () => {
+test('detects backoff in a queue that delivers the oldest job first', () => {
   const rows: Row[] = [];
   const back: { job: number; readyMs: number }[] = [];
   let next = 0;
@@ -84,7 +82,7 @@ test('a queue that delivers the oldest job first still shows its backoff', () =>
   expect(firstMs).toBeLessThan(2_520);
 });
 
-test('a job that also lost its worker doesn’t hide how many attempts the others got', () => {
+test('attempts lost in a crash do not count towards the attempt limit', () => {
   const lines = [
     ...Array.from({ length: 20 }, (_, n) => [n * 4, n % 5 === 0 ? [n, n] : [n]] as const).flatMap(([second, jobs]) =>
       jobs.map((job, tried) => [job, second + tried, second + tried + 1, job % 5 === 0 ? 'failed' : 'done']),
@@ -104,7 +102,7 @@ test('a job that also lost its worker doesn’t hide how many attempts the other
   expect(reading.ok && settingsOf(reading.log)).toMatchObject({ maxAttempts: 2 });
 });
 
-test('attempts that the file counts, but doesn’t have, count for the settings', () => {
+test('attempts missing from the file count towards the attempt limit', () => {
   const rows = Array.from({ length: 12 }, (_, n) => {
     const minute = String(n).padStart(2, '0');
     return `${n},${n % 2 === 0 ? 'failed,2' : 'completed,0'},2026-12-23 10:${minute}:01.5,2026-12-23 10:${minute}:31.5,2026-12-23 10:${minute}:32`;

@@ -14,7 +14,7 @@ const HEAD = 'id,state,created_on,started_on,completed_on';
 const row = (id: string, state: string, ...seconds: readonly string[]) =>
   [id, state, ...seconds.map((second) => second && `2026-12-23 10:${second}+00`)].join(',');
 
-test('a table that is exported every minute shows each attempt once, whatever it was doing before', () => {
+test('merges repeated exports of a table into one entry per attempt', () => {
   const { attempts, odd } = read(
     HEAD,
     row('a', 'completed', '00:10', '00:10', '00:12'),
@@ -38,7 +38,7 @@ test('a table that is exported every minute shows each attempt once, whatever it
   expect(odd).toContain('1 attempt has no end. We take the usual time.');
 });
 
-test('an attempt that was seen at work, and then the next one, has failed', () => {
+test('a running attempt has failed if a later export shows the next one', () => {
   const { attempts, log } = read(
     HEAD,
     row('a', 'active', '00:10', '00:11', ''),
@@ -51,12 +51,12 @@ test('an attempt that was seen at work, and then the next one, has failed', () =
   expect(log.lostWorkers).toEqual([]);
 });
 
-test('two equal rows side by side are two attempts in the same second', () => {
+test('two adjacent identical rows are two attempts in the same second', () => {
   const twice = row('a', 'failed', '00:10', '00:11', '00:11');
   expect(read(HEAD, twice, twice, row('a', 'completed', '00:10', '00:12', '00:13')).attempts).toHaveLength(3);
 });
 
-test('moments that stand in the file twice count once', () => {
+test('removes duplicate events', () => {
   const at = (second: string, word: string) => `2026-12-23 10:00:${second},${word},1`;
   const rows = [at('01', 'queued'), at('02', 'started'), at('04', 'failed')];
   const next = [at('08', 'started'), at('09', 'done')];
@@ -66,7 +66,7 @@ test('moments that stand in the file twice count once', () => {
   ]);
 });
 
-test('what was open when the export stopped for a while is left out, and said', () => {
+test('drops jobs that were unfinished at a gap in the export, with a warning', () => {
   const at = (second: number) => new Date(1_798_000_000_000 + second * 1_000).toISOString();
   const done = (second: number) => `${second},completed,${at(second)},${at(second)},${at(second + 1)}`;
   const before = Array.from({ length: 100 }, (_, second) => done(second));

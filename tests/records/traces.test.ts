@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
 
-type Given = {
+type SpanSpec = {
   id: string;
   of?: string;
   kind: 'publish' | 'process';
@@ -11,8 +11,8 @@ type Given = {
   status?: number;
 };
 
-/** A file with one batch a line, as the collector writes it. */
-const fileOf = (spans: readonly Given[]) =>
+/** A file with one batch per line, as the OpenTelemetry Collector writes it. */
+const toOtlpFile = (spans: readonly SpanSpec[]) =>
   spans
     .map(({ id, of, kind, queue = 'photos', ms: [from, to], worker = 'a', status = 0 }) => {
       const attribute = (key: string, stringValue: string) => ({ key, value: { stringValue } });
@@ -29,8 +29,8 @@ const fileOf = (spans: readonly Given[]) =>
     })
     .join('\n');
 
-function read(spans: readonly Given[]) {
-  const reading = readLog(fileOf(spans));
+function read(spans: readonly SpanSpec[]) {
+  const reading = readLog(toOtlpFile(spans));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   const { jobs, workers } = reading.log;
   const attempts = jobs.map((job) =>
@@ -41,7 +41,7 @@ function read(spans: readonly Given[]) {
   return { attempts, odd: reading.odd };
 }
 
-test('a worker that sends a message back has failed, and goes on with the same job', () => {
+test('a republished message is a failed attempt at the same job', () => {
   const { attempts } = read([
     { id: 's1', kind: 'publish', ms: [0, 10] },
     { id: 'p1', of: 's1', kind: 'process', ms: [20, 120] },
@@ -49,13 +49,13 @@ test('a worker that sends a message back has failed, and goes on with the same j
     { id: 'p2', of: 's2', kind: 'process', ms: [200, 300], worker: 'b' },
     { id: 's3', kind: 'publish', ms: [300, 310] },
     { id: 'p3', of: 's3', kind: 'process', ms: [320, 420] },
-    // The file ends before anybody gets it again.
+    // The file ends before it is redelivered.
     { id: 's4', of: 'p3', kind: 'publish', ms: [410, 415] },
   ]);
   expect(attempts).toEqual(['s1, a 10+100 failed, b 190+100 done', 's3, a 310+100 failed']);
 });
 
-test('messages to another queue are other jobs, and the busiest queue is read', () => {
+test('reads the busiest queue, and treats messages to other queues as other jobs', () => {
   const { attempts, odd } = read([
     { id: 's1', kind: 'publish', ms: [0, 10] },
     { id: 'p1', of: 's1', kind: 'process', ms: [20, 120] },
@@ -68,8 +68,8 @@ test('messages to another queue are other jobs, and the busiest queue is read', 
   expect(odd[0]).toBe('We read the queue "photos", and leave out 1 with fewer messages.');
 });
 
-test('traces without messages are refused', () => {
-  const reading = readLog(fileOf([{ id: 's1', kind: 'publish', ms: [0, 10] }]));
+test('rejects traces without process spans', () => {
+  const reading = readLog(toOtlpFile([{ id: 's1', kind: 'publish', ms: [0, 10] }]));
   expect(reading).toMatchObject({
     ok: false,
     problem: { sentence: expect.stringContaining('No span in this file says') },

@@ -5,8 +5,8 @@ import { catalogue } from '../../src/worlds/released.ts';
 
 const MINUTE = 60_000;
 
-/** Two workers for 25 hours, first come, first served. For a while jobs come faster than they are done, and wait for longer than that. */
-function day(rushMinutes: number) {
+/** A 25-hour log of two first-come, first-served workers. A rush causes waits that outlast it. */
+function createDayLog(rushMinutes: number) {
   const freeMs = [0, 0];
   const jobs = [];
   const isRush = (ms: number) => ms >= 200 * MINUTE && ms < (200 + rushMinutes) * MINUTE;
@@ -34,34 +34,34 @@ function day(rushMinutes: number) {
 
 type Log = ReturnType<typeof worstHour>;
 
-const waitsIn = ({ jobs }: Log) => new Map(jobs.map((job) => [job.name, job.attempts[0]!.startMs - job.arrivedMs]));
+const getWaits = ({ jobs }: Log) => new Map(jobs.map((job) => [job.name, job.attempts[0]!.startMs - job.arrivedMs]));
 
-/** How many jobs waited although a worker was free just before they started. */
-const waitedForNobody = ({ jobs, workers }: Log) => {
+/** The number of jobs that waited although a worker was free just before they started. */
+const countUnexplainedWaits = ({ jobs, workers }: Log) => {
   const attempts = jobs.map((job) => ({ ...job.attempts[0]!, arrivedMs: job.arrivedMs }));
   const busyAt = (ms: number) => attempts.filter((one) => one.startMs <= ms && one.startMs + one.workMs > ms).length;
   return attempts.filter((one) => one.arrivedMs < one.startMs && busyAt(one.startMs - 1) < workers.length).length;
 };
 
 test('the worst hour has the longest waits', () => {
-  const log = day(10);
+  const log = createDayLog(10);
   const hour = worstHour(log);
   expect([isTooLarge(log), isTooLarge(hour)]).toEqual([true, false]);
-  expect(Math.max(...waitsIn(hour).values())).toBe(Math.max(...waitsIn(log).values()));
+  expect(Math.max(...getWaits(hour).values())).toBe(Math.max(...getWaits(log).values()));
 });
 
-test.each([10, 90])('no job is missing that stood in the way of another, after a rush of %d minutes', (minutes) => {
-  const log = day(minutes);
+test.each([10, 90])('includes every job that delayed another, after a rush of %d minutes', (minutes) => {
+  const log = createDayLog(minutes);
   const hour = worstHour(log);
-  expect([waitedForNobody(log), waitedForNobody(hour)]).toEqual([0, 0]);
-  const all = waitsIn(log);
-  // At its beginning some jobs are at work that came before it.
+  expect([countUnexplainedWaits(log), countUnexplainedWaits(hour)]).toEqual([0, 0]);
+  const all = getWaits(log);
+  // Skip earlier jobs that are still running when the hour starts.
   const later = { ...hour, jobs: hour.jobs.filter(({ arrivedMs }) => arrivedMs > 0) };
-  for (const [name, waitMs] of waitsIn(later)) expect(waitMs, `job ${name}`).toBe(all.get(name));
+  for (const [name, waitMs] of getWaits(later)) expect(waitMs, `job ${name}`).toBe(all.get(name));
 });
 
-test('outages move with it, and workers that were lost before it are back', () => {
-  const log = day(10);
+test('shifts outages to the new start, and drops earlier crashes', () => {
+  const log = createDayLog(10);
   const hour = worstHour(log);
   const movedMs = log.jobs.find(({ name }) => name === hour.jobs.at(-1)!.name)!.arrivedMs - hour.jobs.at(-1)!.arrivedMs;
   expect(hour.outages).toMatchObject([{ fromMs: 205 * MINUTE - movedMs, toMs: 206 * MINUTE - movedMs }]);

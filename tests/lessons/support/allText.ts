@@ -6,8 +6,8 @@ import { readStage } from './readStage.ts';
 import { words } from './words.ts';
 
 /**
- * Every sentence that a person may read, by where it stands. The questions themselves and their misconceptions are left
- * out: they say wrong things on purpose.
+ * All user-facing lesson text, with its location. Questions and misconceptions are excluded, because they are wrong on
+ * purpose.
  */
 export async function allText(): Promise<readonly { readonly where: string; readonly text: string }[]> {
   const texts: { where: string; text: string }[] = [];

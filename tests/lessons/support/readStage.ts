@@ -3,12 +3,12 @@ import { type Piece, plainWords, readMarkup } from '../../../src/lessons/markup.
 import { type NumberNamed, numberNamed } from '../../../src/lessons/value.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 
-/** All that one stage names, and what it says to whom. */
+/** The text and references of one lesson stage. */
 export type ReadStage = {
   readonly opens: readonly CardRun[];
-  /** What everybody sees: it doesn't stand folded until somebody asks for it. */
+  /** The content that is not collapsed. */
   readonly core: {
-    /** Ids of scenarios, in order, each once. */
+    /** Unique preset ids, in order. */
     readonly presets: readonly string[];
     readonly questions: readonly number[];
     readonly words: number;
@@ -20,7 +20,7 @@ export type ReadStage = {
   readonly guesses: readonly string[];
   readonly guessesAgain: readonly string[];
   readonly parts: readonly string[];
-  /** Prose that was typed by hand: no notes, questions, guesses, values. Button labels belong to it. */
+  /** Hand-written prose and button labels, without notes, questions, guesses or values. */
   readonly prose: string;
   /** Everything except values and misconceptions, notes included. */
   readonly everything: string;
@@ -28,25 +28,25 @@ export type ReadStage = {
   readonly links: readonly string[];
 };
 
-type Said = { readonly text: string; readonly by: 'us' | 'asked' | 'note' | 'heading' | 'label' };
+type CardText = { readonly text: string; readonly by: 'us' | 'asked' | 'note' | 'heading' | 'label' };
 
-/** A card with all that stands inside it. */
-type Found = { readonly card: Card; readonly isCore: boolean };
+/** A card at any depth, and whether it is on the core path. */
+type FlatCard = { readonly card: Card; readonly isCore: boolean };
 
-const inside = (cards: readonly Card[], isCore: boolean): readonly Found[] =>
+const flattenCards = (cards: readonly Card[], isCore: boolean): readonly FlatCard[] =>
   cards.flatMap((card) => [
     { card, isCore },
-    ...inside(card.exercise?.sliders ?? [], false),
-    ...inside(card.more?.flatMap((one) => one.cards) ?? [], false),
+    ...flattenCards(card.exercise?.sliders ?? [], false),
+    ...flattenCards(card.more?.flatMap((one) => one.cards) ?? [], false),
   ]);
 
-/** What a card says, in the order in which it is read. */
-const saidBy = (
+/** A card's texts, in reading order. */
+const getCardTexts = (
   { heading, say, question, guess, guessAgain, runs = [], asks = [], notes }: Card,
   questions: readonly RoomQuestion[],
-): readonly Said[] => {
+): readonly CardText[] => {
   const asked = questions.find(({ n }) => n === question);
-  const all: readonly (readonly [string | undefined, Said['by']])[] = [
+  const all: readonly (readonly [string | undefined, CardText['by']])[] = [
     [heading, 'heading'],
     [say, 'us'],
     [asked?.question, 'asked'],
@@ -59,14 +59,14 @@ const saidBy = (
   return all.flatMap(([text, by]) => (text === undefined ? [] : [{ text, by }]));
 };
 
-const piecesIn = (text: string): readonly Piece[] =>
+const parseNodes = (text: string): readonly Piece[] =>
   readMarkup(text).flatMap((block) => (block.is === 'paragraph' ? block.pieces : block.items.flat()));
 
-/** All pieces, also those inside others. */
-const allPieces = (pieces: readonly Piece[]): readonly Exclude<Piece, string>[] =>
+/** Flattens nested markup nodes. */
+const flattenNodes = (pieces: readonly Piece[]): readonly Exclude<Piece, string>[] =>
   pieces.flatMap((piece) => {
     if (typeof piece === 'string') return [];
-    return 'pieces' in piece ? [piece, ...allPieces(piece.pieces)] : [piece];
+    return 'pieces' in piece ? [piece, ...flattenNodes(piece.pieces)] : [piece];
   });
 
 export const plainText = (text: string): string =>
@@ -85,23 +85,23 @@ export async function readStage(stage: Stage): Promise<ReadStage> {
   } = await lesson.loadWords();
   const { cards, deeper = [] } = stages[stage.id];
   const found = [
-    ...inside(cards, true),
-    ...inside(
+    ...flattenCards(cards, true),
+    ...flattenCards(
       deeper.flatMap((one) => one.cards),
       false,
     ),
   ];
-  const said = found.flatMap(({ card }) => saidBy(card, questions));
+  const texts = found.flatMap(({ card }) => getCardTexts(card, questions));
   const concepts: { id: string; before: string }[] = [];
   let before = '';
-  for (const { text } of said)
-    for (const piece of piecesIn(text)) {
-      for (const inner of allPieces([piece]))
+  for (const { text } of texts)
+    for (const piece of parseNodes(text)) {
+      for (const inner of flattenNodes([piece]))
         if (inner.is === 'link' && !/^(?:https:|#)/.test(inner.to)) concepts.push({ id: inner.to, before });
       before += plainWords([piece], () => '…');
     }
   const core = found.filter(({ isCore }) => isCore).map(({ card }) => card);
-  const coreText = core.flatMap((card) => saidBy(card, questions)).filter(({ by }) => by !== 'note');
+  const coreText = core.flatMap((card) => getCardTexts(card, questions)).filter(({ by }) => by !== 'note');
   return {
     opens: found.flatMap(({ card }) => card.runs ?? []),
     core: {
@@ -112,8 +112,8 @@ export async function readStage(stage: Stage): Promise<ReadStage> {
     asks: found.flatMap(({ card }) => card.asks ?? []),
     concepts,
     values: found.flatMap(({ card }) =>
-      saidBy(card, questions).flatMap(({ text }) =>
-        allPieces(piecesIn(text)).flatMap((piece) => {
+      getCardTexts(card, questions).flatMap(({ text }) =>
+        flattenNodes(parseNodes(text)).flatMap((piece) => {
           if (piece.is !== 'number') return [];
           const named = numberNamed(piece.of);
           return [{ ...named, preset: named.preset ?? card.runs?.[0]?.preset ?? `no run beside ${piece.typed}` }];
@@ -130,15 +130,17 @@ export async function readStage(stage: Stage): Promise<ReadStage> {
       ...(card.exercise ? ['exercise'] : []),
       ...(card.attack ? ['attack'] : []),
     ]),
-    prose: said
+    prose: texts
       .filter(({ by }) => by !== 'note' && by !== 'asked')
-      // The title of a book or a page is not ours to link.
+      // Titles of external works need no concept links.
       .map(({ text }) => plainText(text.replace(/\[[^[\]]+\]\(https:[^()]+\)/g, '')).replaceAll('…', ''))
       .join('\n'),
-    everything: said.map(({ text }) => plainText(text)).join('\n'),
+    everything: texts.map(({ text }) => plainText(text)).join('\n'),
     headings: found.flatMap(({ card }) => card.heading ?? []),
-    links: said.flatMap(({ text }) =>
-      allPieces(piecesIn(text)).flatMap((piece) => (piece.is === 'link' && /[:#]/.test(piece.to) ? [piece.to] : [])),
+    links: texts.flatMap(({ text }) =>
+      flattenNodes(parseNodes(text)).flatMap((piece) =>
+        piece.is === 'link' && /[:#]/.test(piece.to) ? [piece.to] : [],
+      ),
     ),
   };
 }

@@ -11,16 +11,16 @@ const challenges = byWorld(
   import.meta.glob<Challenge>('../../../src/worlds/*/lesson/challenge.ts', { eager: true, import: 'challenge' }),
 );
 
-/** A lesson with the data that belong to its words. */
+/** A lesson with its supporting data. */
 export type Words = Pick<RunSheet, 'questions' | 'runSheet'> & {
   readonly lesson: Lesson;
-  /** Shorter sheets beside the one of 90 minutes. */
+  /** Alternatives to the 90-minute run sheet. */
   readonly shortSheets: readonly (readonly RunSheetRow[])[];
   readonly names: readonly NamePair[];
   readonly challenge: Challenge;
 };
 
-/** The words of every workshop, from the folders of the worlds. */
+/** The data of every workshop, loaded from the worlds' folders. */
 export const words: readonly Words[] = lessons.map((lesson) => {
   const { questions, runSheet, shortSheet } = sheets[lesson.world]!;
   return {

@@ -7,12 +7,12 @@ import { parameterOf } from './parameters.ts';
 import { readParameterText } from './parameterText.ts';
 import type { FieldDescription, ScenarioEntry, World } from './types.ts';
 
-/* The hand-written form of a few actions and parameters, as links have it; `actions.ts` says how it looks, and reads it. */
+/* Serialises actions and parameters in the readable link format. `actions.ts` documents and parses it. */
 
-/** What a value may consist of here: nothing that separates, and nothing that a chat program would cut or encode. */
-const PLAIN = /^[A-Za-z0-9_.:-]+$/;
+/** Characters allowed in a value: no separators, and nothing that a chat app would cut or encode. */
+const SAFE_VALUE = /^[A-Za-z0-9_.:-]+$/;
 
-/** Parameters in the short form, or undefined where one of them can't be written so. */
+/** Parameters in the readable format, or undefined if one of them cannot be expressed in it. */
 export function writeParameters(world: World, parameters: Parameters): string | undefined {
   const parts: string[] = [];
   for (const [name, value] of Object.entries(parameters)) {
@@ -27,11 +27,11 @@ function parameterText(world: World, name: string, value: Json): string | undefi
   const description = parameterOf(world, name);
   if (!description.ok) return undefined;
   const text = Array.isArray(value) ? (value.length === 0 ? 'none' : value.join('~')) : String(value);
-  const back = /^[A-Za-z0-9_.~-]+$/.test(text) ? readParameterText(description.value, text) : undefined;
-  return back?.ok && sortedJson(back.value) === sortedJson(value) ? text : undefined;
+  const parsed = /^[A-Za-z0-9_.~-]+$/.test(text) ? readParameterText(description.value, text) : undefined;
+  return parsed?.ok && sortedJson(parsed.value) === sortedJson(value) ? text : undefined;
 }
 
-/** Actions in the short form, or undefined where one of them can't be written so. */
+/** Actions in the readable format, or undefined if one of them cannot be expressed in it. */
 export function writeActions(world: World, entries: readonly ScenarioEntry[]): string | undefined {
   const parts: string[] = [];
   for (const entry of entries) {
@@ -69,24 +69,24 @@ function fieldText(field: FieldDescription, value: Json): string | undefined {
   }
   if (typeof value === 'object') return undefined;
   const text = String(value);
-  return PLAIN.test(text) ? text : undefined;
+  return SAFE_VALUE.test(text) ? text : undefined;
 }
 
 /**
- * The entries that were added to a script, or undefined where something else changed. Added entries stand after those of
- * the same moment that were there before.
+ * The entries that were added to a script, or undefined if anything else changed. Added entries must follow existing
+ * entries with the same time.
  */
 export function addedTo(
   before: readonly ScenarioEntry[],
   after: readonly ScenarioEntry[],
 ): readonly ScenarioEntry[] | undefined {
   const added: ScenarioEntry[] = [];
-  let kept = 0;
+  let matched = 0;
   for (const entry of after) {
-    const next = before[kept];
-    if (next !== undefined && sortedJson(next) === sortedJson(entry)) kept += 1;
+    const next = before[matched];
+    if (next !== undefined && sortedJson(next) === sortedJson(entry)) matched += 1;
     else added.push(entry);
   }
-  if (kept < before.length) return undefined;
+  if (matched < before.length) return undefined;
   return sortedJson(mergeScripts(before, added)) === sortedJson(after) ? added : undefined;
 }

@@ -7,18 +7,17 @@ import { readTaps } from './taps.ts';
 import type { Checked, FieldDescription, RawEntry, World } from './types.ts';
 
 /*
- * The hand-written form of a few actions and parameters, for links that people read, shorten and change:
+ * Parses the readable link format for actions and parameters, which people can edit by hand:
  *
- *   set=failureProbability:0.5,workers:4
- *   do=crash:worker-2@3000,set:failureProbability=0.5@9000,pause:worker-1;forMs=2000@12000
+ * set=failureProbability:0.5,workers:4
+ * do=crash:worker-2@3000,set:failureProbability=0.5@9000,pause:worker-1;forMs=2000@12000
  *
- * An action is <verb>:<fields>@<milliseconds>. Fields stand in the order of the verb's description, separated by `;`: those
- * that must be there by their value alone, the others as name=value. A list is joined by `~`; sides of a partition are
- * separated by `/`. For `set` it is <parameter>=<value>. Many alike are written as `taps.ts` says. What this can't say
- * needs the long form.
+ * An action is <verb>:<fields>@<milliseconds>. Fields are separated by `;`, in the order of the command's description:
+ * required fields by value alone, optional ones as name=value. Lists are joined by `~`, and partition sides by `/`.
+ * `set` takes <parameter>=<value>. Many similar actions use the encoding in `taps.ts`. Anything else needs a blob link.
  */
 
-/** Reads what `writeParameters` (`actionWriting.ts`) writes. */
+/** The inverse of `writeParameters` in `actionWriting.ts`. */
 export function readParameters(world: World, text: string): Checked<Parameters> {
   const values: { [name: string]: Json } = {};
   for (const part of text.split(',')) {
@@ -36,8 +35,7 @@ export function readParameters(world: World, text: string): Checked<Parameters> 
 }
 
 /**
- * Reads what `writeActions` (`actionWriting.ts`) writes, as far as its form goes; whether it fits the world is checked with
- * the scenario.
+ * The inverse of `writeActions` in `actionWriting.ts`. Checks only the syntax; `checkScenario` validates the result.
  */
 export function readActions(world: World, text: string): Checked<readonly RawEntry[]> {
   const actions: RawEntry[] = [];
@@ -58,25 +56,25 @@ export function readActions(world: World, text: string): Checked<readonly RawEnt
 }
 
 function readAction(world: World, part: string): Checked<RawEntry> {
-  const form = /^([A-Za-z]+)(?::(.+))?@([0-9]+(?:\.[0-9]{1,3})?)$/.exec(part);
-  if (form === null) {
+  const match = /^([A-Za-z]+)(?::(.+))?@([0-9]+(?:\.[0-9]{1,3})?)$/.exec(part);
+  if (match === null) {
     return refuse(
       'do',
       `the link's do holds ${show(part)}: expected command:target@milliseconds, e.g. crash:worker-2@3000`,
     );
   }
-  const [, name = '', fieldsText, atText] = form;
+  const [, name = '', fieldsText, atText] = match;
   const action: { atMs: number; [key: string]: Json } = { atMs: Number(atText), do: name };
   const verb = commandsOf(world).find((command) => command.do === name);
-  // An unknown verb goes on as it is: the scenario's check knows what it resembles.
+  // Pass an unknown verb through: scenario validation suggests the closest match.
   if (verb === undefined || fieldsText === undefined) return accept(action);
   if (name === 'set') return readSet(world, action, fieldsText);
   const texts = fieldsText.split(';');
-  const needed = verb.fields.filter((field) => field.optional !== true);
+  const required = verb.fields.filter((field) => field.optional !== true);
   let position = 0;
   for (const text of texts) {
     const equals = text.indexOf('=');
-    const fieldName = equals > 0 ? text.slice(0, equals) : needed[position++]?.name;
+    const fieldName = equals > 0 ? text.slice(0, equals) : required[position++]?.name;
     const field = verb.fields.find((candidate) => candidate.name === fieldName);
     if (fieldName === undefined || field === undefined) {
       const names = verb.fields.map((candidate) => candidate.name).join(', ');
@@ -85,7 +83,7 @@ function readAction(world: World, part: string): Checked<RawEntry> {
     if (action[fieldName] !== undefined) {
       return refuse('do', `the link's do: ${name} says ${fieldName} twice: expected it once`);
     }
-    action[fieldName] = valueOfField(field, text.slice(equals + 1));
+    action[fieldName] = parseFieldValue(field, text.slice(equals + 1));
   }
   return accept(action);
 }
@@ -100,7 +98,7 @@ function readSet(world: World, action: RawEntry, text: string): Checked<RawEntry
   return value.ok ? accept({ ...action, parameter: name, value: value.value }) : value;
 }
 
-function valueOfField(field: FieldDescription, text: string): Json {
+function parseFieldValue(field: FieldDescription, text: string): Json {
   switch (field.kind) {
     case 'number':
     case 'count':

@@ -12,25 +12,25 @@ export function encodeBase64url(bytes: Uint8Array): string {
 }
 
 /**
- * The bytes of a canonical base64url text; undefined where a character is foreign, the length is impossible, or unused
- * bits are set (RFC 4648 §3.5), for then two texts would mean the same bytes.
+ * Decodes canonical base64url. Returns undefined for an invalid character, an impossible length, or non-zero padding
+ * bits (RFC 4648 §3.5), which would let two strings encode the same bytes.
  */
 export function decodeBase64url(text: string): Uint8Array | undefined {
   if (text.length % 4 === 1) return undefined;
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let bits = 0;
-  let held = 0;
+  let buffer = 0;
   let at = 0;
   for (const character of text) {
     const value = ALPHABET.indexOf(character);
     if (value < 0) return undefined;
-    held = ((held << 6) | value) & 0xfff;
+    buffer = ((buffer << 6) | value) & 0xfff;
     bits += 6;
     if (bits >= 8) {
       bits -= 8;
-      bytes[at++] = (held >> bits) & 0xff;
+      bytes[at++] = (buffer >> bits) & 0xff;
     }
   }
-  const unused = held & ((1 << bits) - 1);
+  const unused = buffer & ((1 << bits) - 1);
   return unused === 0 ? bytes : undefined;
 }

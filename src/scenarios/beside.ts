@@ -3,8 +3,8 @@ import { sortedJson } from './json.ts';
 import type { Scenario, ScenarioEntry, Side, SideName } from './types.ts';
 
 /**
- * Two scenarios of one world as one with two sides: what both have stands in the scenario, the rest in each side. Each side's run
- * is that scenario's own (`sideOf`).
+ * Combines two scenarios of one world into a comparison: what they share goes in the scenario, and the rest in each
+ * side. `getSideScenario` recovers each original run.
  */
 export function sideBySide(
   one: Scenario,
@@ -16,46 +16,49 @@ export function sideBySide(
   const parameters = Object.entries(second.parameters).filter(
     ([name, value]) => sortedJson(value) !== sortedJson(first.parameters[name]),
   );
-  const both = (script: readonly ScenarioEntry[]): Scenario => {
-    const own = (one: Scenario) => withoutAll(one.script, script);
+  const withSharedScript = (script: readonly ScenarioEntry[]): Scenario => {
+    const own = (one: Scenario) => subtractEntries(one.script, script);
     return {
       ...one,
       parameters: first.parameters,
       untilMs: Math.max(first.untilMs, second.untilMs),
       script,
       compare: {
-        first: sideWith(labels.first, own(first), {}),
-        second: sideWith(labels.second, own(second), {
+        first: createSide(labels.first, own(first), {}),
+        second: createSide(labels.second, own(second), {
           ...(second.seed !== first.seed && { seed: second.seed }),
           ...(parameters.length > 0 && { parameters: Object.fromEntries(parameters) }),
         }),
       },
     };
   };
-  const scenario = both(withoutAll(first.script, withoutAll(first.script, second.script)));
-  // Entries of one moment may stand in another order on the two sides.
+  const scenario = withSharedScript(subtractEntries(first.script, subtractEntries(first.script, second.script)));
+  // Factoring out shared entries can reorder simultaneous ones. In that case, share nothing.
   const isExact = [first, second].every(
-    ({ script }, place) => sortedJson(sideOf(scenario, SIDES[place]!).script) === sortedJson(script),
+    ({ script }, index) => sortedJson(sideOf(scenario, SIDES[index]!).script) === sortedJson(script),
   );
-  return isExact ? scenario : both([]);
+  return isExact ? scenario : withSharedScript([]);
 }
 
-/** Whether two scenarios can stand beside each other. */
+/** Whether two scenarios can be compared side by side. */
 export const fitBeside = (first: Scenario, second: Scenario): boolean =>
   first.world === second.world && sortedJson(first.start) === sortedJson(second.start);
 
-const sideWith = (label: string, script: readonly ScenarioEntry[], rest: Partial<Side>): Side => ({
+const createSide = (label: string, script: readonly ScenarioEntry[], rest: Partial<Side>): Side => ({
   label,
   ...rest,
   ...(script.length > 0 && { script }),
 });
 
-/** The entries that `taken` doesn't have; what stands there twice is taken twice. */
-function withoutAll(script: readonly ScenarioEntry[], taken: readonly ScenarioEntry[]): readonly ScenarioEntry[] {
-  const left = taken.map(sortedJson);
+/** Multiset difference: removes one matching entry for each entry in `removed`. */
+function subtractEntries(
+  script: readonly ScenarioEntry[],
+  removed: readonly ScenarioEntry[],
+): readonly ScenarioEntry[] {
+  const remaining = removed.map(sortedJson);
   return script.filter((entry) => {
-    const place = left.indexOf(sortedJson(entry));
-    if (place >= 0) left.splice(place, 1);
-    return place < 0;
+    const index = remaining.indexOf(sortedJson(entry));
+    if (index >= 0) remaining.splice(index, 1);
+    return index < 0;
   });
 }

@@ -3,7 +3,7 @@ import type { CastMember, Parameters } from '../kernel/types.ts';
 import { getNumberParameter } from './parameters.ts';
 import type { CastDescription } from './types.ts';
 
-/** Who is there under these parameters, from the rows of the cast. */
+/** Returns a function that expands the cast descriptions into processes for given parameters. */
 export const membersUnder =
   (cast: readonly CastDescription[]) =>
   (parameters: Parameters): readonly CastMember[] =>
@@ -15,5 +15,5 @@ export const membersUnder =
       if (countParameter === undefined) return [{ address: kind, ...member }];
       const count = (name: string | undefined) => (name === undefined ? 0 : getNumberParameter(parameters, name));
       const length = count(countParameter) + count(spareParameter);
-      return Array.from({ length }, (_, place) => ({ address: addressOf(kind, place + 1), ...member }));
+      return Array.from({ length }, (_, index) => ({ address: addressOf(kind, index + 1), ...member }));
     });

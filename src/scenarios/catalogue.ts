@@ -3,12 +3,12 @@ import { accept, didYouMean, refuse, show } from './sentences.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
 /**
- * What a scenario may speak of. A preset is a scenario whose field `preset` holds its own id; its parameters are
- * complete here, also where its file names only those that differ from the defaults.
+ * The worlds and presets that a scenario can refer to. A preset is a scenario whose `preset` field holds its own id.
+ * Its parameters are complete here, even if its file lists only those that differ from the defaults.
  */
 export type Catalogue = { readonly worlds: readonly World[]; readonly presets: readonly Scenario[] };
 
-/** The catalogue of these worlds and library scenarios. */
+/** Builds a catalogue, filling in each preset's default parameters. */
 export function makeCatalogue(worlds: readonly World[], library: readonly Scenario[]): Catalogue {
   const presets = library.map((scenario) => {
     const world = worlds.find((candidate) => candidate.id === scenario.world);
@@ -18,7 +18,7 @@ export function makeCatalogue(worlds: readonly World[], library: readonly Scenar
   return { worlds, presets };
 }
 
-/** A world by its id, or a refusal that guesses what was meant. */
+/** Looks up a world by id. The error suggests the closest match. */
 export function findWorld(catalogue: Catalogue, id: unknown): Checked<World> {
   const world = catalogue.worlds.find((candidate) => candidate.id === id);
   if (world !== undefined) return accept(world);
@@ -28,12 +28,12 @@ export function findWorld(catalogue: Catalogue, id: unknown): Checked<World> {
   );
 }
 
-/** The refusal of a world that there is not; `ids` are those that there are. */
+/** The error for an unknown world. `ids` are the valid ones. */
 export function refuseWorld(id: unknown, ids: readonly string[]) {
   return refuse('world', `world is ${show(id)}: expected ${ids.join(' or ')}${didYouMean(id, ids)}`);
 }
 
-/** A library scenario by its id, or a refusal that guesses what was meant. */
+/** Looks up a preset by id. The error suggests the closest match. */
 export function findPreset(catalogue: Catalogue, id: unknown): Checked<Scenario> {
   const preset = catalogue.presets.find((candidate) => candidate.preset === id);
   if (preset !== undefined) return accept(preset);
@@ -43,12 +43,12 @@ export function findPreset(catalogue: Catalogue, id: unknown): Checked<Scenario>
   );
 }
 
-/** The refusal of a library scenario that there is not; `ids` are those that there are. */
+/** The error for an unknown preset. `ids` are the valid ones. */
 export function refusePreset(id: unknown, ids: readonly string[]) {
   return refuse('preset', `there is no scenario ${show(id)} in the library${didYouMean(id, ids)}`);
 }
 
-/** The library scenario that this one differs from, or undefined. */
+/** The preset that a scenario is based on, if any. */
 export function presetOf(catalogue: Catalogue, scenario: Scenario): Scenario | undefined {
   return catalogue.presets.find((candidate) => candidate.preset === scenario.preset);
 }

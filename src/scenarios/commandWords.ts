@@ -7,7 +7,7 @@ import { spoken } from './names.ts';
 import { valueWords } from './parameterWords.ts';
 import type { World } from './types.ts';
 
-/** An action in a few words, as the marks and the script name it: "Crash worker 2", "Failure rate: 50%". */
+/** A short label for a command, used on the timeline and in the script: "Crash worker 2", "Failure rate: 50%". */
 export function commandWords(command: Command, world: World): string {
   if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
@@ -29,7 +29,7 @@ export function commandWords(command: Command, world: World): string {
   return `${label}${label.includes(' ') ? ':' : ''} ${parts.join(' ')}`;
 }
 
-/** An address or a role: "worker 2", "the leader", "any worker". */
+/** Formats an address or role: "worker 2", "the leader", "any worker". */
 export function targetWords(target: string, world: World): string {
   if (!world.roles.some(({ name }) => name === target)) return spoken(world, target);
   const role = target.replaceAll('-', ' ');

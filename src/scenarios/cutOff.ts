@@ -4,11 +4,11 @@ import type { StageAction } from './types.ts';
 type CutOff = Extract<StageAction, { readonly kind: 'cutOff' }>;
 
 /**
- * The command that the slider "Cut off" writes when its drag ends: a partition that replaces the present one, or its end.
- * Undefined if there is no partition to end.
+ * The command issued when the "Cut off" slider is released: a partition that replaces the current one, or a heal.
+ * Undefined if there is nothing to heal.
  */
 export function cutOffCommand({ sides }: CutOff, view: WorldView, count: number): Command | undefined {
-  const standing = view.rules().find((rule) => rule.kind === 'partition');
-  if (count === 0) return standing && { do: 'heal' };
-  return { do: 'partition', sides: sides(view, count), ...(standing && { id: standing.id }) };
+  const current = view.rules().find((rule) => rule.kind === 'partition');
+  if (count === 0) return current && { do: 'heal' };
+  return { do: 'partition', sides: sides(view, count), ...(current && { id: current.id }) };
 }

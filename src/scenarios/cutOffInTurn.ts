@@ -1,27 +1,27 @@
 import type { Address, WorldView } from '../kernel/types.ts';
 
 /**
- * Who of a ring is cut off, in the order in which they go: those on the small side already, else `first`; then their
- * neighbours clockwise.
+ * The order in which a ring's members are cut off: those already isolated (or else `first`), then their neighbours
+ * clockwise.
  */
 export function cutOffInTurn(
   ring: readonly Address[],
   view: WorldView,
   first: Address | undefined,
 ): readonly Address[] {
-  const away = awayNow(ring, view);
-  const begins = ring.indexOf(away[0] ?? first ?? ring[0]!);
-  const clockwise = [...ring.slice(begins), ...ring.slice(0, begins)];
-  return [...away, ...clockwise.filter((address) => !away.includes(address))];
+  const isolated = getIsolated(ring, view);
+  const start = ring.indexOf(isolated[0] ?? first ?? ring[0]!);
+  const clockwise = [...ring.slice(start), ...ring.slice(0, start)];
+  return [...isolated, ...clockwise.filter((address) => !isolated.includes(address))];
 }
 
-/** How many of a ring can be cut off: all but one. */
+/** The range of the "Cut off" slider: up to all but one member. */
 export function cutOffRange(ring: readonly Address[], view: WorldView) {
-  return { most: Math.max(0, ring.length - 1), of: ring.length, now: awayNow(ring, view).length };
+  return { most: Math.max(0, ring.length - 1), of: ring.length, now: getIsolated(ring, view).length };
 }
 
-/** Those on the first side of the partition that stands: scripts and actions name the small side first. */
-function awayNow(ring: readonly Address[], view: WorldView): readonly Address[] {
+/** The members on the first side of the current partition. Scripts and actions list the smaller side first. */
+function getIsolated(ring: readonly Address[], view: WorldView): readonly Address[] {
   const partition = view.rules().find((rule) => rule.kind === 'partition');
   const [small = []] = partition?.sides ?? [];
   return small.filter((address) => ring.includes(address));

@@ -1,31 +1,33 @@
 import type { Parameters, Scenario } from './types.ts';
 
 /**
- * The version of the results: it rises whenever some scenario's trace changes. A link carries it as `e`, so that one
- * whose run may have changed since opens with a notice instead of silently showing something else.
+ * The simulation's version, incremented whenever any scenario's trace changes. Links carry it as `e`, so that a link
+ * whose run may have changed opens with a notice.
  */
 export const ENGINE = 2;
 
-/** Runs that turn out differently since an engine: all of a world, or those of some library scenarios, or with some settings. */
+/**
+ * Describes the runs whose results changed in engine version `since`: a whole world, or only some presets or settings.
+ */
 export type Correction = {
   readonly since: number;
   readonly world: string;
-  /** Ids of library scenarios, also where somebody changed them. */
+  /** Preset ids. Modified copies of these presets are affected too. */
   readonly presets?: readonly string[];
-  /** Values of parameters of which one is enough, at any moment of the run and on either side. */
+  /** Affected if any of these parameters has one of the listed values, at any time and on either side. */
   readonly settings?: { readonly [parameter: string]: readonly Parameters[string][] };
-  /** Parameters of which one has another value than this, at any moment of the run and on either side. */
+  /** Affected if any of these parameters differs from the given value, at any time and on either side. */
   readonly others?: Parameters;
 };
 
 export const CORRECTIONS: readonly Correction[] = [
   { since: 2, world: 'replicated-queue' },
   { since: 2, world: 'leader-election', presets: ['defaults-consul'] },
-  // Dead letters get too old, too.
+  // Retention also applies to dead letters.
   { since: 2, world: 'work-queue', others: { retentionMs: 0 } },
 ];
 
-/** Whether a scenario's run may have been another one with an earlier engine. */
+/** Whether a scenario's run may have been different in an earlier engine version. */
 export function isCorrected(scenario: Scenario, engine: number, corrections = CORRECTIONS): boolean {
   return corrections.some(
     ({ since, world, presets, settings, others }) =>
@@ -42,12 +44,12 @@ export function isCorrected(scenario: Scenario, engine: number, corrections = CO
 function isEverSet(
   { parameters, script, compare }: Scenario,
   name: string,
-  isSo: (value: Parameters[string]) => boolean,
+  matches: (value: Parameters[string]) => boolean,
 ): boolean {
   const sides = [{ parameters, script }, ...(compare ? [compare.first, compare.second] : [])];
   return sides.some(
     (side) =>
-      (side.parameters?.[name] !== undefined && isSo(side.parameters[name])) ||
-      side.script?.some((entry) => entry.do === 'set' && entry.parameter === name && isSo(entry.value!)),
+      (side.parameters?.[name] !== undefined && matches(side.parameters[name])) ||
+      side.script?.some((entry) => entry.do === 'set' && entry.parameter === name && matches(entry.value!)),
   );
 }

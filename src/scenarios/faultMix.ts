@@ -1,6 +1,6 @@
-/** Each is a verb of the script. */
+/** Each kind is also a script command. */
 export const FAULT_KINDS = ['crash', 'pause', 'partition', 'cut', 'drop', 'slow', 'skew', 'outage'] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** Which faults there may be, how much time is between two of them on average, and how long one lasts at most. */
+/** Settings for random faults: their kinds, mean interval and maximum duration. */
 export type FaultMix = { readonly kinds: readonly FaultKind[]; readonly everyMs: number; readonly longestMs: number };

@@ -10,52 +10,56 @@ import type {
 } from '../kernel/types.ts';
 import type { ScenarioOf } from './types.ts';
 
-/** A setting that people can choose. A switch that is off is switched on; the other kinds say what else there is. */
+/** A setting that an operator could change. A boolean that is off is turned on; other kinds list their alternatives. */
 export type Choice<W extends WorldTypes = WorldTypes> = {
   [Name in ParamName<W>]: ChoiceOf<Name, W['params'][Name], ParamName<W>>;
 }[ParamName<W>];
 
 type ChoiceOf<Name, Value, AnyName> = {
   readonly setting: Name;
-  /** Other values, the smallest change first. Where a number has a `reach`, too, they are for the case that it is off (0). */
+  /**
+   * Alternative values, smallest change first. If `reach` is also given, these apply only while the setting is off (0).
+   */
   readonly values?: readonly Value[];
-  /** A number goes up to this many times as much, in steps of 1, 2 and 5; down where this is less than 1. */
+  /** Scale a number by up to this factor, in 1-2-5 steps. A factor below 1 scales it down. */
   readonly reach?: number;
-  /** A count becomes this many times as much, rounded up. */
+  /** Multiply a count by these factors, rounding up. */
   readonly times?: readonly number[];
-  /** The value that means no limit, where no number is large enough. */
+  /** The value that means "no limit", for when no number is large enough. */
   readonly unlimited?: number;
-  /** People change these with it, in the same proportion. */
+  /** Parameters that are scaled in proportion with this one. */
   readonly together?: readonly AnyName[];
-  /** What people would do, where the setting's own name doesn't say it. */
+  /** Describes the change, if the setting's label is not enough. */
   words?(value: Value): string;
-  /** What it costs, where most runs don't show it. */
+  /** The cost of the change, if most runs don't reveal it. */
   readonly price?: string;
 };
 
-/** What people can do in a world to save a run. Nobody can choose the load, the failures, the work or the network. */
+/** What an operator could have done to save a run in this world. Load, failures, work and network are not choices. */
 export type Hindsight<W extends WorldTypes = WorldTypes> = {
   readonly choices: readonly Choice<W>[];
-  /** Rules of the protocol. Where one is off and would have saved the run, nothing else counts. */
+  /** Protocol rules. If enabling one would have saved the run, no other change is reported. */
   readonly rules?: readonly ParamName<W>[];
-  /** The entries that count as useful work: their kind, and what their data say. */
+  /** The kind and data of the trace entries that count as useful work. */
   readonly usefulWork: {
     [Kind in EntryKind<W>]: { readonly kind: Kind; readonly data: Partial<EntryOf<W, Kind>['data']> };
   }[EntryKind<W>];
-  /** Whether work is left, at the end of a run that should have done all of it: then it is only put off. */
+  /**
+   * Whether a run that should have finished all its work still has some left, so that the problem was only postponed.
+   */
   isUnfinished?(scenario: ScenarioOf<W>, work: number): boolean;
-  /** The kinds of process that can be shut down where there are several: the others go on. */
+  /** Process kinds of which one instance can be shut down while the others continue. */
   readonly replaceable: readonly ProcessKind<W>[];
-  /** Whether somebody does its work although a link to others is broken: nobody shuts that one down. */
+  /** Whether a process still does useful work despite a broken link, and so should not be shut down. */
   isOfUse?(address: Address, view: WorldView<W>): boolean;
-  /** The world's own commands that end a fault. */
+  /** World-specific commands that end a fault. */
   readonly repairs?: readonly { readonly words: string; readonly command: CommandOf<W> }[];
-  /** The figures that say what a change costs. */
+  /** The ids of the metrics that measure the cost of a change. */
   readonly prices: readonly string[];
-  /** The figures that count how many times a promise is broken, by its id. The others are broken or not. */
+  /** By invariant id, the metric that counts its violations. Other invariants are simply violated or not. */
   readonly breakCounts: { readonly [promise: string]: string };
-  /** The kinds of process of which people ask where they are weak. */
+  /** The process kinds to examine for weak points. */
   readonly exposed: readonly ProcessKind<W>[];
-  /** How long the others wait for a silent process before they act. */
+  /** How long the other processes wait for a silent one before they act. */
   waitMs(parameters: W['params']): number;
 };

@@ -8,7 +8,7 @@ export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** JSON with sorted keys: two values are the same data exactly when these texts are equal. */
+/** JSON with sorted keys: two values are deeply equal exactly when these strings are equal. */
 export function sortedJson(value: Json | undefined): string {
   if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`;
   if (isObject(value)) {

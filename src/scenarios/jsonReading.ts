@@ -3,7 +3,7 @@ import { DEPTH_MOST, isDangerousKey, VALUES_MOST } from './plainCopy.ts';
 import { accept, refuse, show } from './sentences.ts';
 import type { Checked } from './types.ts';
 
-class JsonProblem extends Error {
+class JsonSyntaxError extends Error {
   constructor(
     readonly offset: number,
     readonly what: string,
@@ -13,28 +13,28 @@ class JsonProblem extends Error {
 }
 
 /**
- * Reads JSON (RFC 8259) that may come from anyone. Beside what `JSON.parse` refuses it refuses repeated keys, keys that
- * reach prototypes, numbers too large to hold, and depth beyond 32 (so no input overflows the stack). Its sentences name
- * line and column and are the same in every browser.
+ * Parses untrusted JSON (RFC 8259). Unlike `JSON.parse`, it also rejects duplicate keys, prototype-polluting keys,
+ * non-finite numbers, and nesting deeper than 32 (to prevent stack overflow). Errors give the line and column, and are
+ * the same in every browser.
  */
 export function parseJson(text: string, name = 'the text'): Checked<Json> {
   try {
     return accept(new Reader(text).whole());
   } catch (error) {
-    if (!(error instanceof JsonProblem)) throw error;
-    const { line, column } = placeOf(text, error.offset);
+    if (!(error instanceof JsonSyntaxError)) throw error;
+    const { line, column } = getLineAndColumn(text, error.offset);
     return refuse(`line ${line}, column ${column}`, `${name}, line ${line}, column ${column}: ${error.what}`);
   }
 }
 
-function placeOf(text: string, offset: number): { line: number; column: number } {
+function getLineAndColumn(text: string, offset: number): { line: number; column: number } {
   const before = text.slice(0, offset).split('\n');
   return { line: before.length, column: before[before.length - 1]!.length + 1 };
 }
 
-const SPACE = /[ \t\r\n]*/y;
+const WHITESPACE = /[ \t\r\n]*/y;
 const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
-// Control characters are what JSON forbids inside a string.
+// JSON forbids control characters in strings.
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the grammar of JSON names them
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
 
@@ -45,7 +45,7 @@ class Reader {
   constructor(private readonly text: string) {}
 
   whole(): Json {
-    // A byte order mark is what some editors put first.
+    // Some editors write a byte order mark.
     if (this.text.charCodeAt(0) === 0xfeff) this.at = 1;
     this.space();
     if (this.at >= this.text.length) this.fail('it is empty: expected JSON');
@@ -62,7 +62,7 @@ class Reader {
     if (first === '{') return this.object(depth);
     if (first === '[') return this.list(depth);
     if (first === '"') return this.string();
-    for (const [word, value] of WORDS) {
+    for (const [word, value] of LITERALS) {
       if (this.text.startsWith(word, this.at)) {
         this.at += word.length;
         return value;
@@ -115,7 +115,7 @@ class Reader {
 
   private string(): string {
     STRING.lastIndex = this.at;
-    // The pattern runs over a slice's worth of text at most once; a missing end quote is told apart from a bad escape by people.
+    // One linear match; the error does not distinguish a missing quote from a bad escape.
     const match = STRING.exec(this.text);
     if (match === null) this.fail('this text has no closing quote, or contains a character that must be escaped');
     this.at = STRING.lastIndex;
@@ -133,9 +133,9 @@ class Reader {
   }
 
   private space(): void {
-    SPACE.lastIndex = this.at;
-    SPACE.exec(this.text);
-    this.at = SPACE.lastIndex;
+    WHITESPACE.lastIndex = this.at;
+    WHITESPACE.exec(this.text);
+    this.at = WHITESPACE.lastIndex;
   }
 
   private skip(character: string): boolean {
@@ -150,11 +150,11 @@ class Reader {
   }
 
   private fail(what: string, offset = this.at): never {
-    throw new JsonProblem(offset, what);
+    throw new JsonSyntaxError(offset, what);
   }
 }
 
-const WORDS: readonly (readonly [string, Json])[] = [
+const LITERALS: readonly (readonly [string, Json])[] = [
   ['true', true],
   ['false', false],
   ['null', null],

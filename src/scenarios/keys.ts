@@ -1,6 +1,6 @@
 import type { Scenario } from './types.ts';
 
-const WRITTEN: { readonly [key in keyof Scenario]-?: true } = {
+const KEY_ORDER: { readonly [key in keyof Scenario]-?: true } = {
   format: true,
   world: true,
   preset: true,
@@ -30,5 +30,5 @@ const WRITTEN: { readonly [key in keyof Scenario]-?: true } = {
   expects: true,
 };
 
-/** The fields of a scenario, in the order in which they are written. */
-export const SCENARIO_KEYS = Object.keys(WRITTEN) as readonly (keyof Scenario)[];
+/** A scenario's fields in canonical order. */
+export const SCENARIO_KEYS = Object.keys(KEY_ORDER) as readonly (keyof Scenario)[];

@@ -17,10 +17,9 @@ export {
 export { writeLink } from './linkPacking.ts';
 
 /**
- * What a link opens: a fragment from `#/`, or a whole address; also where a program encoded it once or twice on the way.
- * Never throws; every bad link comes back as one sentence, and nothing is clamped or guessed. This is for the terminal
- * and the tests, where all worlds are at hand. The page takes these steps one by one, because it has to load the link's
- * world in between.
+ * Parses and validates a link: a fragment starting at `#/` or a full URL, even if it was percent-encoded in transit.
+ * Never throws, clamps or guesses: a bad link yields a one-sentence error. For the CLI and tests, where all worlds are
+ * loaded. The page runs the steps separately, because it must load the link's world in between.
  */
 export function readLink(text: unknown, catalogue: Catalogue): Checked<OpenedLink> {
   const link = splitLink(text);

@@ -8,12 +8,12 @@ import { asWritten, isTracker } from './sentLink.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
-/** Characters of a link that are read at all. */
+/** Longer links are rejected unread. */
 export const LINK_CHARACTERS_MOST = 20_000;
 
 export const THEMES = ['light', 'dark', 'projector'] as const;
 
-/** What only the view needs: the moment, what is selected, the stage's view, the open panel, the looks. */
+/** A link's view state: playhead, selection, stage view, open panel and theme. */
 export type LinkView = {
   readonly viewMs?: number;
   readonly selection?:
@@ -25,7 +25,7 @@ export type LinkView = {
   readonly ui?: string;
 };
 
-/** What a link opens. `notice` tells the visitor why this may not be the run that the sender saw. */
+/** A parsed link. `notice` explains why the run may differ from what the sender saw. */
 export type OpenedLink = {
   readonly scenario: Scenario;
   readonly view: LinkView;
@@ -33,10 +33,13 @@ export type OpenedLink = {
   readonly notice?: string;
 };
 
-/** What a link of this many characters, address included, is good for. */
+/** What a link is suitable for, given the length of its full URL. */
 export type LinkClass = 'qr' | 'chat' | 'long' | 'file';
 
-/** A QR code for the projector · what chat programs leave whole · at one's own risk · better a file. */
+/**
+ * `qr`: fits a projected QR code. `chat`: survives chat apps. `long`: may be truncated. `file`: better shared as a
+ * file.
+ */
 export function linkClass(characters: number): LinkClass {
   if (characters <= 150) return 'qr';
   if (characters <= 1_800) return 'chat';
@@ -48,24 +51,24 @@ const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
-/** The keys that `#/?…` may carry too. */
-const LOOK_KEYS: readonly string[] = ['theme', 'ui'];
+/** The keys that the home page's URL (`#/?…`) also accepts. */
+const APPEARANCE_KEYS: readonly string[] = ['theme', 'ui'];
 
-/** A link taken into its keys: all that can be said of it before its blob is unpacked and its world is at hand. */
+/** A link split into its keys, before its blob is unpacked or its world is loaded. */
 export type SplitLink = {
   readonly keys: ReadonlyMap<string, string>;
   readonly engine: number;
-  /** What stood behind the end of the link and says nothing to this page. */
+  /** Unknown query parts after the end of the link, which are ignored. */
   readonly leftOut: readonly string[];
 };
 
-/** Takes a link apart, also where programs changed it on the way (`sentLink.ts`). */
+/** Splits a link into its keys, after undoing changes made in transit (`normaliseLink.ts`). */
 export function splitLink(text: unknown): Checked<SplitLink> {
   if (typeof text !== 'string') return refuse('link', `the link is ${show(text)}: expected text`);
   if (text.length > LINK_CHARACTERS_MOST) {
     return refuse('link', `the link is ${text.length} characters long: expected at most ${LINK_CHARACTERS_MOST}`);
   }
-  const query = queryOf(text);
+  const query = extractQuery(text);
   if (!query.ok) return query;
   const split = splitQuery(query.value, KEYS);
   if (!split.ok) return split;
@@ -73,14 +76,14 @@ export function splitLink(text: unknown): Checked<SplitLink> {
   return engine.ok ? accept({ ...split.value, engine: engine.value }) : engine;
 }
 
-/** Whether a link has a blob, so that it must be unpacked. */
+/** Whether a link has a blob to unpack. */
 export const isPacked = ({ keys }: SplitLink): boolean => keys.has('d');
 
-/** Whether a link opens a library scenario as it is: besides its name it says only what the view needs, and a seed. */
+/** Whether a link opens an unmodified preset, with at most a seed and view state. */
 export const isPlain = ({ keys }: SplitLink): boolean =>
   keys.has('s') && RUN_KEYS.every((key) => key === 's' || key === 'r' || !keys.has(key)) && !keys.has('d');
 
-/** What a plain link opens: nothing in it has to be checked against a world. */
+/** Opens a plain link, which needs no scenario validation. */
 export function openPlainLink(link: SplitLink, catalogue: Catalogue): Checked<OpenedLink> {
   const { keys, engine } = link;
   const preset = findPreset(catalogue, keys.get('s'));
@@ -96,19 +99,19 @@ export function openPlainLink(link: SplitLink, catalogue: Catalogue): Checked<Op
   return accept({ scenario, view: view.value, engine, ...(notice && { notice }) });
 }
 
-/** The looks that the front door's address may carry: the part of `#/?theme=projector` after the question mark. */
+/** Parses the appearance settings in the home page's query, as in `#/?theme=projector`. */
 export function readLooks(query: string): Checked<LinkView> {
   if (query === '') return accept({});
-  const split = splitQuery(query.slice(0, LINK_CHARACTERS_MOST), LOOK_KEYS);
+  const split = splitQuery(query.slice(0, LINK_CHARACTERS_MOST), APPEARANCE_KEYS);
   return split.ok ? readView(split.value.keys) : split;
 }
 
-function queryOf(text: string): Checked<string> {
-  const form = /#\/play(?:\?(.*))?$/.exec(asWritten(text));
-  if (form === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
-  const query = form[1] ?? '';
+function extractQuery(text: string): Checked<string> {
+  const match = /#\/play(?:\?(.*))?$/.exec(asWritten(text));
+  if (match === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
+  const query = match[1] ?? '';
   if (query === '') return refuse('link', `the link does not name a scenario: expected ${EXAMPLE}`);
-  // A tracker that sees no question mark before the # sets one of its own.
+  // A tracker that finds no question mark before the # appends its own.
   return accept(query.replaceAll('?', '&'));
 }
 
@@ -122,14 +125,14 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
     const key = equals < 0 ? part : part.slice(0, equals);
     if (isTracker(key)) continue;
     if (!known.includes(key)) {
-      const guess = key.length > 1 ? didYouMean(key, known) : '';
-      // Our own links end with `e` or `d`: others wrote what follows. A damaged `d` has fewer letters.
-      if (keys.has('e') && equals >= ADDED_LETTERS && guess === '') {
+      const suggestion = key.length > 1 ? didYouMean(key, known) : '';
+      // Our links end with `e` or `d`, so later keys were added by others. A shorter key may be a damaged `d`.
+      if (keys.has('e') && equals >= MIN_FOREIGN_KEY_LENGTH && suggestion === '') {
         leftOut.push(part);
         continue;
       }
       if (key === '') return refuse('link', 'the link has an & with nothing behind it: it was cut off. Copy it again');
-      return refuse('link', `the link has the unknown key ${show(key)}: expected ${oneOf(known, 20)}${guess}`);
+      return refuse('link', `the link has the unknown key ${show(key)}: expected ${oneOf(known, 20)}${suggestion}`);
     }
     const value = part.slice(equals + 1);
     if (equals < 0 || value === '') {
@@ -145,7 +148,7 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
   return accept({ keys, leftOut });
 }
 
-const ADDED_LETTERS = 3;
+const MIN_FOREIGN_KEY_LENGTH = 3;
 
 function readEngine(keys: ReadonlyMap<string, string>): Checked<number> {
   const text = keys.get('e');
@@ -154,11 +157,11 @@ function readEngine(keys: ReadonlyMap<string, string>): Checked<number> {
   return refuse('e', `the link's e (engine) is ${show(text)}: expected a whole number from 1`);
 }
 
-/** Whether a link that changes a run lacks the `e` with which ours end: it was cut off, or somebody wrote it. */
+/** Whether a link changes a run but lacks the closing `e` key, so that it was truncated or written by hand. */
 export const hasNoEnd = ({ keys }: SplitLink): boolean =>
   !keys.has('e') && RUN_KEYS.some((key) => key !== 's' && keys.has(key));
 
-/** Why the run may differ from what the sender saw, in a sentence each; undefined where it does not. */
+/** A notice with one sentence for each reason why the run may differ from the sender's, or undefined. */
 export function noticeOf(link: SplitLink, scenario: Scenario): string | undefined {
   const { engine, leftOut } = link;
   const sentences: string[] = [];
@@ -177,7 +180,7 @@ export function noticeOf(link: SplitLink, scenario: Scenario): string | undefine
   return sentences.length === 0 ? undefined : sentences.join(' ');
 }
 
-/** The seed of a link, undefined where it names none. */
+/** The link's seed, or undefined if it has none. */
 export function readSeed(keys: ReadonlyMap<string, string>): Checked<number | undefined> {
   const text = keys.get('r');
   if (text === undefined) return accept(undefined);
@@ -185,12 +188,12 @@ export function readSeed(keys: ReadonlyMap<string, string>): Checked<number | un
   return refuse('r', `the link's r (seed) is ${show(text)}: expected a whole number from 0 to ${SEED_MOST}`);
 }
 
-/** The refusal of a link that names no scenario. */
+/** The error for a link that names no scenario. */
 export const refuseNameless = () => refuse('s', `the link does not name a scenario: expected ${EXAMPLE}`);
 
-/** Milliseconds in a link. */
+/** A time in milliseconds, with at most three decimals. */
 export const MS = /^[0-9]{1,10}(?:\.[0-9]{1,3})?$/;
-const ID = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
+const ID_PATTERN = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
 
 export function readView(
   keys: ReadonlyMap<string, string>,
@@ -221,7 +224,7 @@ export function readView(
         break;
       }
       case 'p':
-        if (!ID.test(text)) return refused('the name of a panel');
+        if (!ID_PATTERN.test(text)) return refused('the name of a panel');
         view.panel = text;
         break;
       case 'theme': {
@@ -231,7 +234,7 @@ export function readView(
         break;
       }
       case 'ui':
-        if (!ID.test(text)) return refused('a short name');
+        if (!ID_PATTERN.test(text)) return refused('a short name');
         view.ui = text;
         break;
     }

@@ -12,18 +12,18 @@ import { accept, refuse } from './sentences.ts';
 import { writeTaps } from './taps.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
-/** Actions, and changed parameters, that the short form holds; with more, one blob is shorter and safer. */
-const READABLE_MOST = 3;
+/** The most actions, and the most changed parameters, in a readable link. Beyond that, a blob is shorter and safer. */
+const MAX_READABLE_CHANGES = 3;
 
 /**
- * The link to a scenario, from `#/`. Readable where it is a preset with at most three actions and three changed parameters,
- * otherwise with one checked blob. The scenario must be one that `checkScenario` gave.
+ * The link to a scenario, starting at `#/`. A preset with at most three actions and three changed parameters gets a
+ * readable link; anything else gets a checksummed blob. The scenario must have passed `checkScenario`.
  */
 export function writeLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string {
   return readableLink(scenario, view, catalogue) ?? blobLink(scenario, view, catalogue);
 }
 
-/** The link to a scenario, undefined where it is none that could be opened again. */
+/** Validates a scenario and returns its link, or undefined if it is invalid. */
 export function linkTo(scenario: Scenario, view: LinkView, catalogue: Catalogue): string | undefined {
   const checked = checkScenario(scenario, catalogue);
   return checked.ok ? writeLink(checked.value, view, catalogue) : undefined;
@@ -33,36 +33,36 @@ function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue):
   const preset = presetOf(catalogue, scenario);
   const world = findWorld(catalogue, scenario.world);
   if (preset === undefined || !world.ok) return undefined;
-  const vs = twinBeside(scenario, preset, catalogue);
-  const known = vs === undefined ? accept(preset) : besideOf(preset, vs, catalogue);
-  if (!known.ok) return undefined;
-  const changed = differingParameters(scenario, known.value);
-  // What is changed by a key is changed on both sides.
-  const { untilMs, script, ...rest } = diffFromPreset(scenario, withChanges(known.value, changed, scenario.seed));
-  const actions = script === undefined ? [] : addedTo(known.value.script, scenario.script);
+  const vs = findComparedPreset(scenario, preset, catalogue);
+  const base = vs === undefined ? accept(preset) : besideOf(preset, vs, catalogue);
+  if (!base.ok) return undefined;
+  const changed = differingParameters(scenario, base.value);
+  // Link keys apply to both sides of a comparison.
+  const { untilMs, script, ...rest } = diffFromPreset(scenario, withChanges(base.value, changed, scenario.seed));
+  const actions = script === undefined ? [] : addedTo(base.value.script, scenario.script);
   if (Object.keys(rest).length > 0 || actions === undefined) return undefined;
-  if (Object.keys(changed).length > READABLE_MOST) return undefined;
+  if (Object.keys(changed).length > MAX_READABLE_CHANGES) return undefined;
   const set = writeParameters(world.value, changed);
-  const done = actions.length > READABLE_MOST ? writeTaps(actions) : writeActions(world.value, actions);
-  if (set === undefined || done === undefined) return undefined;
+  const actionsText = actions.length > MAX_READABLE_CHANGES ? writeTaps(actions) : writeActions(world.value, actions);
+  if (set === undefined || actionsText === undefined) return undefined;
   const link = fragment([
     ['s', scenario.preset],
     ['vs', vs],
     ['r', String(scenario.seed)],
     ['until', untilMs === undefined ? undefined : String(untilMs)],
     ['set', set],
-    ['do', done],
+    ['do', actionsText],
     ...viewParts(view),
     ['e', String(ENGINE)],
   ]);
-  // The short form is written only where it comes back as the very same scenario.
+  // Use the readable form only if it round-trips to the same scenario.
   const split = splitLink(link);
-  const back = split.ok ? openSplitLink(split.value, undefined, catalogue) : split;
-  return back.ok && isSameScenario(back.value.scenario, scenario) ? link : undefined;
+  const roundTrip = split.ok ? openSplitLink(split.value, undefined, catalogue) : split;
+  return roundTrip.ok && isSameScenario(roundTrip.value.scenario, scenario) ? link : undefined;
 }
 
-/** The library scenario that stands on the second side, where the scenario is two of them side by side. */
-function twinBeside({ compare }: Scenario, preset: Scenario, { presets }: Catalogue): string | undefined {
+/** The id of the preset on the second side, if the scenario compares two presets. */
+function findComparedPreset({ compare }: Scenario, preset: Scenario, { presets }: Catalogue): string | undefined {
   if (compare === undefined || sortedJson(compare) === sortedJson(preset.compare)) return undefined;
   return presets.find(({ title }) => title === compare.second.label)?.preset;
 }
@@ -110,7 +110,7 @@ function viewParts(view: LinkView): readonly Part[] {
   ];
 }
 
-/** The scenario's data from a link with a blob, not yet checked. */
+/** The unvalidated scenario data in a blob link. */
 export function unpackLink({ keys }: SplitLink): Checked<JsonObject> {
   for (const key of ['vs', 'until', 'set', 'do']) {
     if (keys.has(key)) return refuse(key, `the link has ${key} beside d: expected only d, which already contains it`);

@@ -18,11 +18,9 @@ import { checkScenario } from './schema.ts';
 import { accept, refuse, show } from './sentences.ts';
 import type { Checked, Parameters, Problem, Scenario } from './types.ts';
 
-/*
- * Links that change a scenario, or hold a whole one: they are checked against their world.
- */
+/* Opens links that modify a preset or contain a whole scenario, and validates them against their world. */
 
-/** What a link opens, with its world at hand. */
+/** Opens a link whose world is loaded. */
 export function openSplitLink(
   link: SplitLink,
   content: JsonObject | undefined,
@@ -30,7 +28,7 @@ export function openSplitLink(
 ): Checked<OpenedLink> {
   const { keys, engine } = link;
   const input = content === undefined ? readReadableForm(keys, catalogue) : accept(content);
-  if (!input.ok) return hasNoEnd(link) ? refuseCutOff(input.problem) : input;
+  if (!input.ok) return hasNoEnd(link) ? refuseTruncated(input.problem) : input;
   const scenario = checkScenario(input.value, catalogue);
   if (!scenario.ok) return refuse('link', `in the link, ${scenario.problem.sentence}`);
   const world = findWorld(catalogue, scenario.value.world);
@@ -41,8 +39,8 @@ export function openSplitLink(
   return accept({ scenario: scenario.value, view: view.value, engine, ...(notice && { notice }) });
 }
 
-/** A cut within an action or a value leaves something that can't be read. */
-function refuseCutOff({ where, sentence }: Problem) {
+/** Truncation inside an action or value shows up as a parse error. */
+function refuseTruncated({ where, sentence }: Problem) {
   return refuse(
     where,
     `${/[.!?]$/.test(sentence) ? sentence : `${sentence}.`} The link may have been cut off on the way. Copy it again`,
@@ -64,12 +62,12 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   const set = keys.get('set');
   const parameters = set === undefined ? accept({}) : readParameters(world.value, set);
   if (!parameters.ok) return parameters;
-  const done = keys.get('do');
-  const actions = done === undefined ? accept([]) : readActions(world.value, done);
+  const actionsText = keys.get('do');
+  const actions = actionsText === undefined ? accept([]) : readActions(world.value, actionsText);
   if (!actions.ok) return actions;
-  const known = keys.has('vs') ? besideOf(preset.value, keys.get('vs')!, catalogue) : preset;
-  if (!known.ok) return known;
-  const changed = withChanges(known.value, parameters.value, seed.value);
+  const base = keys.has('vs') ? besideOf(preset.value, keys.get('vs')!, catalogue) : preset;
+  if (!base.ok) return base;
+  const changed = withChanges(base.value, parameters.value, seed.value);
   return accept({
     format: 1,
     preset: s,
@@ -82,7 +80,7 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   });
 }
 
-/** A library scenario beside another one of its world. */
+/** The comparison of a preset with another preset of the same world. */
 export function besideOf(preset: Scenario, id: string, catalogue: Catalogue): Checked<Scenario> {
   const other = findPreset(catalogue, id);
   if (!other.ok) return refuse('vs', `the link's vs: ${other.problem.sentence}`);
@@ -93,8 +91,11 @@ export function besideOf(preset: Scenario, id: string, catalogue: Catalogue): Ch
   );
 }
 
-/** With other parameters and another seed, on both sides where there are two. */
+/** Applies parameters and a seed, on both sides of a comparison. */
 export function withChanges(scenario: Scenario, parameters: Parameters, seed = scenario.seed): Scenario {
-  const changed = Object.entries(parameters).reduce((one, [name, value]) => withParameter(one, name, value), scenario);
+  const changed = Object.entries(parameters).reduce(
+    (result, [name, value]) => withParameter(result, name, value),
+    scenario,
+  );
   return seed === scenario.seed ? changed : withSeed(changed, seed);
 }

@@ -1,6 +1,6 @@
 import type { StageAction } from './types.ts';
 
-/** An action of every world whose processes must agree over a network. */
+/** The message loss slider, shared by the worlds whose processes must agree over a network. */
 export const messagesLost = {
   id: 'messages-lost',
   kind: 'parameter',

@@ -1,34 +1,33 @@
 import type { CastDescription } from './types.ts';
 
-type Named = { readonly cast: readonly Pick<CastDescription, 'kind' | 'label' | 'countParameter'>[] };
+type HasCast = { readonly cast: readonly Pick<CastDescription, 'kind' | 'label' | 'countParameter'>[] };
 
-/** An address or a role, wherever it stands in a text: `worker-2`, `broker`, `busy-worker`, `holder-of:3`. */
+/** Matches a possible address or role: `worker-2`, `broker`, `busy-worker`, `holder-of:3`. */
 const TOKEN = /[A-Za-z][a-z]*(?:-[a-z]+)*(?:-[0-9]+|:[0-9]+)?/g;
 
 /**
- * A text in which addresses and roles are called what people call them: `spoken(world, 'worker-1 is down already')` →
- * "worker 1 is down already", `spoken(world, 'broker')` → "the queue". An address alone is such a text. Addresses
- * themselves stay in JSON and in links.
+ * Replaces the addresses and roles in a text with display names: "worker-1 is down already" → "worker 1 is down
+ * already", "broker" → "the queue". JSON and links keep the raw addresses.
  */
-export function spoken(world: Named, text: string): string {
+export function spoken(world: HasCast, text: string): string {
   return text.replace(TOKEN, (token) => {
     const first = token.charAt(0);
-    const name = nameOf(world, first.toLowerCase() + token.slice(1));
+    const name = getDisplayName(world, first.toLowerCase() + token.slice(1));
     if (name === undefined) return token;
-    return first === first.toLowerCase() ? name : capital(name);
+    return first === first.toLowerCase() ? name : capitalise(name);
   });
 }
 
-/** Where it begins a sentence or a label: "Worker 1", "The queue". */
-export function spokenFirst(world: Named, text: string): string {
-  return capital(spoken(world, text));
+/** Like `withDisplayNames`, but capitalised: "Worker 1", "The queue". */
+export function spokenFirst(world: HasCast, text: string): string {
+  return capitalise(spoken(world, text));
 }
 
-function capital(text: string): string {
+function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-function nameOf({ cast }: Named, token: string): string | undefined {
+function getDisplayName({ cast }: HasCast, token: string): string | undefined {
   if (token.startsWith('holder-of:')) return `the holder of job ${token.slice('holder-of:'.length)}`;
   for (const { kind, label, countParameter } of cast) {
     if (countParameter === undefined) {
@@ -36,9 +35,9 @@ function nameOf({ cast }: Named, token: string): string | undefined {
     } else if (token.startsWith(`${kind}-`) && /^[0-9]+$/.test(token.slice(kind.length + 1))) {
       return `${label} ${token.slice(kind.length + 1)}`;
     } else if (token.endsWith(`-${kind}`)) {
-      const which = token.slice(0, -kind.length - 1).replaceAll('-', ' ');
-      if (which === 'any') return `any ${label}`;
-      return `${/^[aeiou]/.test(which) ? 'an' : 'a'} ${which} ${label}`;
+      const qualifier = token.slice(0, -kind.length - 1).replaceAll('-', ' ');
+      if (qualifier === 'any') return `any ${label}`;
+      return `${/^[aeiou]/.test(qualifier) ? 'an' : 'a'} ${qualifier} ${label}`;
     }
   }
   return undefined;

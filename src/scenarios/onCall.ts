@@ -2,17 +2,19 @@ import type { Scenario } from './types.ts';
 
 const PREFIX = 'on-call-';
 
-/** The round that is made of an outage. */
+/** The id of the on-call round derived from an outage preset. */
 export const onCallPreset = (outage: string): string => `${PREFIX}${outage}`;
 
-/** Whether a person has to save this run: they may act a few times, and can't rewind. */
+/** Whether this is an on-call round, in which the player has a few actions to save the run and cannot rewind. */
 export const isOnCall = ({ preset, compare }: Scenario): boolean =>
   preset?.startsWith(PREFIX) === true && compare === undefined;
 
-/** They may act so many times. */
 export const ACTIONS_MOST = 2;
 
-/** A run that breaks a promise, to be saved by a person. It asks nothing, and offers what helps beside what doesn't. */
+/**
+ * Turns a scenario that violates an invariant into an on-call round. It has no question, and offers both helpful and
+ * unhelpful actions.
+ */
 export function onCall(outage: Scenario, promise: string, actions: readonly string[]): Scenario {
   const { question: _question, answers: _answers, watch: _watch, expects: _expects, ...run } = outage;
   return {

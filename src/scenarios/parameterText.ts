@@ -5,14 +5,14 @@ import type { Checked, ParameterDescription } from './types.ts';
 const NUMBER = /^-?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 
 /**
- * A parameter's value as a terminal or a link writes it: `0.5`, `true`, `exponential`, and a list as `3~5~8`
- * (`none` for the empty list).
+ * Parses a parameter value from the CLI or a link: `0.5`, `true`, `exponential`, or a list as `3~5~8` (`none` if
+ * empty).
  */
-export function readParameterText(description: ParameterDescription, text: string, what?: string): Checked<Json> {
-  return checkParameter(description, valueOfText(description, text), what);
+export function readParameterText(description: ParameterDescription, text: string, label?: string): Checked<Json> {
+  return checkParameter(description, parseValue(description, text), label);
 }
 
-function valueOfText(description: ParameterDescription, text: string): Json {
+function parseValue(description: ParameterDescription, text: string): Json {
   switch (description.kind) {
     case 'number':
       return numberOrText(text);
@@ -25,7 +25,7 @@ function valueOfText(description: ParameterDescription, text: string): Json {
   }
 }
 
-/** The number that a text writes down, or the text where it writes none. */
+/** Parses a number, or returns the text unchanged if it is not one. */
 export function numberOrText(text: string): number | string {
   return NUMBER.test(text) ? Number(text) : text;
 }

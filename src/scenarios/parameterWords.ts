@@ -4,7 +4,7 @@ import type { ParameterDescription } from './types.ts';
 
 type Numeric = Extract<ParameterDescription, { kind: 'number' }>;
 
-/** What stands after the number in its field. */
+/** The unit shown after the number in an input field. */
 export function unitWord(parameter: Numeric): string | undefined {
   switch (parameter.unit) {
     case 'ms':
@@ -22,7 +22,7 @@ export function unitWord(parameter: Numeric): string | undefined {
   }
 }
 
-/** A parameter's value as people read it: "50%", "2.5 s", "off", "Exponential backoff". */
+/** Formats a parameter value for display: "50%", "2.5 s", "off", "Exponential backoff". */
 export function valueWords(parameter: ParameterDescription, value: Json): string {
   switch (parameter.kind) {
     case 'number': {

@@ -3,7 +3,7 @@ import type { Json, Parameters } from '../kernel/types.ts';
 import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
 
-/** Every parameter of a world at its default, in the order of their descriptions. */
+/** A world's default parameters, in the order of their descriptions. */
 export function defaultsOf(world: World): Parameters {
   const values: { [name: string]: Json } = {};
   for (const description of world.parameters) values[description.name] = description.default;
@@ -17,38 +17,38 @@ export function getNumberParameter(parameters: Parameters, name: string): number
   return value;
 }
 
-/** The description of a parameter by its name, or a refusal that guesses what was meant. */
+/** Looks up a parameter's description by name. The error suggests the closest match. */
 export function parameterOf(world: World, name: unknown, where = 'parameters'): Checked<ParameterDescription> {
   const description = world.parameters.find((candidate) => candidate.name === name);
   if (description !== undefined) return accept(description);
   const names = world.parameters.map((candidate) => candidate.name);
-  const guess = didYouMean(name, names) || `: expected ${oneOf(names)}`;
-  return refuse(where, `there is no parameter ${show(name)} in the world ${world.id}${guess}`);
+  const suggestion = didYouMean(name, names) || `: expected ${oneOf(names)}`;
+  return refuse(where, `there is no parameter ${show(name)} in the world ${world.id}${suggestion}`);
 }
 
 /**
- * What is more than nothing is at least so much: a duration, so that nothing happens a million times a second, and a rate, so
- * that the time between two events is one that can be counted.
+ * The smallest non-zero value by unit. It keeps a duration from firing a million times a second, and a rate from giving
+ * an unrepresentable interval.
  */
-const LEAST: { readonly [unit: string]: number | undefined } = { ms: 1, perSecond: 0.000_001 };
+const MIN_NONZERO: { readonly [unit: string]: number | undefined } = { ms: 1, perSecond: 0.000_001 };
 
 /**
- * Whether a value may stand for a parameter: its type and its range. A slider's step is not enforced, so a file may say
- * 0.123; but what is counted is whole, and durations and rates are not as small as one likes (`LEAST`).
+ * Validates a parameter value's type and range. The slider's step is not enforced, so a file may say 0.123, but counts
+ * must be integers, and durations and rates have a minimum (`MIN_NONZERO`).
  */
 export function checkParameter(
   description: ParameterDescription,
   value: unknown,
-  what = `parameter ${description.name}`,
+  label = `parameter ${description.name}`,
 ): Checked<Json> {
   const sentence = (name: string, given: unknown) =>
-    `${name} is ${show(given)}: expected ${expectationOf(description)}`;
-  const refused = (hint = '') => refuse(description.name, sentence(what, value) + hint);
+    `${name} is ${show(given)}: expected ${describeValidValues(description)}`;
+  const refused = (hint = '') => refuse(description.name, sentence(label, value) + hint);
   switch (description.kind) {
     case 'number':
       if (!isNumberWithin(value, description.min, description.max)) return refused();
-      if (isWhole(description) && !Number.isInteger(value)) return refused();
-      if (value > 0 && value < (LEAST[description.unit] ?? 0)) return refused();
+      if (requiresInteger(description) && !Number.isInteger(value)) return refused();
+      if (value > 0 && value < (MIN_NONZERO[description.unit] ?? 0)) return refused();
       return accept(value === 0 ? 0 : value);
     case 'boolean':
       return typeof value === 'boolean' ? accept(value) : refused();
@@ -61,20 +61,21 @@ export function checkParameter(
       if (!Array.isArray(value) || value.length > description.most) return refused();
       for (const [index, item] of value.entries()) {
         if (!isNumberWithin(item, description.min, description.max))
-          return refuse(description.name, sentence(`${what}, number ${index + 1},`, item));
+          return refuse(description.name, sentence(`${label}, number ${index + 1},`, item));
       }
       return accept(value as readonly number[]);
     }
   }
 }
 
-/** What a parameter takes, in words: `a number from 0 to 1`. */
-function expectationOf(description: ParameterDescription): string {
+/** Describes the valid values: `a number from 0 to 1`. */
+function describeValidValues(description: ParameterDescription): string {
   switch (description.kind) {
     case 'number': {
-      const least = LEAST[description.unit];
-      if (least !== undefined && description.min === 0) return `0, or a number from ${least} to ${description.max}`;
-      const noun = isWhole(description) ? 'a whole number' : 'a number';
+      const minNonzero = MIN_NONZERO[description.unit];
+      if (minNonzero !== undefined && description.min === 0)
+        return `0, or a number from ${minNonzero} to ${description.max}`;
+      const noun = requiresInteger(description) ? 'a whole number' : 'a number';
       return `${noun} from ${description.min} to ${description.max}`;
     }
     case 'boolean':
@@ -86,7 +87,7 @@ function expectationOf(description: ParameterDescription): string {
   }
 }
 
-/** All parameters of a world: those given, checked, and the defaults for the rest. */
+/** Validates the given parameters and fills in defaults for the rest. */
 export function fillParameters(world: World, partial: Parameters): Checked<Parameters> {
   const values: { [name: string]: Json } = { ...defaultsOf(world) };
   for (const [name, value] of Object.entries(partial)) {
@@ -103,6 +104,6 @@ function isNumberWithin(value: unknown, min: number, max: number): value is numb
   return typeof value === 'number' && value >= min && value <= max;
 }
 
-function isWhole(description: ParameterDescription): boolean {
+function requiresInteger(description: ParameterDescription): boolean {
   return description.kind === 'number' && (description.unit === 'count' || description.unit === 'ppm');
 }

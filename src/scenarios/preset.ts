@@ -1,7 +1,7 @@
 import type { CommandOf, ParamOverrides, WorldTypes } from '../kernel/types.ts';
 import type { Comparison, Scenario, ScenarioEntry } from './types.ts';
 
-/** What a library scenario says of itself; the rest are the house values of its world. */
+/** The definition of a library scenario. Omitted fields take its world's defaults. */
 export type Preset<W extends WorldTypes = WorldTypes> = Partial<
   Omit<Scenario, 'format' | 'world' | 'preset' | 'parameters' | 'script' | 'compare' | 'offers'>
 > & {
@@ -16,5 +16,8 @@ export type Preset<W extends WorldTypes = WorldTypes> = Partial<
   readonly shownWhen: NonNullable<Scenario['shownWhen']>;
 };
 
-/** More jobs come from then on, without end: the question's have settled, and what is done goes on to have an effect. */
+/**
+ * A script entry that makes jobs arrive without limit from then on, so that user actions still have an effect after the
+ * question's jobs have settled.
+ */
 export const moreComeFrom = (atMs: number) => ({ atMs, do: 'set', parameter: 'itemCount', value: 0 }) as const;

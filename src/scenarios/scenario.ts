@@ -6,8 +6,8 @@ import { SCENARIO_KEYS } from './keys.ts';
 import type { Scenario, ScenarioEntry, World } from './types.ts';
 
 /**
- * The script as the kernel takes it: whole microseconds, and the verb with its fields. The faults that the parameters ask
- * for join it; at the same moment the scenario's own entries come first.
+ * Converts the script to the kernel's format (whole microseconds), and merges in the random faults that the parameters
+ * request. The scenario's own entries win ties.
  */
 export function toKernelScript(scenario: Scenario, world: World): readonly ScriptEntry[] {
   const own = scenario.script.map(toKernelEntry);
@@ -21,28 +21,28 @@ function toKernelEntry({ atMs, ...command }: Scenario['script'][number]): Script
   return { atMicros: microsOfMs(atMs), command };
 }
 
-/** Whether two scenarios are the same data. */
+/** Deep equality of two scenarios. */
 export function isSameScenario(a: Scenario, b: Scenario): boolean {
   return a === b || sortedJson(a) === sortedJson(b);
 }
 
-/** What names the preset and the run's seed stands outside the difference: the link writes it as `s` and `r`. */
-const OUTSIDE: readonly string[] = ['format', 'world', 'preset', 'seed'];
+/** Keys that are left out of the diff, because the link carries them in `s` and `r`. */
+const UNDIFFED_KEYS: readonly string[] = ['format', 'world', 'preset', 'seed'];
 
 /**
- * What a scenario says otherwise than its preset: differing parameters one by one, every other field as a whole, null
- * where an optional field is absent. `checkScenario` lays exactly this over the preset again.
+ * A scenario's diff from its preset: parameters individually, other fields as a whole, and null for a removed optional
+ * field. `checkScenario` applies exactly this diff.
  */
 export function diffFromPreset(scenario: Scenario, preset: Scenario): JsonObject {
   const difference: { [key: string]: Json } = {};
   for (const key of SCENARIO_KEYS) {
-    if (OUTSIDE.includes(key) || sortedJson(scenario[key]) === sortedJson(preset[key])) continue;
+    if (UNDIFFED_KEYS.includes(key) || sortedJson(scenario[key]) === sortedJson(preset[key])) continue;
     difference[key] = key === 'parameters' ? differingParameters(scenario, preset) : (scenario[key] ?? null);
   }
   return difference;
 }
 
-/** The scenario's parameters whose values are not those of the preset. */
+/** The parameters whose values differ from the preset's. */
 export function differingParameters(scenario: Scenario, preset: Scenario): Parameters {
   const differing: { [name: string]: Json } = {};
   for (const [name, value] of Object.entries(scenario.parameters)) {
@@ -51,12 +51,15 @@ export function differingParameters(scenario: Scenario, preset: Scenario): Param
   return differing;
 }
 
-/** A scenario as a file: complete (nothing is left to defaults that may change), readable, in the one written order. */
+/**
+ * A scenario as file contents: indented, in canonical order, and complete, so that it does not depend on defaults that
+ * may change.
+ */
 export function exportScenario(scenario: Scenario, world: World): string {
   return `${JSON.stringify(canonicalScenario(scenario, world), null, 2)}\n`;
 }
 
-/** The same scenario ending at another moment. What lies after it never happens, so it is left out. */
+/** Changes the end of a run, dropping everything scheduled after it. */
 export function endingAt(scenario: Scenario, untilMs: number): Scenario {
   const { stops, opensAtMs, expects, ...rest } = scenario;
   return {
@@ -74,9 +77,9 @@ export function endingAt(scenario: Scenario, untilMs: number): Scenario {
   };
 }
 
-/** When the script first does this; an invariant of the file that asks, so a word that is not there throws. */
+/** The time of the script's first entry with this verb. Throws if there is none. */
 export function momentOf(script: readonly ScenarioEntry[], verb: string): number {
-  const entry = script.find((one) => one.do === verb);
+  const entry = script.find((candidate) => candidate.do === verb);
   if (entry === undefined) throw new Error(`the script does not ${verb}`);
   return entry.atMs;
 }

@@ -15,9 +15,9 @@ import { checkShape, type Shaped } from './shape.ts';
 import type { Checked, Comparison, Scenario, Shown, World } from './types.ts';
 
 /**
- * Whether an input, whatever it is, is a scenario of format 1; then the scenario with every parameter, in written order.
- * Where it names a preset, the rest is what differs: parameters are laid over the preset's one by one, every other field
- * as a whole, and null takes an optional field away. Never throws: what is wrong comes back as one sentence.
+ * Validates an unknown value as a format 1 scenario, and returns it in canonical form with all parameters. If it names
+ * a preset, the rest is a diff: parameters override the preset's individually, other fields as a whole, and null
+ * removes an optional field. Never throws: a problem is returned as one sentence.
  */
 export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Scenario> {
   const copy = plainCopy(input);
@@ -27,9 +27,9 @@ export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Sce
   }
   const version = checkFormat(copy.value);
   if (!version.ok) return version;
-  const whole = layOverPreset(copy.value, catalogue);
-  if (!whole.ok) return whole;
-  const shaped = checkShape(whole.value);
+  const merged = mergeWithPreset(copy.value, catalogue);
+  if (!merged.ok) return merged;
+  const shaped = checkShape(merged.value);
   if (!shaped.ok) return shaped;
   return checkAgainstWorld(shaped.value, catalogue);
 }
@@ -46,8 +46,8 @@ function checkFormat(input: JsonObject): Checked<true> {
   return refuse('format', `format is ${show(format)}: expected 1`);
 }
 
-/** The preset's fields beneath, the given ones above, plain defaults beneath both. */
-function layOverPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonObject> {
+/** Overlays the given fields on the preset's, or on the defaults if there is no preset. */
+function mergeWithPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonObject> {
   const given: { [key: string]: Json } = {};
   for (const [key, value] of Object.entries(input)) if (value !== null) given[key] = value;
   if (given.preset === undefined) {
@@ -61,14 +61,14 @@ function layOverPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonObj
     const expected = `expected ${preset.value.world}, the world of the scenario ${preset.value.preset}`;
     return refuse('world', `world is ${show(given.world)}: ${expected}`);
   }
-  const beneath: { [key: string]: Json } = {};
+  const inherited: { [key: string]: Json } = {};
   for (const [key, value] of Object.entries(preset.value)) {
-    if (input[key] !== null || !isOptional(key)) beneath[key] = value;
+    if (input[key] !== null || !isOptional(key)) inherited[key] = value;
   }
   const parameters = isObject(given.parameters)
     ? { ...preset.value.parameters, ...given.parameters }
     : (given.parameters ?? preset.value.parameters);
-  return accept({ ...beneath, ...given, parameters });
+  return accept({ ...inherited, ...given, parameters });
 }
 
 const REQUIRED: readonly string[] = ['format', 'world', 'title', 'seed', 'untilMs', 'speed', 'parameters', 'script'];
@@ -87,8 +87,8 @@ function checkAgainstWorld(shaped: Shaped, catalogue: Catalogue): Checked<Scenar
   if (!start.ok) return start;
   if (shaped.untilMs > HOUR_MS && (shaped.start === undefined || world.startsFromRecords !== true))
     return refuse('untilMs', `untilMs is ${shaped.untilMs}: expected at most ${HOUR_MS}, which is an hour`);
-  const crowd = checkCrowd(world, parameters.value, 'parameters', 'the parameters make');
-  if (!crowd.ok) return crowd;
+  const processCount = checkCrowd(world, parameters.value, 'parameters', 'the parameters make');
+  if (!processCount.ok) return processCount;
   const script = checkScript(world, shaped, parameters.value);
   if (!script.ok) return script;
   const teaching = checkTeaching(world, shaped, catalogue);
@@ -101,7 +101,7 @@ function checkAgainstWorld(shaped: Shaped, catalogue: Catalogue): Checked<Scenar
   return compared.ok ? accept(canonicalScenario(compared.value, world)) : compared;
 }
 
-/** A scenario with its two sides. Where a side names a library scenario, what that one has otherwise is written out. */
+/** Validates both sides of a comparison. A side that names a preset is expanded into its differences. */
 function checkComparison(
   world: World,
   scenario: Scenario,
@@ -122,8 +122,8 @@ function checkComparison(
     if (!checked.ok) return refused(checked.problem.where, checked.problem.sentence);
     runs.push(run);
   }
-  const isWritten = SIDES.every((name) => compare[name].preset === undefined);
-  if (isWritten) return accept({ ...scenario, compare });
+  const isExpanded = SIDES.every((name) => compare[name].preset === undefined);
+  if (isExpanded) return accept({ ...scenario, compare });
   const labels = { first: compare.first.label, second: compare.second.label };
   const { script, compare: written } = sideBySide(runs[0]!, runs[1]!, labels);
   return accept({ ...scenario, script, compare: written! });
@@ -138,9 +138,9 @@ function checkStart(world: World, start: Json | undefined, parameters: Parameter
   return sentence === undefined ? accept(true) : refuse('start', sentence);
 }
 
-/** Fields that teach: the names they use must exist, and their moments lie within the run. */
+/** Validates the teaching fields: the names they use must exist, and their times must be within the run. */
 function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Checked<true> {
-  const moments: [string, number][] = [];
+  const times: [string, number][] = [];
   for (const [index, { when, at = [] }] of (shaped.stops ?? []).entries()) {
     for (const [place, target] of at.entries()) {
       const name = `stops[${index}].at[${place}]`;
@@ -148,25 +148,25 @@ function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Chec
       if (!known.ok) return known;
     }
     const where = `stops[${index}].when`;
-    if ('atMs' in when) moments.push([`${where}.atMs`, when.atMs]);
+    if ('atMs' in when) times.push([`${where}.atMs`, when.atMs]);
     else {
-      const shown = checkShown(world, when, where);
+      const shown = checkCondition(world, when, where);
       if (!shown.ok) return shown;
     }
   }
-  if (shaped.opensAtMs !== undefined) moments.push(['opensAtMs', shaped.opensAtMs]);
+  if (shaped.opensAtMs !== undefined) times.push(['opensAtMs', shaped.opensAtMs]);
   for (const [index, expectation] of (shaped.expects ?? []).entries()) {
     const where = `expects[${index}]`;
-    if ('figure' in expectation) moments.push([`${where}.atMs`, expectation.atMs]);
+    if ('figure' in expectation) times.push([`${where}.atMs`, expectation.atMs]);
     else {
-      if (expectation.byMs !== undefined) moments.push([`${where}.byMs`, expectation.byMs]);
-      const promise = checkPromise(world, expectation.promise, where);
+      if (expectation.byMs !== undefined) times.push([`${where}.byMs`, expectation.byMs]);
+      const promise = checkInvariantId(world, expectation.promise, where);
       if (!promise.ok) return promise;
     }
   }
-  const shown = shaped.shownWhen === undefined ? accept(true) : checkShown(world, shaped.shownWhen, 'shownWhen');
+  const shown = shaped.shownWhen === undefined ? accept(true) : checkCondition(world, shaped.shownWhen, 'shownWhen');
   if (!shown.ok) return shown;
-  for (const [where, atMs] of moments) {
+  for (const [where, atMs] of times) {
     if (atMs > shaped.untilMs) {
       return refuse(where, `${where} is ${atMs}: expected at most ${shaped.untilMs}, the end of the run (untilMs)`);
     }
@@ -181,8 +181,8 @@ function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Chec
   const actions = world.actions.map(({ id }) => id);
   for (const [index, id] of (shaped.actions ?? []).entries()) {
     if (actions.includes(id)) continue;
-    const guess = didYouMean(id, actions) || `: expected ${oneOf(actions)}`;
-    return refuse(`actions[${index}]`, `actions: there is no action ${show(id)}${guess}`);
+    const suggestion = didYouMean(id, actions) || `: expected ${oneOf(actions)}`;
+    return refuse(`actions[${index}]`, `actions: there is no action ${show(id)}${suggestion}`);
   }
   for (const [index, id] of (shaped.pair ?? []).entries()) {
     const twin = findPreset(catalogue, id);
@@ -191,14 +191,14 @@ function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Chec
   return accept(true);
 }
 
-function checkPromise(world: World, promise: string, where: string): Checked<true> {
+function checkInvariantId(world: World, promise: string, where: string): Checked<true> {
   const ids = world.watchers.map((watcher) => watcher.id);
   if (ids.includes(promise)) return accept(true);
-  const guess = didYouMean(promise, ids) || `: expected ${oneOf(ids)}`;
-  return refuse(where, `${where}: there is no promise ${show(promise)}${guess}`);
+  const suggestion = didYouMean(promise, ids) || `: expected ${oneOf(ids)}`;
+  return refuse(where, `${where}: there is no promise ${show(promise)}${suggestion}`);
 }
 
-function checkShown(world: World, { after, figure, promise }: Shown, where: string): Checked<true> {
+function checkCondition(world: World, { after, figure, promise }: Shown, where: string): Checked<true> {
   if ((figure === undefined) === (promise === undefined)) {
     return refuse(
       where,
@@ -207,8 +207,8 @@ function checkShown(world: World, { after, figure, promise }: Shown, where: stri
   }
   const verbs = commandsOf(world).map((command) => command.do);
   if (after !== undefined && !verbs.includes(after)) {
-    const guess = didYouMean(after, verbs) || `: expected ${oneOf(verbs, 40)}`;
-    return refuse(`${where}.after`, `${where}: there is no command ${show(after)}${guess}`);
+    const suggestion = didYouMean(after, verbs) || `: expected ${oneOf(verbs, 40)}`;
+    return refuse(`${where}.after`, `${where}: there is no command ${show(after)}${suggestion}`);
   }
-  return promise === undefined ? accept(true) : checkPromise(world, promise, where);
+  return promise === undefined ? accept(true) : checkInvariantId(world, promise, where);
 }

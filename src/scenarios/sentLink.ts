@@ -1,35 +1,36 @@
 /*
- * Links as they arrive. Mail, chats and trackers break them into lines, encode them, wrap them into addresses of their own, and put
- * something behind them. All that is taken out again here. Our links are plain ASCII without `%`, and end on a letter or digit.
+ * Undoes what happens to links in transit. Mail, chat apps and trackers break them across lines, encode them, wrap them
+ * in redirects and append to them. Our own links are plain ASCII without `%`, and end in a letter or digit.
  */
 
-/** Times that an address is encoded at most, one program after the other. */
-const ENCODED_MOST = 3;
+/** The most layers of percent-encoding to undo. */
+const MAX_ENCODING_LAYERS = 3;
 
-/** The link or the address that stands in a text, as it was written. A cut may show by `=` or `&` at its end, which stay. */
+/** Recovers the original link from a text. A trailing `=` or `&` is kept, because it reveals truncation. */
 export function asWritten(text: string): string {
-  let rest = inOneLine(text);
-  // A program that checks links has ours as a value in an address of its own.
+  let rest = joinLines(text);
+  // A link scanner wraps our URL in a query parameter of its own.
   if (!rest.includes('#')) rest = /[?&]\w+=(https?(?::|%3A)[^&]*)/i.exec(rest)?.[1] ?? rest;
-  for (let round = 0; round < ENCODED_MOST && rest.includes('%'); round++) rest = inOneLine(decoded(rest));
-  // Browsers link to words of a page by `:~:text=`. Some languages go on without a space.
+  for (let round = 0; round < MAX_ENCODING_LAYERS && rest.includes('%'); round++) rest = joinLines(percentDecode(rest));
+  // Strip a text fragment (`:~:text=`), and non-ASCII text that follows the link without a space.
   rest = rest.replace(/:~:.*|[^ -~][^=&]*$/, '');
   const [link] = /^[^#]*(?:#[^#]*)?/.exec(rest)!;
   return link.replace(link.includes('&d=') ? /[^\w=&-]+$/ : /[^a-z0-9=&]+$/i, '');
 }
 
-function inOneLine(text: string): string {
-  const whole = text
+function joinLines(text: string): string {
+  const joined = text
     .replaceAll('&amp;', '&')
     .replace(/&(?:[a-z]+|#\w+);/gi, ' ')
-    // Lines of a quoted mail begin with `>`. Some characters can't be seen: spaces without width, marks of direction.
+    // Strip whitespace, mail quote markers (`>`), and invisible characters such as zero-width spaces and direction
+    // marks.
     .replace(/\n[\s>]+|[\s\p{Cf}]/gu, '');
-  // Mail as it travels (quoted-printable) writes `=3D` for `=`, and a single `=` where it breaks a line.
-  return /[?&][rs]=3D/.test(whole) ? whole.replace(/=(3D)?/g, (_, equals) => (equals ? '=' : '')) : whole;
+  // Quoted-printable encodes `=` as `=3D`, and marks a soft line break with a lone `=`.
+  return /[?&][rs]=3D/.test(joined) ? joined.replace(/=(3D)?/g, (_, equals) => (equals ? '=' : '')) : joined;
 }
 
-/** What encodes nothing stays as it is. */
-const decoded = (text: string): string =>
+/** Invalid escape sequences are left unchanged. */
+const percentDecode = (text: string): string =>
   text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => {
     try {
       return decodeURIComponent(codes);
@@ -38,7 +39,7 @@ const decoded = (text: string): string =>
     }
   });
 
-/** Names under which programs and newsletters add where somebody came from. */
+/** Tracking parameters that apps and newsletters append. */
 const TRACKER =
   /^(?:utm_|mtm_|matomo_|pk_|_*hs|mc_|mkt_|gad_|_g[al]$|_ke$|li_fat_id$|igshi?d?$|srsltid$|vero_|oly_|ref$|ref_|si$|source$)|cl(?:ic)?k?id$|braid$/;
 

@@ -1,6 +1,6 @@
 import type { Checked, Problem } from './types.ts';
 
-/** A refusal: where it stands, and one sentence that says what is there and what was expected. */
+/** A failed validation: the path of the bad value, and one sentence saying what was found and what was expected. */
 export function refuse(where: string, sentence: string): { readonly ok: false; readonly problem: Problem } {
   return { ok: false, problem: { where, sentence } };
 }
@@ -9,15 +9,15 @@ export function accept<T>(value: T): Checked<T> {
   return { ok: true, value };
 }
 
-/** A refusal as a sentence of its own: it begins large and ends with a stop. */
+/** Capitalises an error message and ends it with a full stop. */
 export function asSentence(text: string): string {
-  const whole = text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.!?]$/.test(whole) ? whole : `${whole}.`;
+  const capitalised = text.charAt(0).toUpperCase() + text.slice(1);
+  return /[.!?]$/.test(capitalised) ? capitalised : `${capitalised}.`;
 }
 
-const SHOWN_CHARACTERS = 40;
+const MAX_SHOWN_LENGTH = 40;
 
-/** A value as a sentence can carry it: short, on one line, without control characters. */
+/** Formats a value for an error message: short, on one line, without control characters. */
 export function show(value: unknown): string {
   switch (typeof value) {
     case 'string':
@@ -37,29 +37,29 @@ export function show(value: unknown): string {
 }
 
 function shorten(text: string): string {
-  const oneLine = text.slice(0, SHOWN_CHARACTERS + 1).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?');
-  return text.length > SHOWN_CHARACTERS ? `${oneLine.slice(0, SHOWN_CHARACTERS)}…` : oneLine;
+  const oneLine = text.slice(0, MAX_SHOWN_LENGTH + 1).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?');
+  return text.length > MAX_SHOWN_LENGTH ? `${oneLine.slice(0, MAX_SHOWN_LENGTH)}…` : oneLine;
 }
 
 /** `a`, `a or b`, `a, b or c`; a long list ends with how many more there are. */
-export function oneOf(words: readonly string[], most = 12): string {
-  const shown = words.slice(0, most);
-  if (words.length > most) return `${shown.join(', ')} or one of ${words.length - most} more`;
+export function oneOf(words: readonly string[], maxShown = 12): string {
+  const shown = words.slice(0, maxShown);
+  if (words.length > maxShown) return `${shown.join(', ')} or one of ${words.length - maxShown} more`;
   if (shown.length < 2) return shown.join('');
   return `${shown.slice(0, -1).join(', ')} or ${shown[shown.length - 1]}`;
 }
 
-/** ` Did you mean crash?`, or nothing where no candidate is close. */
+/** `. Did you mean crash?`, or an empty string if no candidate is close. */
 export function didYouMean(word: unknown, candidates: readonly string[]): string {
   const closest = typeof word === 'string' ? closestTo(word, candidates) : undefined;
   return closest === undefined ? '' : `. Did you mean ${closest}?`;
 }
 
-const LONGEST_GUESSED = 60;
+const MAX_SUGGESTION_INPUT_LENGTH = 60;
 
-/** The candidate with the fewest single-character edits, if they are few for the word's length. */
+/** The candidate with the smallest edit distance, if that is small relative to the word's length. */
 export function closestTo(word: string, candidates: readonly string[]): string | undefined {
-  if (word.length === 0 || word.length > LONGEST_GUESSED) return undefined;
+  if (word.length === 0 || word.length > MAX_SUGGESTION_INPUT_LENGTH) return undefined;
   const wanted = word.toLowerCase();
   let best: string | undefined;
   let bestEdits = Math.max(1, Math.floor(word.length / 3)) + 1;
@@ -73,7 +73,7 @@ export function closestTo(word: string, candidates: readonly string[]): string |
   return best;
 }
 
-/** Insertions, deletions, substitutions and swaps of neighbours that lead from one word to the other. */
+/** Damerau-Levenshtein distance (optimal string alignment): insertions, deletions, substitutions and adjacent swaps. */
 export function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, column) => column);

@@ -1,4 +1,4 @@
-/** How the stage shows a run: as the system, as all its messages, or as the statechart of one kind of process. */
+/** The views of a run: the scene, the space-time diagram of its messages, or the statechart of one process kind. */
 export const STAGE_VIEWS = ['picture', 'messages', 'states'] as const;
 
 export type StageView = (typeof STAGE_VIEWS)[number];

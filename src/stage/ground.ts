@@ -6,7 +6,10 @@ import type { Plan, Way } from './plan.ts';
 import type { SideWords, StageMoment, StageWorld } from './stageWorld.ts';
 import { cutShare, pathAlong, standOn, wayBetween } from './ways.ts';
 
-/** What lies below everybody: islands and the shore between them, ways, what is cut or slow, the way of a job. */
+/**
+ * The background layer: partition islands and their dividers, edges (including cut and slow links), and the followed
+ * job's trail.
+ */
 export function groundOf(
   world: StageWorld,
   plan: Plan,
@@ -20,17 +23,17 @@ export function groundOf(
   if (plan.memo.ground?.looks === looks) return plan.memo.ground.marks;
   const pen = new Pen(plan.unit, plan.leastPx);
   drawIslands(plan, islands, pen);
-  drawWays(plan, moment.view, pen);
+  drawEdges(plan, moment.view, pen);
   for (const [by, of] of watches) drawWatch(plan, by, of, pen);
   drawTrail(plan, visited, pen);
   plan.memo.ground = { looks, marks: pen.marks };
   return pen.marks;
 }
 
-/** A partition: each side on its island, and between them nothing passes. */
-function drawIslands({ islands, unit }: Plan, says: readonly (SideWords | undefined)[], pen: Pen): void {
+/** Draws each side of a partition as an island, with a divider between neighbours. */
+function drawIslands({ islands, unit }: Plan, labels: readonly (SideWords | undefined)[], pen: Pen): void {
   islands.forEach(({ box, hasWords, shore }, i) => {
-    const { words, isAble } = says[i] ?? { words: [], isAble: true };
+    const { words, isAble } = labels[i] ?? { words: [], isAble: true };
     const tone = isAble ? 'working' : 'failed';
     pen.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
     const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
@@ -47,44 +50,44 @@ function drawIslands({ islands, unit }: Plan, says: readonly (SideWords | undefi
   });
 }
 
-function drawWays(plan: Plan, view: WorldView, pen: Pen): void {
+function drawEdges(plan: Plan, view: WorldView, pen: Pen): void {
   const rings = plan.groups.flatMap(({ group }) => {
     if (group.as !== 'ring') return [];
     return group.members.flatMap((a, i) => group.members.slice(i + 1).map((b) => [a, b] as const));
   });
   const rules = view.rules();
-  // A way that rests unseen is drawn while something is wrong with it.
-  const wrong = rules.flatMap((rule) =>
+  // An edge that is normally hidden is drawn while it is cut or slow.
+  const faulty = rules.flatMap((rule) =>
     rule.kind === 'cut' || rule.kind === 'slowLink' ? [[rule.from, rule.to] as const] : [],
   );
-  const told = new Set<string>();
-  for (const [a, b] of [...plan.links, ...rings, ...wrong]) {
-    if (told.has(`${b}>${a}`) || told.has(`${a}>${b}`)) continue;
-    told.add(`${a}>${b}`);
-    const way = wayBetween(plan, a, b);
-    if (way === undefined) continue;
-    const there = blockedBy(rules, a, b);
+  const drawn = new Set<string>();
+  for (const [a, b] of [...plan.links, ...rings, ...faulty]) {
+    if (drawn.has(`${b}>${a}`) || drawn.has(`${a}>${b}`)) continue;
+    drawn.add(`${a}>${b}`);
+    const edge = wayBetween(plan, a, b);
+    if (edge === undefined) continue;
+    const forward = blockedBy(rules, a, b);
     const back = blockedBy(rules, b, a);
-    if (there?.kind === 'partition' || back?.kind === 'partition') continue;
+    if (forward?.kind === 'partition' || back?.kind === 'partition') continue;
     const isSlow = rules.some((rule) => isSlowOn(rule, a, b));
-    const isCut = there !== undefined && back !== undefined;
-    pen.path(way.d, {
+    const isCut = forward !== undefined && back !== undefined;
+    pen.path(edge.d, {
       fill: 'none',
       stroke: isSlow ? 'var(--state-delayed)' : 'var(--line)',
       strokeWidth: (isSlow ? 3 : 2) * pen.unit,
       ...(isSlow && { strokeDasharray: `${2 * pen.unit} ${7 * pen.unit}`, strokeLinecap: 'round' }),
       ...(isCut && { strokeDasharray: `${5 * pen.unit} ${7 * pen.unit}` }),
     });
-    if (there !== undefined || back !== undefined)
-      drawCut(way, cutShare(plan, a, b), there === undefined, back === undefined, pen);
+    if (forward !== undefined || back !== undefined)
+      drawCut(edge, cutShare(plan, a, b), forward === undefined, back === undefined, pen);
   }
 }
 
 const isSlowOn = (rule: Rule, a: Address, b: Address): boolean =>
   rule.kind === 'slowLink' && ((rule.from === a && rule.to === b) || (rule.from === b && rule.to === a));
 
-/** Two bars across a way on which nothing passes; one, and an arrow, where one direction still works. */
-function drawCut(way: Way, at: number, isOpenThere: boolean, isOpenBack: boolean, pen: Pen): void {
+/** Marks a cut link: two bars if both directions are blocked, or one bar and an arrow if one direction still works. */
+function drawCut(edge: Way, at: number, isOpenForward: boolean, isOpenBack: boolean, pen: Pen): void {
   const u = pen.unit;
   const style = {
     fill: 'none',
@@ -93,43 +96,43 @@ function drawCut(way: Way, at: number, isOpenThere: boolean, isOpenBack: boolean
     strokeLinecap: 'round',
     strokeLinejoin: 'round',
   };
-  const across = (share: number): string => {
-    const [a, b] = [standOn(way, share, 10 * u), standOn(way, share, -10 * u)];
+  const across = (fraction: number): string => {
+    const [a, b] = [standOn(edge, fraction, 10 * u), standOn(edge, fraction, -10 * u)];
     return `M${r(a.x)} ${r(a.y)}L${r(b.x)} ${r(b.y)}`;
   };
-  const step = (4 * u) / way.lengthPx;
-  if (!isOpenThere && !isOpenBack) return pen.path(across(at - step) + across(at + step), style);
+  const step = (4 * u) / edge.lengthPx;
+  if (!isOpenForward && !isOpenBack) return pen.path(across(at - step) + across(at + step), style);
   pen.path(across(at), style);
-  // The arrow points the way that is still open.
-  const turn = isOpenThere ? 1 : -1;
-  const [tip, foot] = [at + turn * 5 * step, at + turn * 3 * step];
-  const [a, b, c] = [standOn(way, foot, 7 * u), standOn(way, tip), standOn(way, foot, -7 * u)];
+  // The arrow points in the open direction.
+  const sign = isOpenForward ? 1 : -1;
+  const [tip, foot] = [at + sign * 5 * step, at + sign * 3 * step];
+  const [a, b, c] = [standOn(edge, foot, 7 * u), standOn(edge, tip), standOn(edge, foot, -7 * u)];
   pen.path(`M${r(a.x)} ${r(a.y)}L${r(b.x)} ${r(b.y)}L${r(c.x)} ${r(c.y)}`, {
     ...style,
     stroke: 'var(--state-working)',
   });
 }
 
-/** An arrow to the one who is watched. */
+/** An arrow from a process to the one it watches. */
 function drawWatch(plan: Plan, by: Address, of: Address, pen: Pen): void {
-  const way = wayBetween(plan, by, of);
-  if (way === undefined) return;
+  const edge = wayBetween(plan, by, of);
+  if (edge === undefined) return;
   const u = pen.unit;
   const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: r(2 * u), strokeLinecap: 'round' };
-  const foot = 1 - (9 * u) / way.lengthPx;
-  const [a, tip, b] = [standOn(way, foot, 5 * u), standOn(way, 1), standOn(way, foot, -5 * u)];
-  pen.path(pathAlong(way, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
+  const foot = 1 - (9 * u) / edge.lengthPx;
+  const [a, tip, b] = [standOn(edge, foot, 5 * u), standOn(edge, 1), standOn(edge, foot, -5 * u)];
+  pen.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
   pen.path(`M${r(a.x)} ${r(a.y)}L${r(tip.x)} ${r(tip.y)}L${r(b.x)} ${r(b.y)}`, style);
 }
 
-/** The way that the followed job has come. */
+/** The path that the followed job has taken. */
 function drawTrail(plan: Plan, visited: readonly Address[], pen: Pen): void {
-  const told = new Set<string>();
+  const drawn = new Set<string>();
   visited.slice(1).forEach((to, i) => {
-    const way = wayBetween(plan, visited[i]!, to);
-    if (way === undefined || told.has(way.d)) return;
-    told.add(way.d);
-    pen.path(pathAlong(way, 0, 1), {
+    const edge = wayBetween(plan, visited[i]!, to);
+    if (edge === undefined || drawn.has(edge.d)) return;
+    drawn.add(edge.d);
+    pen.path(pathAlong(edge, 0, 1), {
       fill: 'none',
       stroke: 'var(--accent)',
       strokeWidth: r(4 * pen.unit),

@@ -3,83 +3,84 @@ import { type Box, type Point, union } from './parts/box.ts';
 import type { Band, Group, Place } from './stageWorld.ts';
 
 /*
- * A partition is one picture in all worlds: each side on an island, between them the shore, and below its members what
- * a side can do. A ring parts into rings (`ring.ts`), a flow into flows; where there is no room for that, or where some
- * are on no side and reach everybody, a band parts within itself.
+ * Partitions look the same in every world: each side is an island, with a divider ("shore") between islands and a label
+ * saying what the side can still do. A ring splits into rings (`ring.ts`) and a pipeline into pipelines. If there is no
+ * space for that, or some processes are on no side and reach everyone, each band is split internally instead.
  */
 
 export type Island = {
   readonly members: readonly Address[];
   readonly box: Box;
-  /** Between it and the island before it. */
+  /** The divider between this island and the previous one. */
   readonly shore?: readonly [Point, Point];
-  /** There is room below its members for what they can do. */
+  /** There is space for a label below the members. */
   readonly hasWords?: boolean;
 };
 
 export type Sides = readonly (readonly Address[])[];
 
-/** The sides of the partition in force; none where the network is whole. */
+/** The sides of the active partition, or an empty list if there is none. */
 export const sidesOf = (view: WorldView): Sides =>
   view.rules().flatMap((rule) => (rule.kind === 'partition' ? [rule.sides] : []))[0] ?? [];
 
-/** In units. */
+/** In layout units. */
 export const ISLAND = {
   gap: 36,
   pad: 12,
-  /** Below an island's members it says what they can do. */
+  /** Height of the label below the members. */
   words: 32,
 } as const;
-/** A small island has room for what it says, unless that takes more than an eighth of the stage. */
-const WORDS_WIDTH = 168;
+/** A small island is wide enough for its label, up to an eighth of the scene's width. */
+const LABEL_WIDTH = 168;
 
-/** A side of a partition: who of each band is on it, and the room within its shore. */
+/** One side of a partition: its members in each band, and the area available to them. */
 export type Flow = { readonly island: Island; readonly bands: readonly Band[]; readonly inside: Box };
 
 /**
- * Beside the flow, an island for each side that is cut off, at the end that is nearer to where its members stood.
- * `widthOf`: as much as a flow can use. Undefined where not everybody is on a side.
+ * Splits a pipeline into one island per side. Each smaller side goes at the end nearer to its members' original
+ * position. `widthOf` returns the most width that some bands can use. Returns undefined unless every process is on a
+ * side.
  */
 export function flowsApart(
   bands: readonly Band[],
   sides: Sides,
-  room: Box,
+  area: Box,
   unit: number,
   widthOf: (bands: readonly Band[]) => number,
 ): Flow[] | undefined {
   const groups = bands.flatMap((band) => band.groups);
-  const isFlow = groups.every(({ as, members }) => as === 'cells' || (as === 'one' && members.length === 1));
-  const everybody = groups.flatMap(({ members }) => members);
-  if (!isFlow || !everybody.every((one) => sides.some((side) => side.includes(one)))) return undefined;
-  const parts = sides.map((side) => within(bands, side)).filter(({ members }) => members.length > 0);
+  const isPipeline = groups.every(({ as, members }) => as === 'cells' || (as === 'one' && members.length === 1));
+  const addresses = groups.flatMap(({ members }) => members);
+  if (!isPipeline || !addresses.every((one) => sides.some((side) => side.includes(one)))) return undefined;
+  const parts = sides.map((side) => filterBands(bands, side)).filter(({ members }) => members.length > 0);
   if (parts.length < 2) return undefined;
-  const mainland = parts.reduce((most, one) => (one.members.length > most.members.length ? one : most));
+  const largestSide = parts.reduce((largest, one) => (one.members.length > largest.members.length ? one : largest));
   const isEarly = ({ members }: (typeof parts)[number]): boolean =>
     bands.findIndex(({ groups }) => groups.some((group) => group.members.includes(members[0]!))) < bands.length / 2;
-  const others = parts.filter((part) => part !== mainland);
-  const inOrder = [...others.filter(isEarly), mainland, ...others.filter((part) => !isEarly(part))];
+  const others = parts.filter((part) => part !== largestSide);
+  const inOrder = [...others.filter(isEarly), largestSide, ...others.filter((part) => !isEarly(part))];
   const pad = ISLAND.pad * unit;
   const widths = new Map(
-    others.map((one) => [one, Math.max(Math.min(WORDS_WIDTH * unit, room.width / 8), widthOf(one.bands) + 2 * pad)]),
+    others.map((one) => [one, Math.max(Math.min(LABEL_WIDTH * unit, area.width / 8), widthOf(one.bands) + 2 * pad)]),
   );
   const taken = [...widths.values()].reduce((sum, width) => sum + width + ISLAND.gap * unit, 0);
-  let x = room.x;
+  let x = area.x;
   return inOrder.map((part) => {
-    const width = widths.get(part) ?? room.width - taken;
-    const box = { ...room, x, width };
+    const width = widths.get(part) ?? area.width - taken;
+    const box = { ...area, x, width };
     x += width + ISLAND.gap * unit;
     return { island: { members: part.members, box, hasWords: true }, bands: part.bands, inside: insideOf(box, unit) };
   });
 }
 
-/** Where an island's members stand. */
+/** The area available to an island's members. */
 export function insideOf({ x, y, width, height }: Box, unit: number): Box {
   const pad = ISLAND.pad * unit;
   return { x: x + pad, y: y + pad, width: width - 2 * pad, height: height - pad - ISLAND.words * unit };
 }
 
-function within(bands: readonly Band[], side: readonly Address[]) {
-  const some = bands
+function filterBands(bands: readonly Band[], side: readonly Address[]) {
+  const subset = bands
     .map((band) => {
       const groups = band.groups.map((group) => ({
         ...group,
@@ -88,47 +89,47 @@ function within(bands: readonly Band[], side: readonly Address[]) {
       return { ...band, groups: groups.filter(({ members }) => members.length > 0) };
     })
     .filter(({ groups }) => groups.length > 0);
-  return { bands: some, members: some.flatMap(({ groups }) => groups.flatMap(({ members }) => members)) };
+  return { bands: subset, members: subset.flatMap(({ groups }) => groups.flatMap(({ members }) => members)) };
 }
 
-/** Those who are cut off from the larger part of the system stand together, at the end of their group. */
+/** Moves the members that are cut off from the largest side to the end of their group. */
 export function parted(group: Group, sides: Sides): Group {
   if (group.as === 'ring' || (group.as === 'one' && group.members.length > 1) || sides.length < 2) return group;
-  const [mainland, ...others] = sides.toSorted((a, b) => b.length - a.length);
+  const [largestSide, ...others] = sides.toSorted((a, b) => b.length - a.length);
   const isCutOff = (address: Address): boolean => others.some((side) => side.includes(address));
-  const home = group.members.filter((address) => !isCutOff(address) || mainland!.includes(address));
-  if (home.length === group.members.length) return group;
-  return { ...group, members: [...home, ...group.members.filter(isCutOff)], cutFrom: home.length };
+  const connected = group.members.filter((address) => !isCutOff(address) || largestSide!.includes(address));
+  if (connected.length === group.members.length) return group;
+  return { ...group, members: [...connected, ...group.members.filter(isCutOff)], cutFrom: connected.length };
 }
 
-/** From the members of a band to the shore of their island. */
-const BAND_PAD = 8;
+/** Padding between a band's members and the border of their island. */
+const BAND_PADDING = 8;
 
-/** The islands of a parted band; those who stand in several files have one in each. */
+/** The islands of a split band. A band laid out in several lines gets separate islands in each line. */
 export function islandsIn(
   { cutFrom, members }: Group,
   places: readonly Place[],
-  files: number,
+  lineCount: number,
   unit: number,
 ): Island[] {
   if (cutFrom === undefined) return [];
-  const ranks = Math.ceil(members.length / files);
-  return Array.from({ length: files }, (_, file) => {
-    const [from, to] = [file * ranks, (file + 1) * ranks];
+  const perLine = Math.ceil(members.length / lineCount);
+  return Array.from({ length: lineCount }, (_, line) => {
+    const [from, to] = [line * perLine, (line + 1) * perLine];
     const parts = [places.slice(from, Math.min(to, cutFrom)), places.slice(Math.max(from, cutFrom), to)];
     const islands = parts
-      .filter((some) => some.length > 0)
-      .map((some): Island => {
-        const { x, y, width, height } = some.map(({ box }) => box).reduce(union);
-        const pad = (files === 1 ? BAND_PAD : BAND_PAD / 2) * unit;
+      .filter((subset) => subset.length > 0)
+      .map((subset): Island => {
+        const { x, y, width, height } = subset.map(({ box }) => box).reduce(union);
+        const pad = (lineCount === 1 ? BAND_PADDING : BAND_PADDING / 2) * unit;
         const box = { x: x - pad, y: y - pad, width: width + 2 * pad, height: height + 2 * pad };
-        return { members: some.map(({ address }) => address), box };
+        return { members: subset.map(({ address }) => address), box };
       });
     return withShores(islands);
   }).flat();
 }
 
-/** Islands that lie in a row, with the shore in the middle between two of them. */
+/** Adds a divider halfway between each pair of adjacent islands. */
 export function withShores(islands: readonly Island[]): Island[] {
   return islands.map((island, i) => {
     const before = islands[i - 1]?.box;

@@ -7,31 +7,30 @@ import { print } from './print.ts';
 
 export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'soft';
 
-/** Something that runs from one instant to another: the picture stays the same, only the share moves. */
+/** The time span of a gauge. The scene stays the same while its progress is animated. */
 export type Running = Pick<Gauge, 'startMicros' | 'endMicros' | 'frozenMicros'>;
 
 export type Style = { readonly [name: string]: string | number };
 
-type WordsOptions = {
+type TextOptions = {
   readonly px?: number;
   readonly tone?: Tone | undefined;
   readonly hue?: number | undefined;
-  /** A colour of its own, for words on a coloured ground. */
+  /** An explicit text colour, for coloured backgrounds. */
   readonly ink?: string;
   readonly anchor?: 'start' | 'middle' | 'end';
   readonly isStrong?: boolean;
   readonly isNumber?: boolean;
-  /** Cut where they are wider. */
+  /** Wider text is truncated. */
   readonly widthPx?: number;
 };
 
-/** The least size of words, in pixels at unit 1; an upright stage is a phone. */
+/** Minimum font size in pixels at unit 1, by layout axis. The vertical layout (`y`) is for phones. */
 export const LEAST_PX = { x: 14, y: 12 } as const;
 
 export const CARD = { width: 50, height: 34 } as const;
 
-/** More cards than that are not remembered. */
-const KNOWN_MOST = 500;
+const MAX_CACHED_CARDS = 500;
 
 export const r = (value: number): number => Math.round(value * 10) / 10;
 export const inkOf = (tone: Tone): string => (tone === 'soft' ? 'var(--ink-soft)' : `var(--state-${tone}-text)`);
@@ -39,7 +38,7 @@ export const softOfHue = (hue: number): string => onBoth('0.92 0.05', '0.33 0.06
 export const fillOfHue = (hue: number): string => onBoth('0.84 0.085', '0.42 0.08', hue);
 export const lineOfHue = (hue: number): string => onBoth('0.52 0.13', '0.76 0.12', hue);
 
-/** Writes and draws in the sizes of one stage, and keeps what it drew. All lengths that it is given are pixels. */
+/** Collects marks, gauges and card positions at one scene's scale. Positions and boxes are in pixels. */
 export class Pen {
   #marks: Mark[] = [];
   readonly gauges: Gauge[] = [];
@@ -47,12 +46,12 @@ export class Pen {
 
   constructor(
     readonly unit: number,
-    /** The least size of words, in pixels. */
+    /** Minimum font size in pixels. */
     readonly leastPx: number,
     readonly followedJob?: number,
-    /** Jobs are coloured cards, not photos. */
+    /** Draw jobs as coloured cards instead of photos. */
     readonly isPlain = false,
-    /** What was drawn in cards before, with the same unit and least size: a card that only moves is not drawn again. */
+    /** Cached card marks, valid for one unit and minimum font size. A card that only moves is not redrawn. */
     private readonly known = new Map<string, readonly Mark[]>(),
   ) {}
 
@@ -60,14 +59,14 @@ export class Pen {
     return this.#marks;
   }
 
-  words(at: Point, wordings: string | readonly string[], options: WordsOptions = {}): void {
+  words(at: Point, texts: string | readonly string[], options: TextOptions = {}): void {
     const { tone, hue, anchor = 'start', isStrong = false, isNumber = false } = options;
     const { widthPx = Number.POSITIVE_INFINITY } = options;
     const px = this.pxOf(options.px);
-    const given = typeof wordings === 'string' ? [wordings] : wordings;
+    const candidates = typeof texts === 'string' ? [texts] : texts;
     const text = isNumber
-      ? given.find((one) => widthOfNumber(one, px) <= widthPx)
-      : fitWords(given, widthPx, px, isStrong);
+      ? candidates.find((one) => widthOfNumber(one, px) <= widthPx)
+      : fitWords(candidates, widthPx, px, isStrong);
     if (text === undefined || text === '') return;
     const attributes = {
       className: isNumber ? 'number' : 'words',
@@ -81,7 +80,7 @@ export class Pen {
     this.#marks.push({ tag: 'text', attributes, text });
   }
 
-  /** On a phone, words are smaller than all else; where all else is drawn smaller, they are not. */
+  /** The actual font size: scaled down on phones, but never below the minimum. */
   pxOf(px = 0): number {
     return Math.max(this.leastPx, px * Math.min(1, this.leastPx / (LEAST_PX.x * this.unit)));
   }
@@ -103,7 +102,7 @@ export class Pen {
     this.#marks.push({ tag: 'circle', attributes: { cx: r(x), cy: r(y), r: r(radius), ...style } });
   }
 
-  /** What is drawn in `draw` is one, and moves and turns as one. `name`: who it is; the second of a name has another key. */
+  /** Groups the marks added by `draw`, so that they transform together. `name` is the key; duplicates get a suffix. */
   group(name: string, attributes: Style, draw: () => void): void {
     this.#groupOf(name, attributes, this.#drawnBy(draw));
   }
@@ -123,11 +122,11 @@ export class Pen {
     this.#marks.push({ tag: 'g', key, attributes, marks });
   }
 
-  /** An edge that fills or runs down with time, from the middle of its top, with the clock. */
-  gauge(box: Box, corner: number, running: Running, look: Pick<Gauge, 'widthPx' | 'colour' | 'shows'>): void {
+  /** Adds a border that fills or drains over time, clockwise from the top centre. */
+  gauge(box: Box, corner: number, span: Running, look: Pick<Gauge, 'widthPx' | 'colour' | 'shows'>): void {
     const radius = Math.min(corner, box.width / 2, box.height / 2);
     const lengthPx = 2 * (box.width + box.height) - (8 - 2 * Math.PI) * radius;
-    const { startMicros, endMicros, frozenMicros } = running;
+    const { startMicros, endMicros, frozenMicros } = span;
     const frozen = frozenMicros === undefined ? undefined : { frozenMicros };
     this.gauges.push({
       d: outlinePath(box, radius),
@@ -139,7 +138,7 @@ export class Pen {
     });
   }
 
-  /** The card of a job around a point. */
+  /** Draws a job's card centred on a point. */
   card(job: JobLooks, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
     const u = this.unit * scale;
     const box = around({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * u, CARD.height * u);
@@ -149,17 +148,17 @@ export class Pen {
       this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
     }
     const { id, isPoison, isForNobody, deliveries, width } = job;
-    const looks = `${id} ${isPoison} ${isForNobody} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
-    let marks = this.known.get(looks);
+    const cacheKey = `${id} ${isPoison} ${isForNobody} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
+    let marks = this.known.get(cacheKey);
     if (marks === undefined) {
-      if (this.known.size >= KNOWN_MOST) this.known.clear();
+      if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();
       marks = this.#drawnBy(() => this.#face(job, box, u, isGhost));
-      this.known.set(looks, marks);
+      this.known.set(cacheKey, marks);
     }
     this.#groupOf(`job ${id}`, { className: 'card', transform: `translate(${r(at.x)} ${r(at.y)})` }, marks);
   }
 
-  /** What is seen of a card, about the origin. */
+  /** Draws a card's contents, centred on the origin. */
   #face(job: JobLooks, box: Box, u: number, isGhost: boolean): void {
     const hue = hueOfItem(job.id);
     const edge = job.isPoison
@@ -177,19 +176,19 @@ export class Pen {
       const halo = { fill: 'none', stroke: 'var(--accent)', strokeWidth: r(3 * this.unit) };
       this.box(around({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
     }
-    const isTwice = (job.deliveries ?? 1) > 1;
+    const isRedelivered = (job.deliveries ?? 1) > 1;
     if (isGhost || job.isForNobody) {
-      if (isTwice) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
+      if (isRedelivered) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
       this.box(box, style, 5);
       this.words({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });
     } else {
-      if (isTwice) print(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
+      if (isRedelivered) print(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
       print(job, { x: 0, y: 0 }, this, { unit: u, edge: style, number: {} });
     }
     if (job.isPoison) this.cross({ x: box.x + box.width - u, y: box.y + u }, 5, true);
   }
 
-  /** A cross for what failed; on a dot where it stands on something. */
+  /** Draws a failure cross. Use `isOnDot` when it overlaps something else. */
   cross({ x, y }: Point, half: number, isOnDot = false): void {
     const h = half * this.unit * (isOnDot ? 0.62 : 1);
     if (isOnDot) this.circle({ x, y }, half * this.unit * 1.35, { fill: 'var(--state-failed)' });
@@ -202,8 +201,8 @@ export class Pen {
   }
 
   /**
-   * As many cards as fit into a box, in rows. `fromRight`: the first stands at the right, as in a lane. What has no
-   * place is counted: "+12". `count`: how many there are, where not all are given.
+   * Draws as many cards as fit in a box, in rows, and counts the overflow: "+12". `fromRight` puts the first card at
+   * the right, as in a queue. `count` is the total, if it exceeds `jobs.length`.
    */
   cards(
     jobs: readonly JobLooks[],
@@ -215,8 +214,8 @@ export class Pen {
     const columns = Math.max(1, Math.floor((box.width + gap * u) / stepX));
     const rows = Math.max(1, Math.floor((box.height + gap * u) / stepY));
     if (jobs.some(({ width = 1 }) => width !== 1)) return this.#rowOfCards(jobs, box, { fromRight, gap, count, scale });
-    const places = columns * rows;
-    const shown = count <= places ? count : places - 1;
+    const slots = columns * rows;
+    const shown = count <= slots ? count : slots - 1;
     const at = (i: number): Point => {
       const x = (CARD.width / 2) * u + (i % columns) * stepX;
       return {
@@ -229,7 +228,7 @@ export class Pen {
       this.words(at(shown), `+${count - shown}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
   }
 
-  /** Cards of several widths, one after the other. */
+  /** Draws cards of varying widths in a single row. */
   #rowOfCards(
     jobs: readonly JobLooks[],
     box: Box,
@@ -242,20 +241,20 @@ export class Pen {
   ): void {
     const u = this.unit * scale;
     const y = box.y + (CARD.height / 2) * u;
-    let taken = 0;
+    let usedWidth = 0;
     for (const [i, job] of jobs.entries()) {
       const width = CARD.width * (job.width ?? 1) * u;
       const at = (wide: number) => ({
-        x: fromRight ? box.x + box.width - taken - wide / 2 : box.x + taken + wide / 2,
+        x: fromRight ? box.x + box.width - usedWidth - wide / 2 : box.x + usedWidth + wide / 2,
         y,
       });
-      // Unless it is the last one, there must be room behind it to say how many more there are.
-      if (taken + width + (i + 1 < count ? (CARD.width + gap) * u : 0) > box.width + 0.5) {
+      // Every card but the last must leave space for the overflow count.
+      if (usedWidth + width + (i + 1 < count ? (CARD.width + gap) * u : 0) > box.width + 0.5) {
         this.words(at(CARD.width * u), `+${count - i}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
         return;
       }
       this.card(job, at(width), { scale });
-      taken += width + gap * u;
+      usedWidth += width + gap * u;
     }
   }
 }

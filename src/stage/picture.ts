@@ -2,22 +2,25 @@ import type { Address, Micros } from '../kernel/types.ts';
 import type { Box, Point, Size } from './parts/box.ts';
 
 /*
- * What the stage shows of a world at one instant, as data: no DOM, no process, no world. Marks change only where an event
- * changed something; they are elements while the run stands, and are painted while it plays. Gauges and travellers move between events,
- * and are always drawn on a canvas.
+ * A scene: one instant of a world as plain drawing data, with no reference to the DOM, processes or the world. Marks
+ * change only on events; they are SVG elements while the run is paused, and are painted on a canvas while it plays.
+ * Gauges and sprites move between events, and are always painted on a canvas.
  */
 
-/** A mark as SVG names it, with attributes as React names them. Colours are CSS values, tokens among them. */
+/** An SVG element, with React's attribute names. Colours are CSS values and may use design tokens. */
 export type Mark = {
   readonly tag: 'path' | 'rect' | 'circle' | 'text' | 'g';
-  /** Who it is, among the marks beside it: "job 7". A card or a crown with the same key glides when its `transform` changes. */
+  /**
+   * Identifies the mark among its siblings: "job 7". A card or crown that keeps its key animates when its `transform`
+   * changes.
+   */
   readonly key?: string;
   readonly attributes: { readonly [name: string]: string | number };
   readonly text?: string;
   readonly marks?: readonly Mark[];
 };
 
-/** A line that fills or runs down with time: the edge of a busy worker, a lease. It begins where its path does. */
+/** A stroke that fills or drains over time from the start of its path, such as a busy worker's border or a lease. */
 export type Gauge = {
   /** SVG path data, and its length in pixels. */
   readonly d: string;
@@ -27,104 +30,104 @@ export type Gauge = {
   readonly startMicros: Micros;
   readonly endMicros: Micros;
   readonly shows: 'elapsed' | 'left';
-  /** Since when it stands still. */
+  /** The time at which the gauge stopped. */
   readonly frozenMicros?: Micros;
 };
 
-/** A job's card that stands in a node, and can be pressed. */
+/** The clickable area of a job's card inside a node. */
 export type CardPlace = { readonly jobId: number; readonly box: Box };
 
-/** What is drawn on the stage. The same object as long as nothing about it changed. */
+/** A drawn object. It keeps its identity as long as nothing about it changes. */
 export type Furniture = {
   readonly key: string;
-  /** All of it, words included: what can be pressed. */
+  /** The clickable bounds, including labels. */
   readonly box: Box;
   readonly marks: readonly Mark[];
   readonly gauges: readonly Gauge[];
   readonly cards: readonly CardPlace[];
-  /** What has been written down: it can be read later, so that a card may hide it for a while. */
+  /** It shows a stored record that can be read later, so an overlay card may cover it temporarily. */
   readonly isRecord: boolean;
 };
 
-/** Someone on the stage. */
+/** A process in the scene. */
 export type PictureNode = Furniture & {
   readonly address: Address;
-  /** The shape itself. */
+  /** The bounds of the shape without its labels. */
   readonly body: Box;
   readonly isRound: boolean;
-  /** "Server 2", and what it does: "leads, term 2". For those who listen, and for the table. */
+  /** "Server 2", and its state: "leads, term 2". For screen readers and the table view. */
   readonly name: string;
   readonly state: string;
-  /** Its role and term, as text: when it changes, the node pulses once. Absent where nothing is worth a pulse. */
+  /** Its role and term. The node pulses once when this changes; omit it for no pulse. */
   readonly role?: string;
-  /** What it holds: "job 7". Empty where it holds nothing. */
+  /** What it holds, such as "job 7", or an empty string. */
   readonly holds: string;
-  /** The job that it works on: its menu offers to follow it. */
+  /** The job it is working on, which its menu offers to follow. */
   readonly jobId?: number;
 };
 
-/** A job as it is seen everywhere; its hue stays for life. */
+/** A job's appearance, the same in every view. Its hue never changes. */
 export type JobLooks = {
   readonly id: number;
   readonly isPoison?: boolean;
-  /** From 2 on, a stacked card. */
+  /** Two or more deliveries are drawn as a stacked card. */
   readonly deliveries?: number;
-  /** How many times as wide as an ordinary card: a larger job. */
+  /** Width as a multiple of a normal card, for larger jobs. */
   readonly width?: number;
-  /** It is not here yet. */
+  /** The job has not arrived yet. */
   readonly isComing?: boolean;
-  /** Nobody waits for it any more. */
+  /** No one is waiting for the result any more. */
   readonly isForNobody?: boolean;
-  /** Nobody knows what it is about: a coloured card, not a photo. */
+  /** The job has no known subject: draw a coloured card instead of a photo. */
   readonly isPlain?: boolean;
-  /** While the queue hides it from others: after that, somebody else may get it too. */
+  /** The visibility timeout. After it expires, another worker may receive the job too. */
   readonly hidden?: Pick<Gauge, 'startMicros' | 'endMicros'> | undefined;
 };
 
-/** How a message looks on its way: the card of its job, or a shape. */
+/** The appearance of an in-flight message: its job's card, or a symbol. */
 export type Face = {
   readonly form: 'card' | 'diamond' | 'ballot' | 'capsule' | 'dot';
   readonly job?: JobLooks;
-  /** A number that travels with it: a token, how many entries. */
+  /** A number shown with the message, such as a token or an entry count. */
   readonly label?: string;
   readonly hue?: number;
-  /** The answer to what is filled. */
+  /** Replies are hollow; requests are filled. */
   readonly isHollow?: boolean;
   readonly isRefused?: boolean;
-  /** Drawn small, and the first to fade at speed. */
+  /** A minor message: drawn small, and the first to fade at high speed. */
   readonly isCourtesy?: boolean;
 };
 
-/** Something on its way, or lost on it. Its place is the share of its time that has passed, on points at equal distances. */
+/** An in-flight or lost object. Its position is interpolated by elapsed time along evenly spaced `points`. */
 export type Traveller = {
   readonly key: string;
   readonly kind: 'message' | 'lost';
-  /** The trace id of a message that can be pressed. */
+  /** The trace id, if the message is clickable. */
   readonly messageId?: number;
   readonly jobId?: number;
   readonly face: Face;
   readonly points: readonly Point[];
   readonly startMicros: Micros;
   readonly endMicros: Micros;
-  /** Where on its way it breaks, as a share; absent: it arrives. */
+  /** The fraction of the path at which it is lost. Absent if it arrives. */
   readonly breaksAt?: number;
-  /** When what is left of it is no longer shown. */
+  /** When it disappears, including any remains. */
   readonly goneMicros: Micros;
-  /** How far to the right of its way it travels, in pixels, so that both directions have their side. */
+  /** Offset to the right of the edge in pixels, which separates the two directions. */
   readonly asidePx: number;
-  /** Less than 1 where time runs almost too fast to follow it. */
+  /** Below 1 when playback is almost too fast to follow it. */
   readonly opacity: number;
   readonly isSelected: boolean;
 };
 
-/** A way on which single messages can no longer be followed, because there are too many or time runs too fast. */
+/** Aggregated traffic on an edge, used when messages are too many or too fast to follow individually. */
 export type Flow = {
   readonly key: string;
   readonly d: string;
-  /** How many are on their way now, and how long it takes them, on average. */
+  /** The number of messages in flight, and their mean latency. */
   readonly count: number;
   readonly latencyMicros: Micros;
-  /** Where the rate is written; absent where there is no room. */
+  /** The position of the rate label. Absent if there is no space. */
   readonly at?: Point;
 };
 
@@ -133,20 +136,20 @@ export type Picture = {
   /** 1 for ordinary text, more for a projector. */
   readonly unit: number;
   readonly axis: 'x' | 'y';
-  /** Below everybody: islands, the shore between them, ways, cuts, the way that the selected job has come. */
+  /** The background layer: islands, dividers, edges, cuts and the selected job's trail. */
   readonly ground: readonly Mark[];
   readonly islands: readonly Box[];
-  /** What is nobody's: the floor, a picture of what several have written down. */
+  /** Objects that are not processes, such as the floor or the log grid. */
   readonly furniture: readonly Furniture[];
   readonly nodes: readonly PictureNode[];
   readonly travellers: readonly Traveller[];
   readonly flows: readonly Flow[];
 };
 
-/** What a picture depends on beside the run: where it is drawn, what is selected, how fast time runs. */
+/** The area that a scene is laid out in. */
 export type Room = {
   readonly size: Size;
   readonly unit: number;
-  /** What floats over the stage: actions above, the caption below. */
+  /** Space covered by overlays: actions at the top, the caption at the bottom. */
   readonly insets: { readonly top: number; readonly bottom: number };
 };

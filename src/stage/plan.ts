@@ -10,48 +10,48 @@ import type { Band, FigureSize, Group, Place, Span } from './stageWorld.ts';
 export type Way = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
 
 /*
- * Where everyone stands. It depends on the size, on who is there and on who is parted from whom, never on what they do:
- * nothing jumps. Bands are columns of a wide stage and rows of an upright one; each gets the least that it needs, the
- * rest is shared by who can use it, and what is left over becomes the gaps, where the ways are.
+ * The scene layout. It depends on the viewport, the cast and the partition, never on process state, so nothing jumps
+ * during a run. Bands are columns in a horizontal layout and rows in a vertical one. As in flexbox, each gets its
+ * minimum size, and the remaining space is shared between the bands and the gaps that hold the edges.
  */
 
 export type Plan = {
   readonly size: Size;
   readonly unit: number;
   readonly axis: 'x' | 'y';
-  /** The least size of words, in pixels. */
+  /** Minimum font size in pixels. */
   readonly leastPx: number;
   readonly places: ReadonlyMap<Address, Place>;
-  /** What is drawn: a group at its places. */
+  /** Each group with its members' placements. */
   readonly groups: readonly { readonly group: Group; readonly places: readonly Place[] }[];
   readonly islands: readonly Island[];
-  /** Those of a ring, or their words, are in each other's way. */
+  /** Discs or labels in a ring overlap. */
   readonly isCrowded: boolean;
   readonly links: Links;
-  /** What was drawn last, so that what did not change is not drawn anew. Nobody's answer depends on it. */
+  /** Caches of what was last drawn. They never affect the result. */
   readonly memo: {
     readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: Furniture }>;
     readonly ways: Map<string, Way | undefined>;
     readonly points: Map<string, readonly Point[]>;
     readonly travellers: WeakMap<InFlight, Traveller>;
-    /** What is drawn in a card, by all that it depends on. */
+    /** Card marks, keyed by everything they depend on. */
     readonly cards: Map<string, readonly Mark[]>;
     ground?: { readonly looks: string; readonly marks: readonly Mark[] };
   };
 };
 
 const MARGIN = 16;
-/** Between two bands, where messages are to be seen on their way; less where no way is. */
+/** The gap between two bands, which must be wide enough to show messages. Unlinked bands use the second span. */
 const GAP: { readonly [axis in 'x' | 'y']: Span } = { x: [52, 170], y: [34, 60] };
-const NO_WAYS: Span = [40, 48];
-/** Between two places of one band. */
+const UNLINKED_GAP: Span = [40, 48];
+/** The gap between two members of a band. */
 const CELL_GAP: Span = [12, 28];
-/** Between those of one band that a partition keeps apart. */
-const SHORE_GAP: Span = [40, 64];
-/** A ring needs so many discs in each direction. */
-const RING: Span = [5.5, 9];
+/** The gap between members of a band that a partition separates. */
+const DIVIDER_GAP: Span = [40, 64];
+/** A ring's size in each direction, in disc diameters. */
+const RING_SIZE: Span = [5.5, 9];
 
-/** Which way the work flows: to the right, or down. */
+/** The direction in which work flows: rightwards (`x`) or downwards (`y`). */
 export const axisOf = ({ size }: Room): 'x' | 'y' => (size.width > size.height * 1.2 ? 'x' : 'y');
 
 export function plan(
@@ -59,19 +59,20 @@ export function plan(
   ground: Group | undefined,
   links: Links,
   sides: readonly (readonly Address[])[],
-  stage: Room,
-  leastPx = LEAST_PX[axisOf(stage)] * stage.unit,
+  viewport: Room,
+  minFontPx = LEAST_PX[axisOf(viewport)] * viewport.unit,
 ): Plan {
-  const { size, unit } = stage;
-  const axis = axisOf(stage);
-  const { whole, groundSize, groundHeight, room } = roomsIn(stage, ground);
-  const scale = { unit, wordsUnit: leastPx / LEAST_PX.x };
-  const stood =
-    (axis === 'x' && apart(given, sides, links, room, unit)) || together(given, sides, links, axis, room, unit);
+  const { size, unit } = viewport;
+  const axis = axisOf(viewport);
+  const { whole, groundSize, groundHeight, room: area } = getAreas(viewport, ground);
+  const scale = { unit, wordsUnit: minFontPx / LEAST_PX.x };
+  const arrangement =
+    (axis === 'x' && arrangeByPartition(given, sides, links, area, unit)) ||
+    arrangeTogether(given, sides, links, axis, area, unit);
   const groups: { group: Group; places: readonly Place[] }[] = [];
-  const islands: Island[] = [...stood.islands];
+  const islands: Island[] = [...arrangement.islands];
   let isCrowded = false;
-  for (const { group, size: figureSize, box, files } of stood.made) {
+  for (const { group, size: shapeSize, box, files } of arrangement.made) {
     if (group.as === 'ring') {
       const ring = placeRing(group, box, sides, scale);
       groups.push({ group, places: ring.places });
@@ -80,21 +81,21 @@ export function plan(
       isCrowded ||= ring.isCrowded;
       continue;
     }
-    const places = cells(group, figureSize, box, files, axis, unit);
+    const places = placeCells(group, shapeSize, box, files, axis, unit);
     groups.push({ group, places });
     islands.push(...islandsIn(group, places, files, unit));
   }
   if (ground !== undefined && groundSize !== undefined) {
     const box = { ...whole, y: whole.y + whole.height - groundHeight, height: groundHeight };
-    groups.push({ group: ground, places: [placeOf(ground, ground.members[0]!, groundSize, box, axis, unit)] });
+    groups.push({ group: ground, places: [createPlacement(ground, ground.members[0]!, groundSize, box, axis, unit)] });
   }
-  // A picture of what several have in common is nobody's place.
+  // A shape shared by several processes is not the placement of any of them.
   const places = groups.flatMap((one) => (one.group.as === 'one' && one.group.members.length > 1 ? [] : one.places));
   return {
     size,
     unit,
     axis,
-    leastPx,
+    leastPx: minFontPx,
     groups,
     islands,
     isCrowded,
@@ -104,61 +105,61 @@ export function plan(
   };
 }
 
-/** All that may be drawn on, and what the ground leaves of it. */
-function roomsIn(stage: Room, ground: Group | undefined) {
-  const { size, unit, insets } = stage;
+/** The drawable area, and the part of it above the ground group. */
+function getAreas(viewport: Room, ground: Group | undefined) {
+  const { size, unit, insets } = viewport;
   const whole = {
     x: MARGIN * unit,
     y: insets.top + 8 * unit,
     width: size.width - 2 * MARGIN * unit,
     height: size.height - insets.top - insets.bottom - 16 * unit,
   };
-  const groundSize = ground?.figure.sizes[axisOf(stage) === 'x' ? 0 : ground.figure.sizes.length - 1];
+  const groundSize = ground?.figure.sizes[axisOf(viewport) === 'x' ? 0 : ground.figure.sizes.length - 1];
   const groundHeight = groundSize === undefined ? 0 : groundSize.height[0] * unit;
   return { whole, groundSize, groundHeight, room: { ...whole, height: whole.height - groundHeight } };
 }
 
-/** Whether all of them have a place on a wide stage: much sooner known than where. */
-export const fitsIn = (stage: Room, bands: readonly Band[], ground: Group | undefined, links: Links): boolean =>
+/** Whether all bands fit in a horizontal layout. Much cheaper than computing the layout. */
+export const fitsIn = (viewport: Room, bands: readonly Band[], ground: Group | undefined, links: Links): boolean =>
   fit(
     bands.map((band) => [band]),
     links,
     'x',
-    roomsIn(stage, ground).room,
-    stage.unit,
+    getAreas(viewport, ground).room,
+    viewport.unit,
   ) !== undefined;
 
-type Stood = { readonly made: readonly Sized[]; readonly islands: readonly Island[] };
+type Arrangement = { readonly made: readonly SizedGroup[]; readonly islands: readonly Island[] };
 type Links = readonly (readonly [Address, Address])[];
 
-/** One flow, in which a band may part. */
-function together(
+/** Lays out a single pipeline, in which a partition may split individual bands. */
+function arrangeTogether(
   given: readonly Band[],
   sides: readonly (readonly Address[])[],
   links: Links,
   axis: 'x' | 'y',
-  room: Box,
+  area: Box,
   unit: number,
-): Stood {
+): Arrangement {
   const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => parted(group, sides)) }));
-  const lines = axis === 'x' ? bands.map((band) => [band]) : joined(bands);
-  const made = fit(lines, links, axis, room, unit) ?? squeeze(lines, links, axis, room, unit);
-  return { made: level(made, axis, room, unit), islands: [] };
+  const lines = axis === 'x' ? bands.map((band) => [band]) : joinRows(bands);
+  const made = fit(lines, links, axis, area, unit) ?? squeeze(lines, links, axis, area, unit);
+  return { made: level(made, axis, area, unit), islands: [] };
 }
 
-/** A flow for each side of a partition, beside one another; undefined where there is no room for them. */
-function apart(
+/** Lays out one pipeline per partition side, side by side. Undefined if they don't fit. */
+function arrangeByPartition(
   bands: readonly Band[],
   sides: readonly (readonly Address[])[],
   links: Links,
-  room: Box,
+  area: Box,
   unit: number,
-): Stood | undefined {
+): Arrangement | undefined {
   const linesOf = (some: readonly Band[]): Band[][] => some.map((band) => [band]);
   const widthOf = (some: readonly Band[]): number =>
-    some.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', room.height / unit), 'x')[1], 0) *
+    some.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', area.height / unit), 'x')[1], 0) *
     unit;
-  const flows = flowsApart(bands, sides, room, unit, widthOf);
+  const flows = flowsApart(bands, sides, area, unit, widthOf);
   const made = flows?.map((flow) => {
     const sized = fit(linesOf(flow.bands), links, 'x', flow.inside, unit);
     return sized && level(sized, 'x', flow.inside, unit);
@@ -167,8 +168,8 @@ function apart(
   return { made: made.flatMap((some) => some!), islands: withShores(flows!.map(({ island }) => island)) };
 }
 
-/** On an upright stage, bands that join the next one stand in its row. */
-function joined(bands: readonly Band[]): Band[][] {
+/** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
+function joinRows(bands: readonly Band[]): Band[][] {
   const rows: Band[][] = [];
   bands.forEach((band, i) => {
     if (i > 0 && bands[i - 1]!.joinsNext) rows.at(-1)!.push(band);
@@ -177,7 +178,7 @@ function joined(bands: readonly Band[]): Band[][] {
   return rows;
 }
 
-type Sized = {
+type SizedGroup = {
   readonly group: Group;
   readonly size: FigureSize;
   readonly box: Box;
@@ -187,18 +188,24 @@ type Sized = {
 type Line = {
   readonly groups: readonly Group[];
   readonly sizes: readonly FigureSize[];
-  /** In so many files stand the cells of a crowd. */
+  /** The number of parallel lines that a large group wraps into. */
   readonly files: number;
 };
 
-/** The richest sizes with which all fit; where none do, bands that may go do so, and we try again. */
-function fit(lines: readonly Band[][], links: Links, axis: 'x' | 'y', room: Box, unit: number): Sized[] | undefined {
+/** Uses the most detailed sizes that fit. If none do, drops an optional band and retries. */
+function fit(
+  lines: readonly Band[][],
+  links: Links,
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): SizedGroup[] | undefined {
   const gaps = gapsBetween(lines, links, axis);
-  const [along, across] = axis === 'x' ? [room.width, room.height] : [room.height, room.width];
-  const most = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ figure }) => figure.sizes.length)));
-  // Rather fewer things than tiny ones: the smallest sizes are for when nobody may go.
-  const mayGo = lines.flat().some(({ goes }) => goes !== undefined);
-  for (let level = 0; level < (mayGo ? Math.min(most, ORDINARY_SIZES) : most); level++) {
+  const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
+  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ figure }) => figure.sizes.length)));
+  // Prefer dropping a band to tiny shapes: the smallest sizes are used only when no band is optional.
+  const hasOptionalBand = lines.flat().some(({ goes }) => goes !== undefined);
+  for (let level = 0; level < (hasOptionalBand ? Math.min(max, REGULAR_SIZE_COUNT) : max); level++) {
     const sized = lines.map((line) =>
       sizesAcross(
         line.flatMap((band) => band.groups),
@@ -207,20 +214,20 @@ function fit(lines: readonly Band[][], links: Links, axis: 'x' | 'y', room: Box,
         across / unit,
       ),
     );
-    const needed = sized.reduce((sum, line) => sum + spanAlong(line, axis)[0], leastOf(gaps));
+    const needed = sized.reduce((sum, line) => sum + spanAlong(line, axis)[0], sumOfMinimums(gaps));
     const isWide = sized.every((line) => spanAcross(line, axis)[0] <= across / unit);
-    if (needed * unit <= along && isWide) return stand(sized, gaps, axis, room, unit);
+    if (needed * unit <= along && isWide) return positionLines(sized, gaps, axis, area, unit);
   }
-  const going = lines.flat().reduce((last, band) => ((band.goes ?? 0) > (last.goes ?? 0) ? band : last));
-  const rest = lines.map((line) => line.filter((band) => band !== going)).filter((line) => line.length > 0);
-  if (going.goes !== undefined) return fit(rest, links, axis, room, unit);
+  const dropped = lines.flat().reduce((last, band) => ((band.goes ?? 0) > (last.goes ?? 0) ? band : last));
+  const rest = lines.map((line) => line.filter((band) => band !== dropped)).filter((line) => line.length > 0);
+  if (dropped.goes !== undefined) return fit(rest, links, axis, area, unit);
   return undefined;
 }
 
-/** Where nothing fits, those who may not go stand in their smallest sizes. */
-function squeeze(all: readonly Band[][], links: Links, axis: 'x' | 'y', room: Box, unit: number): Sized[] {
+/** The fallback when nothing fits: only the required bands, at their smallest sizes. */
+function squeeze(all: readonly Band[][], links: Links, axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
   const lines = all.map((line) => line.filter(({ goes }) => goes === undefined)).filter((line) => line.length > 0);
-  const across = (axis === 'x' ? room.height : room.width) / unit;
+  const across = (axis === 'x' ? area.height : area.width) / unit;
   const smallest = lines.map((line) =>
     sizesAcross(
       line.flatMap((band) => band.groups),
@@ -229,22 +236,22 @@ function squeeze(all: readonly Band[][], links: Links, axis: 'x' | 'y', room: Bo
       across,
     ),
   );
-  return stand(smallest, gapsBetween(lines, links, axis), axis, room, unit);
+  return positionLines(smallest, gapsBetween(lines, links, axis), axis, area, unit);
 }
 
 const gapsBetween = (lines: readonly Band[][], links: Links, axis: 'x' | 'y'): Span[] =>
-  lines.slice(1).map((line, i) => (isLinked(lines[i]!, line, links) ? GAP[axis] : NO_WAYS));
+  lines.slice(1).map((line, i) => (isLinked(lines[i]!, line, links) ? GAP[axis] : UNLINKED_GAP));
 
-const ORDINARY_SIZES = 3;
+const REGULAR_SIZE_COUNT = 3;
 
-const leastOf = (spans: readonly Span[]): number => spans.reduce((sum, [least]) => sum + least, 0);
+const sumOfMinimums = (spans: readonly Span[]): number => spans.reduce((sum, [min]) => sum + min, 0);
 
 function isLinked(a: readonly Band[], b: readonly Band[], links: Links): boolean {
   const [these, those] = [a, b].map((line) => line.flatMap(({ groups }) => groups.flatMap(({ members }) => members)));
   return links.some(([from, to]) => these!.includes(from) && those!.includes(to));
 }
 
-/** Beginning at a level, each figure of a line shrinks until the line fits across the flow. */
+/** Starting at size index `from`, shrinks a line's shapes until the line fits on the cross axis. */
 function sizesAcross(groups: readonly Group[], from: number, axis: 'x' | 'y', across: number): Line {
   for (let level = from; ; level++) {
     const sizes = groups.map(({ figure }) => figure.sizes[Math.min(level, figure.sizes.length - 1)]!);
@@ -252,53 +259,53 @@ function sizesAcross(groups: readonly Group[], from: number, axis: 'x' | 'y', ac
     const line = { groups, sizes, files: isLong ? groups[0]!.members.length : 1 };
     if (spanAcross(line, axis)[0] <= across) return line;
     if (groups.some(({ figure }) => level < figure.sizes.length - 1)) continue;
-    const most = Math.max(...groups.map(({ members }) => members.length));
+    const max = Math.max(...groups.map(({ members }) => members.length));
     let files = 2;
-    while (files < most && spanAcross({ ...line, files }, axis)[0] > across) files++;
+    while (files < max && spanAcross({ ...line, files }, axis)[0] > across) files++;
     return { ...line, files };
   }
 }
 
-function spanOf(group: Group, size: FigureSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
+function getGroupSpan(group: Group, size: FigureSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
   const span = direction === 'x' ? size.width : size.height;
-  // A ring finds its own size of disc: from the smallest to the largest that there is.
+  // A ring chooses its own disc size, from the whole range of sizes.
   if (group.as === 'ring')
-    return [group.figure.sizes.at(-1)!.width[0] * RING[0], group.figure.sizes[0]!.width[1] * RING[1]];
+    return [group.figure.sizes.at(-1)!.width[0] * RING_SIZE[0], group.figure.sizes[0]!.width[1] * RING_SIZE[1]];
   if (group.as === 'one') return span;
   const count = direction === axis ? files : Math.ceil(group.members.length / files);
-  const gaps = direction === axis ? gapsOf(count, CELL_GAP) : cellGaps(group, count, files);
-  return [count * span[0] + leastOf(gaps), count * span[1] + sumOf(gaps.map(([, most]) => most))];
+  const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, files);
+  return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sumOf(gaps.map(([, max]) => max))];
 }
 
 function spanAlong({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
-  const spans = groups.map((group, i) => spanOf(group, sizes[i]!, axis, axis, files));
-  return [Math.max(...spans.map(([least]) => least)), Math.max(...spans.map(([, most]) => most))];
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis, axis, files));
+  return [Math.max(...spans.map(([min]) => min)), Math.max(...spans.map(([, max]) => max))];
 }
 
 function spanAcross({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
-  const spans = groups.map((group, i) => spanOf(group, sizes[i]!, axis === 'x' ? 'y' : 'x', axis, files));
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis === 'x' ? 'y' : 'x', axis, files));
   const gaps = (groups.length - 1) * GROUP_GAP[axis][0];
-  return [spans.reduce((sum, [least]) => sum + least, gaps), spans.reduce((sum, [, most]) => sum + most, gaps)];
+  return [spans.reduce((sum, [min]) => sum + min, gaps), spans.reduce((sum, [, max]) => sum + max, gaps)];
 }
 
-/** Between two groups of one line. In a row, ways may run between them. */
+/** The gap between two groups in a line. In a row, edges may run through it. */
 const GROUP_GAP: { readonly [axis in 'x' | 'y']: Span } = { x: [22, 40], y: [14, 56] };
 
-/** Puts lengths one after the other: the least for each; the rest for the gaps and for who can use it. */
-function share(
-  room: number,
+/** Positions spans in sequence. Each gets its minimum, and the remaining space is shared between gaps and spans. */
+function distribute(
+  area: number,
   spans: readonly Span[],
   gaps: readonly Span[],
 ): { readonly at: number; readonly length: number }[] {
-  const rest = Math.max(0, room - leastOf(spans) - leastOf(gaps));
-  // Ways need room too: they grow first, up to two fifths of what is left.
+  const rest = Math.max(0, area - sumOfMinimums(spans) - sumOfMinimums(gaps));
+  // The gaps grow first, by up to 40% of the remaining space, because edges need it.
   const between = grow(gaps, rest * 0.4);
-  const lengths = grow(spans, rest - (sumOf(between) - leastOf(gaps)));
+  const lengths = grow(spans, rest - (sumOf(between) - sumOfMinimums(gaps)));
   const wider = grow(
     between.map((gap, i) => [gap, gaps[i]![1]]),
-    room - sumOf(lengths) - sumOf(between),
+    area - sumOf(lengths) - sumOf(between),
   );
-  let at = Math.max(0, (room - sumOf(lengths) - sumOf(wider)) / 2);
+  let at = Math.max(0, (area - sumOf(lengths) - sumOf(wider)) / 2);
   return lengths.map((length, i) => {
     const here = { at, length };
     at += length + (wider[i] ?? 0);
@@ -308,37 +315,43 @@ function share(
 
 const sumOf = (lengths: readonly number[]): number => lengths.reduce((sum, one) => sum + one, 0);
 
-/** Shares `extra` among spans, to each as it can use it. */
+/** Distributes `extra` among spans, in proportion to how much each can grow. */
 function grow(spans: readonly Span[], extra: number): number[] {
-  const want = sumOf(spans.map(([least, most]) => most - least));
+  const want = sumOf(spans.map(([min, max]) => max - min));
   const part = want === 0 ? 0 : Math.max(0, Math.min(1, extra / want));
-  return spans.map(([least, most]) => least + (most - least) * part);
+  return spans.map(([min, max]) => min + (max - min) * part);
 }
 
-const gapsOf = (count: number, gap: Span): Span[] => Array.from({ length: count - 1 }, () => gap);
+const repeatGap = (count: number, gap: Span): Span[] => Array.from({ length: count - 1 }, () => gap);
 
-/** A lone figure stands level with whom it leads to: ways are straight where they can be. */
-function level(made: readonly Sized[], axis: 'x' | 'y', room: Box, unit: number): Sized[] {
+/** Aligns a single shape with its successor, so that edges are straight where possible. */
+function level(made: readonly SizedGroup[], axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
   if (axis === 'y') return [...made];
-  const done: Sized[] = [];
+  const done: SizedGroup[] = [];
   for (const one of made.toReversed()) {
     const { box } = one;
     const next = done.at(-1);
-    const bodyOf = (sized: Sized): Box =>
+    const bodyOf = (sized: SizedGroup): Box =>
       sized.group.figure.bodyIn?.(sized.box, sized.size.name, unit, axis) ?? sized.box;
-    const to = next?.group.as === 'one' ? middleOf(bodyOf(next)) : room.y + room.height / 2;
-    const y = box.y + to - middleOf(bodyOf(one));
-    const isFree = one.isAlone && y >= room.y && y + box.height <= room.y + room.height;
+    const to = next?.group.as === 'one' ? centreY(bodyOf(next)) : area.y + area.height / 2;
+    const y = box.y + to - centreY(bodyOf(one));
+    const isFree = one.isAlone && y >= area.y && y + box.height <= area.y + area.height;
     done.push(isFree ? { ...one, box: { ...box, y } } : one);
   }
   return done.toReversed();
 }
 
-const middleOf = ({ y, height }: Box): number => y + height / 2;
+const centreY = ({ y, height }: Box): number => y + height / 2;
 
-function stand(lines: readonly Line[], gaps: readonly Span[], axis: 'x' | 'y', room: Box, unit: number): Sized[] {
-  const [along, across] = axis === 'x' ? [room.width, room.height] : [room.height, room.width];
-  const stretches = share(
+function positionLines(
+  lines: readonly Line[],
+  gaps: readonly Span[],
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): SizedGroup[] {
+  const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
+  const stretches = distribute(
     along / unit,
     lines.map((line) => spanAlong(line, axis)),
     gaps,
@@ -346,50 +359,50 @@ function stand(lines: readonly Line[], gaps: readonly Span[], axis: 'x' | 'y', r
   return lines.flatMap((line, l) => {
     const { at, length } = stretches[l]!;
     const spans = line.groups.map((group, i) =>
-      spanOf(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.files),
+      getGroupSpan(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.files),
     );
-    return share(across / unit, spans, gapsOf(spans.length, GROUP_GAP[axis])).map((part, i): Sized => {
+    return distribute(across / unit, spans, repeatGap(spans.length, GROUP_GAP[axis])).map((part, i): SizedGroup => {
       const group = line.groups[i]!;
       const size = line.sizes[i]!;
-      // Who can't use the whole line stands in its middle.
-      const own = Math.min(length, spanOf(group, size, axis, axis, line.files)[1]);
+      // A group that cannot fill the line is centred in it.
+      const own = Math.min(length, getGroupSpan(group, size, axis, axis, line.files)[1]);
       const start = at + (length - own) / 2;
       const box =
         axis === 'x'
-          ? { x: room.x + start * unit, y: room.y + part.at * unit, width: own * unit, height: part.length * unit }
-          : { x: room.x + part.at * unit, y: room.y + start * unit, width: part.length * unit, height: own * unit };
+          ? { x: area.x + start * unit, y: area.y + part.at * unit, width: own * unit, height: part.length * unit }
+          : { x: area.x + part.at * unit, y: area.y + start * unit, width: part.length * unit, height: own * unit };
       return { group, size, box, files: line.files, isAlone: line.groups.length === 1 && group.as === 'one' };
     });
   });
 }
 
-/** Within a file; wider where a shore lies between two. */
+/** The gaps within one line of cells; wider at a partition divider. */
 const cellGaps = ({ cutFrom }: Group, count: number, files: number): Span[] =>
-  gapsOf(count, CELL_GAP).map((gap, i) => (files === 1 && i + 1 === cutFrom ? SHORE_GAP : gap));
+  repeatGap(count, CELL_GAP).map((gap, i) => (files === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
 
-function cells(group: Group, size: FigureSize, box: Box, files: number, axis: 'x' | 'y', unit: number): Place[] {
+function placeCells(group: Group, size: FigureSize, box: Box, files: number, axis: 'x' | 'y', unit: number): Place[] {
   const { members } = group;
-  if (group.as === 'one') return [placeOf(group, members[0]!, size, box, axis, unit)];
+  if (group.as === 'one') return [createPlacement(group, members[0]!, size, box, axis, unit)];
   const ranks = Math.ceil(members.length / files);
   const [columns, rows] = axis === 'x' ? [files, ranks] : [ranks, files];
   const split = (count: number, length: number, span: Span, gaps: readonly Span[]) =>
-    share(
+    distribute(
       length / unit,
       Array.from({ length: count }, () => span),
       gaps,
     );
-  const [alongGaps, acrossGaps] = [gapsOf(files, CELL_GAP), cellGaps(group, ranks, files)];
+  const [alongGaps, acrossGaps] = [repeatGap(files, CELL_GAP), cellGaps(group, ranks, files)];
   const xs = split(columns, box.width, size.width, axis === 'x' ? alongGaps : acrossGaps);
   const ys = split(rows, box.height, size.height, axis === 'x' ? acrossGaps : alongGaps);
   return members.map((address, i) => {
     const x = xs[axis === 'x' ? Math.floor(i / ranks) : i % ranks]!;
     const y = ys[axis === 'x' ? i % ranks : Math.floor(i / ranks)]!;
     const cell = { x: box.x + x.at * unit, y: box.y + y.at * unit, width: x.length * unit, height: y.length * unit };
-    return placeOf(group, address, size, cell, axis, unit);
+    return createPlacement(group, address, size, cell, axis, unit);
   });
 }
 
-function placeOf(
+function createPlacement(
   { figure }: Group,
   address: Address,
   size: FigureSize,

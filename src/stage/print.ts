@@ -6,7 +6,7 @@ import type { JobLooks } from './picture.ts';
 
 const PAPER = 'light-dark(#fff, #1d232d)';
 
-/** Tones of one hue, by day and by night: what is near is always darker than the sky. */
+/** OKLCH lightness and chroma of each tone, in the light and dark themes. The subject is always darker than the sky. */
 const TONES: { readonly [tone in PhotoTone | 'sky']: readonly [day: string, night: string] } = {
   sky: ['0.86 0.085', '0.56 0.1'],
   mid: ['0.72 0.11', '0.42 0.09'],
@@ -14,27 +14,27 @@ const TONES: { readonly [tone in PhotoTone | 'sky']: readonly [day: string, nigh
   light: ['0.985 0.02', '0.93 0.045'],
 };
 
-/** The paper, in units. */
+/** The paper's size and border, in layout units. */
 const [WIDTH, HEIGHT, EDGE] = [50, 34, 2.5];
 
-type PrintOptions = {
+type PhotoCardOptions = {
   /** The size of a unit in pixels. */
   readonly unit: number;
-  /** The edge of the paper. */
+  /** The paper's outline. */
   readonly edge: Style;
-  /** Undefined: the print below another one, whose number is hidden. */
+  /** Omit for the lower photo of a stack, whose number is hidden. */
   readonly number?: { readonly tone?: Tone };
 };
 
-/** A job as people know it: a photo of what its file name says, on paper, with its number at the bottom left. */
-export function print(job: JobLooks, { x, y }: Point, pen: Pen, { unit, edge, number }: PrintOptions): void {
+/** Draws a job as a printed photo of its file name's subject, with the job number at the bottom left. */
+export function print(job: JobLooks, { x, y }: Point, pen: Pen, { unit, edge, number }: PhotoCardOptions): void {
   const hue = hueOfItem(job.id);
   const fill = (tone: keyof typeof TONES) => onBoth(...TONES[tone], hue);
   const width = WIDTH * (job.width ?? 1);
   const text = String(job.id);
   const px = (text.length > 2 ? 14 : 16) * unit;
   const digits = pen.pxOf(px);
-  const subject = (): void => {
+  const drawSubject = (): void => {
     if (pen.isPlain) return;
     for (const [tone, d] of photoOf(job.id)) pen.path(d, { fill: fill(tone) });
   };
@@ -47,16 +47,16 @@ export function print(job: JobLooks, { x, y }: Point, pen: Pen, { unit, edge, nu
     );
     const sky = { x: EDGE - width / 2, y: PHOTO.top, width: width - 2 * EDGE, height: PHOTO.height };
     pen.box(sky, { fill: fill('sky') }, 0);
-    // A larger job is a panorama: its subject again and again.
-    const most = (width - WIDTH) / 2;
-    if (most === 0) subject();
+    // A larger job is a panorama that repeats its subject.
+    const maxOffset = (width - WIDTH) / 2;
+    if (maxOffset === 0) drawSubject();
     else
-      for (let aside = most; aside >= -most - 0.1; aside -= WIDTH)
-        pen.group('subject', { transform: `translate(${Math.round(aside * 10) / 10} 0)` }, subject);
+      for (let offset = maxOffset; offset >= -maxOffset - 0.1; offset -= WIDTH)
+        pen.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
     if (number === undefined) return;
-    const [wide, high] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
-    const top = Math.round((HEIGHT / 2 - 1 - high) * 10) / 10;
-    const d = `M${2 - width / 2} ${top}h${Math.round(wide * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
+    const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
+    const top = Math.round((HEIGHT / 2 - 1 - tabHeight) * 10) / 10;
+    const d = `M${2 - width / 2} ${top}h${Math.round(tabWidth * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
     pen.path(d, { fill: PAPER });
   });
   if (number === undefined) return;

@@ -5,79 +5,87 @@ import { directionAt } from './parts/turns.ts';
 import type { FigureSize, Group, Place, WordsPlace } from './stageWorld.ts';
 
 /*
- * Those who all talk to one another stand in a ring; parted ones in a ring for each side, on an island. Words are placed
- * as on a map: beside their disc, where no way passes. Of all ways to stand, the one with the largest discs is taken
- * with which that works.
+ * Ring layout for fully connected processes; during a partition, one ring per island. Labels are placed as on a map:
+ * next to their disc, away from edges. The search scores each arrangement by disc size minus label conflicts, and takes
+ * the best.
  */
 
 type Scale = {
   readonly unit: number;
-  /** How large words are; on a phone they are smaller than all else. */
+  /** The scale of text, which on a phone is smaller than `unit`. */
   readonly wordsUnit: number;
 };
 type Ring = {
   readonly places: readonly Place[];
   readonly guests: readonly Place[];
   readonly islands: readonly Island[];
-  /** Discs or words are in each other's way. */
+  /** Discs or labels overlap. */
   readonly isCrowded: boolean;
 };
-/** Large discs are worth much; words on ways cost. */
-type Valued = { readonly worth: number; readonly isCrowded: boolean };
+/** `score` rewards large discs and penalises labels that lie on edges. */
+type Scored = { readonly worth: number; readonly isCrowded: boolean };
 
-/** How words stand beside the discs of a ring. */
-type Manner = Scale & {
-  /** Room for two lines, in units of words. */
+/** Settings for placing labels around a ring's discs. */
+type LabelSettings = Scale & {
+  /** The width of a two-line label, in text units. */
   readonly wordsWidth: number;
-  /** What it costs that messages run over them. */
+  /** The penalty for a label inside the ring, where messages cross it. */
   readonly insideCost: number;
 };
-const WHOLE = { wordsWidth: 112, insideCost: 6 } as const;
-/** On an island more must be said, and there is no better place than within the ring. */
-const PARTED = { wordsWidth: 128, insideCost: 0 } as const;
-const WORDS_HEIGHT = 40;
-/** Islands rather lie along the longer side: then nothing is between a disc and the shore. */
-const ALONG_WORTH = 12;
-const STEP = 2;
-/** A ring begins at the top. On an island it may turn, where that fits much better. */
-const TURNS = [0, 0.125, 0.25, 0.5, 0.75] as const;
-const TURN_COST = 4;
-/** More discs than this rarely fit in their usual size. */
-const MANY = 9;
+const CONNECTED_LABELS = { wordsWidth: 112, insideCost: 6 } as const;
+/** Labels are longer during a partition, and the inside of an island's ring is as good a position as any. */
+const PARTITIONED_LABELS = { wordsWidth: 128, insideCost: 0 } as const;
+const LABEL_HEIGHT = 40;
+/** Bonus for placing islands side by side in a wide box, which leaves nothing between a disc and the divider. */
+const SIDE_BY_SIDE_BONUS = 12;
+const RADIUS_STEP = 2;
+/** Rotations to try, in turns. A ring starts at the top, but may rotate on an island if that fits much better. */
+const ROTATIONS = [0, 0.125, 0.25, 0.5, 0.75] as const;
+const ROTATION_COST = 4;
+/** Rings with more discs rarely fit at the usual disc size. */
+const LARGE_RING_SIZE = 9;
 
-/** Rings that were placed lately: it takes long, and a partition that heals leads back to one of them. */
+/** Placement is slow, and healing a partition returns to an earlier ring. */
 const placed = new WeakMap<Group['figure'], Map<string, Ring>>();
-const PLACED_MOST = 100;
+const MAX_CACHED_RINGS = 100;
 
 export function placeRing(group: Group, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
-  const known = placed.get(group.figure) ?? new Map<string, Ring>();
-  placed.set(group.figure, known);
+  const cache = placed.get(group.figure) ?? new Map<string, Ring>();
+  placed.set(group.figure, cache);
   const { members, guests } = group;
   const key = JSON.stringify([members, guests?.members, guests?.figure.sizes, box, sides, scale]);
-  const ring = known.get(key) ?? newRing(group, box, sides, scale);
-  if (known.size >= PLACED_MOST) known.clear();
-  known.set(key, ring);
+  const ring = cache.get(key) ?? computeRing(group, box, sides, scale);
+  if (cache.size >= MAX_CACHED_RINGS) cache.clear();
+  cache.set(key, ring);
   return ring;
 }
 
-function newRing(group: Group, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
+function computeRing(group: Group, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
   const { sizes } = group.figure;
   const size = { ...sizes[0]!, width: [sizes.at(-1)!.width[0], sizes[0]!.width[1]] as const };
-  const parted = sides
+  const membersBySide = sides
     .map((side) => group.members.filter((one) => side.includes(one)))
     .filter((side) => side.length > 0);
-  if (parted.length < 2) {
-    const { guests, rest } = receive(group.guests, group.guests?.members ?? [], box, scale);
-    const { places, isCrowded } = fill(group.members, size, rest, { ...scale, ...WHOLE }, TURNS.slice(0, 1));
+  if (membersBySide.length < 2) {
+    const { guests, rest } = placeGuests(group.guests, group.guests?.members ?? [], box, scale);
+    const { places, isCrowded } = fitRing(
+      group.members,
+      size,
+      rest,
+      { ...scale, ...CONNECTED_LABELS },
+      ROTATIONS.slice(0, 1),
+    );
     return { places, guests, islands: [], isCrowded };
   }
-  const [beside, below] = (['x', 'y'] as const).map((axis) => part(group, parted, sides, size, box, axis, scale));
+  const [beside, below] = (['x', 'y'] as const).map((axis) =>
+    placeIslands(group, membersBySide, sides, size, box, axis, scale),
+  );
   const isWide = box.width > box.height;
-  return beside!.worth + (isWide ? ALONG_WORTH : 0) >= below!.worth ? beside! : below!;
+  return beside!.worth + (isWide ? SIDE_BY_SIDE_BONUS : 0) >= below!.worth ? beside! : below!;
 }
 
-/** Guests stand in a file at the left; the rest of the box is for the ring. */
-function receive(
+/** Places guests in a column at the left, and returns the rest of the box for the ring. */
+function placeGuests(
   guests: Group | undefined,
   members: readonly Address[],
   box: Box,
@@ -98,24 +106,24 @@ function receive(
   return { guests: places, rest: { ...box, x: box.x + taken, width: box.width - taken } };
 }
 
-function part(
+function placeIslands(
   { guests }: Group,
-  parted: readonly Address[][],
+  membersBySide: readonly Address[][],
   sides: readonly (readonly Address[])[],
   size: FigureSize,
   box: Box,
   axis: 'x' | 'y',
   scale: Scale,
-): Ring & Valued {
+): Ring & Scored {
   const { wordsUnit } = scale;
-  const manner = { ...scale, ...PARTED };
+  const settings = { ...scale, ...PARTITIONED_LABELS };
   const gap = ISLAND.gap * wordsUnit;
-  const room = (axis === 'x' ? box.width : box.height) - gap * (parted.length - 1);
-  // One more than there are, so that a small side has room for its words.
-  const whole = parted.reduce((sum, side) => sum + side.length + 1, 0);
+  const area = (axis === 'x' ? box.width : box.height) - gap * (membersBySide.length - 1);
+  // Count one extra member per side, so that a small side has space for its label.
+  const whole = membersBySide.reduce((sum, side) => sum + side.length + 1, 0);
   let at = axis === 'x' ? box.x : box.y;
-  const islands = parted.map((members): Island => {
-    const length = (room * (members.length + 1)) / whole;
+  const islands = membersBySide.map((members): Island => {
+    const length = (area * (members.length + 1)) / whole;
     const here = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
     at += length + gap;
     return { members, box: here, hasWords: true };
@@ -124,14 +132,14 @@ function part(
     const inside = insideOf(box, wordsUnit);
     const side = sides.find((one) => one.includes(members[0]!)) ?? [];
     const own = guests?.members.filter((one) => side.includes(one)) ?? [];
-    const received = receive(guests, own, inside, scale);
+    const received = placeGuests(guests, own, inside, scale);
     return { members, box: received.rest, guests: received.guests };
   });
-  // All islands have discs of one size.
+  // All islands use the same disc size.
   const radius = Math.min(
-    ...inner.map((one) => fill(one.members, size, one.box, manner, TURNS).places[0]!.body.width / 2),
+    ...inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS).places[0]!.body.width / 2),
   );
-  const filled = inner.map((one) => fill(one.members, size, one.box, manner, TURNS, radius));
+  const filled = inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS, radius));
   return {
     islands: withShores(islands),
     places: filled.flatMap(({ places }) => places),
@@ -141,61 +149,62 @@ function part(
   };
 }
 
-type Filled = { places: Place[] } & Valued;
+type FittedRing = { places: Place[] } & Scored;
 
-function fill(
+function fitRing(
   members: readonly Address[],
   size: FigureSize,
   box: Box,
-  scale: Manner,
+  scale: LabelSettings,
   turns: readonly number[],
   given?: number,
-): Filled {
+): FittedRing {
   const [least, most] = size.width.map((width) => (width / 2) * scale.unit) as [number, number];
   const radii: number[] = [];
-  for (let radius = given ?? most; radius >= (given ?? least); radius -= STEP * scale.unit) radii.push(radius);
-  const figures = turns.map((turn) => ({ turn, shares: corners(members.length, turn) }));
-  const bestOf = (radius: number, before: Filled | undefined, leastWorth: number): Filled | undefined => {
+  for (let radius = given ?? most; radius >= (given ?? least); radius -= RADIUS_STEP * scale.unit) radii.push(radius);
+  const polygons = turns.map((turn) => ({ turn, shares: polygonVertices(members.length, turn) }));
+  const bestForRadius = (radius: number, before: FittedRing | undefined, minScore: number): FittedRing | undefined => {
     let best = before;
-    const margins = marginsOf(radius, scale);
-    for (const { turn, shares } of figures) {
-      const most = radius / scale.unit - (turn === TURNS[0] ? 0 : TURN_COST);
+    const margins = getMarginCandidates(radius, scale);
+    for (const { turn, shares: fractions } of polygons) {
+      const most = radius / scale.unit - (turn === ROTATIONS[0] ? 0 : ROTATION_COST);
       for (const margin of margins) {
-        const troubleMost = most - (best?.worth ?? leastWorth);
-        if (troubleMost <= 0) break;
-        const centres = stretched(shares, box, margin);
-        const placed = placeWords(centres, radius, box, scale, troubleMost);
+        const maxPenalty = most - (best?.worth ?? minScore);
+        if (maxPenalty <= 0) break;
+        const centres = stretchToBox(fractions, box, margin);
+        const placed = placeLabels(centres, radius, box, scale, maxPenalty);
         if (placed === undefined) continue;
-        const { words, trouble, isCrowded } = placed;
+        const { words, trouble: penalty, isCrowded } = placed;
         const places = centres.map(({ x, y }, i): Place => {
           const body = around({ x, y }, 2 * radius, 2 * radius);
           const box = union(body, words[i]!.box);
           return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
         });
-        best = { places, worth: most - trouble, isCrowded };
+        best = { places, worth: most - penalty, isCrowded };
       }
     }
     return best;
   };
-  // In a large ring, most discs are far too large. What the smallest ones are worth shows that at once.
-  const smallest = members.length > MANY ? bestOf(radii.at(-1)!, undefined, Number.NEGATIVE_INFINITY) : undefined;
+  // In a large ring most radii are far too big. Scoring the smallest first gives a bound that prunes them early.
+  const smallest =
+    members.length > LARGE_RING_SIZE ? bestForRadius(radii.at(-1)!, undefined, Number.NEGATIVE_INFINITY) : undefined;
   const leastWorth = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.worth - 1e-6;
-  let best: Filled | undefined;
+  let best: FittedRing | undefined;
   for (const radius of smallest === undefined ? radii : radii.slice(0, -1)) {
-    // Smaller discs can't be worth more.
+    // Smaller discs cannot score higher.
     if (best !== undefined && best.worth >= radius / scale.unit) break;
-    best = bestOf(radius, best, leastWorth);
+    best = bestForRadius(radius, best, leastWorth);
   }
   return best === undefined || (smallest !== undefined && smallest.worth > best.worth) ? smallest! : best;
 }
 
 type Margin = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 
-/** Words at the sides cost width, words below cost height: whichever the box has. */
-function marginsOf(radius: number, { unit, wordsUnit, wordsWidth }: Manner): readonly Margin[] {
+/** Candidate margins: labels at the sides need width, and labels below need height. */
+function getMarginCandidates(radius: number, { unit, wordsUnit, wordsWidth }: LabelSettings): readonly Margin[] {
   const beside = radius + wordsWidth * wordsUnit + 8 * unit;
   const half = Math.max(radius, (wordsWidth / 2) * wordsUnit);
-  const below = radius + WORDS_HEIGHT * wordsUnit + 8 * unit;
+  const below = radius + LABEL_HEIGHT * wordsUnit + 8 * unit;
   const widths = [
     [beside, beside],
     [half, half],
@@ -212,9 +221,9 @@ function marginsOf(radius: number, { unit, wordsUnit, wordsWidth }: Manner): rea
   return widths.flatMap(([left, right]) => heights.map(([top, bottom]) => ({ left, right, top, bottom })));
 }
 
-/** The corners of a regular figure, as shares of its width and height. */
-function corners(count: number, turn: number): Point[] {
-  // Two stand across, so that there is a way to be seen between them.
+/** The vertices of a regular polygon, as fractions of its bounding box. */
+function polygonVertices(count: number, turn: number): Point[] {
+  // Two discs go on a diagonal, so that the edge between them is long enough to see.
   const raw = Array.from({ length: count }, (_, i) => directionAt(i / count + turn + (count === 2 ? 0.125 : 0)));
   const share = (value: number, all: readonly number[]): number => {
     const [low, high] = [Math.min(...all), Math.max(...all)];
@@ -224,82 +233,86 @@ function corners(count: number, turn: number): Point[] {
   return raw.map(({ x, y }) => ({ x: share(x, xs), y: share(y, ys) }));
 }
 
-/** The figure fills what the margin leaves of the box. */
-function stretched(shares: readonly Point[], box: Box, { left, right, top, bottom }: Margin): Point[] {
+/** Stretches the polygon to fill the box, minus the margin. */
+function stretchToBox(fractions: readonly Point[], box: Box, { left, right, top, bottom }: Margin): Point[] {
   const width = Math.max(0, box.width - left - right);
   const height = Math.max(0, box.height - top - bottom);
-  return shares.map(({ x, y }) => ({ x: box.x + left + x * width, y: box.y + top + y * height }));
+  return fractions.map(({ x, y }) => ({ x: box.x + left + x * width, y: box.y + top + y * height }));
 }
 
 /**
- * For each disc the best place beside it: free of discs, words and ways, and rather below than above. Undefined as soon as that
- * is `most` trouble or more.
+ * Greedily picks each disc's best label position: clear of discs, labels and edges, and preferably below. Returns
+ * undefined as soon as the total penalty reaches `maxPenalty`.
  */
-function placeWords(
+function placeLabels(
   centres: readonly Point[],
   radius: number,
-  room: Box,
-  scale: Manner,
+  area: Box,
+  scale: LabelSettings,
   most: number,
 ): { words: WordsPlace[]; trouble: number; isCrowded: boolean } | undefined {
-  let trouble = 0;
+  let penalty = 0;
   let isCrowded = false;
-  const ways: { readonly a: Point; readonly b: Point }[] = [];
-  // Between two discs a message must be seen on its way.
+  const edges: { readonly a: Point; readonly b: Point }[] = [];
+  // Discs must be far enough apart to show a message between them.
   for (let i = 0; i < centres.length; i++)
     for (let k = i + 1; k < centres.length; k++) {
-      const way = { a: centres[i]!, b: centres[k]! };
-      ways.push(way);
-      const lack = 2 * radius + 48 * scale.unit - distance(way.a, way.b);
-      trouble += Math.max(0, lack) / scale.unit;
-      if (trouble >= most) return undefined;
-      isCrowded ||= lack > 40 * scale.unit;
+      const edge = { a: centres[i]!, b: centres[k]! };
+      edges.push(edge);
+      const shortfall = 2 * radius + 48 * scale.unit - distance(edge.a, edge.b);
+      penalty += Math.max(0, shortfall) / scale.unit;
+      if (penalty >= most) return undefined;
+      isCrowded ||= shortfall > 40 * scale.unit;
     }
   const discs = centres.map((centre) => around(centre, 2 * radius, 2 * radius));
-  trouble += discs.filter((disc) => !contains(room, disc, 1)).length * 100;
-  if (trouble >= most) return undefined;
-  isCrowded ||= trouble >= 100;
+  penalty += discs.filter((disc) => !contains(area, disc, 1)).length * 100;
+  if (penalty >= most) return undefined;
+  isCrowded ||= penalty >= 100;
   const middle = centreOf(discs.reduce(union));
   const words: WordsPlace[] = [];
   const taken = [...discs];
-  // A large ring has hundreds of ways. So each count ends as soon as it costs too much.
-  for (const { a, b } of ways) {
-    if (!centres.some((c, i) => c !== a && c !== b && passes(a, b, discs[i]!))) continue;
-    trouble += 40;
-    if (trouble >= most) return undefined;
+  // A large ring has hundreds of edges, so each loop exits as soon as the cost is too high.
+  for (const { a, b } of edges) {
+    if (!centres.some((c, i) => c !== a && c !== b && segmentIntersectsBox(a, b, discs[i]!))) continue;
+    penalty += 40;
+    if (penalty >= most) return undefined;
   }
   for (const centre of centres) {
     let best: { place: WordsPlace; cost: number } | undefined;
-    const places = besideOf(centre, radius, scale);
+    const places = getLabelCandidates(centre, radius, scale);
     const fromMiddle = distance(middle, centre);
     for (let rank = 0; rank < places.length; rank++) {
       const place = places[rank]!;
-      const isOut = contains(room, place.box, 1) ? 0 : 200;
+      const isOut = contains(area, place.box, 1) ? 0 : 200;
       if (best !== undefined && isOut >= best.cost) continue;
       let hits = 0;
       for (const box of taken) if (overlap(place.box, box)) hits++;
       const inside = distance(middle, centreOf(place.box)) < fromMiddle ? scale.insideCost : 0;
-      const clear = grown(place.box, ASIDE * scale.unit);
+      const clear = inflateVertically(place.box, LABEL_CLEARANCE * scale.unit);
       let cost = isOut + 60 * hits + 0.3 * rank + inside;
       let crossed = 0;
-      for (const { a, b } of ways) {
+      for (const { a, b } of edges) {
         if (best !== undefined && cost >= best.cost) break;
-        if (passes(a, b, clear)) cost = isOut + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
+        if (segmentIntersectsBox(a, b, clear)) cost = isOut + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
       }
       if (best === undefined || cost < best.cost) best = { place, cost };
       if (cost < 0.3 * (rank + 1)) break;
     }
     words.push(best!.place);
     taken.push(best!.place.box);
-    trouble += best!.cost;
+    penalty += best!.cost;
     isCrowded ||= best!.cost >= 60;
-    if (trouble >= most) return undefined;
+    if (penalty >= most) return undefined;
   }
-  return { words, trouble, isCrowded };
+  return { words, trouble: penalty, isCrowded };
 }
 
-function besideOf({ x, y }: Point, radius: number, { unit, wordsUnit, wordsWidth }: Manner): WordsPlace[] {
-  const [width, height] = [wordsWidth * wordsUnit, WORDS_HEIGHT * wordsUnit];
+function getLabelCandidates(
+  { x, y }: Point,
+  radius: number,
+  { unit, wordsUnit, wordsWidth }: LabelSettings,
+): WordsPlace[] {
+  const [width, height] = [wordsWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
   const gap = 7 * unit;
   const at = (left: number, top: number, anchor: WordsPlace['anchor']): WordsPlace => ({
     box: { x: left, y: top, width, height },
@@ -327,17 +340,22 @@ function besideOf({ x, y }: Point, radius: number, { unit, wordsUnit, wordsWidth
   ];
 }
 
-/** Messages travel beside their way: words keep clear of them too. */
-const ASIDE = 12;
+/** Messages travel beside their edge, so labels keep this much clearance. */
+const LABEL_CLEARANCE = 12;
 
-const grown = ({ x, y, width, height }: Box, by: number): Box => ({ x, y: y - by, width, height: height + 2 * by });
+const inflateVertically = ({ x, y, width, height }: Box, by: number): Box => ({
+  x,
+  y: y - by,
+  width,
+  height: height + 2 * by,
+});
 
 /**
- * Whether a straight way goes through a box: whether anything of it is left between the box's left and right, and top and bottom.
- * It makes no objects, because a large ring asks this millions of times.
+ * Whether a line segment intersects a box (slab method). It does not allocate, because a large ring calls it millions
+ * of times.
  */
-function passes(a: Point, b: Point, { x, y, width, height }: Box): boolean {
-  // Most ways lie wholly on one side.
+function segmentIntersectsBox(a: Point, b: Point, { x, y, width, height }: Box): boolean {
+  // Most segments lie entirely on one side.
   if ((a.x <= x && b.x <= x) || (a.y <= y && b.y <= y)) return false;
   if ((a.x >= x + width && b.x >= x + width) || (a.y >= y + height && b.y >= y + height)) return false;
   const dx = b.x - a.x;

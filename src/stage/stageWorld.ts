@@ -4,59 +4,59 @@ import type { Pen } from './pen.ts';
 import type { Face } from './picture.ts';
 
 /*
- * How a world describes itself to the stage. The engine knows bands, groups and figures, and no world.
- * A figure knows no process either: the world says in `looksOf` what of a process is to be seen. So a server and a
- * coordinator are one disc, and a picture is drawn anew only where its looks changed.
+ * The interface through which a world describes its scene. The layout engine knows only bands, groups and shapes.
+ * Shapes know nothing about processes either: the world maps each process to props in `getProps`. So servers and
+ * coordinators share the disc shape, and a shape is redrawn only when its props change.
  */
 
-/** From the least that it needs to the most that it can use, in units. */
+/** A minimum and maximum length, in layout units. */
 export type Span = readonly [least: number, most: number];
 
 export type FigureSize = { readonly name: string; readonly width: Span; readonly height: Span };
 
-/** Where someone stands. */
+/** A process's position in the layout. */
 export type Place = {
   readonly address: Address;
-  /** All of it, words included. */
+  /** The bounds including labels. */
   readonly box: Box;
-  /** The shape itself: ways lead to its edge. */
+  /** The bounds of the shape itself, where edges end. */
   readonly body: Box;
   readonly isRound: boolean;
   readonly size: string;
-  /** Where its words stand, if the engine placed them. */
+  /** The label's position, if the layout engine chose it. */
   readonly words?: WordsPlace;
 };
 
 export type WordsPlace = { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' };
 
-export type Figure<Looks> = {
-  /** Richest first: the first one that fits is taken. */
+export type Figure<Props> = {
+  /** From most to least detailed; the first that fits is used. */
   readonly sizes: readonly FigureSize[];
   readonly isRound?: boolean;
-  /** It shows what has been written down, which can be read later. */
+  /** It shows a stored record that can be read later, so overlays may cover it. */
   readonly isRecord?: boolean;
-  /** It is long: on an upright stage, those of one group stand one below the other. */
+  /** A wide shape: in a vertical layout, a group's members are stacked. */
   readonly isLong?: boolean;
-  /** The shape within its box; absent: the whole box. Ways run along `axis`. */
+  /** The shape's bounds within its box; the whole box by default. Edges run along `axis`. */
   bodyIn?(box: Box, size: string, unit: number, axis: 'x' | 'y'): Box;
-  /** What of its box it takes up, where that depends on its looks; absent: all of it. */
-  takes?(looks: Looks, box: Box, unit: number): Box;
-  /** Looks hold instants, never shares of a time: the same looks are the same picture. */
-  draw(looks: Looks, place: Place, pen: Pen): void;
+  /** The part of its box that it occupies, if that depends on its props; the whole box by default. */
+  takes?(props: Props, box: Box, unit: number): Box;
+  /** Props hold timestamps, never progress fractions, so equal props give an equal drawing. */
+  draw(props: Props, place: Place, painter: Pen): void;
 };
 
-/** What the stage is told of a run. */
+/** The run's state at one instant, as a world's scene description sees it. */
 export type StageMoment<W extends WorldTypes = WorldTypes> = {
   readonly view: WorldView<W>;
-  /** What a promise or a measure has folded so far, by its id: for what the processes themselves no longer know. */
+  /** The current fold state of an invariant or metric, by id. For history that the processes no longer hold. */
   readonly fold: <State>(id: string) => State;
-  /** It is seen beside another run, where nobody steers by hand. */
+  /** The run is shown next to another one, without manual controls. */
   readonly isCompared?: boolean | undefined;
 };
 
 /**
- * `cells`: each member has its own place, across the flow. `ring`: each talks to each. `one`: one place for all of
- * them, as for a picture of what they have in common.
+ * `cells`: one placement per member, along the cross axis. `ring`: fully connected members. `one`: a single shape for
+ * all members, such as the log grid.
  */
 export type Group<W extends WorldTypes = WorldTypes> = {
   readonly members: readonly Address[];
@@ -64,9 +64,9 @@ export type Group<W extends WorldTypes = WorldTypes> = {
   // biome-ignore lint/suspicious/noExplicitAny: `group` ties the looks to the figure.
   readonly figure: Figure<any>;
   looksOf(address: Address, moment: StageMoment<W>): unknown;
-  /** Those from outside who talk to all of a ring: they stand beside it, each on its own side of a partition. */
+  /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
   readonly guests?: Group<W>;
-  /** Set by the engine while a partition stands: the members from this one on are cut off from the others. */
+  /** Set by the layout engine during a partition: members from this index on are cut off from the rest. */
   readonly cutFrom?: number;
 };
 
@@ -79,38 +79,38 @@ export function group<Looks, W extends WorldTypes = WorldTypes>(
   return { figure, members, looksOf, as };
 }
 
-/** A column of a wide stage, a row of an upright one. */
+/** A column in a horizontal layout, or a row in a vertical one. */
 export type Band<W extends WorldTypes = WorldTypes> = {
   readonly groups: readonly Group<W>[];
-  /** Left out where there is no room for all: the highest number goes first. */
+  /** Makes the band optional. When space runs out, the highest number is dropped first. */
   readonly goes?: number;
-  /** On an upright stage it shares the row of the band after it. */
+  /** In a vertical layout, share a row with the next band. */
   readonly joinsNext?: boolean;
 };
 
-/** For those who listen, and for the table. */
+/** A node's description for screen readers and the table view. */
 export type Spoken = {
   /** "Server 2". */
   readonly name: string;
   /** "leads, term 2". */
   readonly state: string;
-  /** Its role and term: when it changes, the node pulses once. */
+  /** Its role and term. The node pulses once when this changes. */
   readonly role?: string;
-  /** "job 7"; empty where it holds nothing. */
+  /** "job 7", or empty if it holds nothing. */
   readonly holds: string;
-  /** The job that it works on. */
+  /** The job it is working on. */
   readonly jobId?: number;
 };
 
-/** A job that somebody has let fall. */
+/** A job that a process has lost. */
 export type Fall = { readonly jobId: number; readonly from: Address; readonly atMicros: Micros };
 
-/** How long a lost card falls. */
+/** The duration of a lost card's fall. */
 export const FALL_MICROS: Micros = 600_000;
 
-/** Those of a kind on one side of a partition, and whether they can do their work there. */
+/** The processes of one kind on one side of a partition, and whether they can make progress. */
 export type Side = {
-  /** How many there are in all, how many of them stand here, and how many of those are up. */
+  /** Counts: in total, on this side, and running on this side. */
   readonly all: number;
   readonly here: number;
   readonly up: number;
@@ -118,38 +118,35 @@ export type Side = {
 };
 
 export type SideWords = Side & {
-  /** "2 of 5: can’t decide"; the wording that says most first. */
+  /** Label alternatives, longest first: "2 of 5: can’t decide". */
   readonly words: readonly string[];
 };
 
 export type StageWorld<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
-  /**
-   * It may depend on who is there, on parameters and on the direction of the flow, never on what they do: nothing appears
-   * late, and nobody moves.
-   */
+  /** May depend on the cast, the parameters and the axis, but never on process state, so that the layout is stable. */
   bands(moment: StageMoment<W>, axis: 'x' | 'y'): readonly Band<W>[];
-  /** Below all bands, along the whole flow. */
+  /** A group that spans the bottom of the scene, below all bands. */
   ground?(moment: StageMoment<W>): Group<W> | undefined;
-  /** Who talks to whom at rest; within a ring everybody does. */
+  /** The edges that are always drawn. A ring's members are connected implicitly. */
   links(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
-  /** Who else talks to whom, though no line is drawn: these links can be cut, too. */
+  /** Further links that are not drawn but can still be cut. */
   alsoTalk?(view: WorldView<W>): readonly (readonly [Address, Address])[];
-  /** Who waits for whom to go: the one who watches first. */
+  /** Pairs of a watching process and the process whose departure it awaits. */
   watches?(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
   faceOf(message: MessageOf<W>, from: Address, view: WorldView<W>): Face | undefined;
-  /** Whether the jobs are those of a real queue, of which nobody has a photo. */
+  /** Whether the jobs come from a real queue, and so have no photos. */
   hasPlainJobs?(view: WorldView<W>): boolean;
-  /** What a message says, in a few words; without it, its kind is named. */
+  /** A short summary of a message. Defaults to its kind. */
   read?(message: MessageOf<W>): string;
-  /** What a node is called, and what it does. */
+  /** A node's name and state. */
   spoken(address: Address, moment: StageMoment<W>): Spoken;
-  /** What a side of a partition can do. */
+  /** The label that says what a partition side can do. */
   sideWords?(members: readonly Address[], moment: StageMoment<W>): SideWords;
-  /** Jobs that fall to the ground now; their cards have places in the ground's figure already. */
+  /** Jobs that are currently falling. The ground shape must already reserve slots for their cards. */
   falls?(moment: StageMoment<W>): readonly Fall[];
-  /** Where the followed job has been, oldest first, from the entries about it. */
+  /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
   visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
-  /** How long what was lost is seen. */
+  /** How long a lost message stays visible. */
   readonly lostMicros: Micros;
 };

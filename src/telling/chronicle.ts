@@ -6,10 +6,10 @@ import { EntryIndex } from './entryIndex.ts';
 import { msOf, Story } from './story.ts';
 import { capital, moment, span, them } from './wording.ts';
 
-/** No process notes that a job is lost. `lab/record.ts` adds these entries from the checker of `noJobLost`. */
+/** No process records that a job is lost. The run recorder derives these entries from the `noJobLost` checker. */
 export type JobLostFact = Readonly<{ kind: 'jobLost'; itemId: number; because: string }>;
 
-/** A promise that is broken, and the entry that broke it. */
+/** An invariant violation, and the entry that caused it. */
 export type Broken = {
   readonly id: string;
   readonly title: string;
@@ -18,23 +18,26 @@ export type Broken = {
   readonly because: string;
 };
 
-/** A run as it can be told: its entries in order, with the lost jobs that no process notes. */
+/** A finished run for narration: its trace in order, including the derived `jobLost` entries. */
 export type RecordedRun<W extends WorldTypes = WorldTypes> = {
   readonly scenario: ScenarioOf<W>;
   readonly world: World;
   readonly entries: readonly TraceEntry<W>[];
   readonly broken: readonly Broken[];
-  /** Who led when, and when nobody did, as the timeline shows it. */
+  /** The timeline's bands, including who was leader when. */
   readonly bands: readonly Band[];
-  /** All processes and messages at its end: what somebody waits for stands there, not in the trace. */
+  /** The final state of all processes and messages. What a process is waiting for is found here, not in the trace. */
   readonly end: WorldView<W>;
 };
 
-/** A sentence, and the entries that it rests on. Times in it are written by `moment`, so that one can go there. */
+/**
+ * A sentence of an explanation, with the entries that support it. Its times are time links, so the user can jump to
+ * them.
+ */
 export type Because = {
   readonly text: string;
   readonly on: readonly TraceEntry[];
-  /** Somebody waited for a sign that did not come. */
+  /** The period in which a process waited in vain for a message. */
   readonly silence?: Silence;
 };
 export type Silence = { readonly address: Address; readonly sinceMicros: Micros; readonly untilMicros: Micros };
@@ -44,12 +47,14 @@ export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]
   on: on.filter((one) => one !== undefined),
 });
 
-/** Why one did not hear from another. `unsent`: there was nothing to hear, so a setting is to blame. */
+/** Why one process did not hear from another. `unsent` means that nothing was sent, so a setting is at fault. */
 export type Missing = Because & { readonly how: 'down' | 'paused' | 'apart' | 'lost' | 'late' | 'unsent' };
 
-/** A run that can be asked backwards. It holds nothing later than its moment: nothing is explained by the future. */
+/**
+ * An index of a run for causal queries. It holds only entries up to `untilMicros`, so no explanation uses the future.
+ */
 export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
-  /** What captions know too: bodies, partitions, parameters, names. */
+  /** State shared with captions: process statuses, partitions, parameters and names. */
   readonly story: Story<W>;
   private readonly byId = new Map<number, TraceEntry<W>>();
   private readonly effects = new Map<number, TraceEntry<W>[]>();
@@ -57,7 +62,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
   constructor(
     readonly run: RecordedRun<W>,
     readonly untilMicros: Micros = Number.POSITIVE_INFINITY,
-    /** When the person who asks acted. */
+    /** The times of the user's own actions. */
     private readonly ownMicros: readonly Micros[] = [],
   ) {
     super();
@@ -74,7 +79,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
   }
 
   readonly name = (address: unknown): string => this.story.name(address);
-  /** Where it begins a sentence: "Server 1". */
+  /** The capitalised display name: "Server 1". */
   readonly nameFirst = (address: unknown): string => capital(this.name(address));
 
   get(id: number): TraceEntry<W> | undefined {
@@ -88,7 +93,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     return (changed === undefined ? parameters : { ...parameters, [name]: changed.data.value })[name];
   }
 
-  /** From an entry back to its root, each with its cause. */
+  /** The causal chain from an entry back to its root. */
   chain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
     const chain: TraceEntry<W>[] = [];
     for (let one: TraceEntry<W> | undefined = entry; one !== undefined; one = this.byId.get(one.causeId))
@@ -96,12 +101,12 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     return chain;
   }
 
-  /** What a process noted because of this entry. */
+  /** The entries directly caused by this one, except for message sends. */
   notes({ id }: TraceEntry): readonly TraceEntry<W>[] {
     return (this.effects.get(id) ?? []).filter(({ kind }) => kind !== 'messageSent');
   }
 
-  /** Whether the person who asks did this. */
+  /** Whether a user action caused this entry. */
   isOwn(entry: TraceEntry): boolean {
     const root = this.rootCause(entry);
     return root.kind === 'commandGiven' && this.ownMicros.includes(root.atMicros);
@@ -114,23 +119,23 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
   }
 
   /**
-   * A message that did not come is a cause that no entry carries. What kept it away, between the last sign and the moment when
-   * the waiting ended? The sender was down or paused; what it sent got lost; it is on its way; nothing was sent at all.
+   * Explains why no message arrived during a period, which no trace entry records directly. In order: a process was
+   * down or paused, the message was dropped, it was still in flight, or nothing was sent.
    */
   missing(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): Missing {
     const isDuring = ({ atMicros }: TraceEntry) => atMicros >= sinceMicros && atMicros <= untilMicros;
-    const body = this.last(
+    const lifecycle = this.last(
       ['crashed', 'restarted', 'paused', 'resumed'],
       ({ address, atMicros }) => address === from && atMicros <= untilMicros,
     );
-    if (body?.kind === 'crashed' || body?.kind === 'paused')
-      return { how: body.kind === 'crashed' ? 'down' : 'paused', ...this.fault(body) };
+    if (lifecycle?.kind === 'crashed' || lifecycle?.kind === 'paused')
+      return { how: lifecycle.kind === 'crashed' ? 'down' : 'paused', ...this.fault(lifecycle) };
     const dropped = this.last('messageDropped', (one) => one.address === to && one.data.from === from && isDuring(one));
     if (dropped !== undefined) {
       const wasDown = dropped.data.reason === 'recipientDown';
       const crash = this.last('crashed', ({ address, id }) => wasDown && address === to && id < dropped.id);
       if (crash !== undefined) return { how: 'down', ...this.fault(crash) };
-      // A broken link may get the id of one that works again.
+      // Rule ids are reused after a link is restored, so take the last rule before the drop.
       const rule = this.last(
         ['partitioned', 'linkCut'],
         ({ id, data }) => data.id === dropped.data.rule && id < dropped.id,
@@ -145,7 +150,10 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     return { how: 'unsent', ...because(`${this.nameFirst(from)} had sent nothing in the meantime.`) };
   }
 
-  /** A fault as a whole sentence, with its time; "you" where the person who asks did it. `role`: what the process was then. */
+  /**
+   * Describes a fault and its time in a sentence, with "you" if the user caused it. `role` is the process's role at the
+   * time.
+   */
   fault(entry: TraceEntry, role?: string): Because {
     return because(this.faultInWords(entry, role), entry);
   }
@@ -160,8 +168,8 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
       case 'crashed': {
         const root = this.rootCause(entry);
         const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
-        const did = isClean ? 'shut down' : 'crashed';
-        return isOwn ? `You ${did} ${name} ${when}.` : `${capital(name)} ${did} ${when}.`;
+        const verb = isClean ? 'shut down' : 'crashed';
+        return isOwn ? `You ${verb} ${name} ${when}.` : `${capital(name)} ${verb} ${when}.`;
       }
       case 'paused': {
         const end = this.first('resumed', (one) => one.address === address && one.id > entry.id);
@@ -178,8 +186,8 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
       }
       case 'linkCut': {
         const [from, to] = [this.name(entry.data.from), this.name(entry.data.to)];
-        const way = entry.data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
-        return isOwn ? `You broke the link ${way} ${when}.` : `The link ${way} broke ${when}.`;
+        const linkText = entry.data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        return isOwn ? `You broke the link ${linkText} ${when}.` : `The link ${linkText} broke ${when}.`;
       }
       default:
         return this.run.world.tell(entry)?.text ?? '';

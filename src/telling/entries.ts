@@ -2,7 +2,7 @@ import type { EntryKind, EntryOf, Micros, TraceEntry, WorldTypes } from '../kern
 import type { RecordedRun } from './chronicle.ts';
 import { moment, plainText } from './wording.ts';
 
-/** Where a check fails: the moment, and a sentence with the numbers of that run. */
+/** A failed check: its time, and an explanation with that run's numbers. */
 export type Fault = { readonly atMicros: Micros; readonly because: string };
 
 /** "at 1.239 s". */

@@ -4,53 +4,53 @@ import { type Claim, type Line, line, type NameOf } from './commentator.ts';
 import type { LiveStory, Story } from './story.ts';
 import { capital, span, them } from './wording.ts';
 
-/** What a world adds: who has a rank that matters when it stops, and what stops with a crash. */
+/** World-specific hooks for fault captions: who is a leader, and what a crash interrupts. */
 export type Manner<W extends WorldTypes = WorldTypes, More extends Claim = Claim> = {
-  /** Whether it led when it crashed or was paused. */
+  /** Whether the process was leader when it crashed or was paused. */
   wasLeader?(address: Address, story: LiveStory<W>): boolean;
   crash?: {
-    /** What stops with it. */
+    /** What the crash interrupts. */
     claim(address: Address, story: LiveStory<W>): More | undefined;
     say(claim: More, name: NameOf): string;
   };
-  /** Who comes back with what was on its disk: it matters to the story. */
+  /** Whether the process restarts from its disk, which the caption then mentions. */
   hasDisk?(address: Address): boolean;
 };
 
-const TRUE_RATE = 1_000_000;
-const addressesOf = (entries: readonly TraceEntry[]) => [...new Set(entries.map(({ address }) => address))];
+const TRUE_RATE_PPM = 1_000_000;
+const uniqueAddresses = (entries: readonly TraceEntry[]) => [...new Set(entries.map(({ address }) => address))];
 
 /**
- * Actions and faults, the same in all worlds. They go first, because somebody did them. Where the seed draws one after the other,
- * only those are told that stop somebody of rank, such as the leader.
+ * Caption rules for actions and faults, shared by all worlds. They have priority over other captions. Of a series of
+ * random faults, only those that stop a leader are captioned.
  */
-export const faultLines = <W extends WorldTypes, More extends Claim>(manner: Manner<W, More>): readonly Line[] =>
-  withPriority(manner as unknown as Manner);
+export const faultLines = <W extends WorldTypes, More extends Claim>(options: Manner<W, More>): readonly Line[] =>
+  withPriority(options as unknown as Manner);
 
-const withPriority = (manner: Manner): readonly Line[] =>
-  linesIn(manner).map((one) => ({
+const withPriority = (options: Manner): readonly Line[] =>
+  createRules(options).map((one) => ({
     ...one,
     isDeed: true,
     weight(entry, story) {
       const counts =
         !story.isOneOfMany(entry) ||
-        (['crashed', 'paused'].includes(entry.kind) && manner.wasLeader?.(entry.address, story) === true);
+        (['crashed', 'paused'].includes(entry.kind) && options.wasLeader?.(entry.address, story) === true);
       return counts ? one.weight(entry, story) : 0;
     },
   }));
 
 /** "Server 1, the leader," or "Worker 2". */
-const ranked = (who: Address, isLeader: boolean, name: NameOf): string =>
+const formatSubject = (who: Address, isLeader: boolean, name: NameOf): string =>
   capital(isLeader ? `${name(who)}, the leader,` : name(who));
 
-const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly Line[] => [
+const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly Line[] => [
   line({
     id: 'crashed',
     hears: ['crashed'],
     lasts: ({ address }, story) => story.body(address) === 'crashed',
     weight: (entry, story) => (isCleanStop(entry, story) ? 0 : 5),
     claim(entries, story) {
-      const who = addressesOf(entries).filter((address) => story.body(address) === 'crashed');
+      const who = uniqueAddresses(entries).filter((address) => story.body(address) === 'crashed');
       const [first] = who;
       if (first === undefined) return undefined;
       if (who.length > 1) return { who, isLeader: false, stops: undefined };
@@ -59,7 +59,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     say({ who, isLeader, stops }, name) {
       if (who.length > 1) return capital(`${them(who, name)} crash.`);
       const more = stops === undefined ? '' : ` ${crash!.say(stops, name)}`;
-      return `${ranked(who[0]!, isLeader, name)} crashes.${more}`;
+      return `${formatSubject(who[0]!, isLeader, name)} crashes.${more}`;
     },
   }),
   line({
@@ -67,7 +67,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     hears: ['restarted'],
     weight: () => 4,
     claim(entries, story, told) {
-      const who = addressesOf(entries).filter((address) => story.body(address) === 'up');
+      const who = uniqueAddresses(entries).filter((address) => story.body(address) === 'up');
       if (who.length === 0) return undefined;
       return { who, isFromDisk: told === 0 && who.length === 1 && hasDisk?.(who[0]!) === true };
     },
@@ -85,7 +85,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
       const who = entry!.address;
       return story.body(who) === 'paused' ? { who, isLeader: wasLeader(who, story) } : undefined;
     },
-    say: ({ who, isLeader }, name) => `${ranked(who, isLeader, name)} is paused. It doesn’t know.`,
+    say: ({ who, isLeader }, name) => `${formatSubject(who, isLeader, name)} is paused. It doesn’t know.`,
   }),
   line({
     id: 'partitioned',
@@ -96,14 +96,14 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
       const entry = entries.at(-1)!;
       if (!story.isInForce(entry)) return undefined;
       const sides = entry.data.sides.filter((side) => side.length > 0);
-      // Where everybody is on one side, nothing is split.
+      // A single non-empty side is no partition.
       if (sides.length < 2) return undefined;
       const inOrder = sides.toSorted((a, b) => a.length - b.length);
       const isEverybody = story.view.addresses().every((one) => sides.some((side) => side.includes(one)));
       return { apart: inOrder.slice(0, -1), ...(!isEverybody && { from: inOrder.at(-1)! }) };
     },
     say: ({ apart, from }, name) =>
-      `The network splits: ${apart.map((side) => sideInWords(side, name)).join('; ')} can’t reach ${from === undefined ? 'the others' : them(from, name, 'or')}.`,
+      `The network splits: ${apart.map((side) => formatSide(side, name)).join('; ')} can’t reach ${from === undefined ? 'the others' : them(from, name, 'or')}.`,
   }),
   line({
     id: 'healed',
@@ -119,12 +119,12 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     weight: () => 5,
     lasts: (entry, story) => story.isInForce(entry),
     claim(all, story) {
-      // One action: what was cut at the same moment.
+      // Links cut at the same time count as one action.
       const entries = all.filter(({ atMicros }) => atMicros === all.at(-1)!.atMicros);
       if (!entries.every((entry) => story.isInForce(entry))) return undefined;
       const links = entries.map(({ data }) => ({ from: data.from, to: data.to }));
       const bothWays = entries.every(({ data }) => data.bothWays);
-      return { bothWays, cuts: starsOf(links, bothWays) };
+      return { bothWays, cuts: groupLinks(links, bothWays) };
     },
     say({ bothWays, cuts }, name) {
       const [first, second] = cuts;
@@ -134,7 +134,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
         return cuts
           .map(({ from, to }) => `Messages from ${them(from, name)} to ${them(to, name)} are lost from now on.`)
           .join(' ');
-      const pair = ({ from, to }: Star): string => `${them(from, name)} can’t reach ${them(to, name, 'or')}`;
+      const pair = ({ from, to }: LinkGroup): string => `${them(from, name)} can’t reach ${them(to, name, 'or')}`;
       return capital(second === undefined ? `${pair(first!)} any more.` : `${pair(first!)}; ${pair(second)}.`);
     },
   }),
@@ -142,7 +142,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
     id: 'linkMended',
     hears: ['linkMended'],
     weight: () => 4,
-    // A slow link was no broken one, and a link works only where nothing else stands in its way.
+    // Count only links that were cut, not slowed, and that nothing else still blocks.
     claim(entries, story) {
       const count = entries.filter(({ data }) => {
         const cut = story.last('linkCut', (one) => one.data.id === data.id);
@@ -155,17 +155,17 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
   line({
     id: 'skewed',
     hears: ['skewed'],
-    weight: (entry) => (isOff(entry) ? 5 : 0),
-    lasts: isOff,
+    weight: (entry) => (isSkewed(entry) ? 5 : 0),
+    lasts: isSkewed,
     claim(entries, story) {
       const entry = entries.findLast((one) => isLatest(one, story));
       if (entry === undefined) return undefined;
-      const { ratePpm = TRUE_RATE, offsetMs = 0 } = entry.data;
+      const { ratePpm = TRUE_RATE_PPM, offsetMs = 0 } = entry.data;
       return { who: entry.address, ratePpm, offsetMs };
     },
     say({ who, ratePpm, offsetMs }, name) {
       const clock = `The clock of ${name(who)}`;
-      return ratePpm === TRUE_RATE
+      return ratePpm === TRUE_RATE_PPM
         ? `${clock} is ${span(Math.abs(offsetMs))} off.`
         : `${clock} runs at ${Math.round(ratePpm / 10_000)}% speed.`;
     },
@@ -189,7 +189,7 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
   line({
     id: 'parameterChanged',
     hears: ['parameterChanged'],
-    // What a process sets, such as an autoscaler, its world tells.
+    // Changes made by a process, such as an autoscaler, are captioned by its world.
     weight: ({ address }) => (address === 'script' ? 5 : 0),
     key: ({ data }) => data.name,
     claim(entries, story) {
@@ -215,47 +215,47 @@ const linesIn = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly 
 ];
 
 type Link = { readonly from: Address; readonly to: Address };
-type Star = { readonly from: readonly Address[]; readonly to: readonly Address[] };
+type LinkGroup = { readonly from: readonly Address[]; readonly to: readonly Address[] };
 
 /**
- * Broken links in as few sentences as possible, each of which is true of every pair that it names: those who lose the same
- * partners are named together, and whoever loses most goes first.
+ * Greedily covers the cut links with complete bipartite groups, so that a few sentences describe them and each is true
+ * of every pair it names. The process that loses the most links comes first.
  */
-function starsOf(links: readonly Link[], bothWays: boolean): Star[] {
-  const stars: Star[] = [];
-  let left = links;
-  while (left.length > 0) {
+function groupLinks(links: readonly Link[], bothWays: boolean): LinkGroup[] {
+  const groups: LinkGroup[] = [];
+  let remaining = links;
+  while (remaining.length > 0) {
     const lostBy = (address: Address): readonly Address[] =>
-      left.flatMap(({ from, to }) => (from === address ? [to] : bothWays && to === address ? [from] : []));
-    const everybody = [...new Set(left.flatMap(({ from, to }) => [from, to]))];
-    const most = everybody.reduce((one, other) => (lostBy(other).length > lostBy(one).length ? other : one));
-    const to = [...new Set(lostBy(most))].sort();
+      remaining.flatMap(({ from, to }) => (from === address ? [to] : bothWays && to === address ? [from] : []));
+    const everybody = [...new Set(remaining.flatMap(({ from, to }) => [from, to]))];
+    const mostAffected = everybody.reduce((one, other) => (lostBy(other).length > lostBy(one).length ? other : one));
+    const to = [...new Set(lostBy(mostAffected))].sort();
     const from = everybody.filter((one) => !to.includes(one) && to.every((other) => lostBy(one).includes(other)));
-    stars.push({ from, to });
-    left = left.filter((link) => !isIn({ from, to }, link));
+    groups.push({ from, to });
+    remaining = remaining.filter((link) => !coversLink({ from, to }, link));
   }
-  return stars;
+  return groups;
 }
 
-const isIn = ({ from, to }: Star, link: Link): boolean =>
+const coversLink = ({ from, to }: LinkGroup, link: Link): boolean =>
   (from.includes(link.from) && to.includes(link.to)) || (from.includes(link.to) && to.includes(link.from));
 
-/** Whether it still holds: nothing of its kind has happened there since. */
+/** Whether this is the latest entry of its kind at its address. */
 const isLatest = (entry: TraceEntry, story: LiveStory): boolean =>
   story.last(entry.kind, ({ address }) => address === entry.address) === entry;
 
-const isOff = ({ data }: KernelEntry<'skewed'>): boolean =>
-  (data.ratePpm ?? TRUE_RATE) !== TRUE_RATE || (data.offsetMs ?? 0) !== 0;
+const isSkewed = ({ data }: KernelEntry<'skewed'>): boolean =>
+  (data.ratePpm ?? TRUE_RATE_PPM) !== TRUE_RATE_PPM || (data.offsetMs ?? 0) !== 0;
 
 /** "servers 1 and 5, with client 1,". */
-function sideInWords(side: readonly Address[], name: NameOf): string {
+function formatSide(side: readonly Address[], name: NameOf): string {
   const clients = side.filter((address) => ['client', 'producer'].includes(parseAddress(address).kind));
   const rest = side.filter((address) => !clients.includes(address));
   if (rest.length === 0 || clients.length === 0) return them(side, name);
   return `${them(rest, name)}, with ${them(clients, name)},`;
 }
 
-/** A stop is a command to the process, and then a crash that takes nothing with it. */
+/** Whether a crash entry results from a graceful `stop` command. */
 export function isCleanStop({ causeId }: TraceEntry, story: Story): boolean {
   const given = story.last('commandGiven', ({ id }) => id === causeId);
   return given?.data.command.do === 'stop';

@@ -8,7 +8,7 @@ export type CallsLooks = {
   readonly isOut: boolean;
 };
 
-/** A service that others call: so many calls at once, each with its place. */
+/** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
 export const calls: Figure<CallsLooks> = {
   sizes: [
     { name: 'wide', width: [196, 312], height: [76, 76] },
@@ -29,9 +29,9 @@ export const calls: Figure<CallsLooks> = {
     pen.words({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
     const step = Math.min(16 * u, widthPx / most);
     for (let i = 0; i < most; i++) {
-      const place = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };
+      const slot = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };
       const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
-      pen.box(place, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
+      pen.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
     }
   },
 };

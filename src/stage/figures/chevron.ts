@@ -2,7 +2,7 @@ import type { Figure } from '../stageWorld.ts';
 
 export type ChevronLooks = { readonly name: string; readonly isDead: boolean };
 
-/** Someone from outside who sends work in: it points into the system. */
+/** An external producer of work, drawn as a chevron that points into the system. */
 export const chevron: Figure<ChevronLooks> = {
   sizes: [
     { name: 'named', width: [72, 72], height: [92, 92] },
@@ -25,7 +25,7 @@ export const chevron: Figure<ChevronLooks> = {
   },
 };
 
-/** One of those who use a cluster: smaller, with its own number. */
+/** A cluster's client: a smaller chevron. */
 export const client: Figure<ChevronLooks> = {
   ...chevron,
   sizes: [

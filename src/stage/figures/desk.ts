@@ -4,21 +4,21 @@ import type { JobLooks } from '../picture.ts';
 import type { Figure } from '../stageWorld.ts';
 
 export type DeskLooks = {
-  /** The job that somebody has to decide on; absent while there is none. */
+  /** The job that the player must assign next, if any. */
   readonly job?: JobLooks | undefined;
-  /** As long as it is on its way here. */
+  /** Set while that job is still in transit to the desk. */
   readonly comes?: Running | undefined;
-  /** Those after it, the next one first. */
+  /** The jobs waiting behind it, in order. */
   readonly then: readonly JobLooks[];
-  /** No more will come. */
+  /** No more jobs will arrive. */
   readonly isLast: boolean;
 };
 
-const TITLE = 28;
-/** The row of those that wait behind the first. */
-const ROW = 42;
+const TITLE_HEIGHT = 28;
+/** Height of the row of waiting jobs. */
+const ROW_HEIGHT = 42;
 
-/** Where a person decides: the next job stands large, and the others wait below it. */
+/** The desk where the player assigns jobs: the next job is enlarged, and the others wait below it. */
 export const desk: Figure<DeskLooks> = {
   sizes: [
     { name: 'large', width: [270, 480], height: [190, 340] },
@@ -28,11 +28,11 @@ export const desk: Figure<DeskLooks> = {
   draw({ job, comes, then, isLast }, { box, size }, pen) {
     const u = pen.unit;
     const isSmall = size === 'small';
-    const [title, row] = isSmall ? [0, 0] : [TITLE, ROW];
+    const [title, row] = isSmall ? [0, 0] : [TITLE_HEIGHT, ROW_HEIGHT];
     const middle = box.x + box.width / 2;
     pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * u }, 14);
     if (!isSmall)
-      pen.words({ x: middle, y: box.y + (title / 2 + 4) * u }, titleOf(job, then.length, isLast), {
+      pen.words({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
         px: 16 * u,
         isStrong: true,
         anchor: 'middle',
@@ -48,8 +48,8 @@ export const desk: Figure<DeskLooks> = {
     if (!isSmall && then.length > 0) pen.cards(then, inside, { gap: 6 });
     if (job === undefined) return;
     const place = { x: middle, y: box.y + ((title - row) * u + box.height) / 2 };
-    const room = { width: box.width / u - 32, height: box.height / u - title - row - 20 };
-    const scale = Math.min(3, room.width / (CARD.width * 3), room.height / CARD.height);
+    const available = { width: box.width / u - 32, height: box.height / u - title - row - 20 };
+    const scale = Math.min(3, available.width / (CARD.width * 3), available.height / CARD.height);
     const glow = around(place, CARD.width * (job.width ?? 1) * scale * u + 14 * u, (CARD.height * scale + 14) * u);
     const edge = comes === undefined ? 'var(--accent)' : 'none';
     pen.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * u }, 12);
@@ -59,8 +59,8 @@ export const desk: Figure<DeskLooks> = {
   },
 };
 
-function titleOf(job: JobLooks | undefined, after: number, isLast: boolean): readonly string[] {
+function getTitle(job: JobLooks | undefined, waitingCount: number, isLast: boolean): readonly string[] {
   if (job === undefined && isLast) return ['That was the last job'];
   if (job === undefined) return ['The next job comes in a moment', 'The next job is coming'];
-  return [after > 0 ? 'These jobs wait for you' : 'Pick a worker'];
+  return [waitingCount > 0 ? 'These jobs wait for you' : 'Pick a worker'];
 }

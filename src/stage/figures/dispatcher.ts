@@ -3,12 +3,12 @@ import type { Figure } from '../stageWorld.ts';
 
 export type DispatcherLooks = {
   readonly says: readonly string[];
-  /** Jobs that have no worker yet. */
+  /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;
   readonly isDead: boolean;
 };
 
-/** A hexagon: it sends each job somewhere. */
+/** The dispatcher, drawn as a hexagon. */
 export const dispatcher: Figure<DispatcherLooks> = {
   sizes: [
     { name: 'named', width: [96, 110], height: [112, 112] },

@@ -5,34 +5,34 @@ import { print } from '../print.ts';
 import type { Figure } from '../stageWorld.ts';
 
 export type FloorLooks = {
-  /** The last ones that were lost. */
+  /** The lost jobs to show. */
   readonly jobs: readonly JobLooks[];
-  /** It still falls: its place is kept. */
+  /** Ids of jobs that are still falling. Their slots are reserved but left empty. */
   readonly falling: readonly number[];
   readonly says: string;
   readonly emptyWords: string;
 };
 
-/** How wide the words of an empty floor are. */
-const EMPTY = 130;
+const EMPTY_LABEL_WIDTH = 130;
 
-/** Where lost jobs lie, torn. */
+/** The floor, where lost jobs lie as torn photos. */
 export const floor: Figure<FloorLooks> = {
   sizes: [
     { name: 'wide', width: [300, 4_000], height: [74, 74] },
     { name: 'low', width: [200, 4_000], height: [72, 72] },
   ],
-  // Over an empty floor there is room for a question.
-  takes: ({ jobs }, box, unit) => (jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY * unit) }),
+  // An empty floor occupies only its label, so a question card may cover the rest.
+  takes: ({ jobs }, box, unit) =>
+    jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
   draw({ jobs, falling, says, emptyWords }, { box }, pen) {
     const u = pen.unit;
     const y = box.y + box.height - 24 * u;
     const step = (CARD.width + 14) * u;
-    const places = Math.max(1, Math.floor((box.width - 20 * u) / step));
+    const slots = Math.max(1, Math.floor((box.width - 20 * u) / step));
     const line = { stroke: 'var(--line-strong)', strokeWidth: 1.8 * u, strokeLinecap: 'round' };
     pen.path(`M${r(box.x)} ${r(y)}H${r(box.x + box.width)}`, line);
-    // The first one stays: it is the one that people look for.
-    const shown = jobs.length <= places ? jobs : [jobs[0]!, ...(places > 1 ? jobs.slice(1 - places) : [])];
+    // Always keep the first lost job visible: it is the one that users look for.
+    const shown = jobs.length <= slots ? jobs : [jobs[0]!, ...(slots > 1 ? jobs.slice(1 - slots) : [])];
     shown.forEach((job, i) => {
       const at = { x: box.x + (CARD.width / 2 + 8) * u + i * step, y: y - (CARD.height / 2 + 2) * u };
       pen.cardPlaces.push({ jobId: job.id, box: around(at, CARD.width * u, CARD.height * u) });
@@ -47,30 +47,34 @@ export const floor: Figure<FloorLooks> = {
   },
 };
 
-/** A print that was torn through its middle, in its own colours, so that people see who is gone. The number stays whole. */
+/** Draws a torn photo. It keeps its colours and an intact number, so that the lost job is recognisable. */
 export function torn(job: JobLooks, { x, y }: Point, pen: Pen): void {
   const u = pen.unit;
   const isFollowed = job.id === pen.followedJob;
   const stroke = isFollowed ? 'var(--accent)' : 'var(--state-failed)';
   const style = { stroke, strokeWidth: r((isFollowed ? 3 : 2) * u), strokeLinejoin: 'round' };
-  const lean = ((job.id * 37) % 9) - 4;
-  const edge = (aside: number) =>
-    `${TEAR.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${r((tx + aside) * u)} ${r(ty * u)}`).join('')}`;
-  const back = TEAR.toReversed()
-    .map(([tx, ty]) => `L${r((tx + GAP) * u)} ${r(ty * u)}`)
+  const tiltDegrees = ((job.id * 37) % 9) - 4;
+  const edge = (offset: number) =>
+    `${TEAR_POINTS.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${r((tx + offset) * u)} ${r(ty * u)}`).join('')}`;
+  const back = TEAR_POINTS.toReversed()
+    .map(([tx, ty]) => `L${r((tx + TEAR_GAP) * u)} ${r(ty * u)}`)
     .join('');
-  pen.group(`job ${job.id}`, { className: 'torn', transform: `translate(${r(x)} ${r(y)}) rotate(${lean})` }, () => {
-    print({ id: job.id }, { x: 0, y: 0 }, pen, { unit: u, edge: style, number: { tone: 'failed' } });
-    pen.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: r(u) });
-    const line = { fill: 'none', ...style, strokeWidth: r(1.3 * u) };
-    pen.path(edge(0), line);
-    pen.path(edge(GAP), line);
-  });
+  pen.group(
+    `job ${job.id}`,
+    { className: 'torn', transform: `translate(${r(x)} ${r(y)}) rotate(${tiltDegrees})` },
+    () => {
+      print({ id: job.id }, { x: 0, y: 0 }, pen, { unit: u, edge: style, number: { tone: 'failed' } });
+      pen.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: r(u) });
+      const line = { fill: 'none', ...style, strokeWidth: r(1.3 * u) };
+      pen.path(edge(0), line);
+      pen.path(edge(TEAR_GAP), line);
+    },
+  );
 }
 
-const GAP = 3.6;
-/** Where a print tears, from above its top to below its bottom, in units. */
-const TEAR = [
+const TEAR_GAP = 3.6;
+/** The tear line from top to bottom, in layout units. */
+const TEAR_POINTS = [
   [7.5, -17.6],
   [11, -10],
   [7, -4],

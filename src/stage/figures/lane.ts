@@ -5,19 +5,19 @@ import type { Figure } from '../stageWorld.ts';
 
 export type LaneLooks = {
   readonly title: string;
-  /** The next job comes first. It is drawn at the right, beside the workers. */
+  /** In queue order. The head is drawn at the right, next to the workers. */
   readonly jobs: readonly JobLooks[];
-  /** How many there are; not all of them need be given. */
+  /** The queue's length, which may exceed `jobs.length`. */
   readonly count: number;
   readonly emptyWords: string;
-  /** Jobs that return to the queue when their time runs out, the next one first. */
+  /** Delayed jobs that return to the queue when their timer expires, soonest first. */
   readonly later?: readonly { readonly job: JobLooks; readonly until: Running }[];
   readonly isDead: boolean;
 };
 
-const TITLE = 24;
-/** The row for jobs that come back. */
-const LATER = 48;
+const TITLE_HEIGHT = 24;
+/** Height of the row of delayed jobs. */
+const RETRY_ROW_HEIGHT = 48;
 
 /** A queue, drawn as a lane of jobs. */
 export const lane: Figure<LaneLooks> = {
@@ -26,7 +26,7 @@ export const lane: Figure<LaneLooks> = {
     { name: 'short', width: [120, 230], height: [74, 74] },
     { name: 'slim', width: [104, 120], height: [74, 74] },
   ],
-  bodyIn: (box, _, unit) => ({ ...box, y: box.y + TITLE * unit, height: box.height - TITLE * unit }),
+  bodyIn: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
   draw({ title, jobs, count, emptyWords, isDead, later = [] }, { box, body }, pen) {
     const u = pen.unit;
     const inside = {
@@ -44,26 +44,30 @@ export const lane: Figure<LaneLooks> = {
     const middle = { x: body.x + body.width / 2, y: body.y + body.height / 2 };
     if (count > 0) pen.cards(jobs, inside, { fromRight: true, gap: 6, count });
     else pen.words(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
-    drawLater(later, { ...inside, y: body.y + body.height + 11 * u }, pen);
+    drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, pen);
   },
 };
 
-/** A lane with a row below it for jobs that come back. */
+/** A lane with a row below it for delayed retries. */
 export const laneWithRetries: Figure<LaneLooks> = {
   ...lane,
-  sizes: lane.sizes.map(({ name, width, height: [least, most] }) => ({
+  sizes: lane.sizes.map(({ name, width, height: [min, max] }) => ({
     name,
     width,
-    height: [least + LATER, most + LATER],
+    height: [min + RETRY_ROW_HEIGHT, max + RETRY_ROW_HEIGHT],
   })),
-  bodyIn: (box, _, unit) => ({ ...box, y: box.y + TITLE * unit, height: box.height - (TITLE + LATER) * unit }),
+  bodyIn: (box, _, unit) => ({
+    ...box,
+    y: box.y + TITLE_HEIGHT * unit,
+    height: box.height - (TITLE_HEIGHT + RETRY_ROW_HEIGHT) * unit,
+  }),
 };
 
-function drawLater(later: NonNullable<LaneLooks['later']>, row: Box, pen: Pen): void {
+function drawRetries(later: NonNullable<LaneLooks['later']>, row: Box, pen: Pen): void {
   const u = pen.unit;
   const step = (CARD.width + 10) * u;
-  const most = Math.max(1, Math.floor((row.width + 10 * u) / step));
-  const shown = later.length <= most ? later : later.slice(0, most - 1);
+  const max = Math.max(1, Math.floor((row.width + 10 * u) / step));
+  const shown = later.length <= max ? later : later.slice(0, max - 1);
   const at = (i: number) => ({ x: row.x + row.width - (CARD.width / 2) * u - i * step, y: row.y + row.height / 2 });
   shown.forEach(({ job, until }, i) => {
     pen.card(job, at(i), { isGhost: true });

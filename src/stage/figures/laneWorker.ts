@@ -6,30 +6,30 @@ import type { Figure } from '../stageWorld.ts';
 
 export type LaneWorkerLooks = {
   readonly name: string;
-  /** Where there is no line for its name: "W3". */
+  /** Used when the full name does not fit: "W3". */
   readonly shortName: string;
-  /** What is out of the ordinary: "4× slower"; empty where nothing is. */
+  /** A note on anything unusual, such as "4× slower". Otherwise empty. */
   readonly says: string;
   readonly tone: Tone;
   readonly job?: JobLooks | undefined;
   readonly work?: Running | undefined;
-  /** Its own queue, the next one first. */
+  /** The worker's own queue, head first. */
   readonly queue: readonly JobLooks[];
-  /** How many times as wide as an ordinary card the widest is that it may get. */
+  /** The width of the widest job it may receive, as a multiple of a normal card. */
   readonly widest?: number;
   readonly isDead: boolean;
-  /** Its edge fills until it is there. */
+  /** The worker is starting up; its border shows the progress. */
   readonly isStarting?: boolean | undefined;
-  /** What stands before its lane: nothing comes through a shut gate, and one job through one that is ajar. */
+  /** The gate in front of its lane: `shut` admits no jobs, `ajar` admits one. */
   readonly gate?: 'shut' | 'ajar' | undefined;
 };
 
-const TITLE = 20;
-/** The sign of what is wrong with it stands at the start of its lane, and behind it its short name. */
-const SIGN = 14;
-const MARK = 34;
+const TITLE_HEIGHT = 20;
+/** The start of the lane holds the fault badge, followed by the short name. */
+const BADGE_WIDTH = 14;
+const PREFIX_WIDTH = 34;
 
-/** A worker with its own queue: a lane that leads to a rounded square with a progress edge. */
+/** A worker with its own queue: a lane that leads to a rounded square whose border shows progress. */
 export const laneWorker: Figure<LaneWorkerLooks> = {
   sizes: [
     { name: 'named', width: [300, 560], height: [70, 84] },
@@ -38,7 +38,9 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     { name: 'small', width: [92, 230], height: [26, 44] },
   ],
   bodyIn: (box, size, unit) =>
-    size === 'named' || size === 'large' ? { ...box, y: box.y + TITLE * unit, height: box.height - TITLE * unit } : box,
+    size === 'named' || size === 'large'
+      ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
+      : box,
   draw(
     { name, shortName, says, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
     { box, body, size },
@@ -49,8 +51,8 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
       size === 'large'
         ? Math.min(1.5, (body.height / u - 16) / CARD.height, body.width / u / (7 * CARD.width))
         : Math.min(0.86, (body.height - 6 * u) / (CARD.height * u));
-    const widthOfCard = CARD.width * scale * u;
-    const side = Math.min(body.width * 0.4, Math.max(body.height, widthOfCard + 14 * u) + (widest - 1) * widthOfCard);
+    const cardWidth = CARD.width * scale * u;
+    const side = Math.min(body.width * 0.4, Math.max(body.height, cardWidth + 14 * u) + (widest - 1) * cardWidth);
     const lane = { ...body, width: body.width - side - 6 * u };
     const square = {
       x: body.x + body.width - side + 2 * u,
@@ -60,7 +62,7 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     };
     if (size === 'named' || size === 'large') {
       const y = box.y + 9 * u;
-      // Before it there is room for the sign of what is wrong with it.
+      // Indented to leave space for the fault badge.
       pen.words({ x: box.x + 16 * u, y }, name, {
         ...(size === 'large' ? { px: 16 * u, isStrong: true } : { tone: 'soft' }),
         widthPx: box.width / 2,
@@ -71,15 +73,15 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     pen.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * u });
     if (gate !== undefined) drawGate(lane, gate, pen);
     const isNamed = size === 'named' || size === 'large';
-    // In a short lane the jobs stand on it.
-    const isCovered = lane.width < (MARK + 10) * u + Math.min(queue.length, 2) * (widthOfCard + 4 * u);
-    const markPx = isNamed || isCovered ? 0 : MARK * u;
+    // In a short lane, the cards would cover the short name.
+    const isCovered = lane.width < (PREFIX_WIDTH + 10) * u + Math.min(queue.length, 2) * (cardWidth + 4 * u);
+    const prefixPx = isNamed || isCovered ? 0 : PREFIX_WIDTH * u;
     const middle = lane.y + lane.height / 2;
-    if (markPx > 0) pen.words({ x: lane.x + SIGN * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
+    if (prefixPx > 0) pen.words({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
     if (queue.length > 0) {
       const inside = around(
-        { x: lane.x + (lane.width + markPx) / 2, y: middle },
-        lane.width - markPx - 10 * u,
+        { x: lane.x + (lane.width + prefixPx) / 2, y: middle },
+        lane.width - prefixPx - 10 * u,
         CARD.height * scale * u,
       );
       pen.cards(queue, inside, { fromRight: true, gap: 4, count: queue.length, scale });
@@ -97,15 +99,15 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     });
     if (work !== undefined) pen.gauge(square, 10 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
     const at = { x: square.x + square.width / 2, y: square.y + square.height / 2 };
-    // Where a wide card has no room it is less wide, not less high: its number must stay in it.
-    const room = (square.width - 8 * u) / (CARD.width * u);
-    const fitting = Math.min(scale, room);
+    // A wide card that does not fit is narrowed rather than scaled down, so that its number still fits.
+    const maxScale = (square.width - 8 * u) / (CARD.width * u);
+    const fitting = Math.min(scale, maxScale);
     if (job !== undefined)
-      pen.card({ ...job, width: Math.min(job.width ?? 1, room / fitting) }, at, { scale: fitting });
+      pen.card({ ...job, width: Math.min(job.width ?? 1, maxScale / fitting) }, at, { scale: fitting });
   },
 };
 
-/** A bar across the way into the lane; half of it is lifted where one job may pass. */
+/** A bar across the lane's entrance, shortened when one job may pass. */
 function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Pen): void {
   const u = pen.unit;
   const [top, bottom] = [lane.y - 2 * u, lane.y + lane.height + 2 * u];
@@ -117,7 +119,7 @@ function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Pen): void {
   });
 }
 
-/** The same for a hand: large enough to be hit in a hurry. */
+/** A larger variant for the game, easy to tap in a hurry. */
 export const largeLaneWorker: Figure<LaneWorkerLooks> = {
   ...laneWorker,
   isLong: true,

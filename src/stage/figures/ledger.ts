@@ -7,18 +7,18 @@ import type { Figure } from '../stageWorld.ts';
 export type LedgerRow = {
   readonly job: JobLooks;
   readonly token: number;
-  /** "→ worker 2"; of a refused one, why: "33 is older than 34". */
+  /** "→ worker 2", or the reason for a rejected write: "33 is older than 34". */
   readonly says: readonly string[];
   readonly isRefused: boolean;
-  /** It was accepted, though it came too late. */
+  /** The write was accepted despite being stale. */
   readonly isStale?: boolean;
 };
 export type LedgerLooks = { readonly title: string; readonly highest: number; readonly rows: readonly LedgerRow[] };
 
-const HEAD = 62;
-const ROW = 42;
+const HEADER_HEIGHT = 62;
+const ROW_HEIGHT = 42;
 
-/** A storage that writes down who wrote what, the latest on top, and the highest token that it has seen. */
+/** A storage service: its writes, newest first, and the highest fencing token it has seen. */
 export const ledger: Figure<LedgerLooks> = {
   sizes: [
     { name: 'full', width: [232, 300], height: [190, 400] },
@@ -27,7 +27,7 @@ export const ledger: Figure<LedgerLooks> = {
   ],
   draw({ title, highest, rows }, { box }, pen) {
     const u = pen.unit;
-    const count = Math.max(1, Math.floor((box.height - HEAD * u) / (ROW * u)));
+    const count = Math.max(1, Math.floor((box.height - HEADER_HEIGHT * u) / (ROW_HEIGHT * u)));
     const left = box.x + 12 * u;
     const widthPx = box.width - 24 * u;
     pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * u });
@@ -36,20 +36,20 @@ export const ledger: Figure<LedgerLooks> = {
     const hue = hueOfTerm(highest);
     pen.words({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
     rows.slice(0, count).forEach((row, i) => {
-      writeRow(row, { ...box, y: box.y + (HEAD + i * ROW) * u, height: ROW * u }, pen);
+      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * u, height: ROW_HEIGHT * u }, pen);
     });
   },
 };
 
-function writeRow(row: LedgerRow, box: Box, pen: Pen): void {
+function drawRow(row: LedgerRow, box: Box, pen: Pen): void {
   const u = pen.unit;
   const y = box.y + box.height / 2;
   const x = box.x + 72 * u;
   const right = box.x + box.width - 4 * u;
   const says = box.width < 226 * u ? row.says.toReversed() : row.says;
   if (row.isRefused || row.isStale) {
-    const ground = { x: box.x + 5 * u, y: box.y + u, width: box.width - 10 * u, height: box.height - 2 * u };
-    pen.box(ground, { fill: 'var(--state-failed-soft)' }, 6);
+    const background = { x: box.x + 5 * u, y: box.y + u, width: box.width - 10 * u, height: box.height - 2 * u };
+    pen.box(background, { fill: 'var(--state-failed-soft)' }, 6);
   }
   pen.card(row.job, { x: box.x + 37 * u, y }, { isGhost: row.isRefused });
   if (row.isRefused || row.isStale) {

@@ -5,12 +5,12 @@ export type LockLooks = {
   readonly title: string;
   readonly says: readonly string[];
   readonly hue?: number | undefined;
-  /** The lease as the lock service counts it, where it is the judge. */
+  /** The lease by the lock service's own clock, if the service decides expiry. */
   readonly lease?: Running | undefined;
   readonly isDead: boolean;
 };
 
-/** A key: who holds it may act. */
+/** The lock service, drawn with a key. */
 export const lock: Figure<LockLooks> = {
   sizes: [
     { name: 'key', width: [190, 250], height: [60, 60] },

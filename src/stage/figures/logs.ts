@@ -6,26 +6,26 @@ import type { Figure } from '../stageWorld.ts';
 export type LogRow = {
   readonly name: string;
   readonly isDead: boolean;
-  /** The index of its first entry that is given, and the term of each from there on. */
+  /** The log index of `terms[0]`. `terms` holds the term of each entry from there on. */
   readonly firstIndex: number;
   readonly terms: readonly number[];
-  /** Up to here it knows that nothing is ever deleted. */
+  /** The server knows that entries up to this index will never be deleted. */
   readonly safeIndex: number;
 };
 export type LogsLooks = {
   readonly title: string;
   readonly legend: readonly string[];
-  /** The columns. */
+  /** The range of log indexes to show as columns. */
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Those that hear one another stand together. */
+  /** Rows grouped by partition side. */
   readonly sides: readonly (readonly LogRow[])[];
 };
 
-const CELL = 34;
-const NAME = 42;
+const CELL_WIDTH = 34;
+const NAME_WIDTH = 42;
 
-/** What each has written down: a row for each, a column for each index, in the hue of its term. */
+/** The servers' logs as a grid: one row per server and one column per index, coloured by term. */
 export const logs: Figure<LogsLooks> = {
   isRecord: true,
   sizes: [
@@ -35,17 +35,17 @@ export const logs: Figure<LogsLooks> = {
   draw({ title, legend, firstIndex, lastIndex, sides }, { box }, pen) {
     const u = pen.unit;
     const rows = sides.flat();
-    const most = Math.floor((box.width - NAME * u) / (CELL * u));
-    const first = Math.max(firstIndex, lastIndex - most + 1);
-    const parting = 18 * u;
-    const head = 54 * u;
-    const pitch = Math.min(50 * u, (box.height - head - 26 * u - (sides.length - 1) * parting) / rows.length);
+    const maxColumns = Math.floor((box.width - NAME_WIDTH * u) / (CELL_WIDTH * u));
+    const first = Math.max(firstIndex, lastIndex - maxColumns + 1);
+    const sideGap = 18 * u;
+    const headerHeight = 54 * u;
+    const pitch = Math.min(50 * u, (box.height - headerHeight - 26 * u - (sides.length - 1) * sideGap) / rows.length);
     const height = Math.min(34 * u, pitch - 6 * u);
     pen.words({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
     const rowsAt: { readonly row: LogRow; readonly y: number }[] = [];
-    let y = box.y + head;
+    let y = box.y + headerHeight;
     sides.forEach((side, s) => {
-      if (s > 0) y += parting;
+      if (s > 0) y += sideGap;
       for (const row of side) {
         const tone = row.isDead ? 'failed' : undefined;
         pen.words({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
@@ -53,11 +53,11 @@ export const logs: Figure<LogsLooks> = {
         y += pitch;
       }
     });
-    // Each column is one: when there is a new entry, the others move, and nothing in them is drawn anew.
+    // Each column is a keyed group, so a new entry only translates the others and does not redraw them.
     for (let index = first; index <= lastIndex; index++) {
-      const x = box.x + (NAME + (index - first) * CELL) * u;
+      const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * u;
       pen.group(`entry ${index}`, { transform: `translate(${r(x)} 0)` }, () => {
-        const width = (CELL - 4) * u;
+        const width = (CELL_WIDTH - 4) * u;
         pen.words({ x: width / 2, y: box.y + 40 * u }, String(index), {
           anchor: 'middle',
           isNumber: true,
@@ -65,7 +65,7 @@ export const logs: Figure<LogsLooks> = {
         });
         for (const { row, y } of rowsAt) {
           const term = row.terms[index - row.firstIndex];
-          if (term !== undefined) cell(index, term, row, { x: 0, y, width, height }, pen);
+          if (term !== undefined) drawCell(index, term, row, { x: 0, y, width, height }, pen);
         }
       });
     }
@@ -73,7 +73,7 @@ export const logs: Figure<LogsLooks> = {
   },
 };
 
-function cell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, pen: Pen): void {
+function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, pen: Pen): void {
   const u = pen.unit;
   const hue = hueOfTerm(term);
   const isSafe = index <= safeIndex;

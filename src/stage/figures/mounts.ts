@@ -3,15 +3,15 @@ import { CARD, type Pen, r } from '../pen.ts';
 
 const GAP = 8;
 
-/** For each place of an album that is still empty, the mount with the four corners that will hold a photo. */
+/** Draws a placeholder with four photo corners in each empty slot of an album. */
 export function mounts(pen: Pen, box: Box, from: number, count: number, scale: number): void {
   const u = pen.unit * scale;
   const [w, h, corner] = [CARD.width * u, CARD.height * u, 5.5 * u];
   const [stepX, stepY] = [w + GAP * u, h + GAP * u];
   const columns = Math.max(1, Math.floor((box.width + GAP * u) / stepX));
-  const empty = Array.from({ length: Math.max(0, count - from) }, (_, place) => ({
-    x: box.x + ((from + place) % columns) * stepX,
-    y: box.y + Math.floor((from + place) / columns) * stepY,
+  const empty = Array.from({ length: Math.max(0, count - from) }, (_, index) => ({
+    x: box.x + ((from + index) % columns) * stepX,
+    y: box.y + Math.floor((from + index) / columns) * stepY,
   }));
   if (empty.length === 0) return;
   const paper = empty.map(({ x, y }) => `M${r(x)} ${r(y)}h${r(w)}v${r(h)}h${r(-w)}Z`);
@@ -25,8 +25,8 @@ export function mounts(pen: Pen, box: Box, from: number, count: number, scale: n
   pen.path(corners.join(''), { fill: 'var(--line-strong)' });
 }
 
-/** How many photos have room in a box. */
+/** How many photos fit in a box. */
 export function placesIn(box: Box, unit: number): number {
-  const count = (length: number, one: number) => Math.floor((length + GAP * unit) / ((one + GAP) * unit));
+  const count = (length: number, itemLength: number) => Math.floor((length + GAP * unit) / ((itemLength + GAP) * unit));
   return count(box.width, CARD.width) * count(box.height, CARD.height);
 }

@@ -8,16 +8,16 @@ export type ShelfLooks = {
   /** "8 of 17". */
   readonly says?: string;
   readonly jobs: readonly JobLooks[];
-  /** How many there are, where not all are given. */
+  /** The total, if it exceeds `jobs.length`. */
   readonly count?: number;
-  /** How many there would be if nothing were missing: each has its place. */
+  /** The total if no job were missing. Each expected job gets a slot. */
   readonly expected?: number;
   readonly tone?: Tone;
   readonly emptyWords?: string;
 };
 
-/** While all have room, photos in an album are larger than on their way. */
-const LARGER = 1.15;
+/** Album photos are enlarged by this factor as long as they all fit. */
+const ALBUM_SCALE = 1.15;
 
 const draw: Figure<ShelfLooks>['draw'] = (
   { title, says = '', jobs, count, tone, emptyWords = '', expected = 0 },
@@ -27,9 +27,14 @@ const draw: Figure<ShelfLooks>['draw'] = (
   const u = pen.unit;
   const isRow = size === 'row';
   const titleWidth = pen.widthOf(title, 16 * u, true);
-  const head = titleWidth + 24 * u;
+  const headerWidth = titleWidth + 24 * u;
   const inside = isRow
-    ? { x: box.x + head, y: box.y + (box.height - 34 * u) / 2, width: box.width - head - 8 * u, height: 34 * u }
+    ? {
+        x: box.x + headerWidth,
+        y: box.y + (box.height - 34 * u) / 2,
+        width: box.width - headerWidth - 8 * u,
+        height: 34 * u,
+      }
     : { x: box.x + 12 * u, y: box.y + 40 * u, width: box.width - 24 * u, height: box.height - 50 * u };
   const y = box.y + (isRow ? box.height / 2 : 20 * u);
   pen.box(box, {
@@ -39,21 +44,21 @@ const draw: Figure<ShelfLooks>['draw'] = (
   });
   const heading = { px: 16 * u, isStrong: true, tone, widthPx: box.width - 20 * u };
   pen.words({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
-  if (isRow) pen.words({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: head });
+  if (isRow) pen.words({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
   else {
     const widthPx = box.width - titleWidth - 30 * u;
-    // Rather nothing than half a number.
+    // Show nothing rather than a truncated number.
     pen.words({ x: box.x + box.width - 12 * u, y }, [says, ''], { px: 15 * u, tone: 'soft', anchor: 'end', widthPx });
   }
-  // Places for those that were accepted and are not here: they say how many, and not which.
-  const hasRoomAt = (scale: number) => !isRow && expected > 0 && expected <= placesIn(inside, u * scale);
-  const scale = hasRoomAt(LARGER) ? LARGER : 1;
-  if (hasRoomAt(scale)) mounts(pen, inside, jobs.length, expected, scale);
+  // Empty slots show how many accepted jobs are missing, but not which.
+  const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= placesIn(inside, u * scale);
+  const scale = fitsAtScale(ALBUM_SCALE) ? ALBUM_SCALE : 1;
+  if (fitsAtScale(scale)) mounts(pen, inside, jobs.length, expected, scale);
   if (jobs.length > 0) pen.cards(jobs, inside, { count: count ?? jobs.length, scale });
   else pen.words({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
 };
 
-/** A box with a heading that fills with cards: an album of results, jobs to assign. */
+/** A titled box that fills with cards, such as an album of results. */
 export const album: Figure<ShelfLooks> = {
   isRecord: true,
   sizes: [
@@ -65,7 +70,7 @@ export const album: Figure<ShelfLooks> = {
   draw,
 };
 
-/** A narrow one, where others need the width. */
+/** A narrow album, for layouts that need the width elsewhere. */
 export const slimAlbum: Figure<ShelfLooks> = {
   isRecord: true,
   sizes: [
@@ -75,7 +80,7 @@ export const slimAlbum: Figure<ShelfLooks> = {
   draw,
 };
 
-/** A shallow one, for what was set aside. */
+/** A shallow box for jobs that were set aside. */
 export const tray: Figure<ShelfLooks> = {
   sizes: [
     { name: 'tray', width: [190, 330], height: [88, 88] },
@@ -85,7 +90,7 @@ export const tray: Figure<ShelfLooks> = {
   draw,
 };
 
-/** Jobs that wait for someone to give them to a worker. */
+/** Jobs waiting to be assigned to a worker. */
 export const board: Figure<ShelfLooks> = {
   sizes: [
     { name: 'grid', width: [132, 190], height: [92, 176] },

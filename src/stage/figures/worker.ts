@@ -9,14 +9,14 @@ export type WorkerLooks = {
   readonly says: string;
   readonly tone: Tone;
   readonly job?: JobLooks | undefined;
-  /** Its edge fills while it works. */
+  /** The current job's progress, shown on the border. */
   readonly work?: Running | undefined;
-  /** How many stand in its own line. */
+  /** The length of the worker's own queue. */
   readonly inLine?: number;
   readonly isDead: boolean;
 };
 
-/** A rounded square with a progress edge. Where it is wide, its words stand in it, so that no way runs through them. */
+/** A rounded square whose border shows progress. The wide size has its labels inside, so that no edge crosses them. */
 export const worker: Figure<WorkerLooks> = {
   sizes: [
     { name: 'wide', width: [152, 172], height: [52, 74] },
@@ -34,8 +34,8 @@ export const worker: Figure<WorkerLooks> = {
     const inside = { x: body.x + 2 * u, y: body.y + 2 * u, width: body.width - 4 * u, height: body.height - 4 * u };
     const cardY = body.y + body.height / 2 - (size === 'tall' ? 9 * u : 0);
     const at = { x: isWide ? body.x + (11 + CARD.width / 2) * u : body.x + body.width / 2, y: cardY };
-    const hole = around(at, CARD.width * scale * u, CARD.height * scale * u);
-    const x = hole.x + hole.width + 9 * u;
+    const slot = around(at, CARD.width * scale * u, CARD.height * scale * u);
+    const x = slot.x + slot.width + 9 * u;
     const widthPx = isWide ? body.x + body.width - x - 5 * u : body.width - 8 * u;
     const words = inLine > 0 ? [`${says} +${inLine}`, says] : says;
     pen.path(outlinePath(inside, 12 * u), {
@@ -45,7 +45,7 @@ export const worker: Figure<WorkerLooks> = {
       ...(isDead && { strokeDasharray: '6 5' }),
     });
     if (work !== undefined) pen.gauge(inside, 12 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
-    if (job === undefined) pen.box(hole, { fill: 'var(--surface-sunk)' }, 5);
+    if (job === undefined) pen.box(slot, { fill: 'var(--surface-sunk)' }, 5);
     else pen.card(job, at, { scale });
     const middle = body.y + body.height / 2;
     if (isWide) {

@@ -1,17 +1,16 @@
-/** A place on the stage, in pixels from its top left corner. */
+/** A position in pixels from the scene's top left corner. */
 export type Point = { readonly x: number; readonly y: number };
 
-/** A rectangle on the stage, in pixels. */
+/** A rectangle in pixels. */
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 
 export type Size = { readonly width: number; readonly height: number };
 
-/** The middle of a box. */
 export function centreOf(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Whether two boxes share more than an edge; `slack` pixels of overlap are forgiven. */
+/** Whether two boxes overlap by more than `slack` pixels. */
 export function overlap(a: Box, b: Box, slack = 0.01): boolean {
   return (
     a.x + a.width - slack > b.x &&
@@ -31,11 +30,11 @@ export function contains(outer: Box, inner: Box, slack = 0.01): boolean {
   );
 }
 
-export function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
+export function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
 }
 
-/** How far a point is from a box, 0 inside. */
+/** The distance from a point to a box; 0 if the point is inside. */
 export function distanceToBox(point: Point, box: Box): number {
   const dx = Math.max(box.x - point.x, 0, point.x - box.x - box.width);
   const dy = Math.max(box.y - point.y, 0, point.y - box.y - box.height);
@@ -46,12 +45,12 @@ export function distance(a: Point, b: Point): number {
   return Math.sqrt((b.x - a.x) * (b.x - a.x) + (b.y - a.y) * (b.y - a.y));
 }
 
-/** The box of a size around a point. */
+/** A box of the given size, centred on a point. */
 export function around({ x, y }: Point, width: number, height: number): Box {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-/** The least box around two. */
+/** The smallest box that contains both. */
 export function union(a: Box, b: Box): Box {
   const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
   const [right, bottom] = [Math.max(a.x + a.width, b.x + b.width), Math.max(a.y + a.height, b.y + b.height)];

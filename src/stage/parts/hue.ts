@@ -1,22 +1,22 @@
-/** So many hues can be told apart in cards of the same lightness, on both grounds. */
-const HUES = 14;
+/** The number of hues that are distinguishable at equal lightness, in both themes. */
+const HUE_COUNT = 14;
 
-/** A step that shares no factor with the number of hues, so that neighbours in number differ clearly. */
-const STEP = 5;
+/** Coprime with the number of hues, so that consecutive ids get clearly different hues. */
+const HUE_STEP = 5;
 
-/** The hue of an item, in degrees of the OKLCH wheel: its own for life, made from its number. */
+/** An item's fixed OKLCH hue in degrees, derived from its id. */
 export function hueOfItem(itemId: number): number {
-  return Math.round((((itemId * STEP) % HUES) * 360) / HUES);
+  return Math.round((((itemId * HUE_STEP) % HUE_COUNT) * 360) / HUE_COUNT);
 }
 
-/** Hues of terms, in degrees: no reds and oranges, which mean trouble; those of neighbours differ clearly. */
-const TERM_DEGREES = [285, 255, 145, 325, 200, 105, 350, 170];
+/** Term hues in degrees. Reds and oranges are reserved for problems, and consecutive hues differ clearly. */
+const TERM_HUES = [285, 255, 145, 325, 200, 105, 350, 170];
 
-/** The hue of a term, in degrees of the OKLCH wheel. Hues come round again; the number stands beside it. */
+/** A term's OKLCH hue in degrees. Hues repeat, so the term number is always shown too. */
 export function hueOfTerm(term: number): number {
-  return TERM_DEGREES[term % TERM_DEGREES.length]!;
+  return TERM_HUES[term % TERM_HUES.length]!;
 }
 
-/** One hue on both grounds, each as far from paper as from ink. */
+/** A CSS colour with one hue and a separate lightness and chroma for each theme. */
 export const onBoth = (light: string, dark: string, hue: number): string =>
   `light-dark(oklch(${light} ${hue}), oklch(${dark} ${hue}))`;

@@ -1,17 +1,17 @@
 import type { Box } from './box.ts';
 
-const r2 = (value: number): number => Math.round(value * 100) / 100;
+const round2 = (value: number): number => Math.round(value * 100) / 100;
 
-/** A rounded rectangle as a path that starts in the middle of the top and goes round with the clock. */
+/** SVG path data for a rounded rectangle, clockwise from the top centre. */
 export function outlinePath({ x, y, width, height }: Box, radius: number): string {
   const r = Math.min(radius, width / 2, height / 2);
   const [right, bottom] = [x + width, y + height];
   return [
-    `M${r2(x + width / 2)} ${r2(y)}`,
-    `H${r2(right - r)}A${r2(r)} ${r2(r)} 0 0 1 ${r2(right)} ${r2(y + r)}`,
-    `V${r2(bottom - r)}A${r2(r)} ${r2(r)} 0 0 1 ${r2(right - r)} ${r2(bottom)}`,
-    `H${r2(x + r)}A${r2(r)} ${r2(r)} 0 0 1 ${r2(x)} ${r2(bottom - r)}`,
-    `V${r2(y + r)}A${r2(r)} ${r2(r)} 0 0 1 ${r2(x + r)} ${r2(y)}`,
+    `M${round2(x + width / 2)} ${round2(y)}`,
+    `H${round2(right - r)}A${round2(r)} ${round2(r)} 0 0 1 ${round2(right)} ${round2(y + r)}`,
+    `V${round2(bottom - r)}A${round2(r)} ${round2(r)} 0 0 1 ${round2(right - r)} ${round2(bottom)}`,
+    `H${round2(x + r)}A${round2(r)} ${round2(r)} 0 0 1 ${round2(x)} ${round2(bottom - r)}`,
+    `V${round2(y + r)}A${round2(r)} ${round2(r)} 0 0 1 ${round2(x + r)} ${round2(y)}`,
     'Z',
   ].join('');
 }

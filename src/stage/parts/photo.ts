@@ -1,13 +1,13 @@
 /*
- * Small photos, drawn by code: a subject each, in four tones of one hue. They fit a card of 50 × 34 units about its middle.
- * The subject stands at the right and the sky above, because the number is written at the bottom left.
+ * Procedurally drawn thumbnails: one subject each, in four tones of one hue. They fit a card of 50 × 34 units centred
+ * on the origin. Subjects sit at the right because the job number is at the bottom left.
  */
 
-/** From far to near: `mid` lies behind, `dark` is who is seen, `light` is what shines. */
+/** `mid` is the background, `dark` the subject and `light` the highlights. */
 export type PhotoTone = 'mid' | 'dark' | 'light';
 export type PhotoLayer = readonly [tone: PhotoTone, d: string];
 
-/** In the order of the subjects that `nameOfPhoto` gives: `beach-0.jpg`, `wedding-1.jpg`, `cat-2.jpg` … */
+/** In the same order as the photos' file names: `beach-0.jpg`, `wedding-1.jpg`, `cat-2.jpg` … */
 const SUBJECTS = [
   'beach',
   'wedding',
@@ -22,7 +22,7 @@ const SUBJECTS = [
 ] as const;
 export type Subject = (typeof SUBJECTS)[number];
 
-/** What is seen of a photo, in the card's units: the paper around it is 3 units wide. */
+/** The image area inside the card's paper border, in card units. */
 export const PHOTO = { left: -22.5, top: -14.5, width: 45, height: 29 } as const;
 
 const dot = (x: number, y: number, r: number): string =>
@@ -111,7 +111,7 @@ const PHOTOS: { readonly [subject in Subject]: readonly PhotoLayer[] } = {
   ],
 };
 
-/** What the file name of a job says. */
+/** The subject that matches the job's file name. */
 export const subjectOf = (jobId: number): Subject => SUBJECTS[jobId % SUBJECTS.length]!;
 
 export const photoOf = (jobId: number): readonly PhotoLayer[] => PHOTOS[subjectOf(jobId)];

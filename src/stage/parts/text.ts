@@ -1,47 +1,47 @@
 /*
- * How wide words are, without a DOM to ask. The widths are those of Inter, rounded up, so that what fits here fits on
- * the page; fallback fonts of similar build fit too.
+ * Estimates text widths without a DOM. The widths are Inter's, rounded up, so text that fits here also fits on the
+ * page, including in similar fallback fonts.
  */
 
-/** Advance of one digit of the font for numbers, as a share of its size (JetBrains Mono: 0.6). */
+/** Advance width of a digit in the monospace font (JetBrains Mono), in em. */
 const DIGIT_EM = 0.6;
 
 const NARROW = "iljtfrI.,:;|!'’()[]· ";
-/** Figures that change are set in equal widths. */
+/** Digits are tabular: they all have the same width. */
 const DIGITS = '0123456789';
-const BROAD = 'mwMW%@—';
+const EXTRA_WIDE = 'mwMW%@—';
 const WIDE = '×ABCDEFGHJKLNOPQRSTUVXYZ';
 
-/** The width of words, in pixels, from above. `strong`: weight 600. */
+/** An upper bound on the text's width in pixels. `strong` means font weight 600. */
 export function widthOfWords(text: string, sizePx: number, strong = false): number {
   let em = 0;
-  for (const letter of text) {
-    if (NARROW.includes(letter)) em += letter === ' ' ? 0.29 : 0.4;
-    else if (DIGITS.includes(letter)) em += 0.66;
-    else if (BROAD.includes(letter)) em += 0.92;
-    else if (WIDE.includes(letter)) em += 0.74;
+  for (const char of text) {
+    if (NARROW.includes(char)) em += char === ' ' ? 0.29 : 0.4;
+    else if (DIGITS.includes(char)) em += 0.66;
+    else if (EXTRA_WIDE.includes(char)) em += 0.92;
+    else if (WIDE.includes(char)) em += 0.74;
     else em += 0.61;
   }
   return em * sizePx * (strong ? 1.06 : 1);
 }
 
-/** The width of a number in the font for numbers, in pixels. */
+/** The width in pixels of a number in the monospace font. */
 export function widthOfNumber(text: string, sizePx: number): number {
   return text.length * DIGIT_EM * sizePx;
 }
 
 /**
- * The first of `wordings` that fits into `widthPx`, else the last one cut short with an ellipsis. Order them from the
- * one that says most. Undefined where not even one letter fits.
+ * Returns the first candidate that fits in `widthPx`, or else the last one truncated with an ellipsis. Pass the longest
+ * candidate first. Returns undefined if not even one character fits.
  */
 export function fitWords(
-  wordings: readonly string[],
+  candidates: readonly string[],
   widthPx: number,
   sizePx: number,
   strong = false,
 ): string | undefined {
-  for (const wording of wordings) if (widthOfWords(wording, sizePx, strong) <= widthPx) return wording;
-  let rest = wordings.at(-1) ?? '';
+  for (const candidate of candidates) if (widthOfWords(candidate, sizePx, strong) <= widthPx) return candidate;
+  let rest = candidates.at(-1) ?? '';
   while (rest.length > 1) {
     rest = rest.slice(0, -1).trimEnd();
     if (widthOfWords(`${rest}…`, sizePx, strong) <= widthPx) return `${rest}…`;

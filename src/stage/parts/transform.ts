@@ -1,20 +1,20 @@
 /** `translate`, `rotate` in degrees, or `scale`. */
 export type TransformStep = { readonly name: string; readonly numbers: readonly number[] };
 
-/** The steps of a transform as an attribute of SVG writes it, the outermost first. */
+/** Parses an SVG `transform` attribute into its steps, outermost first. */
 export const stepsOf = (transform: string): TransformStep[] =>
-  [...transform.matchAll(/(\w+)\(([^)]*)\)/g)].map(([, name, inside]) => ({
+  [...transform.matchAll(/(\w+)\(([^)]*)\)/g)].map(([, name, args]) => ({
     name: name!,
-    numbers: inside!.split(/[ ,]+/).map(Number),
+    numbers: args!.split(/[ ,]+/).map(Number),
   }));
 
-/** The transform that lies a share of the way from one to another with the same steps. */
-export function between(from: string, to: string, share: number): string {
+/** Interpolates linearly between two transforms with the same steps. */
+export function between(from: string, to: string, fraction: number): string {
   const starts = stepsOf(from);
   return stepsOf(to)
     .map(({ name, numbers }, step) => {
-      const olds = starts[step]?.name === name ? starts[step].numbers : numbers;
-      return `${name}(${numbers.map((end, i) => end + ((olds[i] ?? end) - end) * (1 - share)).join(' ')})`;
+      const startNumbers = starts[step]?.name === name ? starts[step].numbers : numbers;
+      return `${name}(${numbers.map((end, i) => end + ((startNumbers[i] ?? end) - end) * (1 - fraction)).join(' ')})`;
     })
     .join(' ');
 }

@@ -1,14 +1,14 @@
 import type { Point } from './box.ts';
 
 /**
- * Sine of an angle in whole turns, by its power series: the engines' own sines differ in the last bits, and the same
- * instant shall give the same picture everywhere. Good to 1e-9.
+ * Sine of an angle in turns, by Taylor series. `Math.sin` differs between engines in the last bits, and a scene must be
+ * identical everywhere. Accurate to 1e-9.
  */
 function sineOfTurns(turns: number): number {
-  const within = turns - Math.floor(turns);
-  // Brought to the quarter around 0, where the series is short.
-  const near = within > 0.75 ? within - 1 : within > 0.25 ? 0.5 - within : within;
-  const x = 2 * Math.PI * near;
+  const fraction = turns - Math.floor(turns);
+  // Reduce to [-1/4, 1/4] of a turn, where the series converges quickly.
+  const reduced = fraction > 0.75 ? fraction - 1 : fraction > 0.25 ? 0.5 - fraction : fraction;
+  const x = 2 * Math.PI * reduced;
   const square = x * x;
   let term = x;
   let sum = x;
@@ -19,7 +19,7 @@ function sineOfTurns(turns: number): number {
   return sum;
 }
 
-/** The direction after a share of a whole turn with the clock, of length 1. 0 points upwards. */
+/** The unit vector at an angle in turns, clockwise from straight up. */
 export function directionAt(turns: number): Point {
   return { x: sineOfTurns(turns), y: -sineOfTurns(turns + 0.25) };
 }

@@ -6,9 +6,9 @@ import type { Standing } from './laneWorld.ts';
 import type { TimeWindow } from './timeWindow.ts';
 import type { Told } from './told.ts';
 
-/** What somebody was for a while, on their lane. Places are cut off at the edges of the picture. */
+/** A status interval on a process's lane, clipped to the diagram. */
 export type LaneBand = {
-  /** The entry with which it began. */
+  /** The trace entry that started it. */
   readonly id: number;
   readonly address: Address;
   readonly standing: Standing;
@@ -18,50 +18,50 @@ export type LaneBand = {
   readonly words: string | undefined;
 };
 
-/** On both sides of a band's words, in units. */
+/** Padding on each side of a band's label, in layout units. */
 export const PADDING = 9;
-/** A thinner band has no words. */
-const WORDS_PX = 13;
+/** Thinner bands have no label. */
+const MIN_LABELLED_BAND_PX = 13;
 
-/** What everybody was in a window, as far as the run has come. */
+/** The status bands within a time window, up to the time simulated so far. */
 export function bandsIn(
   lanes: Lanes,
-  told: readonly Told[],
+  segments: readonly Told[],
   window: TimeWindow,
   knownMicros: Micros,
 ): readonly LaneBand[] {
   const { at } = scaleOf(lanes, window);
   const last = Math.min(window.toMicros, knownMicros);
   const bands: LaneBand[] = [];
-  const lasting = new Map<Address, { readonly id: number; readonly now: Standing; readonly sinceMicros: Micros }>();
+  const open = new Map<Address, { readonly id: number; readonly now: Standing; readonly sinceMicros: Micros }>();
   const end = (address: Address, untilMicros: Micros) => {
-    const one = lasting.get(address);
+    const one = open.get(address);
     const across = lanes.places.get(address);
-    lasting.delete(address);
+    open.delete(address);
     if (one === undefined || across === undefined || untilMicros <= window.fromMicros || one.sinceMicros >= last)
       return;
     const from = Math.max(lanes.start, at(one.sinceMicros));
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
     const { says } = one.now;
     const px = lanes.wordsPx - 2;
-    const hasRoom = lanes.bandPx >= WORDS_PX;
-    const room = to - from - 2 * PADDING * lanes.unit;
-    const words = hasRoom ? says.find((one) => fitWords([one], room, px, true) === one) : undefined;
+    const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
+    const availablePx = to - from - 2 * PADDING * lanes.unit;
+    const words = hasLabel ? says.find((one) => fitWords([one], availablePx, px, true) === one) : undefined;
     bands.push({ id: one.id, address, standing: one.now, from, to, across, words });
   };
-  for (const { changes } of told)
+  for (const { changes } of segments)
     for (const { id, address, atMicros, now } of changes) {
       if (atMicros >= last) break;
-      const before = lasting.get(address);
+      const before = open.get(address);
       if (before?.now.says[0] === now?.says[0]) continue;
       end(address, atMicros);
-      if (now !== undefined) lasting.set(address, { id, now, sinceMicros: atMicros });
+      if (now !== undefined) open.set(address, { id, now, sinceMicros: atMicros });
     }
-  for (const address of [...lasting.keys()]) end(address, Number.POSITIVE_INFINITY);
+  for (const address of [...open.keys()]) end(address, Number.POSITIVE_INFINITY);
   return bands;
 }
 
-/** Where the words of bands are written. */
+/** The bounding boxes of the bands' labels. */
 export const wordsOn = (lanes: Lanes, bands: readonly LaneBand[]): readonly Box[] =>
   bands.flatMap(({ from, across, words }) => {
     if (words === undefined) return [];

@@ -7,7 +7,7 @@ import { type Lanes, pointOf, scaleOf } from './lanes.ts';
 import type { TimeWindow } from './timeWindow.ts';
 import { ARRIVED, type Told, UNDER_WAY } from './told.ts';
 
-/** A message that led from one to the other. */
+/** A message in a causal chain. */
 export type Link = {
   readonly id: number;
   readonly from: Address;
@@ -19,13 +19,13 @@ export type Link = {
   readonly row: number;
 };
 
-/** Where and when something was. Without an address it concerns everybody. */
+/** A process and a time. No address means that it concerns all processes. */
 export type ChainEnd = { readonly address: Address | undefined; readonly atMicros: Micros };
 
-/** An entry that is no message. */
+/** A trace entry that is not a message. */
 export type Note = ChainEnd & { readonly id: number };
 
-/** A stay on one lane: a silence, or the time between two things that one sentence speaks of. */
+/** An interval on one lane: a silence, or the time between two entries of one explanation step. */
 export type Stay = {
   readonly address: Address;
   readonly fromMicros: Micros;
@@ -33,9 +33,9 @@ export type Stay = {
   readonly isSilence: boolean;
 };
 
-/** An answer to "why?" as it lies among the messages. */
+/** A "Why?" explanation, mapped onto the space-time diagram. */
 export type Chain = {
-  /** By the number of the sentence, from 0. */
+  /** The position of each step's number. Steps count from 0. */
   readonly numbers: readonly (ChainEnd & { readonly step: number })[];
   readonly notes: readonly Note[];
   readonly links: readonly Link[];
@@ -45,38 +45,38 @@ export type Chain = {
 
 type Entry = { readonly id: number; readonly atMicros: Micros; readonly who: Address; readonly cause: number };
 
-/** An entry, if its stretch was told. */
-export function entryOf(told: readonly Told[], id: number): Entry | undefined {
-  const stretch = stretchOf(told, id);
-  if (stretch === undefined) return undefined;
-  const k = id - stretch.firstId;
-  return { id, atMicros: stretch.atMicros[k]!, who: stretch.who[k]!, cause: stretch.causes[k]! };
+/** Looks up a trace entry, if its segment is loaded. */
+export function entryOf(segments: readonly Told[], id: number): Entry | undefined {
+  const segment = findSegment(segments, id);
+  if (segment === undefined) return undefined;
+  const k = id - segment.firstId;
+  return { id, atMicros: segment.atMicros[k]!, who: segment.who[k]!, cause: segment.causes[k]! };
 }
 
-function stretchOf(told: readonly Told[], id: number): Told | undefined {
-  const stretch = told.findLast(({ firstId }) => firstId > 0 && firstId <= id);
-  return stretch !== undefined && id < stretch.firstId + stretch.atMicros.length ? stretch : undefined;
+function findSegment(segments: readonly Told[], id: number): Told | undefined {
+  const segment = segments.findLast(({ firstId }) => firstId > 0 && firstId <= id);
+  return segment !== undefined && id < segment.firstId + segment.atMicros.length ? segment : undefined;
 }
 
-/** The message that an entry sent. */
-export function linkOf(told: readonly Told[], id: number): Link | undefined {
-  const stretch = stretchOf(told, id);
-  const row = stretch === undefined ? -1 : rowOf(stretch.ids, id);
-  if (stretch === undefined || row < 0) return undefined;
-  let endMicros = stretch.ended[row]!;
-  let how = stretch.how[row]!;
-  if (how === UNDER_WAY) {
-    const end = told.map(({ endsOfOthers }) => endsOfOthers.get(id)).find((one) => one !== undefined);
+/** The message sent by a trace entry. */
+export function linkOf(segments: readonly Told[], id: number): Link | undefined {
+  const segment = findSegment(segments, id);
+  const row = segment === undefined ? -1 : findRow(segment.ids, id);
+  if (segment === undefined || row < 0) return undefined;
+  let endMicros = segment.ended[row]!;
+  let outcome = segment.how[row]!;
+  if (outcome === UNDER_WAY) {
+    const end = segments.map(({ endsOfOthers }) => endsOfOthers.get(id)).find((one) => one !== undefined);
     if (end === undefined) return undefined;
     endMicros = end.atMicros;
-    how = end.how;
+    outcome = end.how;
   }
-  const [from, to, sentMicros] = [stretch.from[row]!, stretch.to[row]!, stretch.sent[row]!];
-  return { id, from, to, sentMicros, endMicros, isLost: how !== ARRIVED, told: stretch, row };
+  const [from, to, sentMicros] = [segment.from[row]!, segment.to[row]!, segment.sent[row]!];
+  return { id, from, to, sentMicros, endMicros, isLost: outcome !== ARRIVED, told: segment, row };
 }
 
-/** Ids go up; copies of a message stand among later ones. */
-function rowOf(ids: readonly number[], id: number): number {
+/** Binary search with a linear fallback: ids ascend, except that duplicates appear among later messages. */
+function findRow(ids: readonly number[], id: number): number {
   let low = 0;
   let high = ids.length - 1;
   while (low < high) {
@@ -87,55 +87,55 @@ function rowOf(ids: readonly number[], id: number): number {
   return ids[low] === id ? low : ids.indexOf(id);
 }
 
-/** So far back one entry is looked for from another. */
-const STEPS_MOST = 400;
+/** How many causes to follow back from one entry in search of another. */
+const MAX_CAUSE_DEPTH = 400;
 
 /**
- * Where the sentences of an answer lie, and what joins them: wherever one of their entries led to another, the messages between
- * the two. `told` must have all of them.
+ * Locates an explanation's steps and the messages that causally connect their entries. `segments` must contain all of
+ * these entries.
  */
 export function chainOf(
   steps: readonly Pick<Step, 'entryIds' | 'silence'>[],
-  told: readonly Told[],
-  /** The entry that was asked about. */
+  segments: readonly Told[],
+  /** The entry being explained. */
   askedId?: number,
 ): Chain {
   const numbers: Chain['numbers'][number][] = [];
   const notes: Note[] = [];
   const stays: Stay[] = [];
   const links = new Map<number, Link>();
-  const momentOf = ({ id, who, atMicros }: Entry): Note => ({
+  const toChainEvent = ({ id, who, atMicros }: Entry): Note => ({
     id,
     address: who === 'script' ? undefined : who,
     atMicros,
   });
 
-  const known = steps.map(({ entryIds }) => entryIds.flatMap((id) => entryOf(told, id) ?? []));
-  const asked = askedId === undefined ? undefined : entryOf(told, askedId);
+  const known = steps.map(({ entryIds }) => entryIds.flatMap((id) => entryOf(segments, id) ?? []));
+  const asked = askedId === undefined ? undefined : entryOf(segments, askedId);
   const all = [...known.flat(), ...(asked === undefined ? [] : [asked])];
-  /** What happens at one place in one instant is one event, known by what began it. */
-  const eventOf = (entry: Entry): number => {
-    const cause = entryOf(told, entry.cause);
+  /** Entries at one process and instant count as one event, identified by the entry that triggered it. */
+  const getEventId = (entry: Entry): number => {
+    const cause = entryOf(segments, entry.cause);
     return cause !== undefined && cause.atMicros === entry.atMicros && cause.who === entry.who ? cause.id : entry.id;
   };
-  const events = new Set(all.map(eventOf));
+  const events = new Set(all.map(getEventId));
   const firstId = Math.min(...events);
 
   for (const entry of all) {
-    const own = linkOf(told, entry.id) ?? linkOf(told, entry.cause);
+    const own = linkOf(segments, entry.id) ?? linkOf(segments, entry.cause);
     if (own !== undefined && (own.id === entry.id || own.endMicros === entry.atMicros)) links.set(own.id, own);
     const passed: Link[] = [];
-    const start = eventOf(entry);
-    let here: Entry | undefined = entry;
-    for (let step = 0; here !== undefined && here.id >= firstId && step < STEPS_MOST; step++) {
-      const link = linkOf(told, here.id);
+    const start = getEventId(entry);
+    let current: Entry | undefined = entry;
+    for (let step = 0; current !== undefined && current.id >= firstId && step < MAX_CAUSE_DEPTH; step++) {
+      const link = linkOf(segments, current.id);
       if (link !== undefined) passed.push(link);
-      const event = eventOf(here);
+      const event = getEventId(current);
       if (event !== start && events.has(event)) {
         for (const one of passed) links.set(one.id, one);
         break;
       }
-      here = entryOf(told, here.cause);
+      current = entryOf(segments, current.cause);
     }
   }
 
@@ -144,13 +144,13 @@ export function chainOf(
     if (silence !== undefined) {
       const { address, sinceMicros, untilMicros } = silence;
       stays.push({ address, fromMicros: sinceMicros, toMicros: untilMicros, isSilence: true });
-      const last = lastSign(told, address, sinceMicros);
+      const last = findMessageArrivingAt(segments, address, sinceMicros);
       if (last !== undefined) links.set(last.id, last);
     }
     const [first] = entries;
-    const own = entries.filter(({ id }) => linkOf(told, id) === undefined);
-    notes.push(...own.map(momentOf));
-    if (first !== undefined) numbers.push({ step, ...momentOf(first) });
+    const own = entries.filter(({ id }) => linkOf(segments, id) === undefined);
+    notes.push(...own.map(toChainEvent));
+    if (first !== undefined) numbers.push({ step, ...toChainEvent(first) });
     else if (silence !== undefined) numbers.push({ step, address: silence.address, atMicros: silence.untilMicros });
     const end = own.find((one) => one !== first && one.who === first?.who);
     if (first !== undefined && end !== undefined && first.who !== 'script' && silence === undefined) {
@@ -165,20 +165,20 @@ export function chainOf(
   return { numbers, notes, links: [...links.values()], stays, addresses };
 }
 
-/** The message that came to somebody at an instant. */
-function lastSign(told: readonly Told[], address: Address, atMicros: Micros): Link | undefined {
-  for (const stretch of told) {
-    const row = stretch.ended.findIndex((micros, k) => micros === atMicros && stretch.to[k] === address);
-    if (row >= 0) return linkOf(told, stretch.ids[row]!);
-    for (const [id, end] of stretch.endsOfOthers) {
-      const link = end.atMicros === atMicros ? linkOf(told, id) : undefined;
+/** The message that reached a process at the given time. */
+function findMessageArrivingAt(segments: readonly Told[], address: Address, atMicros: Micros): Link | undefined {
+  for (const segment of segments) {
+    const row = segment.ended.findIndex((micros, k) => micros === atMicros && segment.to[k] === address);
+    if (row >= 0) return linkOf(segments, segment.ids[row]!);
+    for (const [id, end] of segment.endsOfOthers) {
+      const link = end.atMicros === atMicros ? linkOf(segments, id) : undefined;
       if (link?.to === address) return link;
     }
   }
   return undefined;
 }
 
-/** From when to when a chain lasts. */
+/** A chain's start and end times. */
 export function spanOf({ numbers, notes, links, stays }: Chain): readonly [Micros, Micros] | undefined {
   const instants = [
     ...[...numbers, ...notes].map(({ atMicros }) => atMicros),
@@ -188,7 +188,7 @@ export function spanOf({ numbers, notes, links, stays }: Chain): readonly [Micro
   return instants.length === 0 ? undefined : [Math.min(...instants), Math.max(...instants)];
 }
 
-/** What is written on a chain: the number of a sentence, or how long a silence was. `size`: its width. */
+/** A label on a chain: a step number, or the duration of a silence. `size` is its width. */
 export type ChainSign = {
   readonly kind: 'number' | 'silence';
   readonly words: string;
@@ -198,23 +198,23 @@ export type ChainSign = {
   readonly size: number;
 };
 
-/** In units. */
-const NUMBER = 24;
-const WORDS = 14;
+/** In layout units. */
+const NUMBER_SIZE = 24;
+const FONT_SIZE = 14;
 
-/** Where numbers and silences are written in a window. None lies on another, as far as the lanes have room. */
+/** Positions the step numbers and silence labels within a time window, avoiding overlaps where there is space. */
 export function signsOf(chain: Chain, lanes: Lanes, window: TimeWindow): readonly ChainSign[] {
   const { at } = scaleOf(lanes, window);
   const { unit, start, end } = lanes;
-  const size = NUMBER * unit;
-  const signs: ChainSign[] = [];
+  const size = NUMBER_SIZE * unit;
+  const labels: ChainSign[] = [];
   for (const { step, address, atMicros } of chain.numbers) {
     const across = address === undefined ? lanes.top - size / 2 : lanes.places.get(address);
     let along = at(atMicros);
     if (across === undefined || along < start - 1 || along > end + 1) continue;
-    const isTaken = () => signs.some((one) => one.across === across && Math.abs(one.along - along) < size);
+    const isTaken = () => labels.some((one) => one.across === across && Math.abs(one.along - along) < size);
     while (isTaken()) along += size;
-    signs.push({ kind: 'number', words: String(step + 1), step, along, across, size });
+    labels.push({ kind: 'number', words: String(step + 1), step, along, across, size });
   }
   for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
     const across = lanes.places.get(address);
@@ -222,28 +222,28 @@ export function signsOf(chain: Chain, lanes: Lanes, window: TimeWindow): readonl
     const [from, to] = [Math.max(start, at(fromMicros)), Math.min(end, at(toMicros))];
     const time = span((toMicros - fromMicros) / 1_000);
     for (const words of [`${time} without a sign`, time]) {
-      const width = widthOfWords(words, WORDS * unit, true) + 24 * unit;
-      const room =
+      const width = widthOfWords(words, FONT_SIZE * unit, true) + 24 * unit;
+      const availablePx =
         lanes.axis === 'x' ? to - from - 2 * size : Math.max(0, 2 * Math.min(across - 4, lanes.bottom - across));
-      if (width > room || to <= from) continue;
-      signs.push({ kind: 'silence', words, step: 0, along: (from + to) / 2, across, size: width });
+      if (width > availablePx || to <= from) continue;
+      labels.push({ kind: 'silence', words, step: 0, along: (from + to) / 2, across, size: width });
       break;
     }
   }
-  return signs;
+  return labels;
 }
 
-const PIECES = 6;
+const BOXES_PER_LINE = 6;
 
-/** What an answer takes of the picture, in boxes. */
-export function boxesOf(chain: Chain, signs: readonly ChainSign[], lanes: Lanes, window: TimeWindow): readonly Box[] {
+/** Boxes that cover a chain and its labels. */
+export function boxesOf(chain: Chain, labels: readonly ChainSign[], lanes: Lanes, window: TimeWindow): readonly Box[] {
   const { at } = scaleOf(lanes, window);
-  const side = NUMBER * lanes.unit;
-  const boxes = signs.map(({ along, across, size }) => around(pointOf(lanes, along, across), size, side));
+  const side = NUMBER_SIZE * lanes.unit;
+  const boxes = labels.map(({ along, across, size }) => around(pointOf(lanes, along, across), size, side));
   const line = (from: number, one: number, to: number, other: number) => {
-    const point = (share: number) => pointOf(lanes, from + share * (to - from), one + share * (other - one));
-    for (let piece = 0; piece < PIECES; piece++) {
-      const [a, b] = [around(point(piece / PIECES), 8, 8), around(point((piece + 1) / PIECES), 8, 8)];
+    const point = (fraction: number) => pointOf(lanes, from + fraction * (to - from), one + fraction * (other - one));
+    for (let piece = 0; piece < BOXES_PER_LINE; piece++) {
+      const [a, b] = [around(point(piece / BOXES_PER_LINE), 8, 8), around(point((piece + 1) / BOXES_PER_LINE), 8, 8)];
       boxes.push(union(a, b));
     }
   };

@@ -7,61 +7,61 @@ import { type Lanes, pointOf, scaleOf } from './lanes.ts';
 import { type TimeWindow, widthOf } from './timeWindow.ts';
 import { ANSWER, COURTESY, DECISIVE, LOST_AT_END, LOST_ON_WAY, ORDINARY, type Told, UNDER_WAY } from './told.ts';
 
-/** How lines look that are drawn as one path. */
+/** Lines of one style, batched into a single path. */
 export type Stroke = {
   readonly colour: string;
   readonly isDashed: boolean;
-  /** Drawn faintly: it only answers, or says that somebody is there. */
+  /** For minor messages such as acknowledgements and heartbeats. */
   readonly isFaint: boolean;
-  /** Places along and across the time: where each line begins, and where it ends. */
+  /** Four numbers per line: along and across the time axis for its start, then for its end. */
   readonly lines: number[];
 };
 
-/** The shape of a message, on its line. */
+/** A message's symbol, positioned on its line. */
 export type Sign = Point & { readonly face: Face };
 
-/** Traffic that is too dense for lines: how many messages cross from lane to lane in each step of time. */
+/** A heat map for traffic too dense to draw as lines: messages crossing each gap between lanes, per time step. */
 export type Density = {
   readonly steps: number;
   readonly gaps: number;
-  /** By gap, then by step. */
+  /** Indexed by `gap * steps + step`. */
   readonly counts: Float32Array;
   readonly most: number;
 };
 
 export type Crossing = {
   readonly strokes: readonly Stroke[];
-  /** Where messages were lost, as places along and across the time. */
+  /** Where messages were lost, as pairs of coordinates along and across the time axis. */
   readonly losses: readonly number[];
   readonly signs: readonly Sign[];
   readonly density: Density | undefined;
-  /** Messages of lower ranks are no lines. */
+  /** Messages of lower rank are not drawn as lines. */
   readonly leastRank: number;
-  /** How many messages there are in this window. */
+  /** The number of messages in the window. */
   readonly count: number;
 };
 
 export type CrossingOptions = {
-  /** How far the run has come: what is under way ends there. */
+  /** The time simulated so far. Lines of in-flight messages end there. */
   readonly knownMicros: Micros;
-  /** When a message that is under way will arrive. */
+  /** The arrival time of an in-flight message. */
   readonly dueOf: (id: number) => Micros | undefined;
-  /** How long a message between two usually takes, for those that were lost on the way. */
+  /** The typical latency between two processes, used to draw messages that were lost in transit. */
   readonly latencyOf: (from: Address, to: Address) => Micros;
-  /** Messages of lower ranks are passed over; none if absent. */
+  /** Skip messages of lower rank. By default none are skipped. */
   readonly leastRank?: number;
 };
 
 export type DrawingOptions = CrossingOptions & {
-  /** Where words are written already: no shape lies on them. */
+  /** Existing labels, which symbols must not cover. */
   readonly written: readonly Box[];
 };
 
-/** More lines than that would be a grey field, and take too long. */
-const LINES_MOST = 1_500;
-/** Up to here there is room for the shapes of messages. */
-const SIGNS_MOST = 90;
-/** What a shape takes, in units. */
+/** More lines would be slow to draw and would blur together. */
+const MAX_LINES = 1_500;
+/** Symbols are drawn only up to this many messages. */
+const MAX_SYMBOLS = 90;
+/** In layout units. */
 export const SIGN_SIZES: { readonly [form in Face['form']]: Size } = {
   card: { width: 40, height: 30 },
   capsule: { width: 30, height: 20 },
@@ -69,29 +69,29 @@ export const SIGN_SIZES: { readonly [form in Face['form']]: Size } = {
   ballot: { width: 18, height: 18 },
   dot: { width: 12, height: 12 },
 };
-/** A step of the density, in units. */
-const STEP = 3;
+/** The width of a heat map step, in layout units. */
+const DENSITY_STEP = 3;
 
-const FAILED = 'var(--state-failed)';
-const PLAIN = 'var(--line-strong)';
+const FAILED_COLOUR = 'var(--state-failed)';
+const DEFAULT_COLOUR = 'var(--line-strong)';
 
-/** The colour of a message's line; `plain` is that of one that has none. */
-export function colourOf(face: Face | undefined, plain = PLAIN): string {
+/** The colour of a message's line. `plain` is the fallback. */
+export function colourOf(face: Face | undefined, plain = DEFAULT_COLOUR): string {
   const { hue, job, form, isRefused } = face ?? {};
-  if (isRefused) return FAILED;
+  if (isRefused) return FAILED_COLOUR;
   if (job !== undefined) return lineOfHue(hueOfItem(job.id));
   if (hue !== undefined) return lineOfHue(hue);
   return form === 'diamond' ? 'var(--state-suspect)' : plain;
 }
 
-/** Calls back for each message of a window that is a line: where it begins and ends. */
+/** Calls `visit` with the endpoints of each message line in a window. */
 export function eachLine(
   lanes: Lanes,
-  told: readonly Told[],
+  segments: readonly Told[],
   window: TimeWindow,
   { knownMicros, dueOf, latencyOf, leastRank = ANSWER }: CrossingOptions,
-  hear: (
-    stretch: Told,
+  visit: (
+    segment: Told,
     row: number,
     along1: number,
     across1: number,
@@ -99,20 +99,21 @@ export function eachLine(
     across2: number,
     how: number,
   ) => void,
-  /** Only those that are on their way within this stretch. */
+  /** Only visit messages that are in flight during this range. */
   { fromMicros, toMicros }: TimeWindow = window,
 ): void {
   const { at, perMicro } = scaleOf(lanes, window);
   const known = at(knownMicros);
-  told.forEach((stretch, k) => {
-    const { ids, sent, from, to, ended, how, ranks, counts } = stretch;
-    if (stretch.atMicros.length === 0 || stretch.atMicros[0]! > toMicros) return;
+  segments.forEach((segment, k) => {
+    const { ids, sent, from, to, ended, how, ranks, counts } = segment;
+    if (segment.atMicros.length === 0 || segment.atMicros[0]! > toMicros) return;
     if (counts.every((some, rank) => some === 0 || rank < leastRank)) return;
-    // Of a stretch that is over, only what is still on its way can be in sight. What was lost has no end that is known.
-    const isOver = stretch.latestEndMicros < fromMicros - LOST_MICROS;
-    const rows = isOver ? stretch.underWay() : undefined;
-    for (let place = 0; place < (rows ?? ids).length; place++) {
-      const row = rows?.[place] ?? place;
+    // In a segment that ended long before the range, only unfinished messages can be visible. The margin covers lost
+    // messages, whose lines have no known end.
+    const isOver = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
+    const rows = isOver ? segment.underWay() : undefined;
+    for (let index = 0; index < (rows ?? ids).length; index++) {
+      const row = rows?.[index] ?? index;
       if (ranks[row]! < leastRank) continue;
       const sentMicros = sent[row]!;
       if (sentMicros > toMicros || sentMicros > knownMicros) continue;
@@ -120,7 +121,7 @@ export function eachLine(
       let end = how[row]!;
       if (end === UNDER_WAY) {
         const id = ids[row]!;
-        const other = endIn(told, k + 1, id);
+        const other = findMessageEnd(segments, k + 1, id);
         endMicros = other?.atMicros ?? dueOf(id) ?? Number.POSITIVE_INFINITY;
         if (other !== undefined) end = other.how;
         else if (endMicros === Number.POSITIVE_INFINITY) continue;
@@ -130,19 +131,19 @@ export function eachLine(
       if (one === undefined || other === undefined || one === other) continue;
       const start = at(sentMicros);
       if (end === LOST_ON_WAY) {
-        const along = start + BREAKS_AT * latencyOf(from[row]!, to[row]!) * perMicro;
-        if (along >= lanes.start) hear(stretch, row, start, one, along, one + BREAKS_AT * (other - one), end);
+        const along = start + BREAK_FRACTION * latencyOf(from[row]!, to[row]!) * perMicro;
+        if (along >= lanes.start) visit(segment, row, start, one, along, one + BREAK_FRACTION * (other - one), end);
         continue;
       }
       const stop = at(endMicros);
       if (end === LOST_AT_END) {
-        // At the edge of the lane of somebody who is down.
+        // Stop at the edge of the crashed recipient's band.
         const edge = other - (Math.sign(other - one) * lanes.bandPx) / 2;
-        hear(stretch, row, start, one, stop, edge, end);
-      } else if (stop <= known) hear(stretch, row, start, one, stop, other, end);
+        visit(segment, row, start, one, stop, edge, end);
+      } else if (stop <= known) visit(segment, row, start, one, stop, other, end);
       else
-        hear(
-          stretch,
+        visit(
+          segment,
           row,
           start,
           one,
@@ -154,43 +155,48 @@ export function eachLine(
   });
 }
 
-/** No line of a lost message is longer than that. */
-const LOST_MICROS: Micros = 5_000_000;
+/** An upper bound on the duration of a lost message's line. */
+const MAX_LOST_LINE_MICROS: Micros = 5_000_000;
 
-/** Where a lost message breaks, as a share of its way. */
-const BREAKS_AT = 0.45;
+/** The fraction of its line at which a lost message breaks off. */
+const BREAK_FRACTION = 0.45;
 
-function endIn(told: readonly Told[], from: number, id: number) {
-  for (let k = from; k < told.length; k++) {
-    const end = told[k]!.endsOfOthers.get(id);
+function findMessageEnd(segments: readonly Told[], from: number, id: number) {
+  for (let k = from; k < segments.length; k++) {
+    const end = segments[k]!.endsOfOthers.get(id);
     if (end !== undefined) return end;
   }
   return undefined;
 }
 
-/** All messages of a window, as few strokes. Where there are too many for lines, the least telling ones become density. */
-export function crossingOf(lanes: Lanes, told: readonly Told[], window: TimeWindow, options: DrawingOptions): Crossing {
-  const counts = countsIn(told, window);
+/** Batches a window's messages into a few strokes. If there are too many, the lowest ranks become a heat map. */
+export function crossingOf(
+  lanes: Lanes,
+  segments: readonly Told[],
+  window: TimeWindow,
+  options: DrawingOptions,
+): Crossing {
+  const counts = countByRank(segments, window);
   const count = counts.reduce((sum, one) => sum + one, 0);
-  /** From this rank on, messages are lines. */
-  let least = ANSWER;
-  for (let left = count; left > LINES_MOST && least < DECISIVE; least++) left -= counts[least]!;
+  /** The lowest rank that is drawn as lines. */
+  let minRank = ANSWER;
+  for (let left = count; left > MAX_LINES && minRank < DECISIVE; minRank++) left -= counts[minRank]!;
 
   const strokes = new Map<string, Stroke>();
   const losses: number[] = [];
   const signs: Sign[] = [];
   const taken = [...options.written];
-  const hasSigns = counts[ORDINARY]! + counts[DECISIVE]! <= SIGNS_MOST;
+  const hasSymbols = counts[ORDINARY]! + counts[DECISIVE]! <= MAX_SYMBOLS;
   eachLine(
     lanes,
-    told,
+    segments,
     window,
-    { ...options, leastRank: least },
-    (stretch, row, along1, across1, along2, across2, how) => {
-      const face = stretch.faces[row];
-      const rank = stretch.ranks[row]!;
+    { ...options, leastRank: minRank },
+    (segment, row, along1, across1, along2, across2, how) => {
+      const face = segment.faces[row];
+      const rank = segment.ranks[row]!;
       const isLost = how === LOST_AT_END || how === LOST_ON_WAY;
-      const colour = isLost ? FAILED : colourOf(face);
+      const colour = isLost ? FAILED_COLOUR : colourOf(face);
       const isDashed = !isLost && face?.isHollow === true;
       const isFaint = !isLost && rank < ORDINARY;
       const key = `${colour} ${isDashed} ${isFaint}`;
@@ -201,21 +207,22 @@ export function crossingOf(lanes: Lanes, told: readonly Told[], window: TimeWind
       }
       stroke.lines.push(along1, across1, along2, across2);
       if (isLost) losses.push(along2, across2);
-      else if (hasSigns && face !== undefined && !face.isCourtesy && how !== UNDER_WAY) {
-        const sign = signOn(lanes, face, [along1, across1, along2, across2], taken);
-        if (sign !== undefined) signs.push(sign);
+      else if (hasSymbols && face !== undefined && !face.isCourtesy && how !== UNDER_WAY) {
+        const symbol = placeSymbol(lanes, face, [along1, across1, along2, across2], taken);
+        if (symbol !== undefined) signs.push(symbol);
       }
     },
   );
   const faintFirst = [...strokes.values()].sort((a, b) => Number(b.isFaint) - Number(a.isFaint));
-  const density = least > COURTESY ? densityOf(lanes, told, window, options.knownMicros, least) : undefined;
-  return { strokes: faintFirst, losses, signs, density, leastRank: least, count };
+  const density =
+    minRank > COURTESY ? computeDensity(lanes, segments, window, options.knownMicros, minRank) : undefined;
+  return { strokes: faintFirst, losses, signs, density, leastRank: minRank, count };
 }
 
-/** How many messages of each rank were sent in a window. */
-function countsIn(told: readonly Told[], { fromMicros, toMicros }: TimeWindow): readonly number[] {
+/** The number of messages of each rank sent in a window. */
+function countByRank(segments: readonly Told[], { fromMicros, toMicros }: TimeWindow): readonly number[] {
   const sums = [0, 0, 0, 0];
-  for (const { atMicros, counts, sent, ranks } of told) {
+  for (const { atMicros, counts, sent, ranks } of segments) {
     if (atMicros.length === 0 || atMicros[0]! > toMicros || atMicros.at(-1)! < fromMicros) continue;
     if (atMicros[0]! >= fromMicros && atMicros.at(-1)! <= toMicros) {
       for (let rank = 0; rank < sums.length; rank++) sums[rank]! += counts[rank]!;
@@ -227,17 +234,17 @@ function countsIn(told: readonly Told[], { fromMicros, toMicros }: TimeWindow): 
   return sums;
 }
 
-/** The places on a line where its shape may stand, as shares of it: the first one that is free. */
-const PLACES = [0.5, 0.38, 0.62, 0.28, 0.72];
+/** Candidate positions for a symbol, as fractions of its line, in order of preference. */
+const SYMBOL_POSITIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
 
-/** The shape of a message in the middle of its line, or near it; undefined where it would lie on another. */
-function signOn(lanes: Lanes, face: Face, line: readonly number[], taken: Box[]): Sign | undefined {
+/** Places a message's symbol near the middle of its line. Undefined if every candidate is occupied. */
+function placeSymbol(lanes: Lanes, face: Face, line: readonly number[], taken: Box[]): Sign | undefined {
   const [along1, across1, along2, across2] = line as [number, number, number, number];
   const { width, height } = SIGN_SIZES[face.form];
-  for (const share of PLACES) {
-    const along = along1 + share * (along2 - along1);
+  for (const fraction of SYMBOL_POSITIONS) {
+    const along = along1 + fraction * (along2 - along1);
     if (along < lanes.start || along > lanes.end) continue;
-    const at = pointOf(lanes, along, across1 + share * (across2 - across1));
+    const at = pointOf(lanes, along, across1 + fraction * (across2 - across1));
     const box = around(at, width * lanes.unit, height * lanes.unit);
     if (taken.some((other) => overlap(other, box))) continue;
     taken.push(box);
@@ -247,25 +254,25 @@ function signOn(lanes: Lanes, face: Face, line: readonly number[], taken: Box[])
 }
 
 /**
- * How many messages below a rank cross each gap between two lanes, by the step of time in which they were sent. There can be
- * hundreds of thousands, so nothing is made for each of them.
+ * Counts the messages below a rank that cross each gap between lanes, by send time. There can be hundreds of thousands,
+ * so the loop does not allocate.
  */
-function densityOf(
+function computeDensity(
   lanes: Lanes,
-  told: readonly Told[],
+  segments: readonly Told[],
   window: TimeWindow,
   knownMicros: Micros,
   leastRank: number,
 ): Density {
-  const steps = Math.max(1, Math.ceil((lanes.end - lanes.start) / (STEP * lanes.unit)));
+  const steps = Math.max(1, Math.ceil((lanes.end - lanes.start) / (DENSITY_STEP * lanes.unit)));
   const gaps = Math.max(1, lanes.lanes.length - 1);
-  const places = new Map(lanes.lanes.map(({ address }, place) => [address, place]));
+  const places = new Map(lanes.lanes.map(({ address }, index) => [address, index]));
   const { fromMicros } = window;
   const toMicros = Math.min(window.toMicros, knownMicros);
   const perMicro = steps / Math.max(1, widthOf(window));
-  /** What begins and what ends at each lane, from the first one to the last. */
+  /** A difference array across lanes, turned into counts by the prefix sum below. */
   const counts = new Float32Array((gaps + 1) * steps);
-  for (const { atMicros, sent, ranks, from, to } of told) {
+  for (const { atMicros, sent, ranks, from, to } of segments) {
     if (atMicros.length === 0 || atMicros[0]! > toMicros || atMicros.at(-1)! < fromMicros) continue;
     for (let row = 0; row < sent.length; row++) {
       const sentMicros = sent[row]!;
@@ -280,9 +287,9 @@ function densityOf(
     }
   }
   let most = 0;
-  for (let place = 0; place < gaps * steps; place++) {
-    if (place >= steps) counts[place]! += counts[place - steps]!;
-    most = Math.max(most, counts[place]!);
+  for (let index = 0; index < gaps * steps; index++) {
+    if (index >= steps) counts[index]! += counts[index - steps]!;
+    most = Math.max(most, counts[index]!);
   }
   return { steps, gaps, counts: counts.subarray(0, gaps * steps), most };
 }

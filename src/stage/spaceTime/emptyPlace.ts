@@ -3,16 +3,16 @@ import type { LaneBand } from './bands.ts';
 import type { Crossing } from './crossing.ts';
 import { type Lanes, pointOf } from './lanes.ts';
 
-/** The picture is looked at in squares of this size, in pixels. */
-const CELL = 12;
-/** From what floats to the answer, in pixels. */
-const GAP = 6;
-/** What a faint line counts beside another. */
-const FAINT = 0.3;
+/** The search grid's cell size, in pixels. */
+const CELL_PX = 12;
+/** Clearance between the overlay and the causal chain, in pixels. */
+const GAP_PX = 6;
+/** The weight of a faint line, relative to a normal one. */
+const FAINT_WEIGHT = 0.3;
 
 /**
- * Where something may lie on the picture: over nothing of `taken`, and over as few lines as it can, the wider sizes first.
- * Undefined where there is no such place.
+ * Finds a position for an overlay that avoids `taken` and covers as few lines as possible, using the first size that
+ * fits. Returns undefined if there is none.
  */
 export function emptyPlace(
   lanes: Lanes,
@@ -22,21 +22,21 @@ export function emptyPlace(
   taken: readonly Box[],
   sizes: readonly Size[],
 ): Box | undefined {
-  const [columns, rows] = [Math.ceil(free.width / CELL) + 1, Math.ceil(free.height / CELL) + 1];
-  /** How much lies above and to the left of each corner of a square. */
+  const [columns, rows] = [Math.ceil(free.width / CELL_PX) + 1, Math.ceil(free.height / CELL_PX) + 1];
+  /** A summed-area table of line weight per grid cell. */
   const sums = new Float32Array(columns * rows);
   const add = (along1: number, across1: number, along2: number, across2: number, weight: number) => {
     const [from, to] = [pointOf(lanes, along1, across1), pointOf(lanes, along2, across2)];
-    const pieces = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL));
+    const pieces = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL_PX));
     for (let piece = 0; piece <= pieces; piece++) {
-      const column = Math.ceil((from.x + (piece / pieces) * (to.x - from.x) - free.x) / CELL);
-      const row = Math.ceil((from.y + (piece / pieces) * (to.y - from.y) - free.y) / CELL);
+      const column = Math.ceil((from.x + (piece / pieces) * (to.x - from.x) - free.x) / CELL_PX);
+      const row = Math.ceil((from.y + (piece / pieces) * (to.y - from.y) - free.y) / CELL_PX);
       if (column > 0 && column < columns && row > 0 && row < rows) sums[row * columns + column]! += weight;
     }
   };
   for (const { lines, isFaint } of strokes)
     for (let k = 0; k < lines.length; k += 4)
-      add(lines[k]!, lines[k + 1]!, lines[k + 2]!, lines[k + 3]!, isFaint ? FAINT : 1);
+      add(lines[k]!, lines[k + 1]!, lines[k + 2]!, lines[k + 3]!, isFaint ? FAINT_WEIGHT : 1);
   for (const { from, to, across } of bands) add(from, across, to, across, 1);
   for (let row = 1; row < rows; row++)
     for (let column = 1; column < columns; column++) {
@@ -45,15 +45,20 @@ export function emptyPlace(
     }
   let best: { readonly box: Box; readonly hidden: number } | undefined;
   for (const { width, height } of sizes) {
-    const [wide, high] = [Math.ceil(width / CELL), Math.ceil(height / CELL)];
-    for (let row = 0; row + high < rows; row++)
-      for (let column = columns - 1 - wide; column >= 0; column--) {
+    const [columnSpan, rowSpan] = [Math.ceil(width / CELL_PX), Math.ceil(height / CELL_PX)];
+    for (let row = 0; row + rowSpan < rows; row++)
+      for (let column = columns - 1 - columnSpan; column >= 0; column--) {
         const at = row * columns + column;
-        const end = at + high * columns;
-        const hidden = sums[end + wide]! - sums[end]! - sums[at + wide]! + sums[at]!;
+        const end = at + rowSpan * columns;
+        const hidden = sums[end + columnSpan]! - sums[end]! - sums[at + columnSpan]! + sums[at]!;
         if (best !== undefined && hidden >= best.hidden) continue;
-        const box = { x: free.x + column * CELL, y: free.y + row * CELL, width, height };
-        const withGap = { x: box.x - GAP, y: box.y - GAP, width: width + 2 * GAP, height: height + 2 * GAP };
+        const box = { x: free.x + column * CELL_PX, y: free.y + row * CELL_PX, width, height };
+        const withGap = {
+          x: box.x - GAP_PX,
+          y: box.y - GAP_PX,
+          width: width + 2 * GAP_PX,
+          height: height + 2 * GAP_PX,
+        };
         if (!taken.some((one) => overlap(one, withGap))) best = { box, hidden };
       }
     if (best !== undefined) return best.box;

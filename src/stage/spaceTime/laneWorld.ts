@@ -3,27 +3,30 @@ import type { Tone } from '../pen.ts';
 import type { Face } from '../picture.ts';
 import type { StageWorld } from '../stageWorld.ts';
 
-/** What somebody is for a while, as a band on its lane: "leads term 2", "job 3". */
+/** A process's status, shown as a band on its lane: "leads term 2", "job 3". */
 export type Standing = {
-  /** The wording that says most first. */
+  /** Label alternatives, from longest to shortest. */
   readonly says: readonly string[];
   readonly hue?: number;
   readonly tone?: Tone;
-  /** It does nothing meanwhile. */
+  /** The process is not running. */
   readonly isDown?: boolean;
 };
 
 /** How a world describes its lanes. */
 export type LaneDescription<W extends WorldTypes = WorldTypes> = {
-  /** What a lane is called where there is little room: "S1". */
+  /** A lane's abbreviated name: "S1". */
   shortName(address: Address): string;
-  /** What a process that is up is now, if that is worth a band. It is asked again when the process has noted something. */
+  /**
+   * The status of a running process, if it deserves a band. Called again after each significant trace entry of the
+   * process.
+   */
   standing(process: ProcessView<W>): Standing | undefined;
-  /** What the signs of messages mean. */
+  /** The legend of message symbols. */
   readonly legend: readonly { readonly face: Face; readonly says: string }[];
-  /** Words on the bands and above the picture that not everybody knows. */
+  /** A glossary of terms used on the bands and above the diagram. */
   readonly words?: readonly { readonly word: string; readonly means: string }[];
 };
 
-/** A world as its messages show it: they look as on the stage. */
+/** What the space-time diagram needs from a world. Messages look the same as in the scene. */
 export type LaneWorld = LaneDescription & Pick<StageWorld, 'faceOf' | 'read'>;

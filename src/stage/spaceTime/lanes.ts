@@ -7,63 +7,63 @@ import { fitWords, widthOfWords } from '../parts/text.ts';
 import type { Room } from '../picture.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
-/** One for each process. `at` is its middle, across the time. */
+/** One process's lane. `at` is its centre line, across the time axis. */
 export type Lane = {
   readonly address: Address;
   readonly at: number;
-  /** Its name, where there is room for it. */
+  /** Undefined if there is no space for the name. */
   readonly name: string | undefined;
 };
 
 /**
- * Where the lanes lie. Time runs along `axis`: from left to right, on an upright phone down. Places along the time and across it are
- * pixels of that axis.
+ * The geometry of the lanes. Time runs along `axis`: left to right, or downwards on a phone. "Along" and "across"
+ * coordinates are pixels relative to that axis.
  */
 export type Lanes = {
   readonly axis: 'x' | 'y';
   readonly unit: number;
   readonly lanes: readonly Lane[];
   readonly places: ReadonlyMap<Address, number>;
-  /** From lane to lane on one side of the network. */
+  /** The distance between adjacent lanes on the same side of a partition. */
   readonly step: number;
-  /** Across the time, all of a band. */
+  /** The thickness of a status band. */
   readonly bandPx: number;
-  /** Where time begins and ends. */
+  /** The ends of the time axis. */
   readonly start: number;
   readonly end: number;
-  /** Across the time, from edge to edge. */
+  /** The extent across the time axis. */
   readonly top: number;
   readonly bottom: number;
   readonly wordsPx: number;
 };
 
-/** In units. */
-const WORDS = { x: 16, y: 12 } as const;
-const WORDS_LEAST = { x: 14, y: 12 } as const;
-const BAND_MOST = 28;
-const BAND_SHARE = 0.46;
-/** The times along the edge. */
-const TIMES = { x: 34, y: 44 } as const;
+/** In layout units. */
+const FONT_SIZE = { x: 16, y: 12 } as const;
+const MIN_FONT_PX = { x: 14, y: 12 } as const;
+const MAX_BAND_THICKNESS = 28;
+const BAND_FRACTION = 0.46;
+/** Space for the time axis labels. */
+const AXIS_SIZE = { x: 34, y: 44 } as const;
 const MARGIN = 14;
-/** A name has at most this share of a wide picture. */
-const NAMES_SHARE = 0.2;
-const LINE = 1.25;
-/** Between two sides of a partition, in lanes. */
-const GAP = 0.8;
-/** So many times as wide as its words are high, a column's name has room for "W10". */
-const NAME_LEAST = 2.7;
-/** A long name may reach over its column, because those beside it are short. */
-const OVERLAP = 1.15;
+/** The largest fraction of a horizontal diagram's width that names may use. */
+const MAX_NAMES_FRACTION = 0.2;
+const LINE_HEIGHT = 1.25;
+/** The gap between two sides of a partition, in lanes. */
+const PARTITION_GAP = 0.8;
+/** The width that fits "W10" above a column, in em. */
+const MIN_NAME_WIDTH_EM = 2.7;
+/** A long name may overflow its column by this factor, because its neighbours are short. */
+const NAME_OVERFLOW = 1.15;
 
 export type LanesOptions = {
   readonly nameOf: (address: Address) => string;
-  /** Their names come first where there is no room for all. */
+  /** These processes' names have priority when not all names fit. */
   readonly first?: ReadonlySet<Address>;
-  /** Those of a partition: their lanes stand apart. */
+  /** Partition sides, whose lanes are set apart. */
   readonly sides?: Sides;
 };
 
-/** In the order of the flow, as on the stage; those of a kind by number. */
+/** Sorts addresses in pipeline order, as in the scene, and then by number. */
 export function inOrder(addresses: Iterable<Address>, cast: readonly CastDescription[]): readonly Address[] {
   const rankOf = (address: Address): number => {
     const place = cast.findIndex(({ kind }) => kind === parseAddress(address).kind);
@@ -72,8 +72,11 @@ export function inOrder(addresses: Iterable<Address>, cast: readonly CastDescrip
   return [...new Set(addresses)].sort((a, b) => rankOf(a) - rankOf(b) || compareAddresses(a, b));
 }
 
-/** The lanes of each side, in the order of all. Who is on no side reaches everybody, and stays with the largest. */
-function apart(addresses: readonly Address[], sides: Sides): Sides {
+/**
+ * Groups addresses by partition side, keeping their order. A process on no side reaches everyone, and stays with the
+ * largest side.
+ */
+function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
   const [largest] = sides.toSorted((a, b) => b.length - a.length);
   const sideOf = (address: Address) => sides.find((side) => side.includes(address)) ?? largest;
   return [...new Set(addresses.map(sideOf))].map((side) => addresses.filter((one) => sideOf(one) === side));
@@ -87,27 +90,29 @@ export function planLanes(
 ): Lanes {
   const isWide = axis === 'x';
   const margin = MARGIN * unit;
-  const parts = apart(all, sides);
+  const parts = groupBySide(all, sides);
   const addresses = parts.flat();
-  const gaps = parts.flatMap((part, gap) => part.map(() => gap * GAP));
+  const gaps = parts.flatMap((part, gap) => part.map(() => gap * PARTITION_GAP));
   const count = Math.max(1, addresses.length + (gaps.at(-1) ?? 0));
   const across = isWide
-    ? { from: insets.top + TIMES.x * unit, to: size.height - insets.bottom - margin / 2 }
-    : { from: TIMES.y * unit, to: size.width - margin / 2 };
+    ? { from: insets.top + AXIS_SIZE.x * unit, to: size.height - insets.bottom - margin / 2 }
+    : { from: AXIS_SIZE.y * unit, to: size.width - margin / 2 };
   const step = Math.max(1, (across.to - across.from) / count);
-  const atOf = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
-  const wordsPx = Math.max(WORDS_LEAST[axis], Math.min(WORDS[axis] * unit, isWide ? step / LINE : 99));
+  const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
+  const wordsPx = Math.max(MIN_FONT_PX[axis], Math.min(FONT_SIZE[axis] * unit, isWide ? step / LINE_HEIGHT : 99));
   const names = addresses.map(nameOf);
   const widest = Math.max(0, ...names.map((name) => widthOfWords(name, wordsPx, true)));
-  const namesPx = isWide ? Math.min(widest, NAMES_SHARE * size.width) + 1.6 * margin : wordsPx * 2;
-  const least = wordsPx * (isWide ? LINE : NAME_LEAST);
-  /** Not every lane has a name where they are narrow. */
-  const every = Math.max(1, Math.ceil(least / step));
+  const namesPx = isWide ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : wordsPx * 2;
+  const minNamePx = wordsPx * (isWide ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
+  /** With narrow lanes, only every nth lane can be named. */
+  const every = Math.max(1, Math.ceil(minNamePx / step));
   const shown = namesThatFit(addresses, every, first);
-  const room = isWide ? namesPx - margin : OVERLAP * every * step;
+  const availablePx = isWide ? namesPx - margin : NAME_OVERFLOW * every * step;
   const lanes = addresses.map((address, place): Lane => {
-    const name = shown.has(address) ? fitWords(namesOf(address, names[place]!), room, wordsPx, true) : undefined;
-    return { address, at: atOf(place), name };
+    const name = shown.has(address)
+      ? fitWords(getNameCandidates(address, names[place]!), availablePx, wordsPx, true)
+      : undefined;
+    return { address, at: centreAt(place), name };
   });
   return {
     axis,
@@ -115,7 +120,7 @@ export function planLanes(
     lanes,
     places: new Map(lanes.map(({ address, at }) => [address, at])),
     step,
-    bandPx: Math.min(BAND_MOST * unit, BAND_SHARE * step),
+    bandPx: Math.min(MAX_BAND_THICKNESS * unit, BAND_FRACTION * step),
     start: isWide ? namesPx : insets.top + namesPx,
     end: isWide ? size.width - margin : size.height - insets.bottom - margin / 2,
     top: across.from,
@@ -124,11 +129,14 @@ export function planLanes(
   };
 }
 
-/** "worker 1", or shorter "W1" for one of several. */
-const namesOf = (address: Address, name: string): readonly string[] =>
+/** "worker 1", and for a numbered process also the abbreviation "W1". */
+const getNameCandidates = (address: Address, name: string): readonly string[] =>
   /\d$/.test(name) ? [name, `${name.charAt(0).toUpperCase()}${parseAddress(address).number}`] : [name];
 
-/** Those whose names have room beside one another: first those who matter, then those of whom there is one, then every tenth … */
+/**
+ * Chooses names that don't overlap. Priority: those in `first`, then unnumbered ones and number 1, then multiples of
+ * 10, then of 5.
+ */
 function namesThatFit(addresses: readonly Address[], every: number, first: ReadonlySet<Address>): ReadonlySet<Address> {
   if (every === 1) return new Set(addresses);
   const rankOf = (address: Address): number => {
@@ -153,7 +161,7 @@ function namesThatFit(addresses: readonly Address[], every: number, first: Reado
   return shown;
 }
 
-/** How an instant of a window becomes a place along the time, and back. */
+/** The linear scale between time and position along the time axis. */
 export function scaleOf({ start, end }: Lanes, { fromMicros, toMicros }: TimeWindow) {
   const perMicro = (end - start) / Math.max(1, toMicros - fromMicros);
   return {
@@ -163,6 +171,6 @@ export function scaleOf({ start, end }: Lanes, { fromMicros, toMicros }: TimeWin
   };
 }
 
-/** A place along the time and across it, as a point of the picture. */
+/** Converts coordinates along and across the time axis to x and y. */
 export const pointOf = ({ axis }: Pick<Lanes, 'axis'>, along: number, across: number): Point =>
   axis === 'x' ? { x: along, y: across } : { x: across, y: along };

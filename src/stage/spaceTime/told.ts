@@ -5,43 +5,46 @@ import type { Face } from '../picture.ts';
 import type { LaneWorld, Standing } from './laneWorld.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
-/** How a message ended. */
+/** Message outcomes. */
 export const UNDER_WAY = 0;
 export const ARRIVED = 1;
-/** Its recipient was down, or there was none. */
+/** The recipient was down or did not exist. */
 export const LOST_AT_END = 2;
-/** It was lost on the way: nobody knows where it would have been when. */
+/** Dropped in transit, so it has no arrival time. */
 export const LOST_ON_WAY = 3;
 
-/** How much a message tells: it only answers; it says that somebody is there; ordinary ones; those that decide something. */
+/**
+ * Message ranks, by importance: acknowledgements, minor messages such as heartbeats, ordinary messages, and decisive
+ * ones.
+ */
 export const ANSWER = 0;
 export const COURTESY = 1;
 export const ORDINARY = 2;
 export const DECISIVE = 3;
 
-type End = { readonly atMicros: Micros; readonly how: number };
+type MessageEnd = { readonly atMicros: Micros; readonly how: number };
 
-/** What somebody began to be: "leads term 2", "works on job 3"; nothing special if absent. */
+/** A change of a process's status: "leads term 2", "works on job 3". `now` is undefined for no special status. */
 export type Change = {
-  /** The entry that tells it. */
+  /** The trace entry that caused it. */
   readonly id: number;
   readonly address: Address;
   readonly atMicros: Micros;
   readonly now: Standing | undefined;
 };
 
-/** Kinds that nobody looks for, and after which a process is what it was before. */
-const QUIET: ReadonlySet<string> = new Set([
+/** Entry kinds that are not navigation stops and never change a process's status. */
+const IGNORED_KINDS: ReadonlySet<string> = new Set([
   ...['messageDuplicated', 'messageDelayed', 'timerFired', 'diskSynced', 'diskSyncHeard'],
   ...['commandGiven', 'commanded', 'parameterHeard'],
 ]);
 
 /**
- * A stretch of the run as the lanes show it: who sent what to whom when, and who was what. In columns, because there can be
- * hundreds of thousands of messages.
+ * A segment of the trace, indexed for the space-time diagram: messages and status changes. Stored as parallel arrays,
+ * because there can be hundreds of thousands of messages.
  */
 export class Told {
-  /** Messages in the order in which they were sent; copies of one have its id. */
+  /** Message columns, in send order. Duplicates share the original's id. */
   readonly ids: number[] = [];
   readonly sent: Micros[] = [];
   readonly from: Address[] = [];
@@ -50,34 +53,34 @@ export class Told {
   readonly ended: Micros[] = [];
   readonly how: number[] = [];
   readonly ranks: number[] = [];
-  /** How many there are of each rank. */
+  /** The number of messages of each rank. */
   readonly counts: [number, number, number, number] = [0, 0, 0, 0];
-  /** When the last of those that ended did so. */
+  /** The latest end time of any finished message. */
   latestEndMicros: Micros = 0;
   readonly changes: Change[] = [];
-  /** The sides of the network from an instant on; none where it is whole. */
+  /** The partition sides from each time on; empty when there is no partition. */
   readonly partings: { readonly atMicros: Micros; readonly sides: Sides }[] = [];
-  /** Everybody who sent or got something. */
+  /** Every sender and recipient. */
   readonly partners = new Set<Address>();
-  /** The ends of messages that were sent before this stretch, by their ids. */
-  readonly endsOfOthers = new Map<number, End>();
+  /** The ends of messages sent in earlier segments, by id. */
+  readonly endsOfOthers = new Map<number, MessageEnd>();
   firstId = 0;
-  /** Of each entry, by its place after the first id. */
+  /** Entry columns, indexed by `id - firstId`. */
   readonly atMicros: Micros[] = [];
   readonly who: Address[] = [];
   readonly causes: number[] = [];
-  /** Whether it is worth a stop of somebody who walks along a lane. */
+  /** Whether keyboard navigation along a lane stops at the entry. */
   readonly isStop: boolean[] = [];
-  /** Whether a message ended there. */
+  /** Whether the entry ends a message. */
   readonly isEnd: boolean[] = [];
-  /** The rows of messages that are under way. */
+  /** The rows of in-flight messages, by id. */
   private readonly open = new Map<number, number[]>();
   private rules: readonly Rule[] | undefined;
   private readonly says = new Map<Address, string | undefined>();
 
   constructor(
     private readonly world: LaneWorld,
-    /** What looks alike is one object, in all stretches that share these. */
+    /** Interns equal appearances; can be shared between segments. */
     private readonly looks = new Map<string, Face>(),
   ) {}
 
@@ -94,7 +97,7 @@ export class Told {
     this.atMicros.push(atMicros);
     this.who.push(address);
     this.causes.push(causeId);
-    this.isStop.push(!QUIET.has(kind) && kind !== 'stateEntered');
+    this.isStop.push(!IGNORED_KINDS.has(kind) && kind !== 'stateEntered');
     this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
     if (isKind(entry, 'messageSent')) {
       this.send(id, atMicros, address, entry.data.to, this.faceOf(entry.data.message, address, view));
@@ -106,7 +109,7 @@ export class Told {
       const { messageId, reason } = entry.data;
       const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_END : LOST_ON_WAY;
       this.end(messageId, { atMicros, how });
-    } else if (!QUIET.has(kind)) {
+    } else if (!IGNORED_KINDS.has(kind)) {
       this.look(id, address, atMicros, view);
     }
   }
@@ -121,7 +124,7 @@ export class Told {
     this.faces.push(face ?? (original && this.faces[original[0]!]));
     this.ended.push(Number.POSITIVE_INFINITY);
     this.how.push(UNDER_WAY);
-    const rank = rankOf(this.faces[row]);
+    const rank = getMessageRank(this.faces[row]);
     this.ranks.push(rank);
     this.counts[rank]!++;
     this.partners.add(from).add(to);
@@ -138,7 +141,7 @@ export class Told {
     return known ?? face;
   }
 
-  private end(id: number, { atMicros, how }: End): void {
+  private end(id: number, { atMicros, how }: MessageEnd): void {
     const rows = this.open.get(id);
     if (rows === undefined) {
       this.endsOfOthers.set(id, { atMicros, how });
@@ -155,12 +158,12 @@ export class Told {
     this.ranks[row] = DECISIVE;
   }
 
-  /** The rows of messages that have not ended within this stretch. */
+  /** The rows of messages that did not end within this segment. */
   underWay(): readonly number[] {
     return [...this.open.values()].flat();
   }
 
-  /** Notes what somebody is now, if that is something else than before. */
+  /** Records a process's status if it has changed. */
   private look(id: number, address: Address, atMicros: Micros, view: WorldView): void {
     const process = view.process(address);
     if (process === undefined && !this.says.has(address)) return;
@@ -174,23 +177,23 @@ export class Told {
   private standingOf(process: ProcessView): Standing | undefined {
     if (process.status === 'crashed') return CRASHED;
     if (process.status === 'paused') return PAUSED;
-    // Before it has booted it knows nothing.
+    // A process has no data before it boots.
     return process.data === undefined ? undefined : this.world.standing?.(process);
   }
 }
 
-/** The sides of the last partition in a window, also after it has healed there: so lanes keep their places. */
-export function sidesIn(told: readonly Told[], { fromMicros, toMicros }: TimeWindow): Sides {
+/** The sides of the last partition in a window, even if it heals within the window, so that lanes don't move. */
+export function sidesIn(segments: readonly Told[], { fromMicros, toMicros }: TimeWindow): Sides {
   let last: Sides = [];
-  for (const { atMicros, sides } of told.flatMap(({ partings }) => partings)) {
+  for (const { atMicros, sides } of segments.flatMap(({ partings }) => partings)) {
     if (atMicros > toMicros) break;
     if (sides.length > 0 || atMicros <= fromMicros) last = sides;
   }
   return last;
 }
 
-/** A question that is put to all, a vote, a refusal: they decide something. */
-function rankOf(face: Face | undefined): number {
+/** Vote requests, votes and rejections are decisive. */
+function getMessageRank(face: Face | undefined): number {
   if (face === undefined || (face.isCourtesy && face.isHollow && face.form === 'dot')) return ANSWER;
   if (face.isRefused || face.form === 'diamond' || face.form === 'ballot') return DECISIVE;
   return face.isCourtesy ? COURTESY : ORDINARY;

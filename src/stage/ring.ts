@@ -188,12 +188,12 @@ function fitRing(
   // In a large ring most radii are far too big. Scoring the smallest first gives a bound that prunes them early.
   const smallest =
     members.length > LARGE_RING_SIZE ? bestForRadius(radii.at(-1)!, undefined, Number.NEGATIVE_INFINITY) : undefined;
-  const leastWorth = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.worth - 1e-6;
+  const minScore = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.worth - 1e-6;
   let best: FittedRing | undefined;
   for (const radius of smallest === undefined ? radii : radii.slice(0, -1)) {
     // Smaller discs cannot score higher.
     if (best !== undefined && best.worth >= radius / scale.unit) break;
-    best = bestForRadius(radius, best, leastWorth);
+    best = bestForRadius(radius, best, minScore);
   }
   return best === undefined || (smallest !== undefined && smallest.worth > best.worth) ? smallest! : best;
 }

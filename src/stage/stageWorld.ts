@@ -61,7 +61,7 @@ export type StageMoment<W extends WorldTypes = WorldTypes> = {
 export type Group<W extends WorldTypes = WorldTypes> = {
   readonly members: readonly Address[];
   readonly as: 'one' | 'cells' | 'ring';
-  // biome-ignore lint/suspicious/noExplicitAny: `group` ties the looks to the figure.
+  // biome-ignore lint/suspicious/noExplicitAny: `group` ties the props to the shape.
   readonly figure: Figure<any>;
   looksOf(address: Address, moment: StageMoment<W>): unknown;
   /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
@@ -70,10 +70,10 @@ export type Group<W extends WorldTypes = WorldTypes> = {
   readonly cutFrom?: number;
 };
 
-export function group<Looks, W extends WorldTypes = WorldTypes>(
-  figure: Figure<Looks>,
+export function group<Props, W extends WorldTypes = WorldTypes>(
+  figure: Figure<Props>,
   members: readonly Address[],
-  looksOf: (address: Address, moment: StageMoment<W>) => Looks,
+  looksOf: (address: Address, moment: StageMoment<W>) => Props,
   as: Group['as'] = members.length === 1 ? 'one' : 'cells',
 ): Group<W> {
   return { figure, members, looksOf, as };

@@ -4,71 +4,73 @@ import { r } from './pen.ts';
 import type { Plan, Way } from './plan.ts';
 import type { Place } from './stageWorld.ts';
 
-const STEPS = 48;
+const EDGE_SEGMENTS = 48;
 
-/** The same way for both directions: the one back has its points the other way round. */
-export function wayBetween(plan: Plan, from: Address, to: Address): Way | undefined {
-  const { ways } = plan.memo;
+/** The edge between two nodes, cached. Both directions share one path, with the points reversed. */
+export function wayBetween(layout: Plan, from: Address, to: Address): Way | undefined {
+  const { ways } = layout.memo;
   const key = `${from}>${to}`;
   if (ways.has(key)) return ways.get(key);
   const back = ways.get(`${to}>${from}`);
-  const way = back === undefined ? newWay(plan, from, to) : { ...back, points: back.points.toReversed() };
-  ways.set(key, way);
-  return way;
+  const edge = back === undefined ? createEdge(layout, from, to) : { ...back, points: back.points.toReversed() };
+  ways.set(key, edge);
+  return edge;
 }
 
-function newWay(plan: Plan, from: Address, to: Address): Way | undefined {
-  const [a, b] = [plan.places.get(from), plan.places.get(to)];
+function createEdge(layout: Plan, from: Address, to: Address): Way | undefined {
+  const [a, b] = [layout.places.get(from), layout.places.get(to)];
   if (a === undefined || b === undefined || a === b) return undefined;
-  const isRing = plan.groups.some(({ group: { as, members, guests } }) => {
+  const isRing = layout.groups.some(({ group: { as, members, guests } }) => {
     const all = [...members, ...(guests?.members ?? [])];
     return as === 'ring' && all.includes(from) && all.includes(to);
   });
-  if (isRing) return straight(a, b);
-  const isForward = isBefore(a, b, plan.axis);
-  const way = isForward ? clear(a, b, plan) : clear(b, a, plan);
-  return isForward ? way : { ...way, points: way.points.toReversed() };
+  if (isRing) return straightEdge(a, b);
+  const isForward = isBefore(a, b, layout.axis);
+  const edge = isForward ? routeEdge(a, b, layout) : routeEdge(b, a, layout);
+  return isForward ? edge : { ...edge, points: edge.points.toReversed() };
 }
 
-/** No way runs through somebody at whom it doesn't end: it goes round those of its own file, and between others. */
-function clear(a: Place, b: Place, plan: Plan): Way {
-  const others = [...plan.places.values()].filter((one) => one !== a && one !== b).map(({ body }) => body);
-  const isOfOneFile = isBesideFlow(a, b, plan);
-  const direct = curved(flowing(a, b, plan));
-  const met = metBy(direct, others);
-  if (isOfOneFile && (plan.axis === 'x' || met.length > 0)) return curved(bow(a, b, plan));
-  if (met.length === 0) return direct;
-  for (const curves of between(a, b, met.reduce(union), others, plan)) {
-    const way = curved(curves);
-    if (metBy(way, others).length === 0) return way;
+/**
+ * Routes an edge so that it crosses no other node: it arcs around members of its own group, and passes between others.
+ */
+function routeEdge(a: Place, b: Place, layout: Plan): Way {
+  const others = [...layout.places.values()].filter((one) => one !== a && one !== b).map(({ body }) => body);
+  const isSameLine = areSideBySide(a, b, layout);
+  const direct = edgeFromCurves(directRoute(a, b, layout));
+  const crossed = getCrossedBodies(direct, others);
+  if (isSameLine && (layout.axis === 'x' || crossed.length > 0)) return edgeFromCurves(arcAround(a, b, layout));
+  if (crossed.length === 0) return direct;
+  for (const curves of getDetours(a, b, crossed.reduce(union), others, layout)) {
+    const edge = edgeFromCurves(curves);
+    if (getCrossedBodies(edge, others).length === 0) return edge;
   }
   return direct;
 }
 
-/** Those through whom a way runs. */
-function metBy({ points }: Way, bodies: readonly Box[]): readonly Box[] {
+/** The nodes that an edge crosses. */
+function getCrossedBodies({ points }: Way, bodies: readonly Box[]): readonly Box[] {
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
   const [x, y] = [Math.min(...xs), Math.min(...ys)];
   const around = { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
-  // Most are far from it.
+  // The bounding box test rejects most nodes cheaply.
   return bodies.filter(
     (body) => overlap(body, around) && points.some((at) => overlap(body, { ...at, width: 0, height: 0 })),
   );
 }
 
-/** Both are members of one group, and stand across the flow from one another. */
-function isBesideFlow(a: Place, b: Place, { groups, axis }: Plan): boolean {
+/** Whether both belong to one group and are side by side on the cross axis. */
+function areSideBySide(a: Place, b: Place, { groups, axis }: Plan): boolean {
   const length = axis === 'x' ? 'width' : 'height';
   const isLevel = a.body[axis] < b.body[axis] + b.body[length] && b.body[axis] < a.body[axis] + a.body[length];
   return isLevel && groups.some(({ places }) => places.includes(a) && places.includes(b));
 }
 
-/** Out and in at the same side, round those between: their words are below them. */
-function bow(a: Place, b: Place, { axis, unit }: Plan): Curves {
+/** An arc that leaves and enters on the same side, passing around the nodes in between. */
+function arcAround(a: Place, b: Place, { axis, unit }: Plan): Curves {
   const [p, q] = [centreOf(a.body), centreOf(b.body)];
   const depth = clamp(0.25 * distance(p, q), 30 * unit, (axis === 'x' ? 64 : 36) * unit);
   if (axis === 'x') {
-    // Back along the flow, where less is on its way; forwards where nothing is behind them.
+    // Bend backwards, where there is less traffic, unless there is no space there.
     const isBack = Math.min(a.body.x, b.body.x) > depth;
     const side = ({ x, width }: Box): number => (isBack ? x : x + width);
     const [from, to] = [
@@ -85,37 +87,37 @@ function bow(a: Place, b: Place, { axis, unit }: Plan): Curves {
   return [[from, { x: from.x, y: from.y + depth }, { x: to.x, y: to.y + depth }, to]];
 }
 
-/** From the edge of a body to a way that passes it, in units. */
-const BESIDE = 6;
+/** Clearance between a node and a passing edge, in layout units. */
+const CLEARANCE = 6;
 
-/** Along the gaps beside those who are in the way, the nearest one first. */
-function between(a: Place, b: Place, met: Box, others: readonly Box[], plan: Plan): Curves[] {
-  const { axis, unit } = plan;
+/** Candidate routes through the gaps beside the obstructing nodes, shortest detour first. */
+function getDetours(a: Place, b: Place, crossed: Box, others: readonly Box[], layout: Plan): Curves[] {
+  const { axis, unit } = layout;
   const [across, length, breadth] =
     axis === 'x' ? (['y', 'width', 'height'] as const) : (['x', 'height', 'width'] as const);
-  const [[from, , , to]] = flowing(a, b, plan) as [Curve];
-  const [start, end] = [met[axis] - BESIDE * unit, met[axis] + met[length] + BESIDE * unit];
+  const [[from, , , to]] = directRoute(a, b, layout) as [Curve];
+  const [start, end] = [crossed[axis] - CLEARANCE * unit, crossed[axis] + crossed[length] + CLEARANCE * unit];
   const at = (along: number, beside: number): Point =>
     axis === 'x' ? { x: along, y: beside } : { x: beside, y: along };
   const detour = (lane: number): number => Math.abs(lane - from[across]) + Math.abs(lane - to[across]);
   return others
     .filter((body) => body[axis] < end && body[axis] + body[length] > start)
-    .flatMap((body) => [body[across] - BESIDE * unit, body[across] + body[breadth] + BESIDE * unit])
+    .flatMap((body) => [body[across] - CLEARANCE * unit, body[across] + body[breadth] + CLEARANCE * unit])
     .toSorted((one, other) => detour(one) - detour(other))
     .map((lane) => {
       const [into, out] = [at(start, lane), at(end, lane)];
-      return [bent(from, into, axis), bent(into, out, axis), bent(out, to, axis)];
+      return [sCurve(from, into, axis), sCurve(into, out, axis), sCurve(out, to, axis)];
     });
 }
 
-/** From edge to edge of two discs. */
-function straight(a: Place, b: Place): Way {
+/** A straight edge between the rims of two discs. */
+function straightEdge(a: Place, b: Place): Way {
   const [from, to] = [centreOf(a.body), centreOf(b.body)];
   const length = Math.max(1, distance(from, to));
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const [start, end] = [a.body.width / 2, length - b.body.width / 2];
-  const at = (way: number): Point => ({ x: from.x + dx * way, y: from.y + dy * way });
-  const points = Array.from({ length: STEPS + 1 }, (_, i) => at(start + ((end - start) * i) / STEPS));
+  const at = (edge: number): Point => ({ x: from.x + dx * edge, y: from.y + dy * edge });
+  const points = Array.from({ length: EDGE_SEGMENTS + 1 }, (_, i) => at(start + ((end - start) * i) / EDGE_SEGMENTS));
   const d = `M${r(at(start).x)} ${r(at(start).y)}L${r(at(end).x)} ${r(at(end).y)}`;
   return { d, points, lengthPx: Math.max(1, end - start) };
 }
@@ -127,36 +129,36 @@ function isBefore(a: Place, b: Place, axis: 'x' | 'y'): boolean {
 }
 
 /**
- * Out of the side that looks along the flow, into the side that looks back. A way keeps to the height of the smaller
- * one where the larger one is as high, so that most ways are straight lines.
+ * The direct route, from the downstream side of one node to the upstream side of the other. The larger node's port
+ * aligns with the smaller node where it can, so that most edges are straight.
  */
-function flowing(a: Place, b: Place, { axis, unit }: Plan): Curves {
+function directRoute(a: Place, b: Place, { axis, unit }: Plan): Curves {
   const isFlat = axis === 'x' ? a.body.x + a.body.width <= b.body.x : a.body.y + a.body.height > b.body.y;
-  const [from, to] = isFlat ? sideways(a, b, unit) : downwards(a, b, unit);
-  return [bent(from, to, isFlat ? 'x' : 'y')];
+  const [from, to] = isFlat ? horizontalPorts(a, b, unit) : verticalPorts(a, b, unit);
+  return [sCurve(from, to, isFlat ? 'x' : 'y')];
 }
 
-/** Two ends, and between them the two points to which it bends. */
+/** A cubic Bézier curve: start, two control points, end. */
 type Curve = readonly [Point, Point, Point, Point];
 type Curves = readonly Curve[];
 
-/** It leaves and arrives along an axis. */
-function bent(from: Point, to: Point, axis: 'x' | 'y'): Curve {
+/** An S-curve that leaves and arrives parallel to an axis. */
+function sCurve(from: Point, to: Point, axis: 'x' | 'y'): Curve {
   const bend = axis === 'x' ? { x: (to.x - from.x) / 2, y: 0 } : { x: 0, y: (to.y - from.y) / 2 };
   return [from, { x: from.x + bend.x, y: from.y + bend.y }, { x: to.x - bend.x, y: to.y - bend.y }, to];
 }
 
-function curved(curves: Curves): Way {
+function edgeFromCurves(curves: Curves): Way {
   const raw = curves.flatMap(([from, c1, c2, to]) =>
-    Array.from({ length: 2 * STEPS + 1 }, (_, i) => cubic(from, c1, c2, to, i / (2 * STEPS))),
+    Array.from({ length: 2 * EDGE_SEGMENTS + 1 }, (_, i) => cubic(from, c1, c2, to, i / (2 * EDGE_SEGMENTS))),
   );
   const [{ x, y }] = curves[0]!;
   const text = ({ x, y }: Point): string => `${r(x)} ${r(y)}`;
   const d = `M${text({ x, y })}${curves.map(([, ...rest]) => `C${rest.map(text).join(' ')}`).join('')}`;
-  return { d, ...evenly(raw) };
+  return { d, ...resample(raw) };
 }
 
-function sideways(a: Place, b: Place, unit: number): [Point, Point] {
+function horizontalPorts(a: Place, b: Place, unit: number): [Point, Point] {
   const [p, q] = ports(a, b, 'y', unit);
   const isRight = a.body.x < b.body.x;
   return [
@@ -165,7 +167,7 @@ function sideways(a: Place, b: Place, unit: number): [Point, Point] {
   ];
 }
 
-function downwards(a: Place, b: Place, unit: number): [Point, Point] {
+function verticalPorts(a: Place, b: Place, unit: number): [Point, Point] {
   const [p, q] = ports(a, b, 'x', unit);
   return [
     { x: p, y: a.body.y + a.body.height },
@@ -173,19 +175,19 @@ function downwards(a: Place, b: Place, unit: number): [Point, Point] {
   ];
 }
 
-const MUCH = 1.6;
+const PORT_SHIFT_RATIO = 1.6;
 
 function ports(a: Place, b: Place, across: 'x' | 'y', unit: number): [number, number] {
   const length = across === 'x' ? 'width' : 'height';
   const [p, q] = [centreOf(a.body)[across], centreOf(b.body)[across]];
   const near = (place: Place, other: number): number => {
-    const room = place.isRound ? 0 : Math.max(0, place.body[length] / 2 - 16 * unit);
+    const slack = place.isRound ? 0 : Math.max(0, place.body[length] / 2 - 16 * unit);
     const middle = centreOf(place.body)[across];
-    return clamp(other, middle - room, middle + room);
+    return clamp(other, middle - slack, middle + slack);
   };
-  // Only who is much larger moves its port.
-  if (b.body[length] > MUCH * a.body[length]) return [p, near(b, p)];
-  return a.body[length] > MUCH * b.body[length] ? [near(a, q), q] : [p, q];
+  // Only a much larger node moves its port.
+  if (b.body[length] > PORT_SHIFT_RATIO * a.body[length]) return [p, near(b, p)];
+  return a.body[length] > PORT_SHIFT_RATIO * b.body[length] ? [near(a, q), q] : [p, q];
 }
 
 function cubic(a: Point, b: Point, c: Point, d: Point, t: number): Point {
@@ -195,13 +197,13 @@ function cubic(a: Point, b: Point, c: Point, d: Point, t: number): Point {
   return { x: mix('x'), y: mix('y') };
 }
 
-/** The same line with its points at equal distances, so that a share of the time is a share of the way. */
-function evenly(raw: readonly Point[]): Pick<Way, 'points' | 'lengthPx'> {
+/** Resamples a polyline by arc length, so that sprites move at constant speed. */
+function resample(raw: readonly Point[]): Pick<Way, 'points' | 'lengthPx'> {
   const lengths = [0];
   for (let i = 1; i < raw.length; i++) lengths.push(lengths[i - 1]! + distance(raw[i - 1]!, raw[i]!));
   let i = 0;
-  const points = Array.from({ length: STEPS + 1 }, (_, step) => {
-    const want = (lengths.at(-1)! * step) / STEPS;
+  const points = Array.from({ length: EDGE_SEGMENTS + 1 }, (_, step) => {
+    const want = (lengths.at(-1)! * step) / EDGE_SEGMENTS;
     while (i < raw.length - 2 && lengths[i + 1]! < want) i++;
     const part = (want - lengths[i]!) / Math.max(0.001, lengths[i + 1]! - lengths[i]!);
     return { x: raw[i]!.x + (raw[i + 1]!.x - raw[i]!.x) * part, y: raw[i]!.y + (raw[i + 1]!.y - raw[i]!.y) * part };
@@ -209,50 +211,50 @@ function evenly(raw: readonly Point[]): Pick<Way, 'points' | 'lengthPx'> {
   return { points, lengthPx: Math.max(1, lengths.at(-1)!) };
 }
 
-/** Where one is after a share of the way, `aside` pixels to the right of it. */
-export function standOn({ points }: Pick<Way, 'points'>, share: number, aside = 0): Point {
-  const at = clamp(share, 0, 1) * (points.length - 1);
+/** The point at a fraction of an edge's length, `offset` pixels to its right. */
+export function standOn({ points }: Pick<Way, 'points'>, fraction: number, offset = 0): Point {
+  const at = clamp(fraction, 0, 1) * (points.length - 1);
   const i = Math.min(points.length - 2, Math.floor(at));
   const [a, b] = [points[i]!, points[i + 1]!];
   const length = distance(a, b) || 1;
   const part = at - i;
   return {
-    x: a.x + (b.x - a.x) * part - ((b.y - a.y) / length) * aside,
-    y: a.y + (b.y - a.y) * part + ((b.x - a.x) / length) * aside,
+    x: a.x + (b.x - a.x) * part - ((b.y - a.y) / length) * offset,
+    y: a.y + (b.y - a.y) * part + ((b.x - a.x) / length) * offset,
   };
 }
 
-const SHARES = [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95];
+const CANDIDATE_FRACTIONS = [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95];
 
-/** What somebody covers: a disc and its words may stand apart. */
+/** The boxes that a node occupies. A disc and its label are separate boxes. */
 export const takenBy = ({ box, body, words }: Place): readonly Box[] => (words ? [body, words.box] : [box]);
 
-/** The place on a way nearest to the one wanted where a sign stands on nobody, nor on anybody's words. */
+/** The fraction of an edge nearest to `wanted` at which a symbol covers no node or label. */
 export function clearShare(
   { places, unit }: Plan,
-  way: Way,
+  edge: Way,
   wanted: number,
   size: number,
-  aside = 0,
+  offset = 0,
 ): number | undefined {
-  const isClear = (share: number): boolean => {
-    const sign = around(standOn(way, share, aside), size * unit, size * unit);
+  const isClear = (fraction: number): boolean => {
+    const sign = around(standOn(edge, fraction, offset), size * unit, size * unit);
     return ![...places.values()].flatMap(takenBy).some((box) => overlap(box, sign));
   };
-  const near = [wanted, ...SHARES.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))];
+  const near = [wanted, ...CANDIDATE_FRACTIONS.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))];
   return near.find(isClear);
 }
 
-/** Where on its way a cut is drawn: at the same place, from whichever end one looks. */
-export function cutShare(plan: Plan, from: Address, to: Address): number {
-  if (from > to) return 1 - cutShare(plan, to, from);
-  const way = wayBetween(plan, from, to);
-  return way === undefined ? 0.5 : (clearShare(plan, way, 0.5, 40) ?? clearShare(plan, way, 0.5, 22) ?? 0.5);
+/** The fraction of an edge at which a cut is drawn. Both directions give the same point. */
+export function cutShare(layout: Plan, from: Address, to: Address): number {
+  if (from > to) return 1 - cutShare(layout, to, from);
+  const edge = wayBetween(layout, from, to);
+  return edge === undefined ? 0.5 : (clearShare(layout, edge, 0.5, 40) ?? clearShare(layout, edge, 0.5, 22) ?? 0.5);
 }
 
-/** A part of a way, as a path. */
-export function pathAlong(way: Way, from: number, to: number, aside = 0): string {
-  const steps = Math.max(1, Math.round((to - from) * (way.points.length - 1)));
-  const points = Array.from({ length: steps + 1 }, (_, i) => standOn(way, from + ((to - from) * i) / steps, aside));
+/** SVG path data for part of an edge. */
+export function pathAlong(edge: Way, from: number, to: number, offset = 0): string {
+  const steps = Math.max(1, Math.round((to - from) * (edge.points.length - 1)));
+  const points = Array.from({ length: steps + 1 }, (_, i) => standOn(edge, from + ((to - from) * i) / steps, offset));
   return `M${points.map(({ x, y }) => `${r(x)} ${r(y)}`).join('L')}`;
 }

@@ -3,11 +3,9 @@ import type { Json, KernelEntry, MessageOf, ParamName, TraceEntry, WorldTypes } 
 import { spoken } from '../scenarios/names.ts';
 import type { CastDescription, ParameterDescription, Sentence } from '../scenarios/types.ts';
 
-/*
- * What the kernel's own entries mean, in plain sentences: faults, the network, parameters. The same words in all worlds.
- */
+/* Event log sentences for the kernel's entries (faults, the network, parameters), shared by all worlds. */
 
-/** How a world speaks of a message that is gone. `about` follows the message's name: " about job 3". */
+/** How a world describes a dropped message. `about` follows the message's name: " about job 3". */
 export type DroppedMessage = {
   readonly level: Sentence['level'];
   readonly words: string;
@@ -19,25 +17,28 @@ type WorldNames<W extends WorldTypes = WorldTypes> = {
   readonly cast: readonly CastDescription[];
   readonly parameters: readonly ParameterDescription[];
   readonly ofMessage: (message: MessageOf<W>, reason: DropReason) => DroppedMessage;
-  /** What a new value means, where its label says little. */
+  /** Custom descriptions of a new value, for parameters whose label is not enough. */
   readonly settings?: { readonly [Name in ParamName<W>]?: (value: W['params'][Name]) => string | undefined };
 };
 
-/** A sentence from its words: first letter and full stop are added. */
+/** Builds a sentence, adding the initial capital and the full stop. */
 export function say(level: Sentence['level'], text: string, itemId?: number): Sentence {
-  return { text: `${capital(text)}.`, level, itemId };
+  return { text: `${capitalise(text)}.`, level, itemId };
 }
 
-function capital(text: string): string {
+function capitalise(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** A duration as people say it: "300 ms", "2.5 s". */
+/** Formats a duration: "300 ms", "2.5 s". */
 export function seconds(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
 }
 
-/** Tells the kernel's entries in the names and parameters of a world; undefined for what is not worth a row. */
+/**
+ * Creates a formatter for kernel entries that uses a world's names and parameters. It returns undefined for entries
+ * that the log omits.
+ */
 export function kernelSentences<W extends WorldTypes>(
   names: WorldNames<W>,
 ): (entry: TraceEntry) => Sentence | undefined {
@@ -47,7 +48,7 @@ export function kernelSentences<W extends WorldTypes>(
   const name = (address: unknown) => spoken({ cast }, String(address));
   const labelOf = (parameter: string) => described.get(parameter)?.label ?? parameter;
 
-  const setting = (parameter: string, value: Json): string => {
+  const describeChange = (parameter: string, value: Json): string => {
     const counted = cast.find(({ countParameter }) => countParameter === parameter)?.label;
     if (counted !== undefined) return value === 1 ? `there is now 1 ${counted}` : `there are now ${value} ${counted}s`;
     return settings[parameter]?.(value) ?? `“${labelOf(parameter)}” is now ${words(parameter, value)}`;
@@ -82,9 +83,9 @@ export function kernelSentences<W extends WorldTypes>(
             : `${address} works ${data.factor} times slower`,
         );
       case 'parameterChanged':
-        return say('action', setting(data.name, data.value));
+        return say('action', describeChange(data.name, data.value));
       case 'partitioned':
-        return say('trouble', splitInWords(data.sides, name));
+        return say('trouble', describePartition(data.sides, name));
       case 'healed':
         return say('milestone', 'the network is connected again');
       case 'linkCut':
@@ -98,17 +99,17 @@ export function kernelSentences<W extends WorldTypes>(
         return say('milestone', 'the link works again');
       case 'linkSlowed': {
         const [from, to] = [name(data.from), name(data.to)];
-        const way = data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
-        return say('trouble', `messages ${way} take ${seconds(data.byMicros / 1000)} longer`);
+        const direction = data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        return say('trouble', `messages ${direction} take ${seconds(data.byMicros / 1000)} longer`);
       }
       case 'messageAwaited':
-        return say('action', awaited(data));
+        return say('action', describeAwaited(data));
       case 'messageNotAwaited':
         return say('action', 'the next message is delivered normally after all');
       case 'messageDelayed':
         return say('trouble', `a message to ${address} is delayed by ${seconds(data.byMicros / 1000)}`);
       case 'messageDropped':
-        return dropped(entry.address, data);
+        return describeDropped(entry.address, data);
       case 'commandMissed':
         return say('action', `nothing happens: ${name(data.reason)}`);
       default:
@@ -116,7 +117,7 @@ export function kernelSentences<W extends WorldTypes>(
     }
   };
 
-  /** A parameter's value as its control shows it. */
+  /** Formats a parameter value as its control shows it. */
   function words(name: string, value: Json): string {
     const parameter = described.get(name);
     if (parameter?.kind === 'choice') {
@@ -134,7 +135,7 @@ export function kernelSentences<W extends WorldTypes>(
     return String(value);
   }
 
-  function awaited(data: KernelEntry<'messageAwaited'>['data']): string {
+  function describeAwaited(data: KernelEntry<'messageAwaited'>['data']): string {
     const about = data.messageKind === undefined ? '' : ` (${data.messageKind})`;
     const from = data.from === undefined ? '' : ` from ${name(data.from)}`;
     const to = data.to === undefined ? '' : ` to ${name(data.to)}`;
@@ -142,7 +143,7 @@ export function kernelSentences<W extends WorldTypes>(
     return `the next message${about}${from}${to} will be ${fate}`;
   }
 
-  function dropped(to: string, data: KernelEntry<'messageDropped'>['data']): Sentence {
+  function describeDropped(to: string, data: KernelEntry<'messageDropped'>['data']): Sentence {
     const reason = DROP_REASONS[data.reason];
     const { level, words: kind, about, itemId } = ofMessage(data.message, data.reason);
     return say(
@@ -153,15 +154,15 @@ export function kernelSentences<W extends WorldTypes>(
   }
 }
 
-/** "the network is split: server 1 and client 1 apart from the others"; the largest side is the others. */
-function splitInWords(sides: readonly (readonly string[])[], name: (address: unknown) => string): string {
+/** "the network is split: server 1 and client 1 apart from the others". "The others" are the largest side. */
+function describePartition(sides: readonly (readonly string[])[], name: (address: unknown) => string): string {
   const largest = sides.reduce((most, side) => (side.length > most.length ? side : most));
-  const apart = sides.filter((side) => side !== largest && side.length > 0).map((side) => listed(side.map(name)));
+  const apart = sides.filter((side) => side !== largest && side.length > 0).map((side) => formatList(side.map(name)));
   if (apart.length === 0) return 'the network is split';
   return `the network is split: ${apart.join('; ')} apart from the others`;
 }
 
-function listed(words: readonly string[]): string {
+function formatList(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words[words.length - 1]}`;
 }
 

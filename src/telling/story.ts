@@ -6,31 +6,31 @@ import { spoken } from '../scenarios/names.ts';
 import type { Scenario, ScenarioOf, World } from '../scenarios/types.ts';
 import { EntryIndex } from './entryIndex.ts';
 
-/** Messages, timers and the like carry no story of their own: they cause what is worth telling. */
+/** Entry kinds such as messages and timers, which are not narrated themselves but cause entries that are. */
 const TRIGGERS: ReadonlySet<string> = new Set([
   ...['messageSent', 'messageDelivered', 'messageDuplicated', 'stateEntered', 'diskSynced', 'diskSyncHeard'],
   ...['timerFired', 'commanded', 'parameterHeard'],
 ]);
-const TRIGGERS_KEPT = 32;
+const MAX_RECENT_TRIGGERS = 32;
 
 const FAULTS: ReadonlySet<string> = new Set([
   ...['crashed', 'restarted', 'paused', 'resumed', 'skewed', 'slowed'],
   ...['partitioned', 'healed', 'linkCut', 'linkMended'],
 ]);
-/** After this many that nobody chose, one more is no news. */
-const FEW_FAULTS = 2;
+/** Random faults beyond this number are not worth a caption. */
+const MAX_CAPTIONED_RANDOM_FAULTS = 2;
 
-/** What has happened so far, findable by kind, newest last. Nothing in it is later than `nowMs`. */
+/** The run so far, indexed by entry kind, for captions. It holds nothing later than `nowMs`. */
 export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   nowMs = 0;
   parameters: W['params'];
-  /** What the network does to messages now, as the kernel has it. */
+  /** The current network rules, mirroring the kernel's. */
   rules: readonly Rule[] = [];
   private readonly triggers: TraceEntry<W>[] = [];
   private readonly triggerOf = new Map<number, TraceEntry<W>>();
   private readonly subjects: readonly string[];
   private readonly scripted: ReadonlySet<Micros>;
-  /** Commands that the seed drew, and the faults that they brought: which one it was. */
+  /** Maps the entry ids of random commands, and of the faults they caused, to the command's ordinal. */
   private readonly drawn = new Map<number, number>();
   private draws = 0;
 
@@ -40,14 +40,14 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   ) {
     super();
     this.parameters = scenario.parameters;
-    this.subjects = subjectsOf(scenario);
+    this.subjects = findSubjects(scenario);
     this.scripted = new Set(scenario.script.map(({ atMs }) => microsOfMs(atMs)));
   }
 
   hear(entry: TraceEntry<W>): void {
     this.nowMs = msOf(entry);
     if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros)) this.drawn.set(entry.id, ++this.draws);
-    // The end of a pause is caused by the pause.
+    // A resume is caused by its pause, so it inherits the ordinal.
     if (FAULTS.has(entry.kind) && this.drawn.has(entry.causeId))
       this.drawn.set(entry.id, this.drawn.get(entry.causeId)!);
     if (isKind(entry, 'parameterChanged'))
@@ -55,7 +55,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     this.rules = rulesAfter(this.rules, entry);
     if (TRIGGERS.has(entry.kind)) {
       this.triggers.push(entry);
-      if (this.triggers.length > TRIGGERS_KEPT) this.triggers.shift();
+      if (this.triggers.length > MAX_RECENT_TRIGGERS) this.triggers.shift();
       return;
     }
     const trigger = this.triggers.findLast(({ id }) => id === entry.causeId);
@@ -63,24 +63,24 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     this.add(entry);
   }
 
-  /** Whether the scenario's question speaks of it by name: "job 4", "server 5". */
+  /** Whether the scenario's question names this entry's job or process: "job 4", "server 5". */
   isAskedAbout({ address, data }: TraceEntry): boolean {
     const job = data.itemId ?? data.jobId;
     return this.subjects.includes(address) || (job !== undefined && this.subjects.includes(`job-${job}`));
   }
 
-  /** Whether it is one of many faults that the seed drew. Those that somebody chose are never many. */
+  /** Whether this is a random fault beyond the first few. Scripted faults never are. */
   isOneOfMany({ id }: TraceEntry): boolean {
-    return (this.drawn.get(id) ?? 0) > FEW_FAULTS;
+    return (this.drawn.get(id) ?? 0) > MAX_CAPTIONED_RANDOM_FAULTS;
   }
 
-  /** Whether the run goes as it began: nobody has done anything to it since watching began. */
+  /** Whether no command has been issued since the scenario's opening time. */
   isUntouched(): boolean {
     const { opensAtMs = 0 } = this.scenario;
     return this.last('commandGiven', (entry) => msOf(entry) >= opensAtMs) === undefined;
   }
 
-  /** The message or the timer that made a process note this. */
+  /** The message or timer that caused this entry. */
   trigger({ id }: TraceEntry): TraceEntry<W> | undefined {
     return this.triggerOf.get(id);
   }
@@ -90,17 +90,17 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     return last?.kind === 'crashed' || last?.kind === 'paused' ? last.kind : 'up';
   }
 
-  /** The sides of the network while it is split. */
+  /** The sides of the current partition, if any. */
   partition(): readonly (readonly Address[])[] | undefined {
     return this.rules.findLast((rule) => rule.kind === 'partition')?.sides;
   }
 
-  /** Whether messages pass between two, in both directions. */
+  /** Whether messages can pass in both directions. */
   isConnected(one: Address, other: Address): boolean {
     return areConnected(this.rules, one, other);
   }
 
-  /** Whether what an entry did to the network still holds. */
+  /** Whether the network rule that an entry created is still active. */
   isInForce({ data }: TraceEntry): boolean {
     return this.rules.some(({ id }) => id === data.id);
   }
@@ -108,7 +108,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   readonly name = (address: unknown): string => spoken(this.world, String(address));
 }
 
-/** A story that is told while the run stands at its last moment: what is so now is read from the processes themselves. */
+/** A story with access to the simulation's current view, so that current state can be read from the processes. */
 export class LiveStory<W extends WorldTypes = WorldTypes> extends Story<W> {
   constructor(
     scenario: ScenarioOf<W>,
@@ -121,13 +121,13 @@ export class LiveStory<W extends WorldTypes = WorldTypes> extends Story<W> {
 
 export const msOf = ({ atMicros }: TraceEntry): number => msOfMicros(atMicros);
 
-/** What the question is about: news of it goes first. */
-function subjectsOf({ question = '', watch = '' }: Scenario): readonly string[] {
+/** The jobs and processes that the question names. Captions about them have priority. */
+function findSubjects({ question = '', watch = '' }: Scenario): readonly string[] {
   const named = [...`${question} ${watch}`.matchAll(/\b(job|photo|server|client|coordinator|worker)s? (\d+)/gi)];
   return named.map(([, kind, number]) => `${/photo/i.test(kind!) ? 'job' : kind!.toLowerCase()}-${number}`);
 }
 
-/** The network's rules after an entry. The entry of a rule holds all of it. */
+/** The network rules after an entry. An entry that creates a rule contains the whole rule. */
 function rulesAfter(rules: readonly Rule[], entry: TraceEntry): readonly Rule[] {
   const others = () => rules.filter(({ id }) => id !== entry.data.id);
   if (isKind(entry, 'partitioned')) return [...others(), { ...entry.data, kind: 'partition' }];

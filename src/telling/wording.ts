@@ -7,18 +7,18 @@ export const capital = (text: string): string => text.charAt(0).toUpperCase() + 
 export const listed = (words: readonly (string | number)[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 
-/** [5, 7, 9] → "jobs 5, 7 and 9"; more than four are counted. */
+/** [5, 7, 9] → "jobs 5, 7 and 9". More than four become a count. */
 export function jobs(ids: readonly number[]): string {
   const all = [...new Set(ids)].sort((a, b) => a - b);
   if (all.length === 1) return `job ${all[0]}`;
   return all.length <= 4 ? `jobs ${listed(all)}` : `${all.length} jobs`;
 }
 
-/** More than that are counted: "53 workers". */
-const NAMED_MOST = 8;
+/** Larger groups become a count: "53 workers". */
+const MAX_NAMED = 8;
 
 /** server-2, server-3 and client-1 → "servers 2 and 3 and client 1". */
-export function them(addresses: readonly Address[], nameOf: (address: Address) => string, and = 'and'): string {
+export function them(addresses: readonly Address[], nameOf: (address: Address) => string, conjunction = 'and'): string {
   const byKind = new Map<string, number[]>();
   const alone: string[] = [];
   for (const address of new Set(addresses)) {
@@ -28,16 +28,16 @@ export function them(addresses: readonly Address[], nameOf: (address: Address) =
   }
   const groups = [...byKind].map(([kind, numbers]) => {
     if (numbers.length === 1) return nameOf(`${kind}-${numbers[0]}`);
-    const several = `${nameOf(`${kind}-1`).replace(/ 1$/, '')}s`;
-    return numbers.length > NAMED_MOST
-      ? `${numbers.length} ${several}`
-      : `${several} ${listed(numbers.sort((a, b) => a - b))}`;
+    const plural = `${nameOf(`${kind}-1`).replace(/ 1$/, '')}s`;
+    return numbers.length > MAX_NAMED
+      ? `${numbers.length} ${plural}`
+      : `${plural} ${listed(numbers.sort((a, b) => a - b))}`;
   });
   const all = [...groups, ...alone];
-  return all.length === 2 ? all.join(` ${and} `) : listed(all);
+  return all.length === 2 ? all.join(` ${conjunction} `) : listed(all);
 }
 
-/** A span as people say it: "146 ms", "4.8 seconds". */
+/** Formats a duration: "146 ms", "4.8 seconds". */
 export function span(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms >= 3_600_000) return ms < 5_400_000 ? '1 hour' : `${Math.round(ms / 3_600_000)} hours`;
@@ -45,30 +45,30 @@ export function span(ms: number): string {
   return seconds === 1 ? '1 second' : `${seconds} seconds`;
 }
 
-/** How soon something follows: "3 seconds later", "at once". */
+/** Formats a delay: "3 seconds later", "at once". */
 export const later = (ms: number): string => (ms < 0.5 ? 'at once' : `${span(ms)} later`);
 
 export const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 export function nth(count: number): string {
-  const ending = count % 100 > 10 && count % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][count % 10] ?? 'th');
-  return ORDINALS[count] ?? `${count}${ending}`;
+  const suffix = count % 100 > 10 && count % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][count % 10] ?? 'th');
+  return ORDINALS[count] ?? `${count}${suffix}`;
 }
 
 /**
- * When something happened, in a sentence: "at 0.700 s". It stands there as `at {700000}`, so that whoever shows the sentence can
- * make it a way to that moment (`partsOf`).
+ * A time reference for a sentence. It is encoded as `at {700000}`, so that the UI can render it as a link to that time,
+ * "at 0.7 s" (`splitTimeLinks`).
  */
 export const moment = ({ atMicros }: { readonly atMicros: Micros }): string => `at {${Math.round(atMicros)}}`;
 
 export type TextPart = { readonly text: string; readonly atMicros?: Micros };
 
-/** A sentence in parts: words, and the moments that it names. */
+/** Splits a sentence into plain text and time links. */
 export const partsOf = (sentence: string): readonly TextPart[] =>
-  sentence.split(/\{(\d+)\}/).flatMap((part, place) => {
-    if (place % 2 === 0) return part === '' ? [] : [{ text: part }];
-    return [{ text: clockReading(Number(part)), atMicros: Number(part) }];
+  sentence.split(/\{(\d+)\}/).flatMap((part, index) => {
+    if (index % 2 === 0) return part === '' ? [] : [{ text: part }];
+    return [{ text: formatTime(Number(part)), atMicros: Number(part) }];
   });
 
 export const plainText = (sentence: string): string =>
@@ -76,8 +76,8 @@ export const plainText = (sentence: string): string =>
     .map(({ text }) => text)
     .join('');
 
-/** "0.7 s", "0.851 s", "13.6 s": as fine as it matters. */
-function clockReading(micros: Micros): string {
+/** Millisecond precision below three seconds, otherwise tenths: "0.7 s", "0.851 s", "13.6 s". */
+function formatTime(micros: Micros): string {
   const ms = micros / 1_000;
   return `${ms < 3_000 ? Number((ms / 1_000).toFixed(3)) : Math.round(ms / 100) / 10} s`;
 }

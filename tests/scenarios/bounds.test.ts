@@ -9,19 +9,22 @@ import type { World } from '../../src/scenarios/types.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const durationsOf = (world: World) =>
+const durationParameters = (world: World) =>
   world.parameters.flatMap((one) => (one.kind === 'number' && one.unit === 'ms' ? [one] : []));
 
-const numbersOf = (world: World) => world.parameters.flatMap((one) => (one.kind === 'number' ? [one] : []));
+const numericParameters = (world: World) => world.parameters.flatMap((one) => (one.kind === 'number' ? [one] : []));
 
-function withDurations(world: World, value: (one: ReturnType<typeof durationsOf>[number]) => number): Parameters {
+function withDurations(
+  world: World,
+  value: (one: ReturnType<typeof durationParameters>[number]) => number,
+): Parameters {
   const changed: { [name: string]: Json } = { ...defaultsOf(world) };
-  for (const one of durationsOf(world)) changed[one.name] = value(one);
+  for (const one of durationParameters(world)) changed[one.name] = value(one);
   return changed;
 }
 
-/** What nobody sets with a slider, but a link or a file may say. */
-function oddValuesOf({ min, max, step }: ReturnType<typeof numbersOf>[number]): readonly number[] {
+/** Extreme values that no slider produces, but a link or file can contain. */
+function extremeValues({ min, max, step }: ReturnType<typeof numericParameters>[number]): readonly number[] {
   const tiny = [5e-324, 1e-310, 2.3e-308, 1e-200, 1e-12, 1e-7, 1e-4];
   const besideTheEnds = tiny.flatMap((one) => [min + one, max - one, max + one]);
   const manyDigits = [0.1 + 0.2, min + (max - min) / 3, step / 7, max * (1 - 2 ** -53)];
@@ -29,15 +32,15 @@ function oddValuesOf({ min, max, step }: ReturnType<typeof numbersOf>[number]): 
 }
 
 describe.each(worlds.map((world) => [world.id, world] as const))('%s', (_, world) => {
-  test('takes no duration between nothing and a millisecond', () => {
-    for (const one of durationsOf(world)) {
+  test('rejects durations between zero and one millisecond', () => {
+    for (const one of durationParameters(world)) {
       for (const value of [0.0001, 0.1, 0.999])
         expect(checkParameter(one, value).ok, `${one.name} ${value}`).toBe(false);
       for (const value of [one.min, one.max, one.default]) expect(checkParameter(one, value).ok, one.name).toBe(true);
     }
   });
 
-  test('goes on in time when all its durations are as short as they can be, whatever is chosen beside', () => {
+  test('advances time with all durations at their minimum, for every choice', () => {
     const busy = { arrivalRatePerSecond: 200, faultIntervalMs: 0 };
     const shortest = { ...withDurations(world, (one) => one.min), ...busy };
     const choices = world.parameters.flatMap((one) =>
@@ -58,11 +61,11 @@ describe.each(worlds.map((world) => [world.id, world] as const))('%s', (_, world
     }
   });
 
-  test('refuses an odd value of a slider with a sentence, or runs with it', () => {
+  test('either rejects an extreme parameter value or runs with it', () => {
     let draws = 0;
     const pick = <T>(from: readonly T[]): T => from[Math.floor(draw(1, world.id, draws++) * from.length)]!;
-    for (const one of numbersOf(world)) {
-      for (const value of oddValuesOf(one)) {
+    for (const one of numericParameters(world)) {
+      for (const value of extremeValues(one)) {
         const checked = checkParameter(one, value);
         if (!checked.ok) {
           expect(checked.problem.sentence).toMatch(/ is .+: expected .+ from .+ to /);
@@ -80,13 +83,13 @@ describe.each(worlds.map((world) => [world.id, world] as const))('%s', (_, world
     }
   });
 
-  test('asks for a bounded number of faults, however often they come', () => {
+  test('bounds the number of random faults at any interval', () => {
     const parameters = { ...withDurations(world, (one) => one.max), faultIntervalMs: 1 };
     expect(world.randomFaults?.(parameters, 1).length ?? 0).toBeLessThan(10_000);
   });
 });
 
-test('faults by chance come one after another, and no more than 2,000', () => {
+test('random faults have distinct times and are capped at 2,000', () => {
   const times = [...faultTimes(1, 300, 3_600_000, () => 0)];
   expect(new Set(times).size).toBe(2_000);
 });
@@ -97,7 +100,7 @@ test.each([
     's=naive&r=3&set=arrivalRatePerSecond:1e-310',
     'arrivalRatePerSecond is 1e-310: expected 0, or a number from 0.000001 to 200',
   ],
-])('a link obeys the range of the slider, too: %s', (query, expected) => {
+])('links enforce parameter ranges too: %s', (query, expected) => {
   const opened = readLink(`#/play?${query}&e=2`, catalogue);
   expect(opened.ok ? '' : opened.problem.sentence).toBe(`the link's set: parameter ${expected}`);
 });

@@ -10,8 +10,8 @@ const preset = (id: string): Scenario => catalogue.presets.find((one) => one.pre
 const runOf = ({ seed, parameters, script, start }: Scenario) => ({ seed, parameters, script, start });
 const twins = catalogue.presets.flatMap((one) => (one.pair ?? []).map((id) => [one.preset!, id] as const));
 
-describe('two library scenarios side by side', () => {
-  test.each(twins)('%s beside %s: each side is its own run, and the link is short', (one, other) => {
+describe('comparing two presets', () => {
+  test.each(twins)('%s vs %s: each side is the original run, and the link is short', (one, other) => {
     const both = sideBySide(preset(one), preset(other));
     expect(fitBeside(preset(one), preset(other))).toBe(true);
     expect(SIDES.map((side) => runOf(sideOf(both, side)))).toEqual([runOf(preset(one)), runOf(preset(other))]);
@@ -22,7 +22,7 @@ describe('two library scenarios side by side', () => {
     expect(readLink(link, catalogue)).toMatchObject({ ok: true, value: { scenario: both } });
   });
 
-  test('what is done there happens on both sides, also after the link', () => {
+  test('changes in a link apply to both sides', () => {
     const link = '#/play?s=herd&vs=herd-with-jitter&set=workers:5&do=crash:worker-2@3000';
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
@@ -36,13 +36,13 @@ describe('two library scenarios side by side', () => {
 });
 
 describe('a comparison in a file', () => {
-  const sentenceOf = (second: object): string => {
+  const errorFor = (second: object): string => {
     const input = { format: 1, preset: 'one-slow-worker', compare: { first: { label: 'One' }, second } };
     const checked = checkScenario(input, catalogue);
     return checked.ok ? 'accepted' : checked.problem.sentence;
   };
 
-  test('may name a library scenario: its differences are written out', () => {
+  test('expands a side that names a preset', () => {
     const second = { label: 'Other', preset: 'every-fourth-a-video', parameters: { workers: 6 } };
     const checked = checkScenario(
       { format: 1, preset: 'one-slow-worker', compare: { first: { label: 'One' }, second } },
@@ -83,6 +83,6 @@ describe('a comparison in a file', () => {
       'compare.second: script entry 1: there is no command "crsh". Did you mean crash?',
     ],
   ])('%j', (second, sentence) => {
-    expect(sentenceOf(second)).toBe(sentence);
+    expect(errorFor(second)).toBe(sentence);
   });
 });

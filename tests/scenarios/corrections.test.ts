@@ -6,7 +6,7 @@ import { readLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const made = (fields: object) => {
+const createScenario = (fields: object) => {
   const checked = checkScenario({ format: 1, preset: 'poison', ...fields }, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
@@ -44,31 +44,31 @@ describe('a correction', () => {
     ['of any other value than it has', { since: 2, world, others: { retentionMs: 0 } }, {}, false],
     ['of a setting that it does not have', bySetting, { parameters: { retryStrategy: 'requeue' } }, false],
   ])('%s', (_, correction, fields, expected) => {
-    expect(isCorrected(made(fields), 1, [correction])).toBe(expected);
-    expect(isCorrected(made(fields), 2, [correction])).toBe(false);
+    expect(isCorrected(createScenario(fields), 1, [correction])).toBe(expected);
+    expect(isCorrected(createScenario(fields), 2, [correction])).toBe(false);
   });
 });
 
-test('an older link says so where this version corrected its world, and nothing where it did not', () => {
-  const noticeOf = (link: string) => {
+test('an older link shows a notice only if its world was corrected', () => {
+  const noticeFor = (link: string) => {
     const opened = readLink(link, catalogue);
     return opened.ok && opened.value.notice;
   };
-  expect(noticeOf('#/play?s=kill-the-leader&r=3&e=1')).toBe(
+  expect(noticeFor('#/play?s=kill-the-leader&r=3&e=1')).toBe(
     'This version corrected something, so the run may turn out differently than what the sender saw.',
   );
-  expect(noticeOf(`#/play?s=kill-the-leader&r=3&e=${ENGINE}`)).toBeUndefined();
-  expect(noticeOf('#/play?s=naive&r=3&e=1')).toBeUndefined();
+  expect(noticeFor(`#/play?s=kill-the-leader&r=3&e=${ENGINE}`)).toBeUndefined();
+  expect(noticeFor('#/play?s=naive&r=3&e=1')).toBeUndefined();
 });
 
-/* The digests of each release's runs, as `tests/laws/hashes.json` held them. A file of a release is never changed. */
+/* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../laws/released');
-const digestsIn = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
+const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
 const ENGINES: { readonly [file: string]: number } = { '1.0.0.json': 1, '1.1.0.json': 2 };
 
-it.each(readdirSync(RELEASED))('%s: each run that has changed since is among the corrections', (file) => {
-  const now = digestsIn(join(RELEASED, '../hashes.json'));
-  const changed = Object.entries(digestsIn(join(RELEASED, file))).flatMap(([id, digest]) =>
+it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {
+  const now = readDigests(join(RELEASED, '../hashes.json'));
+  const changed = Object.entries(readDigests(join(RELEASED, file))).flatMap(([id, digest]) =>
     now[id] === digest ? [] : [id],
   );
   const scenarios = catalogue.presets.filter(({ preset }) => changed.includes(preset!));

@@ -19,12 +19,12 @@ describe('parseJson', () => {
     );
   });
 
-  test('refuses exactly what JSON.parse refuses, for texts one edit away from JSON', () => {
+  test('agrees with JSON.parse on mutated JSON', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), fc.nat(), fc.string({ maxLength: 2 }), (value, at, inserted) => {
         const text = JSON.stringify(value);
-        const place = at % (text.length + 1);
-        const edited = text.slice(0, place) + inserted + text.slice(place + 1);
+        const index = at % (text.length + 1);
+        const edited = text.slice(0, index) + inserted + text.slice(index + 1);
         let expected: { ok: boolean; value?: unknown };
         try {
           expected = { ok: true, value: JSON.parse(edited) };
@@ -59,30 +59,30 @@ describe('parseJson', () => {
     expect(read.ok ? 'accepted' : read.problem.sentence).toContain(sentence);
   });
 
-  test('nesting of 10,000 is refused, and does not overflow the stack', () => {
+  test('rejects 10,000 levels of nesting without a stack overflow', () => {
     for (const text of ['['.repeat(10_000), '['.repeat(10_000) + ']'.repeat(10_000), '{"a":'.repeat(10_000)]) {
       const read = parseJson(text);
       expect(read.ok ? '' : read.problem.sentence).toContain(`more than ${DEPTH_MOST} deep`);
     }
   });
 
-  test('the deepest allowed nesting is read', () => {
+  test('accepts the maximum nesting depth', () => {
     expect(parseJson('['.repeat(DEPTH_MOST) + ']'.repeat(DEPTH_MOST)).ok).toBe(true);
     expect(parseJson('['.repeat(DEPTH_MOST + 1) + ']'.repeat(DEPTH_MOST + 1)).ok).toBe(false);
   });
 
-  test('a byte order mark is passed over', () => {
+  test('skips a byte order mark', () => {
     expect(parseJson('\ufeff{"a":1}')).toEqual({ ok: true, value: { a: 1 } });
   });
 
-  test('a long text without its end quote does not overflow the stack', () => {
+  test('handles a long unterminated string without a stack overflow', () => {
     expect(parseJson(`"${'a'.repeat(900_000)}`).ok).toBe(false);
     expect(parseJson(`"${'a'.repeat(900_000)}"`).ok).toBe(true);
   });
 });
 
 describe('plainCopy', () => {
-  test('a copy shares nothing with what was handed in', () => {
+  test('makes a deep copy', () => {
     const input = { script: [{ atMs: 1 }] };
     const copy = plainCopy(input);
     input.script[0]!.atMs = 2;
@@ -116,14 +116,14 @@ describe('plainCopy', () => {
     ['a map', new Map()],
     ['an own __proto__', JSON.parse('{"a":{"__proto__":{"b":1}}}')],
     ['a sparse giant', { a: new Array(4_000_000_000) }],
-  ])('%s is refused', (_, input) => {
+  ])('rejects %s', (_, input) => {
     const copy = plainCopy(input);
     expect(copy.ok ? '' : copy.problem.sentence).toMatch(/^[a-z].*[a-z]$/);
     expect(({} as { b?: number }).b).toBeUndefined();
   });
 });
 
-test('sortedJson is the same for the same data in another order, and only then', () => {
+test('sortedJson is equal exactly for equal data, regardless of key order', () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
       const shuffled = JSON.parse(JSON.stringify(a), (_, value: unknown) =>

@@ -17,13 +17,13 @@ const valid = (input: unknown): Scenario => {
 };
 const read = (link: unknown) => readLink(link, fakeCatalogue);
 const write = (scenario: Scenario, view: LinkView = {}) => writeLink(scenario, view, fakeCatalogue);
-const sentenceOf = (link: unknown): string => {
+const errorFor = (link: unknown): string => {
   const opened = read(link);
   return opened.ok ? 'accepted' : opened.problem.sentence;
 };
 const eveningWith = (fields: { readonly [key: string]: unknown }) => valid({ format: 1, preset: 'evening', ...fields });
-/** A link whose checksum fits, whatever its blob holds. */
-const sealed = (blob: string, { s = 'evening', r = '7', e = String(ENGINE) } = {}) =>
+/** A link with a valid checksum for any blob. */
+const linkWithBlob = (blob: string, { s = 'evening', r = '7', e = String(ENGINE) } = {}) =>
   `#/play?s=${s}&r=${r}&e=${e}&d=1.${checksumOf(`${e}|${s}|${r}|${blob}`, blob.length)}.${blob}`;
 const packed = (text: string) => encodeBase64url(deflateSync(strToU8(text)));
 
@@ -39,11 +39,11 @@ const view: fc.Arbitrary<LinkView> = fc.record(
   { requiredKeys: [] },
 );
 
-test('the picture is the default view, so its link names none', () => {
+test('omits the default view from the link', () => {
   expect(write(eveningWith({}), { stageView: 'picture' })).toBe(write(eveningWith({})));
 });
 
-test('a link with words that version 1.0.0 does not know asks it for an update, and no other does', () => {
+test('uses blob format 2 only for fields that version 1.0.0 does not know', () => {
   const stop = { when: { atMs: 5 }, why: 'Now.' };
   expect(write(eveningWith({ stops: [{ ...stop, at: ['bell-1'] }] }))).toContain('&d=2.');
   expect(write(eveningWith({ by: 'Platform team' }))).toContain('&d=2.');
@@ -52,7 +52,7 @@ test('a link with words that version 1.0.0 does not know asks it for an update, 
 });
 
 describe('round trips', () => {
-  test('any scenario and view come back from their link', () => {
+  test('any scenario and view survive a round trip', () => {
     fc.assert(
       fc.property(arbitraryScenario(belfry), view, fc.boolean(), (input, shown, fromPreset) => {
         const { world: _, ...fields } = input;
@@ -62,7 +62,7 @@ describe('round trips', () => {
     );
   });
 
-  test('any three actions on a preset, where the short form can say them', () => {
+  test('up to three actions on a preset round-trip, in the readable form where possible', () => {
     const script = arbitraryScenario(belfry, { untilMs: 20_000, entriesMost: 3 }).map((input) => input.script);
     let readable = 0;
     fc.assert(
@@ -79,7 +79,7 @@ describe('round trips', () => {
     expect(readable).toBeGreaterThan(30);
   });
 
-  test('a link ends on a letter or digit, whatever its blob ends on', () => {
+  test('a link always ends in a letter or digit', () => {
     for (let seed = 0; seed < 300; seed++) {
       const scenario = valid({ ...plainInput, title: `Bells ${seed}` });
       const link = write(scenario);
@@ -88,7 +88,7 @@ describe('round trips', () => {
     }
   });
 
-  test('a whole address, spaces around it, &amp; for &, and encoding once or twice change nothing', () => {
+  test('tolerates a full URL, surrounding spaces, &amp; and repeated percent-encoding', () => {
     for (const scenario of [eveningWith({ parameters: { bells: 5 } }), valid(plainInput)]) {
       const link = write(scenario);
       const address = `https://example.org/lock%20step/${link}`;
@@ -107,7 +107,7 @@ describe('round trips', () => {
   });
 });
 
-describe('the short form', () => {
+describe('the readable form', () => {
   test.each<[{ readonly [key: string]: unknown }, string]>([
     [{}, '#/play?s=evening&r=7&e=2'],
     [{ seed: 0 }, '#/play?s=evening&r=0&e=2'],
@@ -150,13 +150,13 @@ describe('the short form', () => {
     ['a name with a comma', { script: [...evening.script, { atMs: 9_000, do: 'heal', id: 'a,b' }] }],
     ['another title', { title: 'Mine' }],
     ['four parameters', { parameters: { bells: 5, muffled: true, hours: [3], ringEveryMs: 9 } }],
-  ])('%s takes the long form', (_, fields) => {
+  ])('%s needs a blob', (_, fields) => {
     const scenario = eveningWith(fields);
     expect(write(scenario)).toMatch(/^#\/play\?s=evening&r=7&e=2&d=1\./);
     expect(read(write(scenario))).toMatchObject({ ok: true, value: { scenario } });
   });
 
-  test('may be written by hand: without seed and engine, keys in any order, numbers as people write them', () => {
+  test('can be written by hand: no seed or engine, keys in any order, loose number syntax', () => {
     expect(read('#/play?set=bells:05,crackProbability:.5&s=evening')).toMatchObject({
       ok: true,
       value: { scenario: eveningWith({ parameters: { bells: 5, crackProbability: 0.5 } }), engine: ENGINE },
@@ -164,7 +164,7 @@ describe('the short form', () => {
   });
 });
 
-describe('a bad link gets one sentence', () => {
+describe('an invalid link gives a one-sentence error', () => {
   const good = write(valid(plainInput), {});
   const expected = '#/play?s=<scenario>&r=<seed> …';
 
@@ -225,61 +225,61 @@ describe('a bad link gets one sentence', () => {
     ],
     [`#/play?s=evening&t=%E0%A4`, 'the link was damaged on the way: it contains a % that encodes nothing'],
     [`#/play?s=${'a'.repeat(20_000)}`, 'the link is 20009 characters long: expected at most 20000'],
-    [sealed(packed('{"seed":1}')), "the link's d holds seed: expected it outside, as s or r"],
-    [sealed(packed('{"__proto__":{}}')), 'the key "__proto__" is not allowed'],
-    [sealed(packed('[1]')), "the link's d holds a list of 1: expected an object"],
-    [sealed(packed('{"title":')), "the link's d, line 1, column 10: the text ends here: expected a value"],
-    [sealed(packed('['.repeat(10_000))), 'nested more than 32 deep'],
-    [sealed(packed(' '.repeat(65_537))), "the link's d unpacks to more than 65536 bytes"],
-    [sealed(packed(' '.repeat(9_000_000))), "the link's d unpacks to more than 65536 bytes"],
-    [sealed('AAAA'), "the link's d can't be unpacked. It was not made by Lockstep"],
-    [sealed('A'), "the link's d is not canonical base64url. It was not made by Lockstep"],
-    [sealed(`+${packed('{}').slice(1)}`), "the link's d is not canonical base64url"],
-    [sealed(packed('{"parameters":{"bells":0}}')), 'in the link, parameter bells is 0: expected a whole number'],
-    [sealed(packed('{}'), { s: 'nosuch' }), 'in the link, there is no scenario "nosuch" in the library'],
+    [linkWithBlob(packed('{"seed":1}')), "the link's d holds seed: expected it outside, as s or r"],
+    [linkWithBlob(packed('{"__proto__":{}}')), 'the key "__proto__" is not allowed'],
+    [linkWithBlob(packed('[1]')), "the link's d holds a list of 1: expected an object"],
+    [linkWithBlob(packed('{"title":')), "the link's d, line 1, column 10: the text ends here: expected a value"],
+    [linkWithBlob(packed('['.repeat(10_000))), 'nested more than 32 deep'],
+    [linkWithBlob(packed(' '.repeat(65_537))), "the link's d unpacks to more than 65536 bytes"],
+    [linkWithBlob(packed(' '.repeat(9_000_000))), "the link's d unpacks to more than 65536 bytes"],
+    [linkWithBlob('AAAA'), "the link's d can't be unpacked. It was not made by Lockstep"],
+    [linkWithBlob('A'), "the link's d is not canonical base64url. It was not made by Lockstep"],
+    [linkWithBlob(`+${packed('{}').slice(1)}`), "the link's d is not canonical base64url"],
+    [linkWithBlob(packed('{"parameters":{"bells":0}}')), 'in the link, parameter bells is 0: expected a whole number'],
+    [linkWithBlob(packed('{}'), { s: 'nosuch' }), 'in the link, there is no scenario "nosuch" in the library'],
   ])('%#', (link, sentence) => {
-    expect(sentenceOf(link)).toContain(sentence);
+    expect(errorFor(link)).toContain(sentence);
   });
 });
 
-describe('a link whose run may differ from what was sent says so', () => {
-  const noticeOf = (link: string) => {
+describe('shows a notice that the run may differ', () => {
+  const noticeFor = (link: string) => {
     const opened = read(link);
     return opened.ok ? (opened.value.notice ?? 'none') : opened.problem.sentence;
   };
   const whole = '#/play?s=evening&r=7&set=bells:5&do=crash:bell-1@13000&e=2';
 
-  test('where its end is missing, as after a cut, or where somebody wrote it by hand', () => {
+  test('when the end marker is missing', () => {
     const cutOff = 'This link was cut off on the way or written by hand';
-    expect(noticeOf(whole)).toBe('none');
+    expect(noticeFor(whole)).toBe('none');
     for (const end of ['@1300', '@13000'])
-      expect(noticeOf(whole.slice(0, whole.indexOf(end) + end.length))).toContain(cutOff);
-    expect(noticeOf(whole.slice(0, whole.indexOf('@')))).toMatch(
+      expect(noticeFor(whole.slice(0, whole.indexOf(end) + end.length))).toContain(cutOff);
+    expect(noticeFor(whole.slice(0, whole.indexOf('@')))).toMatch(
       /^the link's do holds .* The link may have been cut off/,
     );
     for (const change of ['r=7', 'until=19000', 'set=bells:5', 'do=heal@9500', 'vs=morning'])
-      expect(noticeOf(`#/play?s=evening&${change}`), change).toContain(cutOff);
+      expect(noticeFor(`#/play?s=evening&${change}`), change).toContain(cutOff);
     for (const view of ['t=50', 'sel=bell-2', 'view=states', 'view=picture', 'theme=dark'])
-      expect(noticeOf(`#/play?s=evening&${view}`)).toBe('none');
+      expect(noticeFor(`#/play?s=evening&${view}`)).toBe('none');
   });
 
-  test('where something else than a known tracker stands behind its end; before the end it is refused', () => {
-    expect(noticeOf(`${whole}&fbclid=abc`)).toBe('none');
-    expect(noticeOf(`${whole}&seed=9`)).toBe('The end of this link says nothing to this version: "seed=9".');
-    expect(noticeOf(whole.replace('&e=', '&seed=9&e='))).toContain('the link has the unknown key "seed"');
+  test('when an unknown key follows the end marker; an earlier one is rejected', () => {
+    expect(noticeFor(`${whole}&fbclid=abc`)).toBe('none');
+    expect(noticeFor(`${whole}&seed=9`)).toBe('The end of this link says nothing to this version: "seed=9".');
+    expect(noticeFor(whole.replace('&e=', '&seed=9&e='))).toContain('the link has the unknown key "seed"');
   });
 
-  test('where a newer version made it', () => {
-    expect(noticeOf(`#/play?s=evening&r=7&e=${ENGINE + 1}`)).toContain('a newer version of Lockstep');
-    expect(noticeOf(sealed(packed('{}'), { e: String(ENGINE + 1) }))).toContain('a newer version of Lockstep');
+  test('when a newer version wrote the link', () => {
+    expect(noticeFor(`#/play?s=evening&r=7&e=${ENGINE + 1}`)).toContain('a newer version of Lockstep');
+    expect(noticeFor(linkWithBlob(packed('{}'), { e: String(ENGINE + 1) }))).toContain('a newer version of Lockstep');
   });
 });
 
-describe('damage', () => {
+describe('corrupted links', () => {
   const link = write(valid(plainInput));
   const fromPreset = write(eveningWith({ title: 'Mine' }));
 
-  test('one character changed anywhere in what decides the run is always refused', () => {
+  test('rejects any single changed character', () => {
     const alphabet = 'ABCXYZabcxyz0189-_.&=+%~ /';
     for (const original of [link, fromPreset]) {
       for (let at = '#/play?'.length; at < original.length; at++) {
@@ -293,19 +293,19 @@ describe('damage', () => {
     }
   });
 
-  test('a cut at any place is refused, and in the blob it says that it was cut off', () => {
+  test('rejects truncation anywhere, and reports it as such inside the blob', () => {
     for (let length = 0; length < link.length; length++) {
-      const sentence = sentenceOf(link.slice(0, length));
+      const sentence = errorFor(link.slice(0, length));
       expect(sentence).not.toBe('accepted');
       if (length > link.lastIndexOf('.')) expect(sentence).toContain('cut off');
     }
   });
 
-  test('two neighbours swapped are refused', () => {
+  test('rejects swapped adjacent characters', () => {
     for (let at = link.indexOf('r='); at < link.length - 1; at++) {
       if (link[at] === link[at + 1]) continue;
       const swapped = link.slice(0, at) + link[at + 1] + link[at] + link.slice(at + 2);
-      expect(sentenceOf(swapped), swapped).not.toBe('accepted');
+      expect(errorFor(swapped), swapped).not.toBe('accepted');
     }
   });
 
@@ -314,16 +314,16 @@ describe('damage', () => {
     const edited = fc
       .tuple(fc.constantFrom(link, short), fc.nat(), fc.nat(6), fc.string({ maxLength: 4 }))
       .map(([original, at, cut, inserted]) => {
-        const place = at % original.length;
-        return original.slice(0, place) + inserted + original.slice(place + cut);
+        const index = at % original.length;
+        return original.slice(0, index) + inserted + original.slice(index + cut);
       });
     const random = fc.uint8Array({ maxLength: 120 }).map((bytes) => String.fromCharCode(...bytes));
     const any = fc.oneof(
       edited,
       random,
       random.map((text) => `#/play?${text}`),
-      random.map((text) => sealed(encodeURIComponent(text))),
-      fc.uint8Array({ maxLength: 120 }).map((bytes) => sealed(encodeBase64url(bytes))),
+      random.map((text) => linkWithBlob(encodeURIComponent(text))),
+      fc.uint8Array({ maxLength: 120 }).map((bytes) => linkWithBlob(encodeBase64url(bytes))),
       fc.anything(),
     );
     fc.assert(
@@ -348,7 +348,7 @@ describe('base64url', () => {
     );
   });
 
-  test('each text that is accepted is the one text of its bytes', () => {
+  test('accepts only the canonical encoding', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[A-D8-9_-]{0,6}$/), (text) => {
         const bytes = decodeBase64url(text);
@@ -361,7 +361,7 @@ describe('base64url', () => {
   });
 });
 
-test('the checksum is FNV-1a: its published value for the empty text, and one for "a"', () => {
+test('the checksum matches FNV-1a for the empty string and for "a"', () => {
   // http://www.isthe.com/chongo/tech/comp/fnv/: 32-bit offset basis; text characters count two bytes here.
   expect(checksumOf('', 1)).toBe(`${(0x811c9dc5).toString(36).padStart(7, '0')}1`);
   const afterLow = Math.imul(0x811c9dc5 ^ 0x61, 16_777_619);
@@ -369,19 +369,19 @@ test('the checksum is FNV-1a: its published value for the empty text, and one fo
   expect(checksumOf('a', 36)).toBe(`${(afterHigh >>> 0).toString(36).padStart(7, '0')}10`);
 });
 
-test('classes of length', () => {
+test('classifies links by length', () => {
   const lengths = [150, 151, 1_800, 1_801, 4_000, 4_001];
   expect(lengths.map(linkClass)).toEqual(['qr', 'chat', 'chat', 'long', 'long', 'file']);
 });
 
-test('the front door takes the looks, and nothing else', () => {
+test('the home page accepts only appearance keys', () => {
   expect(readLooks('theme=projector&ui=a')).toEqual({ ok: true, value: { theme: 'projector', ui: 'a' } });
   expect(readLooks('')).toEqual({ ok: true, value: {} });
   expect(readLooks('s=evening').ok).toBe(false);
   expect(readLooks('theme=pink').ok).toBe(false);
 });
 
-describe('a given state', () => {
+describe('an initial state', () => {
   const given = (fields: object): Scenario => {
     const checked = checkScenario({ format: 1, preset: 'midnight', ...fields }, heardCatalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
@@ -393,13 +393,13 @@ describe('a given state', () => {
     return link;
   };
 
-  test('is the preset’s in the short form, and kept under other parameters', () => {
+  test('comes from the preset in the readable form, even with other parameters', () => {
     expect(roundTrip({})).not.toContain('&d=');
     expect(roundTrip({ parameters: { bells: 5 } })).toContain('set=bells:5');
     expect(given({}).start).toBe(12);
   });
 
-  test('travels in the long form where it is another or none, with a preset and without', () => {
+  test('needs a blob when changed or removed, with or without a preset', () => {
     expect(roundTrip({ start: 99 })).toContain('&d=');
     expect(roundTrip({ start: null })).toContain('&d=');
     const { preset: _, ...rest } = given({ start: 99 });
@@ -408,7 +408,7 @@ describe('a given state', () => {
   });
 });
 
-test('what need not be said of an action is said by name', () => {
+test('writes an action’s optional fields by name', () => {
   const link =
     '#/play?s=evening&r=7&do=drop:message=12@10000,delay:message=13;40@11000,delay:50;kind=rang;to=tower@12000&e=2';
   const opened = read(link);

@@ -7,10 +7,10 @@ import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import type { WorkQueue } from '../../src/worlds/work-queue/types.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 
-/** Whatever only a link or a file should say. */
+/** Raw addresses and roles, which belong only in links and files. */
 const ADDRESS = /\b(?:worker|producer)-\d|\b(?:busy|any|idle)-worker\b|\bbroker\b|\b(?:job|result)-store\b/;
 
-/** Actions of each kind that names someone, some of which find nothing to act on. */
+/** Actions with each kind of target, some of which match no process. */
 const ACTIONS: readonly ScenarioEntry[] = [
   { atMs: 500, do: 'resume', target: 'worker-1' },
   { atMs: 1_000, do: 'restart', target: 'broker' },
@@ -24,7 +24,7 @@ const ACTIONS: readonly ScenarioEntry[] = [
   { atMs: 9_000, do: 'wipeDisk', target: 'broker' },
 ];
 
-test('everyone has one name, with an article where there is only one', () => {
+test('gives each process a display name, with an article for singletons', () => {
   const names = ['worker-12', 'broker', 'dead-letter-queue', 'busy-worker', 'any-producer', 'holder-of:3'];
   expect(names.map((name) => spoken(workQueue, name))).toEqual([
     'worker 12',
@@ -38,19 +38,19 @@ test('everyone has one name, with an article where there is only one', () => {
   expect(spoken(workQueue, 'Broker has it, not Worker-2')).toBe('The queue has it, not Worker 2');
 });
 
-test('a text without addresses stays as it is', () => {
+test('leaves text without addresses unchanged', () => {
   const text = 'the worker-like shape of 3-1 broken brokers; nothing-1 here';
   expect(spoken(workQueue, text)).toBe(text);
 });
 
-describe('no sentence of a run says an address', () => {
+describe('no log sentence contains a raw address', () => {
   const ours = library.filter(({ world }) => world === 'work-queue');
   test.each(ours.map((scenario) => [scenario.preset, scenario] as const))('%s', (_, scenario) => {
     for (const script of [scenario.script, ACTIONS]) {
       const run = new WorkQueueRun(scenario.parameters, script, scenario.seed).runUntil(20_000);
-      const told = run.entries.flatMap((entry) => workQueue.tell(entry as TraceEntry<WorkQueue>)?.text ?? []);
-      expect(told.length).toBeGreaterThan(0);
-      expect(told.filter((text) => ADDRESS.test(text))).toEqual([]);
+      const sentences = run.entries.flatMap((entry) => workQueue.tell(entry as TraceEntry<WorkQueue>)?.text ?? []);
+      expect(sentences.length).toBeGreaterThan(0);
+      expect(sentences.filter((text) => ADDRESS.test(text))).toEqual([]);
     }
   });
 });

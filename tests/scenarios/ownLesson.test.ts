@@ -13,22 +13,22 @@ const LESSON = {
   ],
 };
 const queryOf = (link: string) => new URLSearchParams(link.replace('#/lesson?', ''));
-const sentenceOf = (input: unknown) => {
+const errorFor = (input: unknown) => {
   const checked = checkLesson(input);
   return checked.ok ? 'accepted' : checked.problem.sentence;
 };
 
-test('a lesson comes back from its link', () => {
+test('a lesson round-trips through its link', () => {
   expect(readLesson(queryOf(linkToLesson(LESSON)!))).toEqual({ ok: true, value: LESSON });
 });
 
-test('what the author notes for whoever leads is no part of what readers get', () => {
+test('removes presenter notes for readers', () => {
   const cards = [{ say: 'Who leads?', notes: 'Ask the last row.' }, '04-consensus/safe'];
   const { cards: read } = forReaders({ ...LESSON, cards });
   expect(read).toEqual([{ say: 'Who leads?' }, '04-consensus/safe']);
 });
 
-test('a link to a run is no lesson, and a lesson’s blob is no run', () => {
+test('rejects a lesson link whose engine version was altered', () => {
   const query = queryOf(linkToLesson(LESSON)!);
   query.set('e', '1');
   expect(readLesson(query)).toMatchObject({ ok: false, problem: { sentence: expect.stringContaining('changed') } });
@@ -48,11 +48,11 @@ test.each<[string, unknown, string]>([
   ],
   ['a way out', { ...LESSON, cards: ['../../x'] }, 'cards[0] is "../../x": expected a workshop and a piece of it'],
   ['hidden letters', { ...LESSON, title: 'a\u0000b' }, 'title is "a?b": expected plain text'],
-])('%s gets one sentence', (_, input, sentence) => {
-  expect(sentenceOf(input)).toContain(sentence);
+])('rejects %s with a one-sentence error', (_, input, sentence) => {
+  expect(errorFor(input)).toContain(sentence);
 });
 
-test('whatever the input, there is an answer, and what is accepted comes back from its link', () => {
+test('never throws, and every accepted lesson round-trips', () => {
   const card = fc.oneof(fc.constant(LESSON.cards[0]), fc.constant(LESSON.cards[1]), fc.anything());
   const input = fc.record({ format: fc.constant(1), title: fc.string(), cards: fc.array(card, { maxLength: 5 }) });
   fc.assert(

@@ -5,7 +5,7 @@ import type { ParameterDescription } from '../../src/scenarios/types.ts';
 import { belfry } from '../support/fakeWorld.ts';
 
 const described = (name: string): ParameterDescription => belfry.parameters.find((each) => each.name === name)!;
-const sentenceOf = (name: string, value: unknown): string => {
+const errorFor = (name: string, value: unknown): string => {
   const checked = checkParameter(described(name), value);
   return checked.ok ? 'accepted' : checked.problem.sentence;
 };
@@ -35,35 +35,35 @@ describe('checkParameter', () => {
       'parameter hours is a list of 25: expected a list of at most 24 numbers from 0 to 23',
     ],
   ])('%s = %s', (name, value, sentence) => {
-    expect(sentenceOf(name, value)).toBe(sentence);
+    expect(errorFor(name, value)).toBe(sentence);
   });
 
-  test('the bounds themselves, and values between the steps, are accepted', () => {
-    for (const value of [0, 1, 0.123456]) expect(sentenceOf('crackProbability', value)).toBe('accepted');
-    for (const value of [1, 200]) expect(sentenceOf('bells', value)).toBe('accepted');
+  test('accepts the bounds, and values between steps', () => {
+    for (const value of [0, 1, 0.123456]) expect(errorFor('crackProbability', value)).toBe('accepted');
+    for (const value of [1, 200]) expect(errorFor('bells', value)).toBe('accepted');
   });
 
-  test('minus zero is zero, for the two are one number to a person and two to a digest', () => {
+  test('normalises -0 to 0, which would otherwise hash differently', () => {
     const checked = checkParameter(described('crackProbability'), -0);
     expect(checked.ok && Object.is(checked.value, 0)).toBe(true);
   });
 });
 
 describe('fillParameters', () => {
-  test('what is not given stands at its default, in the order of the descriptions', () => {
+  test('fills in defaults, in the order of the descriptions', () => {
     const filled = fillParameters(belfry, { metal: 'iron', bells: 9 });
     expect(filled).toEqual({ ok: true, value: { ...defaultsOf(belfry), bells: 9, metal: 'iron' } });
     expect(filled.ok && Object.keys(filled.value)).toEqual(belfry.parameters.map((each) => each.name));
   });
 
-  test('an unknown name is guessed', () => {
+  test('suggests the closest match for an unknown name', () => {
     const filled = fillParameters(belfry, { bels: 2 });
     expect(filled.ok ? '' : filled.problem.sentence).toBe(
       'there is no parameter "bels" in the world belfry. Did you mean bells?',
     );
   });
 
-  test('names of inherited properties are unknown too', () => {
+  test('rejects the names of inherited properties', () => {
     for (const name of ['toString', 'hasOwnProperty', 'valueOf']) {
       expect(fillParameters(belfry, { [name]: 1 }).ok).toBe(false);
     }
@@ -91,7 +91,7 @@ describe('readParameterText', () => {
     ['bells', '1e999'],
     ['muffled', 'yes'],
     ['hours', '3~'],
-  ])('%s refuses %s', (name, text) => {
+  ])('%s rejects %s', (name, text) => {
     expect(readParameterText(described(name), text).ok).toBe(false);
   });
 });

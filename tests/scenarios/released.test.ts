@@ -8,27 +8,24 @@ import { catalogue, library } from '../../src/worlds/released.ts';
 import { arbitraryScenario } from '../support/arbitraryScenario.ts';
 
 describe('every library scenario', () => {
-  test('has an id of its own, in kebab case', () => {
+  test('has a unique kebab-case id', () => {
     const ids = library.map((scenario) => scenario.preset);
     expect(new Set(ids).size).toBe(ids.length);
     for (const id of ids) expect(id).toMatch(/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/);
   });
 
-  test('has a title of its own', () => {
+  test('has a unique title', () => {
     const titles = library.map(({ title }) => title);
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test.each(library.map((scenario) => [scenario.preset, scenario]))(
-    '%s keeps the rules that files keep',
-    (id, scenario) => {
-      const complete = catalogue.presets.find((preset) => preset.preset === id);
-      expect(checkScenario(scenario, catalogue)).toEqual({ ok: true, value: complete });
-      expect(checkScenario({ format: 1, preset: id }, catalogue)).toEqual({ ok: true, value: complete });
-    },
-  );
+  test.each(library.map((scenario) => [scenario.preset, scenario]))('%s passes scenario validation', (id, scenario) => {
+    const complete = catalogue.presets.find((preset) => preset.preset === id);
+    expect(checkScenario(scenario, catalogue)).toEqual({ ok: true, value: complete });
+    expect(checkScenario({ format: 1, preset: id }, catalogue)).toEqual({ ok: true, value: complete });
+  });
 
-  test.each(library.map((scenario) => [scenario.preset]))('%s has a link short enough for the projector', (id) => {
+  test.each(library.map((scenario) => [scenario.preset]))('%s has a link short enough for a QR code', (id) => {
     const scenario = catalogue.presets.find((preset) => preset.preset === id)!;
     const link = writeLink(scenario, {}, catalogue);
     expect(link).toBe(`#/play?s=${id}&r=${scenario.seed}&e=2`);
@@ -38,7 +35,7 @@ describe('every library scenario', () => {
 });
 
 describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('%s', (_, world) => {
-  test('any of its scenarios survives file and link', () => {
+  test('any scenario round-trips through a file and a link', () => {
     fc.assert(
       fc.property(arbitraryScenario(world), (input) => {
         const checked = checkScenario(input, catalogue);
@@ -54,7 +51,7 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('%s',
     );
   });
 
-  test('each parameter keeps its own rules at its default and has a unit as its last word', () => {
+  test('each parameter has a valid default and a name that ends in its unit', () => {
     for (const parameter of world.parameters) {
       const checked = checkScenario(
         { format: 1, world: world.id, seed: 1, untilMs: 1, parameters: { [parameter.name]: parameter.default } },

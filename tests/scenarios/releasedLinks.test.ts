@@ -14,10 +14,11 @@ import { catalogue } from '../../src/worlds/released.ts';
 import { readReleases } from '../support/releasedNames.ts';
 
 /*
- * Links that people may have sent. Each file holds links of one release, one a line, with what decides the run that they
- * opened; texts may change. A file of a release is never changed: mend the code. Before a release,
- * `FREEZE_LINKS=<release> npx vitest run tests/scenarios/releasedLinks.test.ts` writes its file. `links/lessons` and `links/pictures` hold
- * links to people's own lessons, and saved pictures with a link inside.
+ * Backward compatibility of shared links. Each file holds one release's links, one per line, with the fields that
+ * determine each run; texts may change. Never edit a released file: fix the code. Before a release,
+ * `FREEZE_LINKS=<release> npx vitest run tests/scenarios/releasedLinks.test.ts`
+ * writes its file. `links/lessons` holds links to custom lessons, and `links/pictures` saved images with an embedded
+ * link.
  */
 
 const FOLDER = join(import.meta.dirname, 'links');
@@ -30,24 +31,26 @@ type Released = {
   readonly authored?: object;
 };
 
-/** What decides a run. Parameters that came later stand at their defaults, and disturb nothing. */
-function decisiveIn({ world, seed, untilMs, parameters, script, start, rule, compare }: Scenario): object {
+/** The fields that determine a run. Parameters added later take their defaults, and are not compared. */
+function getRunFields({ world, seed, untilMs, parameters, script, start, rule, compare }: Scenario): object {
   const ofSide = ({ seed, parameters, script }: Side) => ({ seed, parameters, script });
   const sides = compare && { first: ofSide(compare.first), second: ofSide(compare.second) };
   return { world, seed, untilMs, parameters, script, start, rule, compare: sides };
 }
 
-const made = (input: object): Scenario => {
+const createScenario = (input: object): Scenario => {
   const checked = checkScenario({ format: 1, ...input }, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
 };
 
-/** The scenario that the page makes of a dropped log. */
+/** The scenario that the page builds from an imported log. */
 function importLog(file: string, keepNames: boolean): Scenario {
   const reading = readLog(readFileSync(join(import.meta.dirname, '../cases/own', file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
-  return made(scenarioOf(reading.log, settingsOf(reading.log), { title: file, keepNames, hasDeadLetters: keepNames }));
+  return createScenario(
+    scenarioOf(reading.log, settingsOf(reading.log), { title: file, keepNames, hasDeadLetters: keepNames }),
+  );
 }
 
 const AUTHORED = {
@@ -62,8 +65,8 @@ const AUTHORED = {
   ],
 };
 
-/** One of each kind that this release can write. */
-function linksOfToday(): readonly string[] {
+/** One link of each kind that this release can write. */
+function createCurrentLinks(): readonly string[] {
   const withActions = (preset: string, count: number): Scenario => {
     const actions = [
       { atMs: 1_000.5, do: 'pause', target: 'any-worker', forMs: 2_000 },
@@ -72,18 +75,21 @@ function linksOfToday(): readonly string[] {
       { atMs: 17_000, do: 'partition', sides: [['worker-1', 'broker'], ['rest']], id: 'split' },
       { atMs: 18_000, do: 'heal', id: 'split' },
     ];
-    const script = [...made({ preset }).script, ...actions.slice(0, count)].sort((a, b) => a.atMs - b.atMs);
-    return made({ preset, script, seed: 4_294_967_295 });
+    const script = [...createScenario({ preset }).script, ...actions.slice(0, count)].sort((a, b) => a.atMs - b.atMs);
+    return createScenario({ preset, script, seed: 4_294_967_295 });
   };
-  const { preset: _, ...ofTheirOwn } = withActions('dead-letters', 5);
+  const { preset: _, ...custom } = withActions('dead-letters', 5);
   const links: (readonly [Scenario, LinkView])[] = [
     ...catalogue.presets.map((preset) => [preset, {}] as const),
     [withActions('naive', 3), { viewMs: 12_345.678, selection: { kind: 'item', id: 4 }, panel: 'log' }],
     [withActions('herd', 5), { selection: { kind: 'address', id: 'worker-2' }, theme: 'projector' }],
-    [made({ preset: 'poison', untilMs: 60_000, parameters: { poisonItems: [3, 5], idempotent: true } }), {}],
-    [made({ format: 1, world: ofTheirOwn.world, ...decisiveIn(ofTheirOwn), title: 'Our own: “größer”' }), {}],
-    [made({ preset: 'worker-dies', ...AUTHORED }), {}],
-    [made({ preset: 'kill-the-leader', script: [{ atMs: 900, do: 'crash', target: 'leader' }] }), { ui: 'stage' }],
+    [createScenario({ preset: 'poison', untilMs: 60_000, parameters: { poisonItems: [3, 5], idempotent: true } }), {}],
+    [createScenario({ format: 1, world: custom.world, ...getRunFields(custom), title: 'Our own: “größer”' }), {}],
+    [createScenario({ preset: 'worker-dies', ...AUTHORED }), {}],
+    [
+      createScenario({ preset: 'kill-the-leader', script: [{ atMs: 900, do: 'crash', target: 'leader' }] }),
+      { ui: 'stage' },
+    ],
     [importLog('csharp-naive.jsonl', false), {}],
     [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
     [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
@@ -97,12 +103,12 @@ function linksOfToday(): readonly string[] {
 
 const release = process.env.FREEZE_LINKS;
 if (release !== undefined) {
-  const lines = linksOfToday().map((link) => {
+  const lines = createCurrentLinks().map((link) => {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     const { view, scenario } = opened.value;
     const authored = scenario.by === AUTHORED.by ? AUTHORED : undefined;
-    return JSON.stringify({ link, view, opens: decisiveIn(scenario), authored });
+    return JSON.stringify({ link, view, opens: getRunFields(scenario), authored });
   });
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);
 }
@@ -113,7 +119,7 @@ describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s
     .split('\n')
     .map((line): Released => JSON.parse(line));
 
-  test('holds links to library scenarios, with actions, and with a whole scenario', () => {
+  test('covers preset links, links with actions, and blob links', () => {
     for (const part of [/\?s=[\w-]+&r=\d+&e=\d+$/, /&do=/, /[?&]d=1\./])
       expect(links.some(({ link }) => part.test(link))).toBe(true);
   });
@@ -122,7 +128,7 @@ describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s
     const opened = readLink(one.link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     expect(opened.value.view).toEqual(one.view);
-    expect(JSON.parse(JSON.stringify(decisiveIn(opened.value.scenario)))).toMatchObject(one.opens);
+    expect(JSON.parse(JSON.stringify(getRunFields(opened.value.scenario)))).toMatchObject(one.opens);
     if (one.authored) expect(opened.value.scenario).toMatchObject(one.authored);
   });
 });
@@ -134,8 +140,10 @@ describe.each(readReleases<readonly ReleasedLesson[]>('scenarios/links/lessons')
     const { page, query } = parseRoute(link);
     expect(page).toBe('own-lesson');
     expect(readLesson(query)).toEqual({ ok: true, value: lesson });
-    const opened = lesson.cards.flatMap((card) => (typeof card === 'object' && card.run ? [made(card.run)] : []));
-    expect(JSON.parse(JSON.stringify(opened.map(decisiveIn)))).toMatchObject(runs);
+    const opened = lesson.cards.flatMap((card) =>
+      typeof card === 'object' && card.run ? [createScenario(card.run)] : [],
+    );
+    expect(JSON.parse(JSON.stringify(opened.map(getRunFields)))).toMatchObject(runs);
   });
 });
 

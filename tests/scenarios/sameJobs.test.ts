@@ -6,7 +6,7 @@ import { WatchedRun } from '../support/watchedRun.ts';
 const policy = distributionParameters.find(({ name }) => name === 'dispatchPolicy')!;
 const policies = policy.kind === 'choice' ? policy.choices.map(({ value }) => value) : [];
 
-/** When which job comes, and how large it is. */
+/** Each job's arrival time and size. */
 function jobsUnder(dispatchPolicy: string, seed: number) {
   const { compare: _, ...scenario } = everyFourthAVideo;
   const parameters = { ...scenario.parameters, arrivals: 'poisson', itemSize: 'exponential', dispatchPolicy };
@@ -14,7 +14,7 @@ function jobsUnder(dispatchPolicy: string, seed: number) {
   return run.entries('itemCreated').map(({ atMicros, data }) => ({ atMicros, ...data }));
 }
 
-test.each([1, 7, 4_294_967_295])('on seed %i the same jobs come at the same moments, whatever the policy', (seed) => {
+test.each([1, 7, 4_294_967_295])('with seed %i, the same jobs arrive at the same times under every policy', (seed) => {
   const [first, ...others] = policies.map((one) => jobsUnder(one, seed));
   expect(policies.length).toBeGreaterThanOrEqual(6);
   expect(first!.length).toBeGreaterThan(20);

@@ -18,7 +18,7 @@ import { arbitraryScenario } from '../support/arbitraryScenario.ts';
 import { belfry, fakeCatalogue, heardCatalogue, plainInput } from '../support/fakeWorld.ts';
 
 const check = (input: unknown) => checkScenario(input, fakeCatalogue);
-const sentenceOf = (input: unknown): string => {
+const errorFor = (input: unknown): string => {
   const checked = check(input);
   return checked.ok ? 'accepted' : checked.problem.sentence;
 };
@@ -27,13 +27,13 @@ const valid = (input: unknown): Scenario => {
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
 };
-/** The plain file with other fields. */
-const but = (fields: { readonly [key: string]: unknown }) => ({ ...plainInput, ...fields });
-/** The plain file with one entry, at 1,000 ms. */
-const entry = (fields: { readonly [key: string]: unknown }) => but({ script: [{ atMs: 1_000, ...fields }] });
+/** The minimal valid input, with overridden fields. */
+const inputWith = (fields: { readonly [key: string]: unknown }) => ({ ...plainInput, ...fields });
+/** The minimal valid input, with one script entry at 1,000 ms. */
+const entry = (fields: { readonly [key: string]: unknown }) => inputWith({ script: [{ atMs: 1_000, ...fields }] });
 
-describe('a good file', () => {
-  test('comes back with every parameter', () => {
+describe('a valid file', () => {
+  test('is returned with all parameters', () => {
     expect(valid(plainInput)).toEqual({
       ...plainInput,
       speed: 1,
@@ -54,7 +54,7 @@ describe('a good file', () => {
     });
   });
 
-  test('any generated scenario is accepted, says the same, and survives its own file', () => {
+  test('any generated scenario is accepted unchanged and round-trips through a file', () => {
     fc.assert(
       fc.property(arbitraryScenario(belfry), (input) => {
         const scenario = valid(input);
@@ -66,7 +66,7 @@ describe('a good file', () => {
     );
   });
 
-  test('the generator uses every verb, and every optional field both ways', () => {
+  test('the generator covers every verb, with and without each optional field', () => {
     const seen = new Map<string, number>();
     for (const input of fc.sample(arbitraryScenario(belfry), { numRuns: 500, seed: 1 })) {
       for (const { do: verb, atMs: _, ...fields } of input.script as { do: string; atMs: number }[]) {
@@ -84,100 +84,109 @@ describe('a good file', () => {
     }
   });
 
-  test('equal moments keep their order, and the kernel gets whole microseconds', () => {
+  test('simultaneous entries keep their order, and times become whole microseconds', () => {
     const script = [
       { atMs: 1.001, do: 'crash', target: 'bell-1' },
       { atMs: 1.001, do: 'restart', target: 'bell-1' },
     ];
-    expect(toKernelScript(valid(but({ script })), belfry)).toEqual([
+    expect(toKernelScript(valid(inputWith({ script })), belfry)).toEqual([
       { atMicros: 1_001, command: { do: 'crash', target: 'bell-1' } },
       { atMicros: 1_001, command: { do: 'restart', target: 'bell-1' } },
     ]);
   });
 });
 
-describe('a bad file gets one sentence', () => {
+describe('an invalid file gives a one-sentence error', () => {
   test.each<[unknown, string]>([
     [null, 'the scenario is null: expected an object with format, world, seed and untilMs'],
     [undefined, 'the scenario is missing: expected plain data'],
     [[], 'the scenario is a list of 0: expected an object with format, world, seed and untilMs'],
     ['{}', 'the scenario is "{}": expected an object with format, world, seed and untilMs'],
     [{}, 'format is missing: expected 1'],
-    [but({ format: 2 }), 'format is 2, which a newer version of Lockstep wrote: this version reads format 1'],
-    [but({ format: '1' }), 'format is "1": expected 1'],
-    [but({ world: 'belfrey' }), 'world is "belfrey": expected belfry. Did you mean belfry?'],
-    [but({ world: 5 }), 'world is 5: expected the id of a world'],
-    [but({ sed: 1 }), 'the scenario has the unknown key "sed". Did you mean seed?'],
-    [but({ seed: 1.5 }), 'seed is 1.5: expected a whole number from 0 to 4294967295'],
-    [but({ seed: 4294967296 }), 'seed is 4294967296: expected a whole number from 0 to 4294967295'],
-    [but({ seed: undefined }), 'seed is missing: expected a whole number from 0 to 4294967295'],
-    [but({ untilMs: 3_600_001 }), 'untilMs is 3600001: expected at most 3600000, which is an hour'],
+    [inputWith({ format: 2 }), 'format is 2, which a newer version of Lockstep wrote: this version reads format 1'],
+    [inputWith({ format: '1' }), 'format is "1": expected 1'],
+    [inputWith({ world: 'belfrey' }), 'world is "belfrey": expected belfry. Did you mean belfry?'],
+    [inputWith({ world: 5 }), 'world is 5: expected the id of a world'],
+    [inputWith({ sed: 1 }), 'the scenario has the unknown key "sed". Did you mean seed?'],
+    [inputWith({ seed: 1.5 }), 'seed is 1.5: expected a whole number from 0 to 4294967295'],
+    [inputWith({ seed: 4294967296 }), 'seed is 4294967296: expected a whole number from 0 to 4294967295'],
+    [inputWith({ seed: undefined }), 'seed is missing: expected a whole number from 0 to 4294967295'],
+    [inputWith({ untilMs: 3_600_001 }), 'untilMs is 3600001: expected at most 3600000, which is an hour'],
     [
-      but({ untilMs: Number.NaN }),
+      inputWith({ untilMs: Number.NaN }),
       'untilMs is NaN: expected milliseconds from 1 to 86400000, with at most three decimals',
     ],
     [
-      but({ untilMs: 10.0001 }),
+      inputWith({ untilMs: 10.0001 }),
       'untilMs is 10.0001: expected milliseconds from 1 to 86400000, with at most three decimals',
     ],
-    [but({ speed: 0 }), 'speed is 0: expected a number from 0.01 to 1000'],
-    [but({ title: 'x'.repeat(201) }), `title is "${'x'.repeat(40)}…": expected text of 1 to 200 characters`],
-    [but({ title: 'a\u0000b' }), 'title is "a?b": it contains control characters or broken ones: expected plain text'],
-    [but({ title: 'a\ud800b' }), 'title is "a?b": it contains control characters or broken ones: expected plain text'],
-    [but({ parameters: [1] }), 'parameters is a list of 1: expected an object in braces'],
-    [but({ parameters: { crackProbability: 7 } }), 'parameter crackProbability is 7: expected a number from 0 to 1'],
-    [but({ parameters: { bells: 129 } }), 'the parameters make 130 processes: expected at most 128'],
-    [but({ start: { logs: [] } }), 'start is an object: the world belfry takes no given state: leave it out'],
-    [but({ script: {} }), 'script is an object: expected a list of at most 2000 entries'],
-    [but({ script: [3] }), 'script[0] is 3: expected an object in braces'],
+    [inputWith({ speed: 0 }), 'speed is 0: expected a number from 0.01 to 1000'],
+    [inputWith({ title: 'x'.repeat(201) }), `title is "${'x'.repeat(40)}…": expected text of 1 to 200 characters`],
     [
-      but({ script: new Array(2_001).fill({ atMs: 0, do: 'heal' }) }),
+      inputWith({ title: 'a\u0000b' }),
+      'title is "a?b": it contains control characters or broken ones: expected plain text',
+    ],
+    [
+      inputWith({ title: 'a\ud800b' }),
+      'title is "a?b": it contains control characters or broken ones: expected plain text',
+    ],
+    [inputWith({ parameters: [1] }), 'parameters is a list of 1: expected an object in braces'],
+    [
+      inputWith({ parameters: { crackProbability: 7 } }),
+      'parameter crackProbability is 7: expected a number from 0 to 1',
+    ],
+    [inputWith({ parameters: { bells: 129 } }), 'the parameters make 130 processes: expected at most 128'],
+    [inputWith({ start: { logs: [] } }), 'start is an object: the world belfry takes no given state: leave it out'],
+    [inputWith({ script: {} }), 'script is an object: expected a list of at most 2000 entries'],
+    [inputWith({ script: [3] }), 'script[0] is 3: expected an object in braces'],
+    [
+      inputWith({ script: new Array(2_001).fill({ atMs: 0, do: 'heal' }) }),
       'script is a list of 2001: expected a list of at most 2000 entries',
     ],
-    [but({ answers: [{ text: 'a', rigt: true }] }), 'answers[0] has the unknown key "rigt". Did you mean right?'],
-    [but({ answers: [{ right: true }] }), 'answers[0].text is missing: expected text of 1 to 300 characters'],
-    [but({ expects: [4] }), 'expects[0] is 4: expected an object with promise and is, or with figure and atMs'],
+    [inputWith({ answers: [{ text: 'a', rigt: true }] }), 'answers[0] has the unknown key "rigt". Did you mean right?'],
+    [inputWith({ answers: [{ right: true }] }), 'answers[0].text is missing: expected text of 1 to 300 characters'],
+    [inputWith({ expects: [4] }), 'expects[0] is 4: expected an object with promise and is, or with figure and atMs'],
     [
-      but({ expects: [{ promise: 'noBellCrack', is: 'kept' }] }),
+      inputWith({ expects: [{ promise: 'noBellCrack', is: 'kept' }] }),
       'expects[0]: there is no promise "noBellCrack". Did you mean noBellCracks?',
     ],
     [
-      but({ stops: [{ when: { atMs: 5_001 }, why: 'Late.' }] }),
+      inputWith({ stops: [{ when: { atMs: 5_001 }, why: 'Late.' }] }),
       'stops[0].when.atMs is 5001: expected at most 5000, the end of the run (untilMs)',
     ],
-    [but({ stops: [{ when: { atMs: 1 } }] }), 'stops[0].why is missing: expected text of 1 to 300 characters'],
+    [inputWith({ stops: [{ when: { atMs: 1 } }] }), 'stops[0].why is missing: expected text of 1 to 300 characters'],
     [
-      but({ stops: [{ when: { min: 1 }, why: 'Now.' }] }),
+      inputWith({ stops: [{ when: { min: 1 }, why: 'Now.' }] }),
       'stops[0].when names neither figure nor promise: expected one of them',
     ],
     [
-      but({ shownWhen: { figure: 'heard', promise: 'noBellCracks' } }),
+      inputWith({ shownWhen: { figure: 'heard', promise: 'noBellCracks' } }),
       'shownWhen names both figure and promise: expected one of them',
     ],
     [
-      but({ shownWhen: { after: 'heall', figure: 'heard' } }),
+      inputWith({ shownWhen: { after: 'heall', figure: 'heard' } }),
       'shownWhen: there is no command "heall". Did you mean heal?',
     ],
     [
-      but({ shownWhen: { promise: 'noBellCrack' } }),
+      inputWith({ shownWhen: { promise: 'noBellCrack' } }),
       'shownWhen: there is no promise "noBellCrack". Did you mean noBellCracks?',
     ],
-    [but({ actions: ['kill'] }), 'actions: there is no action "kill": expected crack'],
-    [but({ offers: ['ring'] }), 'offers[0] is "ring": expected an object with do and its fields'],
-    [but({ offers: [{ do: 'heall' }] }), 'offers[0]: there is no command "heall". Did you mean heal?'],
+    [inputWith({ actions: ['kill'] }), 'actions: there is no action "kill": expected crack'],
+    [inputWith({ offers: ['ring'] }), 'offers[0] is "ring": expected an object with do and its fields'],
+    [inputWith({ offers: [{ do: 'heall' }] }), 'offers[0]: there is no command "heall". Did you mean heal?'],
     [
-      but({ offers: [{ atMs: 5, do: 'heal' }] }),
+      inputWith({ offers: [{ atMs: 5, do: 'heal' }] }),
       'offers[0] has atMs: expected none, because the action is offered at any moment',
     ],
-    [but({ pair: ['mornin'] }), 'pair: there is no scenario "mornin" in the library. Did you mean morning?'],
+    [inputWith({ pair: ['mornin'] }), 'pair: there is no scenario "mornin" in the library. Did you mean morning?'],
     [{ format: 1, preset: 'evenin' }, 'there is no scenario "evenin" in the library. Did you mean evening?'],
     [
       { format: 1, preset: 'evening', world: 'raft' },
       'world is "raft": expected belfry, the world of the scenario evening',
     ],
-    [but({ a: { b: () => 1 } }), 'a.b is a function: expected plain data'],
+    [inputWith({ a: { b: () => 1 } }), 'a.b is a function: expected plain data'],
   ])('%#', (input, sentence) => {
-    expect(sentenceOf(input)).toBe(sentence);
+    expect(errorFor(input)).toBe(sentence);
   });
 
   const targets = 'expected bell-1 to bell-200, tower, loudest, ringer-of:<hour> or any-bell';
@@ -268,7 +277,7 @@ describe('a bad file gets one sentence', () => {
       'script entry 1, atMs is 5001: expected at most 5000, the end of the run (untilMs)',
     ],
     [
-      but({
+      inputWith({
         script: [
           { atMs: 2, do: 'heal' },
           { atMs: 1, do: 'heal' },
@@ -277,7 +286,7 @@ describe('a bad file gets one sentence', () => {
       'script entry 2, atMs is 1: expected at least 2, because entries are in order of time',
     ],
   ])('%#', (input, sentence) => {
-    expect(sentenceOf(input)).toMatch(
+    expect(errorFor(input)).toMatch(
       (sentence as unknown) instanceof RegExp ? sentence : new RegExp(`^${escaped(sentence)}$`),
     );
   });
@@ -287,19 +296,19 @@ describe('a bad file gets one sentence', () => {
   }
 
   test('128 processes and a restart parameter at 0 ms are within bounds', () => {
-    expect(sentenceOf(but({ parameters: { bells: 127 } }))).toBe('accepted');
-    expect(sentenceOf(entry({ do: 'set', parameter: 'metal', value: 'iron', atMs: 0 }))).toBe('accepted');
+    expect(errorFor(inputWith({ parameters: { bells: 127 } }))).toBe('accepted');
+    expect(errorFor(entry({ do: 'set', parameter: 'metal', value: 'iron', atMs: 0 }))).toBe('accepted');
   });
 });
 
 describe('a preset', () => {
   const evening = valid({ format: 1, preset: 'evening' });
 
-  test('with nothing else is the library scenario', () => {
+  test('without overrides equals the library scenario', () => {
     expect(isSameScenario(evening, fakeCatalogue.presets[0]!)).toBe(true);
   });
 
-  test('the rest is what differs: parameters one by one, the others whole, null takes away', () => {
+  test('overrides parameters individually and other fields whole, and null removes a field', () => {
     const other = valid({
       format: 1,
       preset: 'evening',
@@ -312,11 +321,11 @@ describe('a preset', () => {
     expect(other).toEqual({ ...rest, seed: 8, parameters: { ...evening.parameters, bells: 4 }, script: [] });
   });
 
-  test('null takes no required field away', () => {
+  test('null does not remove a required field', () => {
     expect(valid({ format: 1, preset: 'evening', title: null }).title).toBe(evening.title);
   });
 
-  test('laying the difference over the preset gives the scenario again, whatever changed', () => {
+  test('applying the diff to the preset restores any scenario', () => {
     fc.assert(
       fc.property(arbitraryScenario(belfry, { untilMs: 20_000 }), fc.boolean(), (input, without) => {
         const { world: _, ...fields } = input;
@@ -329,8 +338,8 @@ describe('a preset', () => {
   });
 });
 
-describe('the end moved', () => {
-  test('what lies after it is left out, what lies before stays, and it is a valid scenario', () => {
+describe('changing the end of a run', () => {
+  test('drops only what comes later, and stays valid', () => {
     const evening = valid({ format: 1, preset: 'evening' });
     const short = endingAt(evening, 5_000);
     expect(short.script).toEqual([{ atMs: 4_000, do: 'crash', target: 'bell-2' }]);
@@ -341,17 +350,17 @@ describe('the end moved', () => {
   });
 });
 
-describe('whatever comes in at the door', () => {
-  test('anything at all gives a problem or a valid scenario', () => {
+describe('fuzzing', () => {
+  test('any value gives an error or a valid scenario', () => {
     fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withMap: true, withTypedArray: true }), (input) => {
-        expect(sentenceOf(input)).toMatch(/^\S/);
+        expect(errorFor(input)).toMatch(/^\S/);
       }),
       { numRuns: 300 },
     );
   });
 
-  test('one value of a good file replaced by anything', () => {
+  test('one value of a valid file replaced by an arbitrary one', () => {
     fc.assert(
       fc.property(arbitraryScenario(belfry), fc.nat(), fc.anything(), (input, place, replacement) => {
         let count = 0;
@@ -369,7 +378,7 @@ describe('whatever comes in at the door', () => {
           return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, replaced(part as Json)]));
         };
         const checked = check(replaced(input));
-        // What is accepted is stable: checking it again changes nothing.
+        // Validation is idempotent.
         if (checked.ok) expect(sortedJson(check(checked.value) as never)).toBe(sortedJson(checked as never));
         else expect(checked.problem.sentence.length).toBeLessThan(600);
       }),
@@ -392,7 +401,7 @@ describe('whatever comes in at the door', () => {
     );
   });
 
-  test('random edits of a good file never throw', () => {
+  test('random edits of a valid file never throw', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(8), fc.string({ maxLength: 4 }), (at, cut, inserted) => {
         const place = at % text.length;
@@ -402,7 +411,7 @@ describe('whatever comes in at the door', () => {
     );
   });
 
-  test('a file over the cap is refused before it is read', () => {
+  test('rejects an oversized file before parsing it', () => {
     const read = readScenarioText('['.repeat(FILE_CHARACTERS_MOST + 1), fakeCatalogue);
     expect(read.ok ? '' : read.problem.sentence).toBe(
       'the file is too large: expected a scenario of at most 1000000 characters',
@@ -411,18 +420,18 @@ describe('whatever comes in at the door', () => {
 
   test('2,000 entries fit into a file', () => {
     const script = Array.from({ length: 2_000 }, (_, index) => ({ atMs: index, do: 'crash', target: 'bell-1' }));
-    const scenario = valid(but({ script }));
+    const scenario = valid(inputWith({ script }));
     expect(readScenarioText(exportScenario(scenario, belfry), fakeCatalogue)).toEqual({ ok: true, value: scenario });
   });
 });
 
-describe('a given state', () => {
+describe('an initial state', () => {
   const outcome = (fields: object) => {
     const checked = checkScenario({ format: 1, seed: 1, untilMs: 100, ...fields }, heardCatalogue);
     return checked.ok ? checked.value.start : checked.problem;
   };
 
-  test('is taken where the world says that it is one, under the parameters of the scenario', () => {
+  test('is validated by the world, under the scenario’s parameters', () => {
     const input = { world: 'heardBelfry', parameters: { bells: 4 } };
     expect(outcome({ ...input, start: 4 })).toBe(4);
     expect(outcome({ ...input, start: 3 })).toEqual({
@@ -432,17 +441,17 @@ describe('a given state', () => {
     expect(outcome(input)).toBeUndefined();
   });
 
-  test('is the preset’s, another, or taken away by null', () => {
+  test('is inherited from the preset, overridden, or removed by null', () => {
     expect(outcome({ preset: 'midnight' })).toBe(12);
     expect(outcome({ preset: 'midnight', start: 11 })).toBe(11);
     expect(outcome({ preset: 'midnight', start: null })).toBeUndefined();
   });
 });
 
-describe('the next message', () => {
-  const outcome = (fields: { readonly [key: string]: unknown }) => sentenceOf(entry(fields));
+describe('message filters', () => {
+  const outcome = (fields: { readonly [key: string]: unknown }) => errorFor(entry(fields));
 
-  test('is chosen by its kind and its ends, each by address or role', () => {
+  test('select by kind, sender and recipient, each an address or role', () => {
     expect(outcome({ do: 'drop', kind: 'rang' })).toBe('accepted');
     expect(outcome({ do: 'delay', from: 'any-bell', to: 'tower', byMs: 5 })).toBe('accepted');
     expect(outcome({ do: 'drop', message: 12 })).toBe('accepted');
@@ -459,11 +468,11 @@ describe('the next message', () => {
       { do: 'slowLink', from: 'tower', to: 'tower', byMs: 5 },
       'script entry 1 (slowLink) has the same address in from and to: expected two different ones',
     ],
-  ])('is refused where it says too little or too much: %o', (fields, sentence) => {
+  ])('reject missing or conflicting fields: %o', (fields, sentence) => {
     expect(outcome(fields)).toBe(sentence);
   });
 
-  test('needs ends that there are, and a delay', () => {
+  test('require valid endpoints and a delay', () => {
     expect(outcome({ do: 'drop', from: 'bell-999' })).toMatch(/^script entry 1 \(drop\), from is "bell-999"/);
     expect(outcome({ do: 'delay', kind: 'rang' })).toMatch(/^script entry 1 \(delay\), byMs is missing/);
     expect(outcome({ do: 'slowLink', from: 'tower', to: 'bell-1' })).toMatch(/, byMs is missing/);

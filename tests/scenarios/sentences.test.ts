@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { closestTo, editDistance, oneOf, show } from '../../src/scenarios/sentences.ts';
 
-test('the edit distance is a distance, and bounded by length', () => {
+test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });
   fc.assert(
     fc.property(word, word, (a, b) => {
@@ -15,19 +15,19 @@ test('the edit distance is a distance, and bounded by length', () => {
   );
 });
 
-test('one edit of each kind counts one', () => {
+test('each kind of edit costs one', () => {
   for (const word of ['crsh', 'crrash', 'crush', 'carsh'])
     expect([word, editDistance(word, 'crash')]).toEqual([word, 1]);
 });
 
-test('a guess is near, and none is made from afar', () => {
+test('suggests only close matches', () => {
   expect(closestTo('wrokers', ['workers', 'metal'])).toBe('workers');
   expect(closestTo('CRASH', ['crash'])).toBe('crash');
   expect(closestTo('zzzz', ['crash', 'pause'])).toBeUndefined();
   expect(closestTo('', ['a'])).toBeUndefined();
 });
 
-test('what is shown is short, on one line, and harmless', () => {
+test('describes any value briefly, on one line, without control characters', () => {
   fc.assert(
     fc.property(fc.anything(), (value) => {
       const shown = show(value);
@@ -37,7 +37,7 @@ test('what is shown is short, on one line, and harmless', () => {
   );
 });
 
-test('lists read as sentences', () => {
+test('formats lists of alternatives', () => {
   expect(oneOf([])).toBe('');
   expect(oneOf(['a'])).toBe('a');
   expect(oneOf(['a', 'b', 'c'])).toBe('a, b or c');

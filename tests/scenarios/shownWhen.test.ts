@@ -6,8 +6,8 @@ import { WatchedRun } from '../support/watchedRun.ts';
 
 const byId = (id: string): Scenario => library.find(({ preset }) => preset === id)!;
 
-/** That each run shows its own answer is tested with the library of its world. */
-describe('a run whose answer is another one never shows it', () => {
+/** Each world's library tests check that a run reveals its own answer. */
+describe('a run with a different outcome never reveals the answer', () => {
   test.each([
     ['ack-first', 'worker-dies'],
     ['idempotent', 'visibility-too-short'],

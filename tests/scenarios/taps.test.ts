@@ -19,7 +19,7 @@ const scripted = (some: readonly { readonly laterMs: number; readonly worker: nu
   });
 };
 
-test('taps come back from their two characters each, however long the pauses', () => {
+test('taps round-trip, however long the pauses', () => {
   fc.assert(
     fc.property(taps.map(scripted), (script) => {
       expect(readTaps(writeTaps(script)!)).toEqual(script);
@@ -27,7 +27,7 @@ test('taps come back from their two characters each, however long the pauses', (
   );
 });
 
-test('what is not alike, or between two steps, has no such form', () => {
+test('does not encode dissimilar commands or times between steps', () => {
   const one = { atMs: 20, do: 'assign', target: 'worker-1' };
   expect(writeTaps([one, { ...one, do: 'crash' }])).toBeUndefined();
   expect(writeTaps([one, { ...one, atMs: 25 }])).toBeUndefined();
@@ -35,7 +35,7 @@ test('what is not alike, or between two steps, has no such form', () => {
   expect(writeTaps([one, { ...one, item: 3 }])).toBeUndefined();
 });
 
-test('a whole round fits a QR code, and comes back as it was played', () => {
+test('a whole round fits in a QR code and round-trips', () => {
   const preset = catalogue.presets.find((one) => one.preset === 'be-the-dispatcher')!;
   const played = scripted(Array.from({ length: 24 }, (_, i) => ({ laterMs: 1_250, worker: (i % 4) + 1 })));
   const scenario = { ...preset, script: [...preset.script, ...played] };

@@ -4,9 +4,9 @@ import { Pen } from '../../src/stage/pen.ts';
 
 test.each([
   ['large', [1, 2]],
-  // There is room for the first one only.
+  // Only the first job fits.
   ['small', [1]],
-])('the job to decide on lies on a %s desk, and those that wait lie behind it', (size, jobs) => {
+])('a %s desk shows the next job, and the waiting ones if they fit', (size, jobs) => {
   const pen = new Pen(1, 14);
   const box = { x: 0, y: 0, width: 300, height: size === 'small' ? 60 : 260 };
   desk.draw({ job: { id: 1 }, then: [{ id: 2 }], isLast: false }, { box, size } as never, pen);

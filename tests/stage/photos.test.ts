@@ -6,14 +6,15 @@ import { subjectOf } from '../../src/stage/parts/photo.ts';
 import { Pen } from '../../src/stage/pen.ts';
 import type { Mark } from '../../src/stage/picture.ts';
 
-const allOf = (marks: readonly Mark[]): readonly Mark[] => marks.flatMap((mark) => [mark, ...allOf(mark.marks ?? [])]);
+const flattenMarks = (marks: readonly Mark[]): readonly Mark[] =>
+  marks.flatMap((mark) => [mark, ...flattenMarks(mark.marks ?? [])]);
 
-it('shows on each photo what its file is called', () => {
+it('draws the subject that matches each photo’s file name', () => {
   for (let id = 0; id < 30; id++) expect(nameOfPhoto(id)).toBe(`${subjectOf(id)}-${id}.jpg`);
 });
 
-/** How many mounts an album shows that have no photo. */
-function emptyMounts(expected: number, height: number): number {
+/** The number of empty slots that an album shows. */
+function countEmptySlots(expected: number, height: number): number {
   const pen = new Pen(1, 14);
   const jobs = [{ id: 2 }, { id: 3 }];
   const place = { box: { x: 0, y: 0, width: 312, height }, size: 'grid' };
@@ -22,22 +23,22 @@ function emptyMounts(expected: number, height: number): number {
   return String(paper?.attributes.d ?? '').split('Z').length - 1;
 }
 
-it('keeps a place in the album for each photo that is missing, while all have room', () => {
-  expect(emptyMounts(7, 300)).toBe(5);
-  expect(emptyMounts(2, 300)).toBe(0);
-  expect(emptyMounts(70, 300)).toBe(0);
+it('shows an empty album slot for each missing photo, as long as all fit', () => {
+  expect(countEmptySlots(7, 300)).toBe(5);
+  expect(countEmptySlots(2, 300)).toBe(0);
+  expect(countEmptySlots(70, 300)).toBe(0);
 });
 
-it('leaves the crown at the foot of a leader that crashed, and of nobody else', () => {
-  const crownOf = (looks: object) => {
+it('draws a fallen crown only for a crashed leader', () => {
+  const crownY = (props: object) => {
     const pen = new Pen(1, 14);
     const body = { x: 0, y: 0, width: 100, height: 100 };
     const place = { box: body, body, size: 'bare' };
-    disc.draw({ name: 'S1', says: 'crashed', isLeader: false, isDead: true, ...looks } as never, place as never, pen);
-    const crown = allOf(pen.marks).find(({ attributes }) => attributes.className === 'crown');
+    disc.draw({ name: 'S1', says: 'crashed', isLeader: false, isDead: true, ...props } as never, place as never, pen);
+    const crown = flattenMarks(pen.marks).find(({ attributes }) => attributes.className === 'crown');
     return crown && /translate\(\S+ (\S+)\)/.exec(String(crown.attributes.transform))![1];
   };
-  expect(crownOf({})).toBeUndefined();
-  expect(Number(crownOf({ wasLeader: true }))).toBeGreaterThan(60);
-  expect(Number(crownOf({ isLeader: true, isDead: false }))).toBeLessThan(50);
+  expect(crownY({})).toBeUndefined();
+  expect(Number(crownY({ wasLeader: true }))).toBeGreaterThan(60);
+  expect(Number(crownY({ isLeader: true, isDead: false }))).toBeLessThan(50);
 });

@@ -36,7 +36,7 @@ import { byWorld } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stages } from '../support/stages.ts';
 
-const room = fc
+const viewport = fc
   .record({
     size: fc.record({ width: fc.integer({ min: 320, max: 2000 }), height: fc.integer({ min: 320, max: 1100 }) }),
     unit: fc.constantFrom(1, 1.3, 1.8),
@@ -49,9 +49,9 @@ const cast = fc
   .map(({ workers, others }) => [...others, ...Array.from({ length: workers }, (_, k) => addressOf('worker', k + 1))]);
 
 describe('lanes', () => {
-  it('lie within the picture, none on another, and no name on another', () => {
+  it('stay inside the diagram, without overlapping lanes or names', () => {
     fc.assert(
-      fc.property(room, cast, (given, addresses) => {
+      fc.property(viewport, cast, (given, addresses) => {
         const { size, insets, axis } = given;
         const lanes = planLanes(addresses, given, axis, { nameOf: laneDescriptions['work-queue']!.shortName });
         const [long, broad] = axis === 'x' ? [size.width, size.height] : [size.height, size.width];
@@ -74,20 +74,20 @@ describe('lanes', () => {
     );
   });
 
-  it('are in the order of the flow, those of a kind by number', () => {
+  it('are in pipeline order, then by number', () => {
     const addresses = ['result-store', 'worker-10', 'worker-2', 'broker', 'producer-1'];
     const order = ['producer-1', 'broker', 'worker-2', 'worker-10', 'result-store'];
     expect(inOrder(addresses, worldOf('work-queue')!.cast)).toEqual(order);
   });
 
-  it('stand with their side of a partition while it is in sight', () => {
-    const { told, entries, untilMicros } = hear(stages['replicated-queue']!, 'partition-3-2', 700);
+  it('are grouped by side while a partition is in the window', () => {
+    const { told: segments, entries, untilMicros } = runPreset(stages['replicated-queue']!, 'partition-3-2', 700);
     const { atMicros, data } = entries.find(({ kind }) => kind === 'partitioned')!;
-    expect(sidesIn(told, { fromMicros: 0, toMicros: atMicros - 1 })).toEqual([]);
-    const sides = sidesIn(told, { fromMicros: 0, toMicros: untilMicros });
+    expect(sidesIn(segments, { fromMicros: 0, toMicros: atMicros - 1 })).toEqual([]);
+    const sides = sidesIn(segments, { fromMicros: 0, toMicros: untilMicros });
     expect(sides).toEqual(data.sides);
     const all = sides.flat().toSorted();
-    const { lanes, step } = planLanes(all, ROOM, 'x', { nameOf: String, sides });
+    const { lanes, step } = planLanes(all, LAPTOP, 'x', { nameOf: String, sides });
     const sideOf = (address: string) => sides.findIndex((side) => side.includes(address));
     const shores = lanes.filter(({ at }, k) => k > 0 && at - lanes[k - 1]!.at > 1.5 * step);
     expect(shores).toHaveLength(1);
@@ -97,7 +97,7 @@ describe('lanes', () => {
   });
 });
 
-describe('a window of time', () => {
+describe('a time window', () => {
   const untilMicros = 20_000_000;
   const window = fc
     .record({ from: fc.integer({ min: -1e6, max: untilMicros }), width: fc.integer({ min: 0, max: 2 * untilMicros }) })
@@ -108,7 +108,7 @@ describe('a window of time', () => {
     expect(toMicros).toBeGreaterThan(fromMicros);
   };
 
-  it('never leaves the run, and zooms around the instant below the pointer', () => {
+  it('stays within the run, and zooms around the pointer', () => {
     fc.assert(
       fc.property(
         window,
@@ -126,7 +126,7 @@ describe('a window of time', () => {
     );
   });
 
-  it('goes to a stretch only where it could not be seen yet', () => {
+  it('moves to a range only if it is not already clearly visible', () => {
     const usual = untilMicros / 100;
     const [from, to] = [0.5 * untilMicros, 0.5 * untilMicros + usual / 10];
     const near = windowFrom(from - usual / 2, usual, untilMicros);
@@ -140,7 +140,7 @@ describe('a window of time', () => {
     }
   });
 
-  it('follows the moment in view, and has round instants on its axis, each once', () => {
+  it('follows the playhead, and has distinct tick labels', () => {
     fc.assert(
       fc.property(window, fc.integer({ min: 0, max: untilMicros }), fc.boolean(), (one, view, follows) => {
         const next = withMoment(one, view, untilMicros, { follows });
@@ -155,9 +155,9 @@ describe('a window of time', () => {
   });
 });
 
-// ————— real runs —————
+// ————— Simulated runs —————
 
-type Heard = {
+type SegmentedRun = {
   readonly told: readonly Told[];
   readonly simulation: Simulation;
   readonly entries: readonly TraceEntry[];
@@ -167,19 +167,19 @@ type Heard = {
 const laneDescriptions = byWorld<LaneDescription>(
   import.meta.glob('../../src/worlds/*/lanes.ts', { eager: true, import: 'lanes' }),
 );
-const lanesIn = (world: StageWorld): LaneWorld => ({ ...world, ...laneDescriptions[world.id]! });
+const toLaneWorld = (world: StageWorld): LaneWorld => ({ ...world, ...laneDescriptions[world.id]! });
 
-/** A run as it is heard in stretches of so many entries. */
-function hear(world: StageWorld, preset: string, entriesMost: number): Heard {
+/** Runs a preset, and splits its trace into segments of `segmentSize` entries. */
+function runPreset(world: StageWorld, preset: string, segmentSize: number): SegmentedRun {
   const whole = catalogue.presets.find((one) => one.preset === preset)!;
   const described = worldOf(whole.world)!;
   const scenario = sideOf(whole, 'first');
-  const told: Told[] = [];
+  const segments: Told[] = [];
   const entries: TraceEntry[] = [];
   const onEntry = (entry: TraceEntry, view: WorldView) => {
-    if (entries.length % entriesMost === 0) told.push(new Told(lanesIn(world)));
+    if (entries.length % segmentSize === 0) segments.push(new Told(toLaneWorld(world)));
     entries.push(entry);
-    told.at(-1)!.hear(entry, view);
+    segments.at(-1)!.hear(entry, view);
   };
   const parameters = { ...defaultsOf(described), ...scenario.parameters };
   const script = toKernelScript({ ...scenario, parameters }, described);
@@ -187,27 +187,27 @@ function hear(world: StageWorld, preset: string, entriesMost: number): Heard {
   const simulation = createSimulation({ world: described.kernel, parameters, seed, script, start, onEntry });
   const untilMicros = 1_000 * Math.min(scenario.untilMs, 15_000);
   simulation.runUntil(untilMicros);
-  return { told, simulation, entries, untilMicros };
+  return { told: segments, simulation, entries, untilMicros };
 }
 
-const ROOM = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 74 } };
+const LAPTOP = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 74 } };
 const PHONE = { size: { width: 390, height: 460 }, unit: 1, insets: { top: 0, bottom: 48 } };
 
-function draw({ told, simulation, untilMicros }: Heard, lanes: Lanes, window: TimeWindow) {
+function draw({ told: segments, simulation, untilMicros }: SegmentedRun, lanes: Lanes, window: TimeWindow) {
   const dues = new Map(simulation.view.inFlight().map(({ id, dueMicros }) => [id, dueMicros]));
-  const bands = bandsIn(lanes, told, window, untilMicros);
+  const bands = bandsIn(lanes, segments, window, untilMicros);
   const options: DrawingOptions = {
     knownMicros: untilMicros,
     dueOf: (id) => dues.get(id),
     latencyOf: () => 10_000,
     written: wordsOn(lanes, bands),
   };
-  return { bands, options, crossing: crossingOf(lanes, told, window, options) };
+  return { bands, options, crossing: crossingOf(lanes, segments, window, options) };
 }
 
-const lanesOf = ({ simulation }: Heard, world: StageWorld, where: typeof ROOM, axis: 'x' | 'y'): Lanes =>
+const layoutFor = ({ simulation }: SegmentedRun, world: StageWorld, where: typeof LAPTOP, axis: 'x' | 'y'): Lanes =>
   planLanes(inOrder(simulation.view.addresses(), worldOf(world.id)!.cast), where, axis, {
-    nameOf: lanesIn(world).shortName,
+    nameOf: toLaneWorld(world).shortName,
   });
 
 describe.each([
@@ -218,20 +218,20 @@ describe.each([
   ['kill-the-leader-scripted', stages['replicated-queue']!],
   ['minority-writes', stages['replicated-queue']!],
 ] as const)('the messages of %s', (preset, world) => {
-  const heard = hear(world, preset, 700);
-  const { untilMicros } = heard;
+  const run = runPreset(world, preset, 700);
+  const { untilMicros } = run;
   const windows = [0, 0.3, 0.62].flatMap((from) =>
     [0.02, 0.2, 1].map((width) => windowFrom(from * untilMicros, width * untilMicros, untilMicros)),
   );
 
-  it('stay on their lanes, and no shape lies on another or on words', () => {
+  it('stay within the lanes, with symbols overlapping neither each other nor labels', () => {
     for (const [where, axis] of [
-      [ROOM, 'x'],
+      [LAPTOP, 'x'],
       [PHONE, 'y'],
     ] as const) {
-      const lanes = lanesOf(heard, world, where, axis);
+      const lanes = layoutFor(run, world, where, axis);
       for (const window of windows) {
-        const { bands, options, crossing } = draw(heard, lanes, window);
+        const { bands, options, crossing } = draw(run, lanes, window);
         for (const { lines } of crossing.strokes)
           for (let k = 1; k < lines.length; k += 2) {
             expect(lines[k]).toBeGreaterThanOrEqual(lanes.top);
@@ -251,47 +251,47 @@ describe.each([
     }
   });
 
-  it('are all there, each with its latency as its slope', () => {
-    const lanes = lanesOf(heard, world, ROOM, 'x');
-    const all = draw(heard, lanes, { fromMicros: 0, toMicros: untilMicros }).crossing;
-    const sent = heard.entries.filter(({ kind }) => kind === 'messageSent' || kind === 'messageDuplicated');
+  it('are all drawn, each from its send time to its arrival time', () => {
+    const lanes = layoutFor(run, world, LAPTOP, 'x');
+    const all = draw(run, lanes, { fromMicros: 0, toMicros: untilMicros }).crossing;
+    const sent = run.entries.filter(({ kind }) => kind === 'messageSent' || kind === 'messageDuplicated');
     expect(all.count).toBe(sent.length);
-    const delivered = heard.entries.find(({ kind }) => kind === 'messageDelivered')!;
-    const { atMicros } = heard.entries.find(({ id }) => id === delivered.causeId)!;
+    const delivered = run.entries.find(({ kind }) => kind === 'messageDelivered')!;
+    const { atMicros } = run.entries.find(({ id }) => id === delivered.causeId)!;
     const window = around(atMicros, delivered.atMicros, untilMicros);
     const { at } = scaleOf(lanes, window);
     const from = lanes.places.get(String(delivered.data.from));
     const line = [at(atMicros), from, at(delivered.atMicros), lanes.places.get(delivered.address)];
-    const lines = draw(heard, lanes, window).crossing.strokes.flatMap(({ lines }) =>
+    const lines = draw(run, lanes, window).crossing.strokes.flatMap(({ lines }) =>
       Array.from({ length: lines.length / 4 }, (_, k) => lines.slice(4 * k, 4 * k + 4)),
     );
     expect(lines).toContainEqual(line);
   });
 
-  it('make the same picture, however the run was told', () => {
-    const other = hear(world, preset, 113);
-    const lanes = lanesOf(heard, world, ROOM, 'x');
+  it('look the same however the trace is segmented', () => {
+    const other = runPreset(world, preset, 113);
+    const lanes = layoutFor(run, world, LAPTOP, 'x');
     for (const window of windows) {
-      const [one, two] = [draw(heard, lanes, window), draw(other, lanes, window)];
+      const [one, two] = [draw(run, lanes, window), draw(other, lanes, window)];
       expect(two.bands).toEqual(one.bands);
-      expect(sidesIn(other.told, window)).toEqual(sidesIn(heard.told, window));
+      expect(sidesIn(other.told, window)).toEqual(sidesIn(run.told, window));
       expect(two.crossing).toEqual(one.crossing);
     }
   });
 
-  it('are found where they are drawn', () => {
-    const lanes = lanesOf(heard, world, ROOM, 'x');
-    const sent = heard.entries.find(({ kind }) => kind === 'messageDelivered')!;
-    const { atMicros } = heard.entries.find(({ id }) => id === sent.causeId)!;
+  it('can be hit where they are drawn', () => {
+    const lanes = layoutFor(run, world, LAPTOP, 'x');
+    const sent = run.entries.find(({ kind }) => kind === 'messageDelivered')!;
+    const { atMicros } = run.entries.find(({ id }) => id === sent.causeId)!;
     const window = around(atMicros, sent.atMicros, untilMicros);
-    const { bands, options, crossing } = draw(heard, lanes, window);
+    const { bands, options, crossing } = draw(run, lanes, window);
     const { at } = scaleOf(lanes, window);
     const middle = pointOf(
       lanes,
       (at(atMicros) + at(sent.atMicros)) / 2,
       (lanes.places.get(String(sent.data.from))! + lanes.places.get(sent.address)!) / 2,
     );
-    const found = findAt(middle, 6, lanes, heard.told, window, bands, {
+    const found = findAt(middle, 6, lanes, run.told, window, bands, {
       ...options,
       leaderless: [],
       leastRank: crossing.leastRank,
@@ -299,10 +299,10 @@ describe.each([
     expect(found).toEqual({ kind: 'entry', id: sent.causeId, isMessage: true });
   });
 
-  it('leave a stretch without a leader within reach of a finger, however narrow it is', () => {
-    const lanes = lanesOf(heard, world, ROOM, 'x');
+  it('leave even a very narrow leaderless period tappable', () => {
+    const lanes = layoutFor(run, world, LAPTOP, 'x');
     const window = { fromMicros: 0, toMicros: untilMicros };
-    const { options, crossing } = draw(heard, lanes, window);
+    const { options, crossing } = draw(run, lanes, window);
     const fromMicros = untilMicros / 2;
     const x = scaleOf(lanes, window).at(fromMicros);
     const leaderless = [{ fromMicros, toMicros: fromMicros + 1 }];
@@ -316,23 +316,23 @@ describe.each([
     for (const along of [x - 25, x + 25]) expect(foundAt(along)).toBeUndefined();
   });
 
-  it('can be walked: along a lane and back, and to the other end', () => {
-    const { told, entries } = heard;
+  it('support keyboard navigation along a lane and to the other end of a message', () => {
+    const { told: segments, entries } = run;
     const sent = entries.find(({ kind }) => kind === 'messageSent')!;
-    const arrived = otherEnd(told, sent.id)!;
+    const arrived = otherEnd(segments, sent.id)!;
     expect(entries.find(({ id }) => id === arrived.id)!.causeId).toBe(sent.id);
-    expect(otherEnd(told, arrived.id)?.id).toBe(sent.id);
-    const first = stopNear(told, sent.address, sent.atMicros)!;
-    const next = nextStop(told, sent.address, first.id, 1)!;
+    expect(otherEnd(segments, arrived.id)?.id).toBe(sent.id);
+    const first = stopNear(segments, sent.address, sent.atMicros)!;
+    const next = nextStop(segments, sent.address, first.id, 1)!;
     expect(next.id).toBeGreaterThan(first.id);
     expect(next.address).toBe(sent.address);
-    expect(nextStop(told, sent.address, next.id, -1)).toEqual(first);
+    expect(nextStop(segments, sent.address, next.id, -1)).toEqual(first);
   });
 });
 
-describe('an answer among the messages', () => {
-  const heard = hear(stages['replicated-queue']!, 'kill-the-leader-scripted', 700);
-  const { entries, told, untilMicros } = heard;
+describe('a causal chain', () => {
+  const run = runPreset(stages['replicated-queue']!, 'kill-the-leader-scripted', 700);
+  const { entries, told: segments, untilMicros } = run;
   const crash = entries.find(({ kind }) => kind === 'crashed')!;
   const asked = entries.find(({ kind, id }) => kind === 'electionStarted' && id > crash.id)!;
   const elected = entries.find(({ kind, id }) => kind === 'leaderElected' && id > crash.id)!;
@@ -343,10 +343,10 @@ describe('an answer among the messages', () => {
   const silence = { address: asked.address, sinceMicros: heartbeat.atMicros, untilMicros: asked.atMicros };
   const chain = chainOf(
     [{ entryIds: [crash.id] }, { entryIds: [asked.id], silence }, { entryIds: [elected.id] }],
-    told,
+    segments,
   );
 
-  it('has its numbers where the sentences happened, and the last sign before the silence', () => {
+  it('numbers its steps at their entries, and includes the last message before the silence', () => {
     expect(chain.numbers.map(({ step, address, atMicros }) => [step, address, atMicros])).toEqual(
       [crash, asked, elected].map(({ address, atMicros }, step) => [step, address, atMicros]),
     );
@@ -356,7 +356,7 @@ describe('an answer among the messages', () => {
     expect(chain.links.map(({ id }) => id)).toContain(heartbeat.causeId);
   });
 
-  it('joins what led from one to the other by messages, each of which begins where the one before ended', () => {
+  it('connects its steps with a contiguous sequence of messages', () => {
     const way = chain.links.filter(({ sentMicros }) => sentMicros >= asked.atMicros).sort((a, b) => a.id - b.id);
     expect(way.length).toBeGreaterThan(1);
     expect(way[0]!.from).toBe(asked.address);
@@ -364,15 +364,15 @@ describe('an answer among the messages', () => {
     for (const [k, link] of way.slice(1).entries()) expect(link.from).toBe(way[k]!.to);
   });
 
-  it('has the message that was asked about, whatever the sentences rest on', () => {
+  it('always includes the message being explained', () => {
     const vote = entries.findLast(({ kind, id }) => kind === 'messageSent' && id < elected.id)!;
-    expect(chainOf([{ entryIds: [crash.id] }], told, vote.id).links.map(({ id }) => id)).toContain(vote.id);
+    expect(chainOf([{ entryIds: [crash.id] }], segments, vote.id).links.map(({ id }) => id)).toContain(vote.id);
   });
 
-  it('leaves a card its room', () => {
-    const lanes = lanesOf(heard, stages['replicated-queue']!, ROOM, 'x');
+  it('leaves space for the explanation card', () => {
+    const lanes = layoutFor(run, stages['replicated-queue']!, LAPTOP, 'x');
     const window = around(...spanOf(chain)!, untilMicros);
-    const { crossing, bands } = draw(heard, lanes, window);
+    const { crossing, bands } = draw(run, lanes, window);
     const taken = signsOf(chain, lanes, window).map(({ along, across, size }) => ({
       x: along - size / 2,
       y: across - 12,
@@ -383,7 +383,7 @@ describe('an answer among the messages', () => {
     const free = { x: 8, y: lanes.top, width: 1290, height: lanes.bottom - lanes.top };
     const box = emptyPlace(lanes, crossing, bands, free, taken, [{ width: 420, height: 160 }])!;
     expect(taken.filter((one) => overlap(one, box))).toEqual([]);
-    // The silence is where nothing was sent.
+    // The card fits in the silence, where no messages were sent.
     expect(box.x).toBeGreaterThan(scaleOf(lanes, window).at(crash.atMicros));
     expect(box.x + box.width).toBeLessThan(lanes.end);
   });

@@ -16,8 +16,8 @@ import { stages } from '../support/stages.ts';
 
 const PHONE = { unit: 1, insets: { top: 0, bottom: 48 }, leastPx: 12 };
 
-/** The rooms of real windows: what floats above and below is taken off. */
-const ROOMS: { readonly [name: string]: Room & { readonly leastPx: number; readonly discPx: number } } = {
+/** Viewports of real devices, with insets for the overlays. */
+const VIEWPORTS: { readonly [name: string]: Room & { readonly leastPx: number; readonly discPx: number } } = {
   laptop: { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, leastPx: 14, discPx: 96 },
   phone: { ...PHONE, size: { width: 390, height: 440 }, discPx: 64 },
   'narrow phone': { ...PHONE, size: { width: 360, height: 436 }, discPx: 64 },
@@ -32,8 +32,8 @@ const ROOMS: { readonly [name: string]: Room & { readonly leastPx: number; reado
   },
 };
 
-/** Two stages side by side, or one above the other: any scenario can be compared. */
-const HALVES: typeof ROOMS = {
+/** Half-size viewports, since any scenario can be shown in a comparison. */
+const HALF_VIEWPORTS: typeof VIEWPORTS = {
   'half a laptop': {
     size: { width: 655, height: 322 },
     unit: 1,
@@ -50,31 +50,31 @@ const HALVES: typeof ROOMS = {
   },
 };
 
-/** The estimate of words is too wide by about a seventh, so that what fits by it fits on the page. */
-const TRUE_SHARE = 0.87;
-/** Words may touch by so much of their line height. */
-const TOUCH_PX = 4;
+/** The text width estimate is deliberately about a seventh too wide. */
+const ACTUAL_WIDTH_RATIO = 0.87;
+/** Text boxes may overlap by this much, since they include line spacing. */
+const TOLERANCE_PX = 4;
 
-type Words = { readonly text: string; readonly px: number; readonly box: Box };
+type TextBox = { readonly text: string; readonly px: number; readonly box: Box };
 
-/** All words of marks, with the box that they take. */
-function wordsIn(marks: readonly Mark[], dx = 0, dy = 0): Words[] {
-  return marks.flatMap(({ tag, attributes, text = '', marks: inner = [] }): Words[] => {
+/** All text in the marks, with bounding boxes. */
+function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
+  return marks.flatMap(({ tag, attributes, text = '', marks: inner = [] }): TextBox[] => {
     const [, x = 0, y = 0] = /^translate\((\S+) (\S+)\)/.exec(String(attributes.transform ?? '')) ?? [];
-    if (tag !== 'text') return wordsIn(inner, dx + Number(x), dy + Number(y));
+    if (tag !== 'text') return collectText(inner, dx + Number(x), dy + Number(y));
     const px = attributes.fontSize as number;
     const isNumber = attributes.className === 'number';
     const width = isNumber
       ? widthOfNumber(text, px)
-      : widthOfWords(text, px, attributes.fontWeight === 650) * TRUE_SHARE;
+      : widthOfWords(text, px, attributes.fontWeight === 650) * ACTUAL_WIDTH_RATIO;
     const anchor = { start: 0, middle: 0.5, end: 1 }[attributes.textAnchor as string]!;
     const left = (attributes.x as number) + dx - width * anchor;
     return [{ text, px, box: { x: left, y: (attributes.y as number) + dy - 0.96 * px, width, height: 1.21 * px } }];
   });
 }
 
-/** What says that something is wrong on a way: bars across it where it is cut, a cross where a message broke. */
-function signsOfFaults({ ground, travellers, unit }: Picture, micros: number): Box[] {
+/** The boxes of fault symbols on edges: bars for cuts, and crosses for lost messages. */
+function getFaultSymbolBoxes({ ground, travellers, unit }: Picture, micros: number): Box[] {
   const bars = ground
     .filter(({ tag, attributes: { stroke, strokeDasharray } }) => {
       return tag === 'path' && stroke === 'var(--state-failed)' && strokeDasharray === undefined;
@@ -93,59 +93,60 @@ function signsOfFaults({ ground, travellers, unit }: Picture, micros: number): B
   return [...bars, ...crosses];
 }
 
-/** Ways that run through somebody at whom they don't end. */
-function waysThrough(picture: Picture, plan: Plan, view: WorldView): string[] {
+/** Edges that cross a node other than their endpoints. */
+function findEdgeCrossings(scene: Picture, plan: Plan, view: WorldView): string[] {
   return plan.links.flatMap(([from, to]) => {
-    // Between two islands there is none.
+    // No edge is drawn between two islands.
     if (blockedBy(view.rules(), from, to)?.kind === 'partition') return [];
     const points = wayBetween(plan, from, to)?.points ?? [];
-    return picture.nodes
+    return scene.nodes
       .filter(({ address }) => address !== from && address !== to)
       .filter(({ body }) => points.some(({ x, y }) => overlap(body, { x, y, width: 0, height: 0 })))
       .map(({ name }) => `the way from ${from} to ${to} runs through ${name}`);
   });
 }
 
-/** What is wrong with a picture, in words. */
-function faultsIn(
-  picture: Picture,
+/** Lists a scene's layout problems. */
+function findLayoutProblems(
+  scene: Picture,
   plan: Plan,
   view: WorldView,
-  { size, unit, insets, leastPx, discPx }: (typeof ROOMS)[string],
+  { size, unit, insets, leastPx, discPx }: (typeof VIEWPORTS)[string],
 ): string[] {
-  const drawn = [...picture.furniture, ...picture.nodes];
-  const words = wordsIn([...picture.ground, ...drawn.flatMap(({ marks }) => marks)]);
+  const drawn = [...scene.furniture, ...scene.nodes];
+  const words = collectText([...scene.ground, ...drawn.flatMap(({ marks }) => marks)]);
   const free = { x: 0, y: insets.top, width: size.width, height: size.height - insets.top - insets.bottom };
-  const faults = [
+  const problems = [
     ...words.filter(({ px }) => px < leastPx - 0.05).map(({ text, px }) => `${text} is small: ${px}`),
-    ...words.filter(({ box }) => !contains(free, box, TOUCH_PX * unit)).map(({ text }) => `${text} is outside`),
-    ...picture.nodes.filter(({ body }) => !contains(free, body, 2)).map(({ name }) => `${name} is outside`),
+    ...words.filter(({ box }) => !contains(free, box, TOLERANCE_PX * unit)).map(({ text }) => `${text} is outside`),
+    ...scene.nodes.filter(({ body }) => !contains(free, body, 2)).map(({ name }) => `${name} is outside`),
   ];
   words.forEach((a, i) => {
     for (const b of words.slice(i + 1))
-      if (overlap(a.box, b.box, TOUCH_PX * unit)) faults.push(`${a.text} on ${b.text}`);
+      if (overlap(a.box, b.box, TOLERANCE_PX * unit)) problems.push(`${a.text} on ${b.text}`);
   });
-  picture.nodes.forEach((a, i) => {
-    for (const b of picture.nodes.slice(i + 1)) if (overlap(a.body, b.body, 1)) faults.push(`${a.name} on ${b.name}`);
+  scene.nodes.forEach((a, i) => {
+    for (const b of scene.nodes.slice(i + 1)) if (overlap(a.body, b.body, 1)) problems.push(`${a.name} on ${b.name}`);
   });
-  const signs = signsOfFaults(picture, view.nowMicros);
+  const signs = getFaultSymbolBoxes(scene, view.nowMicros);
   signs.forEach((sign, i) => {
-    if (signs.slice(i + 1).some((other) => overlap(sign, other, 1))) faults.push('a sign of a fault lies on another');
-    for (const { text, box } of words) if (overlap(sign, box, TOUCH_PX * unit)) faults.push(`a sign lies on ${text}`);
+    if (signs.slice(i + 1).some((other) => overlap(sign, other, 1))) problems.push('a sign of a fault lies on another');
+    for (const { text, box } of words)
+      if (overlap(sign, box, TOLERANCE_PX * unit)) problems.push(`a sign lies on ${text}`);
   });
-  faults.push(...waysThrough(picture, plan, view));
+  problems.push(...findEdgeCrossings(scene, plan, view));
   const { islands } = plan;
   const { width, height } = [...drawn, ...islands].map(({ box }) => box).reduce(union);
-  if (Math.max(width / free.width, height / free.height) < 0.75) faults.push('the stage is not filled');
-  const discs = picture.nodes.filter(({ address }) => address.startsWith('server-')).map(({ body }) => body.width);
-  // More than five, or a lone one beside four, have less room.
+  if (Math.max(width / free.width, height / free.height) < 0.75) problems.push('the stage is not filled');
+  const discs = scene.nodes.filter(({ address }) => address.startsWith('server-')).map(({ body }) => body.width);
+  // Discs may be smaller with more than five servers, or more than three on one island.
   const least = discPx * (discs.length > 5 || islands.some(({ members }) => members.length > 3) ? 0.7 : 1);
-  if (Math.min(...discs) < least) faults.push(`the discs are small: ${Math.round(Math.min(...discs))}`);
-  return faults;
+  if (Math.min(...discs) < least) problems.push(`the discs are small: ${Math.round(Math.min(...discs))}`);
+  return problems;
 }
 
-/** Stages on which the question's card finds its place, with the size of its words in units. */
-const ASKED: { readonly [name: string]: Room & { readonly wordsPx: number; readonly isNarrow?: true } } = {
+/** Viewports that must fit the question card, with its font size in layout units. */
+const QUESTION_VIEWPORTS: { readonly [name: string]: Room & { readonly wordsPx: number; readonly isNarrow?: true } } = {
   laptop: { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, wordsPx: 16 },
   'a drawer': { size: { width: 970, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, wordsPx: 14 },
   projector: { size: { width: 1209, height: 622 }, unit: 1.22, insets: { top: 64, bottom: 59 }, wordsPx: 14 },
@@ -158,7 +159,7 @@ const ASKED: { readonly [name: string]: Room & { readonly wordsPx: number; reado
   },
 };
 
-/** About the sizes that a card with these words may have. */
+/** The approximate possible sizes of a scenario's question card. */
 function cardSizes({ question = '', answers = [] }: Scenario, unit: number, px: number) {
   const linesOf = (text: string, width: number) => Math.ceil(widthOfWords(text, px, true) / width);
   return [29, 25, 21, 19, 17, 16, 15, 14, 13].map((rem) => {
@@ -169,9 +170,9 @@ function cardSizes({ question = '', answers = [] }: Scenario, unit: number, px: 
   });
 }
 
-/** Whom a card hides, and which words it cuts. */
+/** The nodes that a card hides, and the text that it cuts. */
 function hiddenBy(card: Box, { nodes, furniture, ground }: Picture): string[] {
-  const words = wordsIn([...ground, ...[...nodes, ...furniture].flatMap(({ marks }) => marks)]);
+  const words = collectText([...ground, ...[...nodes, ...furniture].flatMap(({ marks }) => marks)]);
   return [
     ...nodes.filter(({ isRecord, body }) => !isRecord && overlap(card, body, 3)).map(({ name }) => `${name} is hidden`),
     ...words
@@ -180,9 +181,9 @@ function hiddenBy(card: Box, { nodes, furniture, ground }: Picture): string[] {
   ];
 }
 
-const placesOf = ({ places }: Plan): string => JSON.stringify([...places]);
+const serialisePlacements = ({ places }: Plan): string => JSON.stringify([...places]);
 
-/** What the sliders and menus of a stage can do to those who have no partition in their script. */
+/** Partitions that a user can create in scenarios whose script has none. */
 const CUT_OFF = [
   ['naive', 'worker-1', 'worker-2'],
   ['exponential', 'worker-1'],
@@ -198,9 +199,9 @@ const CUT_OFF = [
   ] as const;
 });
 
-const DRAWN = [...catalogue.presets.map((scenario) => [scenario.preset, scenario] as const), ...CUT_OFF];
+const CASES = [...catalogue.presets.map((scenario) => [scenario.preset, scenario] as const), ...CUT_OFF];
 
-describe.each(DRAWN)('%s', (_, scenario) => {
+describe.each(CASES)('%s', (_, scenario) => {
   const stage = stages[scenario.world]!;
   const drops: KernelEntry<'messageDropped'>[] = [];
   const onEntry = (entry: TraceEntry): void => {
@@ -208,60 +209,62 @@ describe.each(DRAWN)('%s', (_, scenario) => {
   };
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
 
-  it('is drawn without a fault, and nobody jumps', () => {
+  it('has no layout problems, and no node moves', () => {
     const run = startRun(scenario, world, { onEntry });
     const fold = <State>(id: string): State => run.foldState(id) as State;
     const seen = new Map<string, string>();
-    const faults: string[] = [];
+    const problems: string[] = [];
     const [stop] = scenario.stops ?? [];
     const pauseMs = stop !== undefined && 'atMs' in stop.when ? stop.when.atMs : scenario.untilMs / 2;
     for (const atMs of [pauseMs * 0.3, pauseMs, Math.min(scenario.untilMs, pauseMs * 1.5)]) {
       run.runUntil(microsOfMs(atMs));
       const view: WorldView = run.view;
-      for (const [name, room] of Object.entries(
-        scenario.compare || atMs === pauseMs ? { ...ROOMS, ...HALVES } : ROOMS,
+      for (const [name, viewport] of Object.entries(
+        scenario.compare || atMs === pauseMs ? { ...VIEWPORTS, ...HALF_VIEWPORTS } : VIEWPORTS,
       )) {
-        const options = { drops: drops.slice(-60), fold, isCompared: name in HALVES };
-        const plan = planStage(stage, view, options, room);
-        const key = planKey(stage, view, room);
-        if (seen.has(key) && seen.get(key) !== placesOf(plan)) faults.push(`${name}: somebody jumps`);
-        seen.set(key, placesOf(plan));
-        const picture = pictureOf(stage, plan, view, view.nowMicros, options);
-        faults.push(...faultsIn(picture, plan, view, room).map((fault) => `${name} at ${atMs} ms: ${fault}`));
+        const options = { drops: drops.slice(-60), fold, isCompared: name in HALF_VIEWPORTS };
+        const plan = planStage(stage, view, options, viewport);
+        const key = planKey(stage, view, viewport);
+        if (seen.has(key) && seen.get(key) !== serialisePlacements(plan)) problems.push(`${name}: somebody jumps`);
+        seen.set(key, serialisePlacements(plan));
+        const scene = pictureOf(stage, plan, view, view.nowMicros, options);
+        problems.push(
+          ...findLayoutProblems(scene, plan, view, viewport).map((fault) => `${name} at ${atMs} ms: ${fault}`),
+        );
       }
     }
-    expect(faults).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
-  // What a person plays by hand begins with *Start*, not with a question.
+  // Manually played scenarios begin with *Start*, not with a question.
   const isAsked = scenario.question !== undefined && scenario.parameters.dispatchPolicy !== 'byHand';
   if (isAsked)
-    it('has a place for its question, where it hides nobody and cuts no words', () => {
+    it('fits its question card without hiding nodes or cutting text', () => {
       const run = startRun(scenario, world, {});
       const options = { drops: [], fold: <State>(id: string): State => run.foldState(id) as State };
-      const faults: string[] = [];
+      const problems: string[] = [];
       for (const atMs of [scenario.opensAtMs ?? 0, scenario.untilMs / 2]) {
         run.runUntil(microsOfMs(atMs));
-        for (const [name, room] of Object.entries(ASKED)) {
-          const { size, unit, insets, wordsPx, isNarrow } = room;
-          const picture = pictureOf(stage, planStage(stage, run.view, options, room), run.view, 0, options);
+        for (const [name, viewport] of Object.entries(QUESTION_VIEWPORTS)) {
+          const { size, unit, insets, wordsPx, isNarrow } = viewport;
+          const scene = pictureOf(stage, planStage(stage, run.view, options, viewport), run.view, 0, options);
           const free = {
             x: 8,
             y: insets.top,
             width: size.width - 16,
             height: size.height - insets.top - insets.bottom,
           };
-          const card = quietPlace(picture, free, cardSizes(scenario, unit, wordsPx));
+          const card = quietPlace(scene, free, cardSizes(scenario, unit, wordsPx));
           if (card !== undefined)
-            faults.push(...hiddenBy(card, picture).map((fault) => `${name} at ${atMs} ms: ${fault}`));
-          else if (!isNarrow && atMs === (scenario.opensAtMs ?? 0)) faults.push(`${name}: no place`);
+            problems.push(...hiddenBy(card, scene).map((fault) => `${name} at ${atMs} ms: ${fault}`));
+          else if (!isNarrow && atMs === (scenario.opensAtMs ?? 0)) problems.push(`${name}: no place`);
         }
       }
-      expect(faults).toEqual([]);
+      expect(problems).toEqual([]);
     });
 });
 
-it('says of a worker what it does with its job, in words that can be read out', () => {
+it('describes a worker’s activity for screen readers', () => {
   const said = new Set<string>();
   for (const id of ['naive', 'retry-at-once']) {
     const scenario = catalogue.presets.find(({ preset }) => preset === id)!;
@@ -281,7 +284,7 @@ it('says of a worker what it does with its job, in words that can be read out', 
   ]);
 });
 
-it('counts in the table of everybody as people do, and leaves no job of a long list unsaid', () => {
+it('pluralises counts in the table view, and accounts for every job in a long list', () => {
   const said = new Set<string>();
   for (const id of ['naive', 'more-than-they-can-do', 'kill-the-coordinator', 'membership']) {
     const scenario = catalogue.presets.find(({ preset }) => preset === id)!;

@@ -13,31 +13,31 @@ import { stage as leaderElectionStage } from '../../src/worlds/leader-election/s
 import { catalogue } from '../../src/worlds/released.ts';
 import { stage as workQueueStage } from '../../src/worlds/work-queue/stage.ts';
 
-const ROOM: Room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+const VIEWPORT: Room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
 
-/** A scenario that goes on, drawn at each instant by one plan for as long as it is good. */
-function drawnRun(preset: string, stage: StageWorld, more: Scenario['script'] = []) {
+/** Starts a preset, and returns helpers to advance, lay out and draw it. */
+function setUpRun(preset: string, stage: StageWorld, more: Scenario['script'] = []) {
   const found = catalogue.presets.find((one) => one.preset === preset)!;
   const scenario = { ...found, script: [...more, ...found.script] };
   const run = startRun(scenario, catalogue.worlds.find(({ id }) => id === scenario.world)!);
   const fold: StageOptions['fold'] = (id) => run.foldState(id) as never;
   const to = (atMs: number) => run.runUntil(microsOfMs(atMs));
-  const planned = () => planStage(stage, run.view, { drops: [], fold }, ROOM);
+  const planned = () => planStage(stage, run.view, { drops: [], fold }, VIEWPORT);
   const draw = (plan = planned(), more: Partial<StageOptions> = {}): Picture =>
     pictureOf(stage, plan, run.view, run.view.nowMicros, { drops: [], fold, ...more });
   return { run, to, planned, draw };
 }
 
-describe('the stage of a work queue', () => {
-  const { run, to, planned, draw } = drawnRun('naive', workQueueStage);
-  let picture: Picture;
+describe('the work queue’s scene', () => {
+  const { run, to, planned, draw } = setUpRun('naive', workQueueStage);
+  let scene: Picture;
   beforeAll(() => {
     to(9_000);
-    picture = draw();
+    scene = draw();
   });
-  const nodeOf = (address: string) => picture.nodes.find((node) => node.address === address)!;
+  const nodeOf = (address: string) => scene.nodes.find((node) => node.address === address)!;
 
-  it('draws only those anew whose looks changed', () => {
+  it('redraws only nodes whose props changed', () => {
     const plan = planned();
     const before = draw(plan).nodes;
     expect(draw(plan).nodes.every((node, i) => node === before[i])).toBe(true);
@@ -48,57 +48,57 @@ describe('the stage of a work queue', () => {
     expect(changed.length).toBeLessThan(after.length / 2);
   });
 
-  it('has a message as far on its way as its latency has passed', () => {
-    const card = picture.travellers.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
+  it('positions a message by the elapsed fraction of its latency', () => {
+    const card = scene.travellers.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
     const { startMicros, endMicros, points } = card;
     const middle = pointAt(card, (startMicros + endMicros) / 2)!;
     expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
   });
 
-  it('picks what is nearest to a finger, and a worker rather than the card in it', () => {
+  it('hits the nearest target, preferring a worker to the card inside it', () => {
     const { nowMicros } = run.view;
     const worker = nodeOf('worker-2');
-    expect(pick(picture, nowMicros, centreOf(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    expect(pick(scene, nowMicros, centreOf(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
     const [done] = nodeOf('result-store').cards;
-    expect(pick(picture, nowMicros, centreOf(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
+    expect(pick(scene, nowMicros, centreOf(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
     const beside = { x: worker.box.x + worker.box.width + 15, y: worker.box.y + 8 };
-    expect(pick(picture, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
-    expect(pick(picture, nowMicros, beside, 5)).toBeUndefined();
+    expect(pick(scene, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    expect(pick(scene, nowMicros, beside, 5)).toBeUndefined();
   });
 
-  it('leads by arrow keys from neighbour to neighbour', () => {
-    const { nodes } = picture;
+  it('moves between neighbours with the arrow keys', () => {
+    const { nodes } = scene;
     expect(neighbourOf(nodes, 'worker-2', 'down')).toBe('worker-3');
     expect(neighbourOf(nodes, 'worker-2', 'right')).toBe('result-store');
     expect(neighbourOf(nodes, 'broker', 'left')).toBe('producer-1');
     expect(neighbourOf(nodes, 'producer-1', 'left')).toBeUndefined();
   });
 
-  it('shows flow where time runs too fast to follow a message', () => {
-    expect(picture.flows).toEqual([]);
+  it('shows flows when playback is too fast for individual messages', () => {
+    expect(scene.flows).toEqual([]);
     const { travellers, flows } = draw(planned(), { speed: 20 });
     expect(travellers.filter(({ kind }) => kind === 'message')).toEqual([]);
     expect(flows.length).toBeGreaterThan(0);
   });
 
-  it('keeps every lost job on the floor, and lets the last one fall to its place', () => {
-    const [floor] = picture.furniture;
-    const fallen = picture.travellers.find(({ key }) => key.startsWith('f'))!;
+  it('lands a falling job in its slot on the floor', () => {
+    const [floor] = scene.furniture;
+    const fallen = scene.travellers.find(({ key }) => key.startsWith('f'))!;
     const place = floor!.cards.find(({ jobId }) => jobId === fallen.jobId)!;
     expect(distance(pointAt(fallen, fallen.endMicros)!, centreOf(place.box))).toBeLessThan(0.5);
   });
 });
 
-describe('a partition of a flow', () => {
+describe('a partitioned pipeline', () => {
   const isOnItsIsland = ({ islands, places }: Plan): boolean =>
     islands.every(({ members, box }) => members.every((one) => contains(box, places.get(one)!.body)));
 
-  it('moves each side to an island of its own, in both worlds that flow', () => {
+  it('moves each side to its own island, in both pipeline worlds', () => {
     for (const [preset, stage, away] of [
       ['naive', workQueueStage, ['worker-1', 'worker-2']],
       ['kill-the-coordinator', leaderElectionStage, ['coordinator-1']],
     ] as const) {
-      const { to, planned } = drawnRun(preset, stage, [{ atMs: 3_000, do: 'partition', sides: [away, ['rest']] }]);
+      const { to, planned } = setUpRun(preset, stage, [{ atMs: 3_000, do: 'partition', sides: [away, ['rest']] }]);
       to(3_000);
       const plan = planned();
       expect(plan.islands.map(({ members }) => members)).toContainEqual(away);
@@ -108,8 +108,8 @@ describe('a partition of a flow', () => {
     }
   });
 
-  it('parts a band where the others reach both sides', () => {
-    const { to, planned } = drawnRun('bully', leaderElectionStage);
+  it('splits a band when the other processes reach both sides', () => {
+    const { to, planned } = setUpRun('bully', leaderElectionStage);
     to(9_000);
     const plan = planned();
     expect(plan.islands.map(({ members }) => members.length)).toEqual([3, 2]);
@@ -117,19 +117,19 @@ describe('a partition of a flow', () => {
   });
 });
 
-it('gives each mark of a picture a key of its own, also where a job lies in two places', () => {
+it('gives each mark a unique key, even if a job is drawn twice', () => {
   const pen = new Pen(1, 14);
   for (const id of [6, 7, 6, 6]) pen.card({ id }, { x: 0, y: 0 });
   const keys = pen.marks.map(({ key }) => key);
   expect(new Set(keys).size).toBe(4);
 });
 
-it('the largest ring that the sliders allow finds its places without trying every way with every word', () => {
+it('lays out the largest allowed ring without testing every edge against every label', () => {
   const members = Array.from({ length: 35 }, (_, place) => `server-${place + 1}`);
   const { min } = Math;
-  let asked = 0;
+  let calls = 0;
   Math.min = (...values) => {
-    asked++;
+    calls++;
     return min(...values);
   };
   try {
@@ -138,6 +138,6 @@ it('the largest ring that the sliders allow finds its places without trying ever
   } finally {
     Math.min = min;
   }
-  // Counted, not timed: each question whether a way passes through a box asks for a minimum.
-  expect(asked).toBeLessThan(4_000_000);
+  // Count calls instead of timing: each non-trivial segment intersection test calls `Math.min`.
+  expect(calls).toBeLessThan(4_000_000);
 });

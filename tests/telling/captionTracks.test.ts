@@ -6,17 +6,19 @@ import type { Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const complete = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
-const told = (scenario: Scenario, speed = scenario.speed) => narrate(scenario, worldOf(scenario.world)!, speed);
+const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
+const getCaptions = (scenario: Scenario, speed = scenario.speed) => narrate(scenario, worldOf(scenario.world)!, speed);
 
-/** What must be told: an event of the run, by its kind and what its entry holds, and what the sentence must name. */
+/** An expected caption: the entry's kind and fields, and a pattern for the text. */
 type Event = readonly [kind: string, holds: { readonly [field: string]: unknown }, sentence: RegExp];
 
-/** News is told while it is news; what is counted, or was asked about, may wait for its turn. */
-const LATE_MOST_MS = 4_600;
+/**
+ * The longest wall-clock delay of a caption. Counts, and events that the question names, may have to wait their turn.
+ */
+const MAX_DELAY_MS = 4_600;
 
-const fits = ({ address, data }: TraceEntry, holds: Event[1]): boolean =>
-  Object.entries(holds).every(([field, value]) => (field === 'address' ? address : data[field]) === value);
+const matches = ({ address, data }: TraceEntry, fields: Event[1]): boolean =>
+  Object.entries(fields).every(([field, value]) => (field === 'address' ? address : data[field]) === value);
 
 const tracks: readonly (readonly [id: string, speed: number | undefined, events: readonly Event[]])[] = [
   [
@@ -156,55 +158,55 @@ const tracks: readonly (readonly [id: string, speed: number | undefined, events:
   ],
 ];
 
-describe('what matters is told, in its order and in time', () => {
+describe('important events are captioned in order and on time', () => {
   test.each(tracks)('%s, speed %s', (id, speed, events) => {
-    const scenario = complete(id);
+    const scenario = getPreset(id);
     const pace = speed ?? scenario.speed;
-    const captions = told(scenario, pace);
+    const captions = getCaptions(scenario, pace);
     const { entries } = recordOnce(scenario, worldOf(scenario.world)!);
     let last = 0;
-    for (const [kind, holds, sentence] of events) {
-      const place = captions.findIndex(({ text }, at) => at > last && sentence.test(text));
-      expect(place, `${sentence} in ${captions.map(({ text }) => text).join(' ')}`).toBeGreaterThan(last);
-      last = place;
+    for (const [kind, fields, sentence] of events) {
+      const index = captions.findIndex(({ text }, at) => at > last && sentence.test(text));
+      expect(index, `${sentence} in ${captions.map(({ text }) => text).join(' ')}`).toBeGreaterThan(last);
+      last = index;
       const entry = entries.find(
-        (one) => one.kind === kind && one.atMicros > (scenario.opensAtMs ?? 0) * 1_000 && fits(one, holds),
+        (one) => one.kind === kind && one.atMicros > (scenario.opensAtMs ?? 0) * 1_000 && matches(one, fields),
       );
-      expect(entry, `${kind} ${JSON.stringify(holds)}`).toBeDefined();
-      const lateMs = (captions[place]!.atMs - entry!.atMicros / 1_000) / pace;
+      expect(entry, `${kind} ${JSON.stringify(fields)}`).toBeDefined();
+      const lateMs = (captions[index]!.atMs - entry!.atMicros / 1_000) / pace;
       expect(lateMs, String(sentence)).toBeGreaterThanOrEqual(0);
-      expect(lateMs, String(sentence)).toBeLessThanOrEqual(LATE_MOST_MS);
+      expect(lateMs, String(sentence)).toBeLessThanOrEqual(MAX_DELAY_MS);
     }
   });
 });
 
-describe('where the seed draws one fault after the other', () => {
+describe('with many random faults', () => {
   const faults = ['paused', 'slowed', 'skewed', 'partitioned', 'healed', 'linkCut', 'linkMended', 'restarted'];
 
-  test.each(['chaos-raft', 'fencing-off-chaos'])('%s tells who leads, not who fails', (id) => {
-    const lines = told(complete(id)).map(({ line }) => line);
+  test.each(['chaos-raft', 'fencing-off-chaos'])('%s captions leadership changes rather than each fault', (id) => {
+    const lines = getCaptions(getPreset(id)).map(({ line }) => line);
     expect(lines).toContain('leads');
     expect(lines).toContain('gap');
     expect(lines.filter((line) => faults.includes(line)).length).toBeLessThanOrEqual(2);
   });
 
-  test('what a person does is told all the same', () => {
-    const scenario = complete('chaos-raft');
+  test('a user action is still captioned', () => {
+    const scenario = getPreset('chaos-raft');
     const script = [{ atMs: 5_600, do: 'partition', sides: [['server-7'], ['rest']] }];
-    expect(told({ ...scenario, script }).filter(({ line }) => line === 'partitioned')).toHaveLength(1);
+    expect(getCaptions({ ...scenario, script }).filter(({ line }) => line === 'partitioned')).toHaveLength(1);
   });
 });
 
-test('both sides of a comparison are heard', () => {
-  const texts = told(complete('full-house')).map(({ text }) => text);
+test('both sides of a comparison get captions', () => {
+  const texts = getCaptions(getPreset('full-house')).map(({ text }) => text);
   const turnedAway = texts.findIndex((text) => /^Turn away: .*job 9 is turned away/i.test(text));
   const outside = texts.findIndex((text) => /^Let them wait: .*\boutside\b/i.test(text));
   expect(turnedAway).toBeGreaterThan(0);
   expect(outside).toBeGreaterThan(turnedAway);
 });
 
-test('a storm of retries is told in its order: who asks again, that the cause is over, and why it goes on', () => {
-  const texts = told(complete('slow-spell')).map(({ text }) => text);
+test('a retry storm is captioned in order: the retry, the end of the cause, and why it continues', () => {
+  const texts = getCaptions(getPreset('slow-spell')).map(({ text }) => text);
   const places = [
     /No answer for job 8.*gives up.*asks again/,
     /^Each photo now takes 1 s/,
@@ -214,25 +216,25 @@ test('a storm of retries is told in its order: who asks again, that the cause is
   expect(places).toEqual(places.toSorted((a, b) => a - b));
 });
 
-/** What is told of a library scenario in which somebody did other things. */
-const toldOf = (id: string, change: Partial<Scenario>): string =>
-  told({ ...complete(id), ...change })
+/** The captions of a modified preset. */
+const getCaptionText = (id: string, change: Partial<Scenario>): string =>
+  getCaptions({ ...getPreset(id), ...change })
     .map(({ text }) => text)
     .join(' ');
 
-test('a worker that crashed and is back has not done the job that it had', () => {
+test('does not claim that a restarted worker finished its job', () => {
   const script = [
     { atMs: 6_000, do: 'crash', target: 'busy-worker' },
     { atMs: 7_500, do: 'restart', target: 'worker-1' },
   ] as const;
-  const text = toldOf('worker-dies', { script });
+  const text = getCaptionText('worker-dies', { script });
   expect(text).toContain('Nothing was heard of job 1 for 6 seconds.');
   expect(text).not.toContain('never heard that job 1 is done');
 });
 
-test('a worker that can’t be reached is not called busy, nor a crash unnoticed that health checks find', () => {
+test('does not call an unreachable worker busy, or a detected crash unnoticed', () => {
   const cut = { atMs: 3_000, do: 'cut', from: 'dispatcher', to: 'worker-2' } as const;
-  expect(toldOf('busy-or-dead', { script: [cut] })).toMatch(/Worker 2 hasn’t answered a health check/);
+  expect(getCaptionText('busy-or-dead', { script: [cut] })).toMatch(/Worker 2 hasn’t answered a health check/);
   const crash = { atMs: 3_000, do: 'crash', target: 'worker-2' } as const;
-  expect(toldOf('busy-or-dead', { script: [crash] })).not.toContain('doesn’t notice');
+  expect(getCaptionText('busy-or-dead', { script: [crash] })).not.toContain('doesn’t notice');
 });

@@ -5,7 +5,7 @@ import type { Scenario } from '../../src/scenarios/types.ts';
 import { answerInWords, type Thing } from '../../src/telling/why.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 
-/* Each with the cause that a developer would name, and what cures it. `source`: where a real system did this. */
+/* Incident reports, each with its expected cause and remedy. `source` links to a real occurrence. */
 
 type Report = Pick<Scenario, 'world' | 'parameters'> & {
   readonly source?: string;

@@ -10,9 +10,9 @@ import { catalogue } from '../../src/worlds/released.ts';
 import { stage as replicatedQueueStage } from '../../src/worlds/replicated-queue/stage.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 
-/* Moments off the prepared path in which it is easy to say something false. `tests/laws/claims` looks for others. */
+/* Unscripted situations in which a caption could easily be false. `tests/laws/claims` searches for more. */
 
-function changed(preset: string, more: object): Scenario {
+function presetWith(preset: string, more: object): Scenario {
   const checked = checkScenario({ format: 1, preset, seed: 1, ...more }, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
@@ -27,14 +27,14 @@ const viewAt = (scenario: Scenario, atMs: number) => {
   return simulation;
 };
 
-describe('a side of a split network', () => {
+describe('a partition side’s label', () => {
   const script: ScenarioEntry[] = [
     { atMs: 700, do: 'crash', target: 'server-1' },
     { atMs: 1_500, do: 'partition', sides: [['server-1', 'server-2', 'server-3'], ['rest']] },
   ];
 
-  test('counts only those who are up', () => {
-    const { view } = viewAt(changed('kill-the-leader', { seed: 4, script }), 1_800);
+  test('counts only running servers', () => {
+    const { view } = viewAt(presetWith('kill-the-leader', { seed: 4, script }), 1_800);
     const say = (...servers: number[]) =>
       replicatedQueueStage.sideWords!(
         servers.map((one) => `server-${one}`),
@@ -45,28 +45,28 @@ describe('a side of a split network', () => {
   });
 });
 
-test('where a worker is down, only those that are left are busy', () => {
+test('counts only the remaining workers as busy after a crash', () => {
   const { workers } = catalogue.presets.find(
     ({ preset }) => preset === 'waiting' || preset === 'one-is-not-enough',
   )!.parameters;
   expect(workers).toBe(1);
   const parameters = { workers: 4, processingMs: 20_000, arrivalRatePerSecond: 5, visibilityTimeoutMs: 60_000 };
   const script = [{ atMs: 2_000, do: 'crash', target: 'worker-2' }];
-  const texts = textsOf(changed('naive', { parameters: { ...parameters, itemCount: 0 }, script })).join(' ');
+  const texts = textsOf(presetWith('naive', { parameters: { ...parameters, itemCount: 0 }, script })).join(' ');
   expect(texts).toMatch(/jobs wait\. All 3 workers that are left are busy\./);
   expect(texts).not.toMatch(/All 4 workers are busy/);
 });
 
-test('two leaders in one term are both counted above the stage', () => {
+test('the headline reports two leaders in one term', () => {
   const world = worldOf('replicated-queue')!;
-  const { simulation } = { simulation: viewAt(changed('kill-the-leader', {}), 700) };
+  const { simulation } = { simulation: viewAt(presetWith('kill-the-leader', {}), 700) };
   const figures = new Map(figuresOf(simulation, world).map((one) => [one.id, one]));
   expect(world.headline('', figures)).toMatch(/^server \d leads term 1 /);
   figures.set('disputedTerm', { ...figures.get('disputedTerm')!, value: 1 });
   expect(world.headline('', figures)).toMatch(/^two leaders in term 1 /);
 });
 
-test('after a setting is changed and taken back, each job is in one list', () => {
+test('each job is in exactly one list after a parameter change is undone', () => {
   const scenario = catalogue.presets.find(({ preset }) => preset === 'dead-letters')!;
   const world = worldOf(scenario.world)!;
   const session = createSession({ world, scenario });
@@ -84,19 +84,19 @@ test('after a setting is changed and taken back, each job is in one list', () =>
   }
 });
 
-test('only jobs that were done twice are said to be so', () => {
-  const scenario = changed('visibility-too-short', {
+test('claims duplicate work only for jobs that were done twice', () => {
+  const scenario = presetWith('visibility-too-short', {
     script: [{ atMs: 12_000, do: 'set', parameter: 'visibilityTimeoutMs', value: 60_000 }],
   });
   expect(textsOf(scenario).join(' ')).not.toMatch(/each is done twice|same with every job/);
 });
 
-describe('a broken link of a cluster', () => {
+describe('a cut link in a cluster', () => {
   const cut = (one: number, other: number, atMs: number): ScenarioEntry => ({
     ...{ atMs, do: 'cut', from: `server-${one}`, to: `server-${other}`, bothWays: true },
   });
   const cluster = (servers: number, script: readonly ScenarioEntry[]): Scenario =>
-    changed('kill-the-leader', {
+    presetWith('kill-the-leader', {
       parameters: { servers, workload: 'writes' },
       opensAtMs: null,
       watch: null,
@@ -104,13 +104,13 @@ describe('a broken link of a cluster', () => {
       script,
     });
 
-  test('leaves the others their leader', () => {
+  test('is not captioned as a loss of the leader', () => {
     const texts = textsOf(cluster(3, [cut(1, 3, 1_000)]), 0.1).join(' ');
     expect(texts).toMatch(/Server \d can’t reach server \d any more/);
     expect(texts).not.toMatch(/Nobody hears from a leader/);
   });
 
-  test('is said of those who lost each other, and of nobody else', () => {
+  test('is captioned with exactly the affected servers', () => {
     const pairs = [
       [1, 3],
       [1, 4],
@@ -130,7 +130,7 @@ describe('a broken link of a cluster', () => {
     expect(told).toBe('Server 5 can’t reach servers 1, 2, 3 and 4; server 1 can’t reach servers 3 and 4.');
   });
 
-  test('is told soon at any speed, also while one still reads what to look for', () => {
+  test('is captioned promptly at any speed, even during the opening hint', () => {
     const scenario = {
       ...cluster(3, [cut(1, 3, 1_000)]),
       watch: 'Watch the terms of all three servers, and who follows whom.',

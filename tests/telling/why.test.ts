@@ -7,8 +7,8 @@ import { partsOf, plainText } from '../../src/telling/wording.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue, library } from '../../src/worlds/released.ts';
 
-/** An answer is read on a phone, amid a workshop. */
-const LETTERS_MOST = 130;
+/** An explanation must be readable on a phone during a workshop. */
+const MAX_SENTENCE_LENGTH = 130;
 
 function expectReadable({ question, steps, remedy }: Answer, knownMicros: number): void {
   expect(question).toMatch(/^(Why|What|How)\b.*[.?]$/);
@@ -18,7 +18,7 @@ function expectReadable({ question, steps, remedy }: Answer, knownMicros: number
   expect(new Set(sentences).size).toBe(sentences.length);
   for (const sentence of sentences) {
     expect(plainText(sentence)).toMatch(/^[A-Z0-9].*[.?]$/);
-    expect(plainText(sentence).length, plainText(sentence)).toBeLessThanOrEqual(LETTERS_MOST);
+    expect(plainText(sentence).length, plainText(sentence)).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
     expect(plainText(sentence)).not.toMatch(/undefined|NaN|\[object|[{}]|\b(worker|server|client|coordinator)-\d/);
     for (const { atMicros = 0 } of partsOf(sentence)) expect(atMicros).toBeLessThanOrEqual(knownMicros);
   }
@@ -28,7 +28,7 @@ describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
   const whole = catalogue.presets.find(({ preset }) => preset === id)!;
   const world = worldOf(whole.world)!;
 
-  test('explains each promise that it breaks, in sentences that can be read', () => {
+  test('explains each invariant violation in readable sentences', () => {
     for (const side of whole.compare === undefined ? SIDES.slice(0, 1) : SIDES) {
       const scenario = sideOf(whole, side);
       const { broken } = recordOnce(scenario, world);
@@ -42,7 +42,7 @@ describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
     }
   });
 
-  test('explains nothing by what comes later', () => {
+  test('never explains with future events', () => {
     const scenario = sideOf(whole, 'first');
     const knownMicros = Math.round(((scenario.opensAtMs ?? 0) + scenario.untilMs) / 2) * 1_000;
     const things = recordOnce(scenario, world)

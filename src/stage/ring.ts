@@ -23,7 +23,7 @@ type Ring = {
   readonly isCrowded: boolean;
 };
 /** `score` rewards large discs and penalises labels that lie on edges. */
-type Scored = { readonly worth: number; readonly isCrowded: boolean };
+type Scored = { readonly score: number; readonly isCrowded: boolean };
 
 /** Settings for placing labels around a ring's discs. */
 type LabelSettings = Scale & {
@@ -81,7 +81,7 @@ function computeRing(group: Group, box: Box, sides: readonly (readonly Address[]
     placeIslands(group, membersBySide, sides, size, box, axis, scale),
   );
   const isWide = box.width > box.height;
-  return beside!.worth + (isWide ? SIDE_BY_SIDE_BONUS : 0) >= below!.worth ? beside! : below!;
+  return beside!.score + (isWide ? SIDE_BY_SIDE_BONUS : 0) >= below!.score ? beside! : below!;
 }
 
 /** Places guests in a column at the left, and returns the rest of the box for the ring. */
@@ -144,7 +144,7 @@ function placeIslands(
     islands: withShores(islands),
     places: filled.flatMap(({ places }) => places),
     guests: inner.flatMap((one) => one.guests),
-    worth: Math.min(...filled.map(({ worth }) => worth)),
+    score: Math.min(...filled.map(({ score }) => score)),
     isCrowded: filled.some((one) => one.isCrowded),
   };
 }
@@ -169,7 +169,7 @@ function fitRing(
     for (const { turn, shares: fractions } of polygons) {
       const most = radius / scale.unit - (turn === ROTATIONS[0] ? 0 : ROTATION_COST);
       for (const margin of margins) {
-        const maxPenalty = most - (best?.worth ?? minScore);
+        const maxPenalty = most - (best?.score ?? minScore);
         if (maxPenalty <= 0) break;
         const centres = stretchToBox(fractions, box, margin);
         const placed = placeLabels(centres, radius, box, scale, maxPenalty);
@@ -180,7 +180,7 @@ function fitRing(
           const box = union(body, words[i]!.box);
           return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
         });
-        best = { places, worth: most - penalty, isCrowded };
+        best = { places, score: most - penalty, isCrowded };
       }
     }
     return best;
@@ -188,14 +188,14 @@ function fitRing(
   // In a large ring most radii are far too big. Scoring the smallest first gives a bound that prunes them early.
   const smallest =
     members.length > LARGE_RING_SIZE ? bestForRadius(radii.at(-1)!, undefined, Number.NEGATIVE_INFINITY) : undefined;
-  const minScore = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.worth - 1e-6;
+  const minScore = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.score - 1e-6;
   let best: FittedRing | undefined;
   for (const radius of smallest === undefined ? radii : radii.slice(0, -1)) {
     // Smaller discs cannot score higher.
-    if (best !== undefined && best.worth >= radius / scale.unit) break;
+    if (best !== undefined && best.score >= radius / scale.unit) break;
     best = bestForRadius(radius, best, minScore);
   }
-  return best === undefined || (smallest !== undefined && smallest.worth > best.worth) ? smallest! : best;
+  return best === undefined || (smallest !== undefined && smallest.score > best.score) ? smallest! : best;
 }
 
 type Margin = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };

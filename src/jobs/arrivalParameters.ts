@@ -1,6 +1,6 @@
 import { choice, count, ms, perSecond } from '../scenarios/parameterBuilder.ts';
 
-/** How jobs arrive and how they are submitted. Other worlds with a producer describe it in the same words. */
+/** Parameters for job arrival and submission, shared by all worlds with a producer. */
 export const arrivalParameters = {
   arrivalRatePerSecond: perSecond('Jobs per second', 'How many jobs all producers together submit each second.', 1, {
     hearers: ['producer'],

@@ -4,13 +4,13 @@ import type { Micros } from '../kernel/types.ts';
 import type { ArrivalParams } from './arrivalParameters.ts';
 
 /**
- * Time until the `nth` arrival at one of `sources` that share the rate, undefined where none comes. `place` is the source's,
- * from 1.
+ * The inter-arrival time before the `nth` job of one of `sources` producers that share the rate. Undefined if the rate
+ * is zero. `sourceNumber` counts from 1.
  */
 export function gapMicros(
   parameters: Pick<ArrivalParams, 'arrivalRatePerSecond' | 'arrivals' | 'burstSize'>,
   nth: number,
-  place: number,
+  sourceNumber: number,
   sources: number,
   draw: () => number,
 ): Micros | undefined {
@@ -25,7 +25,7 @@ export function gapMicros(
       return (nth - 1) % size === 0 ? Math.round(meanMicros * size) : 0;
     }
     default:
-      // Evenly over all sources together: the first arrivals are staggered.
-      return Math.round(meanMicros * (nth === 1 ? place / sources : 1));
+      // Stagger the first arrivals, so that all sources together are evenly spaced.
+      return Math.round(meanMicros * (nth === 1 ? sourceNumber / sources : 1));
   }
 }

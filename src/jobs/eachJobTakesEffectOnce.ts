@@ -4,8 +4,8 @@ import type { Watcher } from '../promises/promise.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 
-type Break = { readonly atMicros: Micros; readonly entryId: number; readonly itemId: number; readonly by: string };
-type State = { readonly first: Break | undefined; readonly count: number };
+type Violation = { readonly atMicros: Micros; readonly entryId: number; readonly itemId: number; readonly by: string };
+type State = { readonly first: Violation | undefined; readonly count: number };
 
 /** No job has more than one effect. It reads the ledger, not what the result store reports. */
 export const eachJobTakesEffectOnce: Watcher<State, JobsWorld, 'effectApplied'> = {

@@ -3,7 +3,7 @@ import type { Address } from '../kernel/types.ts';
 import { hueOfItem } from '../stage/parts/hue.ts';
 import type { Standing } from '../stage/spaceTime/laneWorld.ts';
 
-/** What the stage writes beside those of whom there is one. */
+/** Display names by process kind, matching the labels in the scene. */
 const SHORT_NAMES: { readonly [kind: string]: string } = {
   producer: 'uploads',
   clients: 'uploads',
@@ -17,13 +17,13 @@ const SHORT_NAMES: { readonly [kind: string]: string } = {
 export const shortName = (address: Address): string =>
   SHORT_NAMES[parseAddress(address).kind] ?? spokenAddress(address).replace('-', ' ');
 
-/** "S1" for server 1, where all of this kind stand in discs. */
+/** "S1" for server 1. Undefined if the address is not of this kind. */
 export const initialOf = (kind: string, address: Address): string | undefined => {
   const parts = parseAddress(address);
   return parts.kind === kind ? `${kind.charAt(0).toUpperCase()}${parts.number}` : undefined;
 };
 
-/** The job that a worker works on, in the job's hue. */
+/** A worker's lane status: its current job, in the job's hue. */
 export const workOn = (jobId: number | undefined): Standing | undefined =>
   jobId === undefined ? undefined : { says: [`job ${jobId}`, String(jobId)], hue: hueOfItem(jobId) };
 

@@ -2,8 +2,8 @@ import type { RulePlace } from '../machines/ruled.ts';
 import { isObject, type JsonObject } from '../scenarios/json.ts';
 
 /*
- * What a learner's rule may decide when a worker hands in a result: `onResult(result, album)`. A question holds the arguments of
- * the learner's function, by name and in order.
+ * The hook `onResult(result, album)`, through which a learner's rule handles a worker's result. A question holds the
+ * function's arguments, by name and in order.
  */
 
 export type Result = {
@@ -23,9 +23,9 @@ export type Album = { readonly saved: readonly string[] };
 export type OnResultQuestion = { readonly result: Result; readonly album: Album };
 
 export type OnResultAnswer =
-  /** The result goes into the album, and the album remembers the key. */
+  /** Saves the result in the album and records the key. */
   | { readonly do: 'save'; readonly key: string }
-  /** The album has this one already. */
+  /** Ignores the result as a duplicate. */
   | { readonly do: 'ignore' };
 
 export const ON_RESULT: RulePlace<OnResultAnswer> = {

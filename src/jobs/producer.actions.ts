@@ -22,7 +22,10 @@ type Result = ResultOf<ProducerSpec>;
 
 // ————— job ids —————
 
-/** Jobs that a user submits get ids from a reserved range, so that the others keep their ids, and with them their fates. */
+/**
+ * Manually submitted jobs get ids from a reserved range, so that other jobs keep their ids and therefore their random
+ * draws.
+ */
 const FIRST_MANUAL_ID = 9_001;
 const MANUAL_ID_COUNT = 999;
 
@@ -92,7 +95,7 @@ export function createJob(producer: ProducerData, { env }: Event): Result {
   return { data, effects: [...effects, nextArrivalTimer(disk, env)] };
 }
 
-/** The regular jobs keep their times, ids and fates. */
+/** Doesn't affect the times, ids or random draws of the regular jobs. */
 export function createManualJob(producer: ProducerData, { env }: Event): Result {
   const disk = toDisk({ ...producer, madeByHand: producer.madeByHand + 1 });
   const id = getManualJobId(getPosition(disk.madeByHand, env));
@@ -112,7 +115,7 @@ function importedItem(id: number, position: number, { jobs, odds }: ImportedJobs
 
 // ————— submitting —————
 
-/** Submits a new job once the disk knows that its id is used. */
+/** Persists the job counter before submitting, so that the id is never reused. */
 function persistAndSubmit(producer: ProducerData, disk: ProducerDisk, item: ImageWorkItem, env: Env): Result {
   const job: PendingJob = { item, tries: 1 };
   const { imageName, poison, size } = item;

@@ -11,7 +11,7 @@ import { RESULT_STORE } from './addresses.ts';
 import type { StoreReply } from './messages.ts';
 import type { JobsWorld } from './world.ts';
 
-/** What every world asks of a view. */
+/** The addresses of all processes of a kind. */
 
 export const membersOf = (view: WorldView, kind: string): Address[] =>
   view.addresses().filter((address) => parseAddress(address).kind === kind);
@@ -22,13 +22,13 @@ export function nameOf(address: Address): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** The words for a body that is not simply up, else those given. */
-export function bodyWords({ status, slowFactor }: ProcessView, words: string): string {
+/** The process's status if it is not up. Otherwise `activity`, plus any slowdown. */
+export function bodyWords({ status, slowFactor }: ProcessView, activity: string): string {
   if (status !== 'up') return status;
-  return slowFactor === 1 ? words : `${words}, ${slowFactor} times slower`;
+  return slowFactor === 1 ? activity : `${activity}, ${slowFactor} times slower`;
 }
 
-/** A timer as an edge that fills or runs down; it stands still while its owner is paused, if it is work. */
+/** A timer's interval, for a progress indicator. A work timer freezes while its process is not up. */
 export function runningOf(process: ProcessView, timer: RunningTimer | undefined): Running | undefined {
   if (timer === undefined) return undefined;
   const { startedMicros: startMicros, dueMicros: endMicros } = timer;
@@ -36,24 +36,24 @@ export function runningOf(process: ProcessView, timer: RunningTimer | undefined)
   return { startMicros, endMicros, ...(isFrozen && { frozenMicros: process.statusSinceMicros }) };
 }
 
-/** As many jobs of a long list are given to a figure; it says how many more there are. */
+/** The maximum number of jobs passed to a shape. The rest are shown as a count. */
 export const SHOWN_MOST = 60;
 
-/** So many jobs that somebody holds are read out one by one. */
-const READ_OUT_MOST = 8;
+/** The maximum number of job ids listed in a description. */
+const MAX_DESCRIBED_JOBS = 8;
 
-/** "job 3"; "jobs 1, 2, 3, 4, 5, 6, 7, 8 and 4 more". `count`: how many there are, where not all were given. */
+/** "job 3"; "jobs 1, 2, 3, 4, 5, 6, 7, 8 and 4 more". `count` is the total, if `ids` is incomplete. */
 export function jobsHeld(ids: readonly number[], count = ids.length): string {
   if (ids.length < 2) return ids.map((id) => `job ${id}`).join('');
-  const more = count - READ_OUT_MOST;
-  return `jobs ${ids.slice(0, READ_OUT_MOST).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  const more = count - MAX_DESCRIBED_JOBS;
+  return `jobs ${ids.slice(0, MAX_DESCRIBED_JOBS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-/** The true instant at which a clock reads this. */
+/** The true instant at which the clock shows this reading. */
 export const trueInstant = (clock: Clock, readingMicros: Micros): Micros =>
   clock.anchorMicros + trueDuration(clock, readingMicros - clock.readingMicros);
 
-/** "2 of 5: can’t decide"; where some are down, "2 of 3 are up: can’t decide". */
+/** Labels a side of a partition: "2 of 5: can’t decide", or "2 of 3 are up: can’t decide" if some are down. */
 export function sideInWords(side: Side, kind: string, can: string): SideWords {
   const { all, here, up, isAble } = side;
   if (here === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
@@ -62,7 +62,7 @@ export function sideInWords(side: Side, kind: string, can: string): SideWords {
   return { ...side, words: [`${who}: ${does}`, does] };
 }
 
-/** What a side of a partition can do, where all depends on one that must be reached: "2 of 4: can’t get jobs". */
+/** Labels a side of a partition whose processes must reach the process `needs`: "2 of 4: can’t get jobs". */
 export function reachWords(
   members: readonly Address[],
   view: WorldView,
@@ -76,7 +76,7 @@ export function reachWords(
   return sideInWords({ all: all.length, here: here.length, up: up.length, isAble }, kind, can);
 }
 
-/** What the album answers: a result that it had already comes back, and has no second effect. */
+/** The appearance of the result store's reply: a hollow card with a count for an ignored duplicate, otherwise a dot. */
 export function storedFace({ itemId: id }: StoreReply, view: WorldView<JobsWorld>): Face {
   const { times = 0, recognised = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.get(id) ?? {};
   if (recognised > 0) return { form: 'card', job: { id }, label: `×${times + recognised}`, isHollow: true };

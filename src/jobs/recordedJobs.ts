@@ -3,13 +3,13 @@ import type { Env, Micros } from '../kernel/types.ts';
 import { neverSucceed } from '../records/neverSucceed.ts';
 
 /*
- * The jobs of a real queue. Each job brings along what became of it, so no process needs the whole record, and another worker changes no
- * job.
+ * Jobs imported from the log of a real queue. Each job carries its own recorded outcomes, so no process needs the whole
+ * log, and a job behaves the same on any worker.
  */
 
 /**
- * How a recorded attempt ended. `failedInOutage`: nearly everything failed at that moment, so it says nothing about the job. `unknown`: its
- * worker was gone.
+ * How a recorded attempt ended. `failedInOutage`: nearly everything failed at that time, so it says nothing about the
+ * job. `unknown`: its worker disappeared.
  */
 export type RecordedEnd = 'done' | 'failed' | 'failedInOutage' | 'unknown';
 
@@ -21,7 +21,7 @@ export type RecordedAttempt = {
   readonly end: RecordedEnd;
 };
 
-/** A job's number is its place in the order of arrival. */
+/** Jobs are numbered in order of arrival. */
 export type RecordedJob = {
   readonly arrivedMicros: Micros;
   readonly attempts: readonly RecordedAttempt[];
@@ -29,9 +29,9 @@ export type RecordedJob = {
 };
 
 /**
- * The record as a scenario holds it: a text for each column, with whole milliseconds and a space between them. `arrivals` holds the time
- * since the arrival before, `waits` the time before each attempt. A record without `waits` and `workers` holds only the work, not what the
- * queue decided.
+ * The log as stored in a scenario: one string per column, with times in whole milliseconds, separated by spaces.
+ * `arrivals` holds inter-arrival times, and `waits` the wait before each attempt. Without `waits` and `workers` it
+ * holds only the workload, not the queue's scheduling.
  */
 export type RecordText = {
   readonly arrivals: string;
@@ -43,34 +43,34 @@ export type RecordText = {
   readonly names?: string;
 };
 
-const ENDS: { readonly [sign: string]: RecordedEnd } = {
+const END_BY_SYMBOL: { readonly [sign: string]: RecordedEnd } = {
   '.': 'done',
   '!': 'failed',
   '~': 'failedInOutage',
   '?': 'unknown',
 };
 
-const numbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
+const parseNumbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
 
 export function readRecord(record: RecordText): readonly RecordedJob[] {
-  const works = numbers(record.works);
-  const waits = record.waits === undefined ? undefined : numbers(record.waits);
-  const workers = record.workers === undefined ? undefined : numbers(record.workers);
-  const counts = numbers(record.attempts);
+  const works = parseNumbers(record.works);
+  const waits = record.waits === undefined ? undefined : parseNumbers(record.waits);
+  const workers = record.workers === undefined ? undefined : parseNumbers(record.workers);
+  const counts = parseNumbers(record.attempts);
   const names = record.names?.split('\n');
   let arrivedMs = 0;
-  let place = 0;
-  return numbers(record.arrivals).map((gapMs, index) => {
+  let attemptIndex = 0;
+  return parseNumbers(record.arrivals).map((gapMs, index) => {
     arrivedMs += gapMs;
     let freeMs = arrivedMs;
     const attempts = Array.from({ length: counts[index]! }, (): RecordedAttempt => {
-      const startMs = freeMs + (waits?.[place] ?? 0);
-      const workMs = works[place]!;
-      const end = ENDS[record.ends[place]!]!;
+      const startMs = freeMs + (waits?.[attemptIndex] ?? 0);
+      const workMs = works[attemptIndex]!;
+      const end = END_BY_SYMBOL[record.ends[attemptIndex]!]!;
       freeMs = startMs + workMs;
-      place += 1;
+      attemptIndex += 1;
       return {
-        worker: workers?.[place - 1] ?? 0,
+        worker: workers?.[attemptIndex - 1] ?? 0,
         startMicros: microsOfMs(startMs),
         workMicros: microsOfMs(workMs),
         end,
@@ -81,59 +81,59 @@ export function readRecord(record: RecordText): readonly RecordedJob[] {
   });
 }
 
-/** An attempt that says something about its job. */
-type Ended = { readonly workMicros: Micros; readonly fails: boolean };
+/** An attempt whose outcome can be attributed to the job itself. */
+type AttemptOutcome = { readonly workMicros: Micros; readonly fails: boolean };
 
-/** What a job of the record brings along. */
+/** The outcomes that an imported job carries. */
 export type RecordedFate = {
-  /** All its attempts, as they were. */
+  /** All attempts as recorded. */
   readonly asItWas: readonly RecordedAttempt[];
-  /** What its attempts come to, whenever they are: first what is known of the job, then draws from the whole record. */
-  readonly own: readonly Ended[];
+  /** The outcome of each attempt, whenever it runs: first the job's recorded ones, then samples from the whole log. */
+  readonly own: readonly AttemptOutcome[];
 };
 
-const endedIn = ({ attempts }: RecordedJob): readonly Ended[] =>
+const getAttemptOutcomes = ({ attempts }: RecordedJob): readonly AttemptOutcome[] =>
   attempts.flatMap(({ workMicros, end }) =>
     end === 'done' || end === 'failed' ? [{ workMicros, fails: end === 'failed' }] : [],
   );
 
-/** What an attempt comes to that the record never saw. */
+/** Statistics for sampling attempts that the log doesn't contain. */
 export type Odds = {
-  /** The attempts of all jobs that were done in the end. */
-  readonly pool: readonly Ended[];
-  /** How likely it is that a job never succeeds, by how many of its attempts have failed. */
+  /** The attempts of all jobs that eventually succeeded. */
+  readonly pool: readonly AttemptOutcome[];
+  /** The probability that a job never succeeds, indexed by its number of failed attempts. */
   readonly broken: readonly number[];
 };
 
-/** So many attempts that the record never saw are drawn for a job; after that the last one comes again. */
-const DRAWN = 8;
+/** The maximum number of attempts sampled for a job. After that, the last one repeats. */
+const MAX_SAMPLED_ATTEMPTS = 8;
 
 export function oddsOf(jobs: readonly RecordedJob[]): Odds {
-  const all = jobs.map(endedIn).filter(({ length }) => length > 0);
+  const all = jobs.map(getAttemptOutcomes).filter(({ length }) => length > 0);
   const tries = all.map((ended) => ({
     failures: ended.filter(({ fails }) => fails).length,
     isDone: ended.at(-1)!.fails === false,
   }));
-  const done = all.filter((_, place) => tries[place]!.isDone);
+  const done = all.filter((_, attemptIndex) => tries[attemptIndex]!.isDone);
   const isBroken = neverSucceed(tries);
-  const most = tries.reduce((a, { failures }) => Math.max(a, failures), 0);
+  const maxFailures = tries.reduce((a, { failures }) => Math.max(a, failures), 0);
   return {
     pool: (done.length === 0 ? all : done).flat(),
-    broken: Array.from({ length: most + 1 }, (_, failures) => isBroken(failures)),
+    broken: Array.from({ length: maxFailures + 1 }, (_, failures) => isBroken(failures)),
   };
 }
 
 /**
- * A job that was done once is done again in the same time. Of the others, some can never succeed, as the record lets us guess; for the rest the
- * seed draws attempts from those of the jobs that were done.
+ * A job that succeeded in the log succeeds again with the same duration. Any other job either never succeeds, with a
+ * probability estimated from the log, or gets further attempts sampled from the successful jobs.
  */
 export function fateOf(id: number, job: RecordedJob, { pool, broken }: Odds, env: Pick<Env, 'fate'>): RecordedFate {
-  const own = [...endedIn(job)];
+  const own = [...getAttemptOutcomes(job)];
   const isOpen = own.at(-1)?.fails !== false && pool.length > 0;
   if (isOpen && env.fate(`job:${id}:broken`) < broken[own.length]!)
     own.push({ workMicros: (own.at(-1) ?? pool[0]!).workMicros, fails: true });
   else
-    for (let drawn = 0; drawn < DRAWN && pool.length > 0 && own.at(-1)?.fails !== false; drawn++)
+    for (let drawn = 0; drawn < MAX_SAMPLED_ATTEMPTS && pool.length > 0 && own.at(-1)?.fails !== false; drawn++)
       own.push(pool[Math.floor(env.fate(`job:${id}:recorded:${drawn}`) * pool.length)]!);
   return { asItWas: job.attempts, own };
 }

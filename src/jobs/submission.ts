@@ -9,59 +9,62 @@ import { BROKER } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 
 /*
- * Where jobs come from and where results go, the same in several worlds: producers that submit jobs, and the store of their
- * results. `BROKER` is what takes the jobs, whatever a world calls it.
+ * "Why?" explanations for producers and the result store, shared by several worlds. `BROKER` is the process that
+ * accepts jobs, whatever the world calls it.
  */
 
 type JobReason = Omit<Reason, 'remedies'> & { readonly remedies?: readonly ObstacleRemedy<JobsWorld>[] };
 
-const about = (jobId: number) => (entry: { readonly data: { readonly itemId: number } }) => entry.data.itemId === jobId;
+const isAboutJob = (jobId: number) => (entry: { readonly data: { readonly itemId: number } }) =>
+  entry.data.itemId === jobId;
 
-/** Ends what is in the way, if the job is then done sooner. */
+/** Remedies that remove each obstacle. A remedy counts only if the job then finishes sooner. */
 export const endings = (
   jobId: number,
   ...obstacles: readonly (Obstacle | undefined)[]
 ): readonly ObstacleRemedy<JobsWorld>[] =>
-  obstacles.flatMap((one) => (one === undefined ? [] : [ending<JobsWorld>(one, doneSooner(jobId, one))]));
+  obstacles.flatMap((item) => (item === undefined ? [] : [ending<JobsWorld>(item, doneSooner(jobId, item))]));
 
 const doneSooner =
   (jobId: number, { label, act }: Obstacle): Remedy<JobsWorld>['proves'] =>
   (other, asItIs) => {
     const [then, without = Number.POSITIVE_INFINITY] = [other, asItIs()].map(
-      (one) => one.first('effectApplied', about(jobId))?.atMicros,
+      (item) => item.first('effectApplied', isAboutJob(jobId))?.atMicros,
     );
     const acted = other.last('commandGiven', ({ data }) => data.command.do === act.do);
     if (then === undefined || acted === undefined || then > without - 100_000) return undefined;
     return `${label}, and job ${jobId} is done ${later((then - acted.atMicros) / 1_000)}.`;
   };
 
-/** A job that has not been taken yet: its producer waits, or has given up. */
+/** Explains a job that the broker has not accepted: its producer is waiting or has given up. */
 export function notQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | undefined {
   const producer = getProcesses(run.run.end, 'producer').find(({ data }) =>
     data?.pending.some(({ item }) => item.id === jobId),
   );
-  return producer === undefined ? neverQueued(jobId, run) : submitted(jobId, producer.address, run);
+  return producer === undefined
+    ? explainNeverQueued(jobId, run)
+    : explainPendingSubmission(jobId, producer.address, run);
 }
 
-function submitted(jobId: number, producer: Address, run: Chronicle<JobsWorld>): JobReason {
+function explainPendingSubmission(jobId: number, producer: Address, run: Chronicle<JobsWorld>): JobReason {
   const question = `Why does job ${jobId} wait?`;
-  const inTheWay = hindrance(producer, BROKER, run) ?? isOut(producer, run);
-  const refused = run.last('itemRefused', about(jobId));
-  const created = run.last('itemCreated', about(jobId));
+  const obstacle = hindrance(producer, BROKER, run) ?? isOut(producer, run);
+  const refused = run.last('itemRefused', isAboutJob(jobId));
+  const created = run.last('itemCreated', isAboutJob(jobId));
   const queue = run.name(BROKER);
-  if (inTheWay === undefined && refused !== undefined) {
+  if (obstacle === undefined && refused !== undefined) {
     const text = `${run.nameFirst(BROKER)} was full ${moment(refused)}, and refused it. ${run.nameFirst(producer)} submits it again.`;
     return { question, because: [because(text, refused)] };
   }
   const waited = created === undefined ? '' : ` for ${span(run.run.end.nowMicros / 1_000 - msOf(created))}`;
   const text = `${run.nameFirst(producer)} has waited${waited} for ${queue} to confirm that it has the job.`;
-  return { question, because: [because(text, created), inTheWay], remedies: endings(jobId, inTheWay) };
+  return { question, because: [because(text, created), obstacle], remedies: endings(jobId, obstacle) };
 }
 
-/** Nobody submits it again. */
-function neverQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | undefined {
-  const failed = run.last('submissionFailed', about(jobId));
-  const created = run.last('itemCreated', about(jobId));
+/** Explains a job that will not be submitted again. */
+function explainNeverQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | undefined {
+  const failed = run.last('submissionFailed', isAboutJob(jobId));
+  const created = run.last('itemCreated', isAboutJob(jobId));
   const crash = created && run.last('crashed', ({ address, id }) => address === created.address && id > created.id);
   const question = `What became of job ${jobId}?`;
   const none = because(`${run.nameFirst(BROKER)} did not have the job yet.`, created);
@@ -71,7 +74,7 @@ function neverQueued(jobId: number, run: Chronicle<JobsWorld>): JobReason | unde
   return { question, because: [because(text, failed), out && run.fault(out)] };
 }
 
-/** What a producer does, or waits for. */
+/** Explains what a producer is doing or waiting for. */
 export function ofProducer(
   { address, data, timers }: ProcessOf<JobsWorld, 'producer'>,
   run: Chronicle<JobsWorld>,
@@ -89,7 +92,7 @@ export function ofProducer(
       ],
     };
   }
-  const last = run.last('itemCreated', (one) => one.address === address);
+  const last = run.last('itemCreated', (item) => item.address === address);
   const isOver = timers.every(({ name }) => name !== 'arrival');
   const text =
     last &&
@@ -103,7 +106,7 @@ export function ofProducer(
   };
 }
 
-/** What the result store has. */
+/** Explains what the result store holds. */
 export function ofResults({ data }: ProcessOf<JobsWorld, 'result-store'>, run: Chronicle<JobsWorld>): JobReason {
   const count = data?.ledger.size ?? 0;
   const last = run.last('effectApplied');

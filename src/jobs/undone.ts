@@ -7,11 +7,11 @@ type QueueWorld = WorldWith<{ kind: 'itemEnqueued' | 'effectApplied'; itemId: nu
 
 export const jobOf = ({ data }: { readonly data: { readonly itemId: number } }): number => data.itemId;
 
-/** The first job that the queue accepted and whose result was never stored, other than these. */
-export function firstUndone(run: RecordedRun<QueueWorld>, others: readonly number[] = []): Fault | undefined {
-  const settled = new Set([...all(run, 'effectApplied').map(jobOf), ...others]);
-  const undone = all(run, 'itemEnqueued').find((entry) => !settled.has(jobOf(entry)));
-  if (undone === undefined) return undefined;
+/** The first job that the queue accepted but whose result was never stored, ignoring `excludedIds`. */
+export function firstUndone(run: RecordedRun<QueueWorld>, excludedIds: readonly number[] = []): Fault | undefined {
+  const settled = new Set([...all(run, 'effectApplied').map(jobOf), ...excludedIds]);
+  const unfinished = all(run, 'itemEnqueued').find((entry) => !settled.has(jobOf(entry)));
+  if (unfinished === undefined) return undefined;
   const end = { atMicros: run.scenario.untilMs * 1_000 };
-  return { ...end, because: `Job ${jobOf(undone)} was not done when the run ended, ${at(end)}.` };
+  return { ...end, because: `Job ${jobOf(unfinished)} was not done when the run ended, ${at(end)}.` };
 }

@@ -20,7 +20,7 @@ export type ImageWorkItem = WorkItem & {
   readonly operation: JobOperation;
   /** A broken file: it can never succeed, until a fix is deployed. */
   readonly poison: boolean;
-  /** What became of it in a real queue; absent where the run has no record. */
+  /** The job's outcomes from an imported log, if any. */
   readonly recorded?: RecordedFate;
 };
 
@@ -57,15 +57,15 @@ export function makeImageWorkItem(id: number, env: Env<WorkItemParams>): ImageWo
   };
 }
 
-const subjectOf = (id: number): string => SUBJECTS[id % SUBJECTS.length]!;
+const getPhotoSubject = (id: number): string => SUBJECTS[id % SUBJECTS.length]!;
 
 /** "wedding-1.jpg". */
-export const nameOfPhoto = (id: number): string => `${subjectOf(id)}-${id}.jpg`;
+export const nameOfPhoto = (id: number): string => `${getPhotoSubject(id)}-${id}.jpg`;
 
 /** "wedding.jpg": what the customer called it. Others may have a photo of that name, too. */
-export const customersNameOfPhoto = (id: number): string => `${subjectOf(id)}.jpg`;
+export const customersNameOfPhoto = (id: number): string => `${getPhotoSubject(id)}.jpg`;
 
-/** How much work a job is, as a multiple of the mean; drawn from its own fate. */
+/** A job's amount of work, as a multiple of the mean. Drawn from the job's own stream. */
 export function sizeOf(id: number, kind: ItemSize, env: Env): number {
   const u = () => env.fate(`job:${id}:size`);
   switch (kind) {
@@ -83,7 +83,7 @@ export function attemptFails(id: number, attempt: number, probability: number, e
   return probability > 0 && env.fate(`job:${id}:attempt:${attempt}`) < probability;
 }
 
-/** Why such an attempt failed. */
+/** The failure reason for `attemptFails`. */
 export const TRANSIENT_REASON = 'the attempt failed by chance';
 
 /** The queue cannot tell whether the worker crashed, is slow or is paused. */

@@ -1,20 +1,20 @@
 import type { Micros } from './types.ts';
 
-/** Anything with a moment and a place among equals. */
+/** `seq` breaks ties between events at the same time. */
 export type Scheduled = { readonly at: Micros; readonly seq: number };
 
-/** A smaller agenda is never cleared out. */
-const CROWDED_LEAST = 1_024;
+/** A smaller queue is never compacted. */
+const MIN_COMPACTION_SIZE = 1_024;
 
 /**
- * What is due, by (at, seq): a binary heap that only grows and pops. What was cancelled stays until it surfaces and is
- * skipped by its owner, so entries are immutable and a copy of the array is a snapshot.
+ * A binary min-heap ordered by (at, seq), with lazy deletion: a cancelled entry stays until it reaches the top, where
+ * the caller skips it. Entries are immutable, so a copy of the array is a snapshot.
  */
 export class Agenda<T extends Scheduled> {
   private heap: T[];
-  /** The moment of each entry: entries have many shapes, and reading them is slower than reading a list of numbers. */
+  /** The time of each entry, in a parallel array: entries are polymorphic, so reading `at` from them is slower. */
   private ats: number[];
-  /** How many entries were left when it was last cleared out. */
+  /** The size after the last compaction. */
   private retained: number;
 
   constructor(heap: readonly T[] = []) {
@@ -23,9 +23,9 @@ export class Agenda<T extends Scheduled> {
     this.retained = heap.length;
   }
 
-  /** Whether it has doubled since it was last cleared out. So clearing out costs little for each entry. */
+  /** Whether the queue has doubled since the last compaction. This keeps the amortised cost of compaction low. */
   get isCrowded(): boolean {
-    return this.heap.length >= Math.max(CROWDED_LEAST, 2 * this.retained);
+    return this.heap.length >= Math.max(MIN_COMPACTION_SIZE, 2 * this.retained);
   }
 
   get size(): number {
@@ -77,9 +77,9 @@ export class Agenda<T extends Scheduled> {
     return first;
   }
 
-  /** Keeps what passes; for clearing out the cancelled when they are many. */
-  retain(isWanted: (entry: T) => boolean): void {
-    this.heap = this.heap.filter(isWanted).sort((a, b) => a.at - b.at || a.seq - b.seq);
+  /** Keeps only the entries that match. Used to remove cancelled entries. */
+  retain(shouldKeep: (entry: T) => boolean): void {
+    this.heap = this.heap.filter(shouldKeep).sort((a, b) => a.at - b.at || a.seq - b.seq);
     this.ats = this.heap.map(({ at }) => at);
     this.retained = this.heap.length;
   }

@@ -1,7 +1,7 @@
 import { microsOfMs } from './time.ts';
 import type { Clock, Micros } from './types.ts';
 
-/** Parts per million of a clock that is right. */
+/** The rate of a clock without drift, in parts per million. */
 export const TRUE_RATE_PPM = 1_000_000;
 
 export const TRUE_CLOCK: Clock = { anchorMicros: 0, readingMicros: 0, elapsedMicros: 0, ratePpm: TRUE_RATE_PPM };
@@ -11,31 +11,31 @@ export function readClock(clock: Clock, trueMicros: Micros): Micros {
   return clock.readingMicros + ownDuration(clock, trueMicros - clock.anchorMicros);
 }
 
-/** What the clock's machine has counted until a true instant. */
+/** The monotonic clock's reading at a true instant. */
 export function readElapsed(clock: Clock, trueMicros: Micros): Micros {
   return clock.elapsedMicros + ownDuration(clock, trueMicros - clock.anchorMicros);
 }
 
-/** The true instant at which this clock reads `readingMicros`, as long as nobody sets it. */
+/** The true instant at which the clock reads `readingMicros`, unless it is adjusted first. */
 export function instantOf(clock: Clock, readingMicros: Micros): Micros {
   return clock.anchorMicros + trueDuration(clock, readingMicros - clock.readingMicros);
 }
 
-/** How much true time passes while this clock counts `ownMicros`; rounded up, so that a timer never fires early. */
-export function trueDuration(clock: Clock, ownMicros: Micros): Micros {
-  if (clock.ratePpm === TRUE_RATE_PPM) return ownMicros;
-  return Math.ceil((ownMicros * TRUE_RATE_PPM) / clock.ratePpm);
+/** Converts a duration on this clock to true time. Rounds up, so that a timer never fires early. */
+export function trueDuration(clock: Clock, localMicros: Micros): Micros {
+  if (clock.ratePpm === TRUE_RATE_PPM) return localMicros;
+  return Math.ceil((localMicros * TRUE_RATE_PPM) / clock.ratePpm);
 }
 
-/** How much this clock counts while `trueMicros` pass. */
+/** Converts a true duration to this clock's time. */
 export function ownDuration(clock: Clock, trueMicros: Micros): Micros {
   if (clock.ratePpm === TRUE_RATE_PPM) return trueMicros;
   return Math.floor((trueMicros * clock.ratePpm) / TRUE_RATE_PPM);
 }
 
 /**
- * The clock after `skew`. An offset sets how far the reading is from the truth now; a rate changes how fast it runs
- * from now on. What is not named stays as it is.
+ * Applies a `skew` command. `offsetMs` sets the current offset from true time, and `ratePpm` the rate from now on. An
+ * undefined argument leaves that property unchanged.
  */
 export function skewed(
   clock: Clock,

@@ -8,42 +8,42 @@ import type { Address, Command, Micros, Rule } from './types.ts';
 
 type CommandWith<Verb> = Extract<KernelCommand, { do: Verb }>;
 
-/** The address under which commands stand in the trace. */
+/** The address of commands in the trace. */
 export const SCRIPT_ADDRESS: Address = 'script';
 
-/** Everyone who is not named on another side. */
+/** Stands for every process that no other side names. */
 const REST = 'rest';
 
 /**
- * Carries out one command: the kernel's own verbs here, all others by the world.
- * Answers the reason where it missed; the run goes on in any case. Fields were checked when the scenario was read.
+ * Executes a validated command. Verbs that the kernel doesn't know go to the world. Returns the reason if the command
+ * could not be applied; the run continues either way.
  */
 export function performCommand(run: Run, command: Command, causeId: number): string | undefined {
-  if (!isKernelCommand(command)) return byTheWorld(run, command, causeId);
+  if (!isKernelCommand(command)) return performWorldCommand(run, command, causeId);
   switch (command.do) {
     case 'set':
       setParameter(run, command.parameter, command.value, causeId, SCRIPT_ADDRESS);
       return undefined;
     case 'crash':
-      return atTarget(run, command, (address) => crash(run, address, causeId));
+      return withTarget(run, command, (address) => crash(run, address, causeId));
     case 'restart':
-      return atTarget(run, command, (address) => restart(run, address, causeId));
+      return withTarget(run, command, (address) => restart(run, address, causeId));
     case 'wipeDisk':
-      return atTarget(run, command, (address) => wipeDisk(run, address, causeId));
+      return withTarget(run, command, (address) => wipeDisk(run, address, causeId));
     case 'pause':
-      return atTarget(run, command, (address) => pause(run, address, optionalMicros(command.forMs), causeId));
+      return withTarget(run, command, (address) => pause(run, address, optionalMicros(command.forMs), causeId));
     case 'resume':
-      return atTarget(run, command, (address) => resume(run, address, causeId));
+      return withTarget(run, command, (address) => resume(run, address, causeId));
     case 'skew':
-      return atTarget(run, command, (address) => skew(run, address, command.offsetMs, command.ratePpm, causeId));
+      return withTarget(run, command, (address) => skew(run, address, command.offsetMs, command.ratePpm, causeId));
     case 'slow':
-      return atTarget(run, command, (address) =>
+      return withTarget(run, command, (address) =>
         slow(run, address, command.factor, optionalMicros(command.forMs), causeId),
       );
     case 'partition':
       return partition(run, command, causeId);
     case 'heal':
-      return lift(run, causeId, (rule) =>
+      return removeRules(run, causeId, (rule) =>
         command.id === undefined ? rule.kind === 'partition' : rule.id === command.id,
       );
     case 'cut':
@@ -66,7 +66,7 @@ function optionalMicros(ms: number | undefined): Micros | undefined {
   return ms === undefined ? undefined : microsOfMs(ms);
 }
 
-/** An address as it stands, or the one that a role means at this moment. */
+/** Resolves an address or a role to the address of a current process. */
 function resolve(run: Run, target: string): Address | undefined {
   if (run.bodies.has(target)) return target;
   const resolved = run.world.resolveRole(target, run.view, () => commandDraw(run));
@@ -77,26 +77,27 @@ function commandDraw(run: Run): number {
   return run.nextDraw(run.streams.named(`command:${run.nowMicros}`));
 }
 
-function nobody(target: string): string {
+function noTargetReason(target: string): string {
   return `nobody is ${target} at this moment`;
 }
 
-function atTarget(
+function withTarget(
   run: Run,
   { target }: { readonly target: string },
-  act: (address: Address) => string | undefined,
+  action: (address: Address) => string | undefined,
 ): string | undefined {
   const address = resolve(run, target);
-  return address === undefined ? nobody(target) : act(address);
+  return address === undefined ? noTargetReason(target) : action(address);
 }
 
 function partition(run: Run, command: CommandWith<'partition'>, causeId: number): string | undefined {
   const named = command.sides;
-  const id = command.id ?? freeRuleId(run, 'partition');
+  const id = command.id ?? nextRuleId(run, 'partition');
   const others = run.rules.filter((rule) => rule.id !== id);
-  // With the id of a partition the sides are drawn anew; any other rule is lifted by no mistake.
+  // Reusing a partition's id redefines its sides. Reusing another rule's id is refused, so that it isn't removed by
+  // accident.
   if (run.rules.some((rule) => rule.id === id && rule.kind !== 'partition')) return `there is a rule ${id} already`;
-  // Who is named by address is taken before any role chooses.
+  // Reserve explicit addresses before resolving roles.
   const taken = new Set<Address>();
   for (const target of named.flat()) {
     if (!run.bodies.has(target)) continue;
@@ -111,8 +112,8 @@ function partition(run: Run, command: CommandWith<'partition'>, causeId: number)
     }
     const members: Address[] = [];
     for (const target of side) {
-      const address = run.bodies.has(target) ? target : resolveFree(run, target, taken);
-      if (address === undefined) return nobody(target);
+      const address = run.bodies.has(target) ? target : resolveUnused(run, target, taken);
+      if (address === undefined) return noTargetReason(target);
       if (!run.bodies.has(target) && taken.has(address)) return `${target} is ${address}, which is named already`;
       taken.add(address);
       members.push(address);
@@ -126,32 +127,35 @@ function partition(run: Run, command: CommandWith<'partition'>, causeId: number)
   return undefined;
 }
 
-/** `any-follower` twice in one partition means two different ones: while it means one who is taken, it is asked again. */
-function resolveFree(run: Run, role: string, taken: ReadonlySet<Address>): Address | undefined {
+/**
+ * Retries until the role resolves to an unused address, so that `any-follower` twice in a partition means two different
+ * followers.
+ */
+function resolveUnused(run: Run, role: string, taken: ReadonlySet<Address>): Address | undefined {
   let address = resolve(run, role);
   for (let attempt = 1; attempt < 64 && address !== undefined && taken.has(address); attempt++)
     address = resolve(run, role);
   return address;
 }
 
-/** Both ends of a link as they are now, or the reason why there is none. */
-function endsOf(
+/** Resolves both ends of a link, or returns the reason why it can't. */
+function resolveLinkEnds(
   run: Run,
   command: CommandWith<'cut' | 'slowLink' | 'mend'>,
 ): { readonly from: Address; readonly to: Address } | string {
   const from = resolve(run, command.from);
-  if (from === undefined) return nobody(command.from);
+  if (from === undefined) return noTargetReason(command.from);
   const to = resolve(run, command.to);
-  return to === undefined ? nobody(command.to) : { from, to };
+  return to === undefined ? noTargetReason(command.to) : { from, to };
 }
 
 function changeLink(run: Run, command: CommandWith<'cut' | 'slowLink'>, causeId: number): string | undefined {
-  const ends = endsOf(run, command);
+  const ends = resolveLinkEnds(run, command);
   if (typeof ends === 'string') return ends;
   const { from, to } = ends;
   if (from === to) return `both ends of the link are ${from} at this moment`;
   const bothWays = command.bothWays !== false;
-  const id = freeRuleId(run, command.do);
+  const id = nextRuleId(run, command.do);
   if (command.do === 'cut') {
     run.rules = [...run.rules, { id, kind: 'cut', from, to, bothWays }];
     run.emit('linkCut', SCRIPT_ADDRESS, causeId, { id, from, to, bothWays });
@@ -163,13 +167,13 @@ function changeLink(run: Run, command: CommandWith<'cut' | 'slowLink'>, causeId:
   return undefined;
 }
 
-/** Lifts what was done to a link: cuts and slow-downs. */
+/** Removes the cuts and slowdowns on a link. */
 function mend(run: Run, command: CommandWith<'mend'>, causeId: number): string | undefined {
-  const ends = endsOf(run, command);
+  const ends = resolveLinkEnds(run, command);
   if (typeof ends === 'string') return ends;
   const { from, to } = ends;
   const both = command.bothWays !== false;
-  return lift(
+  return removeRules(
     run,
     causeId,
     (rule) =>
@@ -178,16 +182,16 @@ function mend(run: Run, command: CommandWith<'mend'>, causeId: number): string |
   );
 }
 
-/** Waits for the next message of a kind from one to another; who is meant by a role is decided now. */
+/** Adds a rule that drops or delays the next matching message. Roles are resolved now. */
 function awaitMessage(run: Run, command: CommandWith<'drop' | 'delay'>, causeId: number): string | undefined {
   const ends: { from?: Address; to?: Address } = {};
   for (const end of ['from', 'to'] as const) {
     const target = command[end];
     if (target === undefined) continue;
     ends[end] = resolve(run, target);
-    if (ends[end] === undefined) return nobody(target);
+    if (ends[end] === undefined) return noTargetReason(target);
   }
-  const id = freeRuleId(run, command.do);
+  const id = nextRuleId(run, command.do);
   const messageKind = command.kind;
   const byMicros = command.do === 'delay' ? microsOfMs(command.byMs) : undefined;
   run.rules = [...run.rules, { id, kind: 'awaitedMessage', messageKind, ...ends, byMicros }];
@@ -195,36 +199,36 @@ function awaitMessage(run: Run, command: CommandWith<'drop' | 'delay'>, causeId:
   return undefined;
 }
 
-/** What the trace says when a rule of a kind is lifted by hand. */
-const LIFTED: { readonly [kind in Rule['kind']]: 'healed' | 'linkMended' | 'messageNotAwaited' } = {
+/** The trace entry kind for removing each kind of rule. */
+const REMOVAL_ENTRY_KINDS: { readonly [kind in Rule['kind']]: 'healed' | 'linkMended' | 'messageNotAwaited' } = {
   partition: 'healed',
   cut: 'linkMended',
   slowLink: 'linkMended',
   awaitedMessage: 'messageNotAwaited',
 };
 
-function lift(run: Run, causeId: number, concerns: (rule: Rule) => boolean): string | undefined {
-  const lifted = run.rules.filter(concerns);
-  if (lifted.length === 0) return 'there is nothing to lift';
-  run.rules = run.rules.filter((rule) => !lifted.includes(rule));
-  for (const rule of lifted) run.emit(LIFTED[rule.kind], SCRIPT_ADDRESS, causeId, { id: rule.id });
+function removeRules(run: Run, causeId: number, matches: (rule: Rule) => boolean): string | undefined {
+  const removed = run.rules.filter(matches);
+  if (removed.length === 0) return 'there is nothing to lift';
+  run.rules = run.rules.filter((rule) => !removed.includes(rule));
+  for (const rule of removed) run.emit(REMOVAL_ENTRY_KINDS[rule.kind], SCRIPT_ADDRESS, causeId, { id: rule.id });
   return undefined;
 }
 
-function freeRuleId(run: Run, kind: string): string {
+function nextRuleId(run: Run, kind: string): string {
   let number = 1;
   while (run.rules.some((rule) => rule.id === `${kind}-${number}`)) number++;
   return `${kind}-${number}`;
 }
 
-function byTheWorld(run: Run, command: Command, causeId: number): string | undefined {
+function performWorldCommand(run: Run, command: Command, causeId: number): string | undefined {
   const outcome = run.world.perform(command, run.view, () => commandDraw(run));
   if ('missed' in outcome) return outcome.missed;
-  for (const { to, command: told } of outcome.deliver) {
-    const body = run.bodies.get(to);
-    if (body === undefined) return nobody(to);
-    if (body.status === 'crashed') return `${to} is down`;
-    tell(run, body, { type: 'commanded', command: told }, 'commanded', causeId, { command: told });
+  for (const { to, command: delivered } of outcome.deliver) {
+    const slot = run.bodies.get(to);
+    if (slot === undefined) return noTargetReason(to);
+    if (slot.status === 'crashed') return `${to} is down`;
+    tell(run, slot, { type: 'commanded', command: delivered }, 'commanded', causeId, { command: delivered });
   }
   return outcome.thenCrash === undefined ? undefined : crash(run, outcome.thenCrash, causeId);
 }

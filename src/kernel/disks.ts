@@ -3,42 +3,42 @@ import { invariant } from './invariant.ts';
 import type { Run } from './run.ts';
 import type { Address, Effect, Micros } from './types.ts';
 
-/** Writes to the disk. Answers whether that takes time; if not, the data is safe already. */
-export function write(run: Run, body: Body, { disk, then }: Effect & { kind: 'persist' }, causeId: number): boolean {
-  const { address, slowFactor } = body;
-  body.drawForDisk ??= drawsOfDisk(run, address);
-  const takes = Math.round(run.world.diskSyncMicros(address, run.parameters, body.drawForDisk) * slowFactor);
-  if (takes === 0 && body.syncs.length === 0) {
-    body.disk = disk;
+/** Starts a disk write. Returns true if it is pending, and false if the data is already durable. */
+export function write(run: Run, slot: Body, { disk, then }: Effect & { kind: 'persist' }, causeId: number): boolean {
+  const { address, slowFactor } = slot;
+  slot.drawForDisk ??= createDiskRandom(run, address);
+  const durationMicros = Math.round(run.world.diskSyncMicros(address, run.parameters, slot.drawForDisk) * slowFactor);
+  if (durationMicros === 0 && slot.syncs.length === 0) {
+    slot.disk = disk;
     return false;
   }
-  const last = body.syncs.at(-1)?.due ?? 0;
-  const sync = { seq: ++run.seq, due: Math.max(last, run.nowMicros + takes), disk, then, causeId };
-  body.syncs.push(sync);
+  const last = slot.syncs.at(-1)?.due ?? 0;
+  const sync = { seq: ++run.seq, due: Math.max(last, run.nowMicros + durationMicros), disk, then, causeId };
+  slot.syncs.push(sync);
   run.agenda.add({ at: sync.due, seq: sync.seq, what: 'sync', address });
   return true;
 }
 
-function drawsOfDisk(run: Run, address: Address): () => number {
+function createDiskRandom(run: Run, address: Address): () => number {
   const stream = run.streams.named(`disk:${address}`);
   return () => run.nextDraw(stream);
 }
 
-/** Ends the first write under way. */
-export function completeWrite(body: Body, seq: number): PendingSync {
-  const sync = body.syncs.shift();
+/** Completes the oldest pending write. */
+export function completeWrite(slot: Body, seq: number): PendingSync {
+  const sync = slot.syncs.shift();
   invariant(sync !== undefined && sync.seq === seq, 'disk writes completed out of order');
-  body.disk = sync.disk;
+  slot.disk = sync.disk;
   return sync;
 }
 
-/** Moves the ends of all writes under way; their order stays. */
-export function retimeWrites(run: Run, body: Body, leftAfter: (leftMicros: Micros) => Micros): void {
+/** Reschedules all pending writes, preserving their order. */
+export function retimeWrites(run: Run, slot: Body, mapRemaining: (remainingMicros: Micros) => Micros): void {
   const { nowMicros } = run;
-  body.syncs = body.syncs.map((sync) => ({
+  slot.syncs = slot.syncs.map((sync) => ({
     ...sync,
     seq: ++run.seq,
-    due: nowMicros + leftAfter(sync.due - nowMicros),
+    due: nowMicros + mapRemaining(sync.due - nowMicros),
   }));
-  for (const { seq, due } of body.syncs) run.agenda.add({ at: due, seq, what: 'sync', address: body.address });
+  for (const { seq, due } of slot.syncs) run.agenda.add({ at: due, seq, what: 'sync', address: slot.address });
 }

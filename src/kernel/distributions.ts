@@ -1,26 +1,26 @@
 /**
- * Durations from distributions. Each kind takes a fixed number of draws (`drawsOf`), so that a change of a mean or a
- * shape never shifts which draw belongs to whom, and is monotone or smooth in each of them: the same fate under another
- * parameter stays comparable.
+ * Samples durations from distributions. Each kind consumes a fixed number of draws (`getDrawCount`), so changing a mean
+ * or shape never shifts the random stream. Each is monotone or smooth in its draws, so runs with different parameters
+ * stay comparable (common random numbers).
  */
 import { invariant } from './invariant.ts';
 import { cos, exp, log, power, sqrt } from './mathematics.ts';
 import type { Distribution, Micros } from './types.ts';
 
-const TURN = 6.283185307179586;
+const TWO_PI = 6.283185307179586;
 
-/** About 71 years. A Pareto of small shape has rare giants beyond all exact integers; they stop here. */
-const LONGEST_MICROS: Micros = 0x8_0000_0000_0000;
+/** About 71 years. Caps the tail of a Pareto distribution with a small shape, which can exceed the safe integers. */
+const MAX_DURATION_MICROS: Micros = 0x8_0000_0000_0000;
 
 function toMicros(value: number): Micros {
   invariant(!Number.isNaN(value), 'a duration came out as NaN');
-  return value <= 0 ? 0 : Math.min(Math.round(value), LONGEST_MICROS);
+  return value <= 0 ? 0 : Math.min(Math.round(value), MAX_DURATION_MICROS);
 }
 
 /** A standard normal deviate from two draws (Box & Muller, 1958). 1 − u is never 0, as u is in [0, 1). */
 function standardNormal(u: () => number): number {
   const radius = sqrt(-2 * log(1 - u()));
-  return radius * cos(TURN * u());
+  return radius * cos(TWO_PI * u());
 }
 
 /** How many draws one sample takes. */
@@ -38,7 +38,7 @@ export function drawsOf(distribution: Distribution): 0 | 1 | 2 {
   }
 }
 
-/** What `sample` makes of one draw in [0, 1). */
+/** Samples a uniform distribution from one draw in [0, 1). */
 export function sampleUniform({ minMicros, maxMicros }: Distribution & { kind: 'uniform' }, u: number): Micros {
   return toMicros(minMicros + (maxMicros - minMicros) * u);
 }
@@ -77,11 +77,11 @@ function errorFunction(x: number): number {
     term *= (2 * size * size) / (2 * n + 1);
     sum += term;
   }
-  const value = (2 / sqrt(TURN / 2)) * exp(-size * size) * sum;
+  const value = (2 / sqrt(TWO_PI / 2)) * exp(-size * size) * sum;
   return x < 0 ? -value : value;
 }
 
-/** The mean in microseconds, before rounding to whole ones; what the closed forms of queueing theory ask for. */
+/** The mean in microseconds, unrounded, as needed by closed-form queueing formulas. */
 export function meanOf(distribution: Distribution): number {
   switch (distribution.kind) {
     case 'constant':
@@ -96,7 +96,7 @@ export function meanOf(distribution: Distribution): number {
       const { meanMicros: mean, deviationMicros: deviation } = distribution;
       if (deviation === 0) return Math.abs(mean);
       const ratio = mean / deviation;
-      return deviation * sqrt(4 / TURN) * exp((-ratio * ratio) / 2) + mean * errorFunction(ratio / sqrt(2));
+      return deviation * sqrt(4 / TWO_PI) * exp((-ratio * ratio) / 2) + mean * errorFunction(ratio / sqrt(2));
     }
     case 'logNormal':
       return distribution.medianMicros * exp((distribution.sigma * distribution.sigma) / 2);

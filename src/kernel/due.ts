@@ -2,23 +2,23 @@ import type { Body, Due, Timer } from './body.ts';
 import { exhausted } from './invariant.ts';
 import type { Run } from './run.ts';
 
-/** The next entry that is due. On the way, it removes cancelled entries, and replaces stand-ins by their timers. */
+/** Peeks at the next live event. Discards cancelled entries on the way, and replaces stand-ins with their timers. */
 export function nextDue(run: Run): Due | undefined {
   for (;;) {
-    const due = run.agenda.peek();
-    if (due === undefined) return undefined;
-    if (due.what === 'timer') {
-      const timers = run.bodies.get(due.address)?.timers;
-      const running = timers?.get(due.name);
-      if (running === due) return due;
+    const event = run.agenda.peek();
+    if (event === undefined) return undefined;
+    if (event.what === 'timer') {
+      const timers = run.bodies.get(event.address)?.timers;
+      const running = timers?.get(event.name);
+      if (running === event) return event;
       run.agenda.pop();
-      if (running?.standIn === due) replaceStandIn(run, timers!, running);
-    } else if (isWanted(run, due)) return due;
+      if (running?.standIn === event) replaceStandIn(run, timers!, running);
+    } else if (isLive(run, event)) return event;
     else run.agenda.pop();
   }
 }
 
-/** Puts a timer on the agenda in place of its stand-in. */
+/** Enqueues a timer in place of its stand-in. */
 function replaceStandIn(run: Run, timers: Body['timers'], running: Timer): void {
   const { at, seq, what, address, name, startedMicros, dueMicros, work, causeId } = running;
   const timer: Timer = { at, seq, what, address, name, startedMicros, dueMicros, work, causeId, standIn: undefined };
@@ -26,33 +26,35 @@ function replaceStandIn(run: Run, timers: Body['timers'], running: Timer): void 
   run.agenda.add(timer);
 }
 
-/** Removes the cancelled entries if the agenda is crowded. */
+/** Removes cancelled entries if the queue has grown enough. */
 export function sweep(run: Run): void {
-  if (run.agenda.isCrowded) run.agenda.retain((due) => isWanted(run, due));
+  if (run.agenda.isCrowded) run.agenda.retain((event) => isLive(run, event));
 }
 
-/** A message that is dropped or delayed by hand leaves the agenda at once. So every delivery on the agenda is still wanted. */
+/**
+ * Deliveries are removed eagerly when a command drops or delays the message, so every delivery in the queue is live.
+ */
 export function cancelDelivery(run: Run, seq: number): void {
-  run.agenda.retain((due) => due.seq !== seq);
+  run.agenda.retain((event) => event.seq !== seq);
 }
 
-function isWanted({ bodies }: Run, due: Due): boolean {
-  switch (due.what) {
+function isLive({ bodies }: Run, event: Due): boolean {
+  switch (event.what) {
     case 'delivery':
       return true;
     case 'timer': {
-      const running = bodies.get(due.address)?.timers.get(due.name);
-      return running === due || running?.standIn === due;
+      const running = bodies.get(event.address)?.timers.get(event.name);
+      return running === event || running?.standIn === event;
     }
     case 'sync':
-      return isWriting(bodies.get(due.address), due.seq);
+      return hasPendingSync(bodies.get(event.address), event.seq);
     case 'resume':
-      return bodies.get(due.address)?.resumeSeq === due.seq;
+      return bodies.get(event.address)?.resumeSeq === event.seq;
     case 'hasten':
-      return bodies.get(due.address)?.slowUntilSeq === due.seq;
+      return bodies.get(event.address)?.slowUntilSeq === event.seq;
     default:
-      return exhausted(due);
+      return exhausted(event);
   }
 }
 
-const isWriting = (body: Body | undefined, seq: number) => body?.syncs.some((sync) => sync.seq === seq) === true;
+const hasPendingSync = (slot: Body | undefined, seq: number) => slot?.syncs.some((sync) => sync.seq === seq) === true;

@@ -8,54 +8,52 @@ import type { Run } from './run.ts';
 import { retime } from './timers.ts';
 import type { Address, Micros } from './types.ts';
 
-/*
- * What can be done to a process and its machine. Each answers the reason where there was nothing to do.
- */
+/* Fault injection for processes. Each function returns a reason if the fault could not be applied. */
 
-/** Volatile state, timers, unfinished disk writes and waiting messages are gone; the disk stays. */
+/** Discards volatile state, timers, pending disk writes and the mailbox. The disk survives. */
 export function crash(run: Run, address: Address, causeId: number): string | undefined {
-  const body = run.bodyAt(address);
-  if (body.status === 'crashed') return `${address} is down already`;
-  const held = body.mailbox;
-  setStatus(run, body, 'crashed');
-  body.state = undefined;
-  body.timers = new Map();
-  body.mailbox = [];
-  body.syncs = [];
+  const slot = run.bodyAt(address);
+  if (slot.status === 'crashed') return `${address} is down already`;
+  const held = slot.mailbox;
+  setStatus(run, slot, 'crashed');
+  slot.state = undefined;
+  slot.timers = new Map();
+  slot.mailbox = [];
+  slot.syncs = [];
   const id = run.emit('crashed', address, causeId, {});
-  for (const one of held) if (one.what === 'message') lose(run, one.flightSeq, 'recipientDown', id);
-  if (body.leaving) remove(run, body, id);
+  for (const item of held) if (item.what === 'message') lose(run, item.flightSeq, 'recipientDown', id);
+  if (slot.leaving) remove(run, slot, id);
   return undefined;
 }
 
-/** Boots from what its disk kept. */
+/** Boots a crashed process from its disk. */
 export function restart(run: Run, address: Address, causeId: number): string | undefined {
-  const body = run.bodyAt(address);
-  if (body.status !== 'crashed') return `${address} is not down`;
-  setStatus(run, body, 'up');
-  boot(run, body, 'restarted', causeId);
+  const slot = run.bodyAt(address);
+  if (slot.status !== 'crashed') return `${address} is not down`;
+  setStatus(run, slot, 'up');
+  boot(run, slot, 'restarted', causeId);
   return undefined;
 }
 
-/** Handles nothing until `resume`; messages and timers wait. It does not know. */
+/** Suspends the process until `resume`, without notifying it. Messages and timers wait in its mailbox. */
 export function pause(run: Run, address: Address, forMicros: Micros | undefined, causeId: number): string | undefined {
-  const body = run.bodyAt(address);
-  if (body.status !== 'up') return `${address} is ${body.status === 'crashed' ? 'down' : 'paused already'}`;
-  setStatus(run, body, 'paused');
-  if (forMicros !== undefined) body.pausedUntilMicros = run.nowMicros + forMicros;
+  const slot = run.bodyAt(address);
+  if (slot.status !== 'up') return `${address} is ${slot.status === 'crashed' ? 'down' : 'paused already'}`;
+  setStatus(run, slot, 'paused');
+  if (forMicros !== undefined) slot.pausedUntilMicros = run.nowMicros + forMicros;
   const id = run.emit('paused', address, causeId, { forMicros });
-  if (forMicros !== undefined) body.resumeSeq = plan(run, 'resume', address, forMicros, id);
+  if (forMicros !== undefined) slot.resumeSeq = scheduleFaultEnd(run, 'resume', address, forMicros, id);
   return undefined;
 }
 
 export function resume(run: Run, address: Address, causeId: number): string | undefined {
-  const body = run.bodyAt(address);
-  if (body.status !== 'paused') return `${address} is not paused`;
-  setStatus(run, body, 'up');
-  const waiting = body.mailbox;
-  body.mailbox = [];
+  const slot = run.bodyAt(address);
+  if (slot.status !== 'paused') return `${address} is not paused`;
+  setStatus(run, slot, 'up');
+  const waiting = slot.mailbox;
+  slot.mailbox = [];
   const id = run.emit('resumed', address, causeId, { waited: waiting.length });
-  for (const held of waiting) handleHeld(run, body, held, id);
+  for (const held of waiting) handleHeld(run, slot, held, id);
   return undefined;
 }
 
@@ -66,16 +64,16 @@ export function skew(
   ratePpm: number | undefined,
   causeId: number,
 ): string | undefined {
-  const body = run.bodyAt(address);
-  const before = body.clock;
-  body.clock = skewed(before, run.nowMicros, offsetMs, ratePpm);
-  if (body.clock.ratePpm !== before.ratePpm)
-    retime(run, body, (left) => trueDuration(body.clock, ownDuration(before, left)));
+  const slot = run.bodyAt(address);
+  const before = slot.clock;
+  slot.clock = skewed(before, run.nowMicros, offsetMs, ratePpm);
+  if (slot.clock.ratePpm !== before.ratePpm)
+    retime(run, slot, (remaining) => trueDuration(slot.clock, ownDuration(before, remaining)));
   run.emit('skewed', address, causeId, { offsetMs, ratePpm });
   return undefined;
 }
 
-/** Stretches work timers and disk writes, those under way too; protocol timers run on as before. */
+/** Stretches work timers and disk writes, including those in progress. Protocol timers are unaffected. */
 export function slow(
   run: Run,
   address: Address,
@@ -83,34 +81,40 @@ export function slow(
   forMicros: Micros | undefined,
   causeId: number,
 ): string | undefined {
-  const body = run.bodyAt(address);
-  const before = body.slowFactor;
-  body.slowFactor = factor;
-  const stretch = (left: Micros) => Math.round((left * factor) / before);
-  retime(run, body, stretch, ({ work }) => work);
-  retimeWrites(run, body, stretch);
+  const slot = run.bodyAt(address);
+  const before = slot.slowFactor;
+  slot.slowFactor = factor;
+  const stretch = (remaining: Micros) => Math.round((remaining * factor) / before);
+  retime(run, slot, stretch, ({ work }) => work);
+  retimeWrites(run, slot, stretch);
   const id = run.emit('slowed', address, causeId, { factor, forMicros });
-  body.slowUntilSeq = forMicros === undefined ? 0 : plan(run, 'hasten', address, forMicros, id);
+  slot.slowUntilSeq = forMicros === undefined ? 0 : scheduleFaultEnd(run, 'hasten', address, forMicros, id);
   return undefined;
 }
 
 export function wipeDisk(run: Run, address: Address, causeId: number): string | undefined {
-  const body = run.bodyAt(address);
-  if (body.status !== 'crashed') return `${address} is not down, and a disk can only be wiped while its owner is`;
-  body.disk = undefined;
+  const slot = run.bodyAt(address);
+  if (slot.status !== 'crashed') return `${address} is not down, and a disk can only be wiped while its owner is`;
+  slot.disk = undefined;
   run.emit('diskWiped', address, causeId, {});
   return undefined;
 }
 
-function setStatus(run: Run, body: Body, status: Body['status']): void {
-  body.status = status;
-  body.statusSinceMicros = run.nowMicros;
-  body.pausedUntilMicros = undefined;
-  body.resumeSeq = 0;
+function setStatus(run: Run, slot: Body, status: Body['status']): void {
+  slot.status = status;
+  slot.statusSinceMicros = run.nowMicros;
+  slot.pausedUntilMicros = undefined;
+  slot.resumeSeq = 0;
 }
 
-/** Plans the end of a pause or a slowness, and answers its place on the agenda. */
-function plan(run: Run, what: 'resume' | 'hasten', address: Address, afterMicros: Micros, causeId: number): number {
+/** Schedules the end of a pause or slowdown, and returns the event's sequence number. */
+function scheduleFaultEnd(
+  run: Run,
+  what: 'resume' | 'hasten',
+  address: Address,
+  afterMicros: Micros,
+  causeId: number,
+): number {
   const seq = ++run.seq;
   run.agenda.add({ at: run.nowMicros + afterMicros, seq, what, address, causeId });
   return seq;

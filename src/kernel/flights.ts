@@ -1,20 +1,20 @@
 import type { InFlight } from './types.ts';
 
-/** The messages that were on their way at one instant, each beside its place on the agenda. */
+/** A snapshot of the in-flight messages, with their sequence numbers in a parallel array. */
 export type FlightList = { readonly seqs: readonly number[]; readonly flights: readonly InFlight[] };
 
-/** The gaps are closed once there are this many, and more of them than messages. */
-const GAPS_LEAST = 16;
+/** The arrays are compacted once there are this many gaps, and more gaps than messages. */
+const MIN_GAPS_TO_COMPACT = 16;
 
 /**
- * The messages on their way, by their places on the agenda. Places only rise, so a list stays sorted by itself, and a message that
- * has arrived leaves a gap. A `Map` that gains and loses a key at every event would rebuild its table all the time.
+ * In-flight messages by sequence number. Sequence numbers only increase, so the arrays stay sorted; a delivered message
+ * leaves a gap. A `Map` that gains and loses a key on every event would rehash constantly.
  */
 export class Flights {
   size: number;
   private readonly seqs: number[];
   private readonly slots: (InFlight | undefined)[];
-  /** How many places of both lists are in use. */
+  /** The used length of both arrays. */
   private end: number;
   private list: readonly InFlight[] | undefined;
 
@@ -25,10 +25,10 @@ export class Flights {
     this.end = flights.length;
   }
 
-  /** `seq` is higher than all before. */
+  /** `seq` must be greater than all earlier ones. */
   add(seq: number, flight: InFlight): void {
     const gaps = this.end - this.size;
-    if (gaps >= GAPS_LEAST && gaps > this.size) this.closeGaps();
+    if (gaps >= MIN_GAPS_TO_COMPACT && gaps > this.size) this.closeGaps();
     this.seqs[this.end] = seq;
     this.slots[this.end++] = flight;
     this.size++;
@@ -36,20 +36,20 @@ export class Flights {
   }
 
   get(seq: number): InFlight | undefined {
-    const place = this.placeOf(seq);
-    return place < 0 ? undefined : this.slots[place];
+    const index = this.placeOf(seq);
+    return index < 0 ? undefined : this.slots[index];
   }
 
-  /** Replaces a message that is on its way. `undefined` removes it. */
+  /** Replaces an in-flight message. `undefined` removes it. */
   replace(seq: number, flight: InFlight | undefined): void {
-    const place = this.placeOf(seq);
-    if (place < 0 || this.slots[place] === undefined) return;
-    this.slots[place] = flight;
+    const index = this.placeOf(seq);
+    if (index < 0 || this.slots[index] === undefined) return;
+    this.slots[index] = flight;
     if (flight === undefined) this.size--;
     this.list = undefined;
   }
 
-  /** In the order of their places; the same list until a message starts or arrives. */
+  /** In sequence order. The array is cached until the messages change. */
   all(): readonly InFlight[] {
     if (this.list === undefined) {
       this.closeGaps();
@@ -69,9 +69,9 @@ export class Flights {
     let high = this.end - 1;
     while (low <= high) {
       const middle = (low + high) >> 1;
-      const there = seqs[middle]!;
-      if (there === seq) return middle;
-      if (there < seq) low = middle + 1;
+      const candidate = seqs[middle]!;
+      if (candidate === seq) return middle;
+      if (candidate < seq) low = middle + 1;
       else high = middle - 1;
     }
     return -1;
@@ -80,11 +80,11 @@ export class Flights {
   private closeGaps(): void {
     const { seqs, slots, end } = this;
     let kept = 0;
-    for (let place = 0; place < end; place++) {
-      const flight = slots[place];
+    for (let index = 0; index < end; index++) {
+      const flight = slots[index];
       if (flight === undefined) continue;
-      slots[place] = undefined;
-      seqs[kept] = seqs[place]!;
+      slots[index] = undefined;
+      seqs[kept] = seqs[index]!;
       slots[kept++] = flight;
     }
     this.end = kept;

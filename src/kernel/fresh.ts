@@ -1,8 +1,8 @@
 /**
- * A copy that has just been made: nobody else has it yet, so its maker may still write into it.
+ * A new copy that is not shared yet, so its creator may still mutate it.
  *
- * States that change at almost every event are copied field by field, each kind of state in one function, and not by a
- * spread. V8 gives the copies of each spread, and then the copies of those copies, a new hidden class every time. So a spread
- * of twelve fields takes ten times as long (measured: 490 ns against 40), and everything that reads such copies gets slower.
+ * States that change on almost every event are copied field by field, in one function per type, rather than with a
+ * spread. V8 gives spread copies, and copies of those copies, a new hidden class each time. A spread of twelve fields
+ * is then ten times slower (measured: 490 ns against 40 ns), and code that reads the copies slows down too.
  */
 export type Fresh<T> = { -readonly [field in keyof T]: T[field] };

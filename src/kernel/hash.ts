@@ -1,9 +1,8 @@
 /**
- * The running digest of a trace: 64 bits on 32-bit integer operations, the same on every machine and at once
- * (`crypto.subtle` is asynchronous, and absent on plain http). It tells two runs apart; it is no defence against someone
- * who wants two to look alike.
+ * An incremental 64-bit digest of a trace. It uses only 32-bit integer operations, so it is portable and synchronous
+ * (`crypto.subtle` is asynchronous, and unavailable over plain HTTP). It is not cryptographic.
  *
- * Every value goes in with a tag and, where it has parts, their number, so that nothing can be read in two ways.
+ * Every value is prefixed with a type tag and, if it has one, its length, so the encoding is unambiguous.
  */
 import { mix32, rotateLeft } from './mix32.ts';
 import type { Json, TraceEntry } from './types.ts';
@@ -21,13 +20,13 @@ const TAG_RECORD = 7;
 
 const numberBits = new DataView(new ArrayBuffer(8));
 
-// The two lanes while one entry goes in. Set at the start of `digestEntry` and read at its end; nothing in between calls
-// out. A typed array, because a variable would box most 32-bit integers.
+// The two 32-bit lanes of the hash state during `digestEntry`, which is never re-entered. A typed array, because a
+// module variable would box most 32-bit integers.
 const lanes = new Int32Array(2);
 
 /**
- * One step: the first lane after a word, then the second from the new first. For each word the pair is a bijection of the
- * 64 bits, so what differed once is never merged by what comes after.
+ * One round: update the first lane from a word, then the second from the new first. For a given word the round is a
+ * bijection on the 64-bit state, so different states never converge on equal input.
  */
 function firstLane(a: number, b: number, word: number): number {
   return (Math.imul(rotateLeft(a ^ Math.imul(word, 0xcc9e2d51), 15) + b, 5) + 0x1b873593) | 0;
@@ -37,14 +36,16 @@ function secondLane(newA: number, b: number, word: number): number {
   return Math.imul(rotateLeft(b + newA, 13), 0x9e3779b1) ^ word;
 }
 
-/** Takes in 32 bits. */
 function absorb(word: number): void {
   const a = firstLane(lanes[0] as number, lanes[1] as number, word);
   lanes[1] = secondLane(a, lanes[1] as number, word);
   lanes[0] = a;
 }
 
-/** Tag, length, then the UTF-16 units by twos. The lanes stay in locals here: texts are most of what goes in. */
+/**
+ * Absorbs the tag, the length, then UTF-16 code units in pairs. Strings are most of the input, so the lanes are kept in
+ * locals.
+ */
 function absorbText(text: string): void {
   absorb(TAG_TEXT);
   absorb(text.length);
@@ -63,7 +64,7 @@ function absorbText(text: string): void {
 function absorbNumber(value: number): void {
   absorb(TAG_NUMBER);
   if (Number.isNaN(value)) {
-    // NaN has many bit patterns; this is the one that the digest knows.
+    // NaN has many bit patterns, so use the canonical one.
     absorb(0x7ff80000);
     absorb(0);
     return;
@@ -97,7 +98,7 @@ function absorbRecord(record: { readonly [key: string]: Json | undefined }): voi
     if (keys.length > 0 && key < (keys[keys.length - 1] as string)) areSorted = false;
     keys.push(key);
   }
-  if (!areSorted) keys.sort(); // by UTF-16 units: the same everywhere
+  if (!areSorted) keys.sort(); // by UTF-16 code unit, independent of locale
   absorb(TAG_RECORD);
   absorb(keys.length);
   for (const key of keys) {
@@ -112,8 +113,8 @@ export function startDigest(): Digest {
 }
 
 /**
- * The digest of one entry more: id, time, kind, address, cause, then the data with its keys in order. A field that is
- * undefined counts as absent, −0 as 0.
+ * Adds an entry to the digest: id, time, kind, address, cause, then the data with sorted keys. Undefined fields count
+ * as absent, and −0 as 0.
  */
 export function digestEntry(digest: Digest, entry: TraceEntry): Digest {
   lanes[0] = digest.a;
@@ -130,14 +131,14 @@ export function digestEntry(digest: Digest, entry: TraceEntry): Digest {
 /** The digest as 16 hexadecimal digits. */
 export function digestHex(digest: Digest): string {
   let { a, b } = digest;
-  // `absorb` alone leaves the last words badly spread; three crosswise rounds finish the work.
+  // Finalisation: `absorb` alone diffuses the last words poorly.
   for (let round = 0; round < 3; round += 1) {
     a = (a + mix32(b ^ 0x3c6ef372)) | 0;
     b = (b + mix32(a ^ 0xa54ff53a)) | 0;
   }
-  return hexOf(a) + hexOf(b);
+  return toHex(a) + toHex(b);
 }
 
-function hexOf(word: number): string {
+function toHex(word: number): string {
   return (word >>> 0).toString(16).padStart(8, '0');
 }

@@ -7,38 +7,37 @@ import { invariant } from './invariant.ts';
 import type { Micros } from './types.ts';
 
 /** Buckets in a block. Block 0 holds 0 to 63, block 1 holds 64 to 127, block b holds 64·2^(b−1) to 128·2^(b−1) − 1. */
-const BUCKETS = 64;
+const BUCKETS_PER_BLOCK = 64;
 
 type Block = { readonly total: number; readonly counts: readonly number[] };
 
-const EMPTY_BLOCK: Block = { total: 0, counts: new Array<number>(BUCKETS).fill(0) };
+const EMPTY_BLOCK: Block = { total: 0, counts: new Array<number>(BUCKETS_PER_BLOCK).fill(0) };
 
-/** Which doubling a value lies in, by its leading zeros: `Math.log` may not decide anything here. */
-function blockOf(value: number): number {
+/** Finds the value's power-of-two range by counting leading zeros. `Math.log` is not deterministic across engines. */
+function blockIndex(value: number): number {
   const upper = Math.floor(value / 0x1_0000_0000);
   const bitCount = upper > 0 ? 64 - Math.clz32(upper) : 32 - Math.clz32(value);
   return bitCount <= 6 ? 0 : bitCount - 6;
 }
 
 /** 2^(block − 1), the width of a block's buckets; 1 in block 0. */
-function widthOf(block: number): number {
+function bucketWidth(block: number): number {
   let width = 1;
   for (let i = 1; i < block; i += 1) width *= 2;
   return width;
 }
 
-function bucketOf(value: number, block: number): number {
-  return block === 0 ? value : Math.floor(value / widthOf(block)) - BUCKETS;
+function bucketIndex(value: number, block: number): number {
+  return block === 0 ? value : Math.floor(value / bucketWidth(block)) - BUCKETS_PER_BLOCK;
 }
 
-/** The least value of a bucket. */
-function floorOf(block: number, bucket: number): number {
-  return block === 0 ? bucket : (bucket + BUCKETS) * widthOf(block);
+/** The lower bound of a bucket. */
+function bucketLowerBound(block: number, bucket: number): number {
+  return block === 0 ? bucket : (bucket + BUCKETS_PER_BLOCK) * bucketWidth(block);
 }
 
 /** An immutable histogram; start from `emptyHistogram()`. Values are integers from 0 to 2⁵³ − 1. */
 export class Histogram {
-  /** How many values are in it. */
   readonly count: number;
   /** The exact sum of the values, as long as it stays below 2⁵³ (285 years of microseconds). */
   readonly sum: number;
@@ -49,7 +48,7 @@ export class Histogram {
   readonly max: Micros | undefined;
   private readonly blocks: readonly (Block | undefined)[];
 
-  /** For this file; others start from `emptyHistogram()`. */
+  /** Internal. Use `emptyHistogram()`. */
   constructor(count: number, sum: number, max: Micros | undefined, blocks: readonly (Block | undefined)[]) {
     this.count = count;
     this.sum = sum;
@@ -62,25 +61,25 @@ export class Histogram {
     return this.count === 0 ? undefined : this.sum / this.count;
   }
 
-  /** A histogram with `count` more of this value. */
+  /** Returns a histogram with `count` more occurrences of the value. */
   add(value: Micros, count = 1): Histogram {
     invariant(Number.isSafeInteger(value) && value >= 0, `a histogram takes whole numbers from 0, not ${value}`);
     invariant(Number.isSafeInteger(count) && count >= 0, `expected a whole number of values from 0, not ${count}`);
     if (count === 0) return this;
-    const block = blockOf(value);
-    const blocks = this.changed(block, bucketOf(value, block), count);
+    const block = blockIndex(value);
+    const blocks = this.changed(block, bucketIndex(value, block), count);
     const max = this.max === undefined || value > this.max ? value : this.max;
     return new Histogram(this.count + count, this.sum + value * count, max, blocks);
   }
 
-  /** A histogram without one value that was added before (exactly that value: so a window slides). */
+  /** Removes one occurrence of a value that was added earlier. Used for sliding windows. */
   remove(value: Micros): Histogram {
-    const block = blockOf(value);
-    const bucket = bucketOf(value, block);
+    const block = blockIndex(value);
+    const bucket = bucketIndex(value, block);
     invariant((this.blocks[block]?.counts[bucket] ?? 0) > 0, `${value} is removed from a histogram that lacks it`);
     if (this.count === 1) return emptyHistogram();
     const blocks = this.changed(block, bucket, -1);
-    return new Histogram(this.count - 1, this.sum - value, greatest(blocks, this.max as Micros), blocks);
+    return new Histogram(this.count - 1, this.sum - value, maxAfterRemoval(blocks, this.max as Micros), blocks);
   }
 
   private changed(block: number, bucket: number, by: number): readonly (Block | undefined)[] {
@@ -116,25 +115,28 @@ export class Histogram {
         rank -= block.counts[bucket] as number;
         bucket += 1;
       }
-      return Math.min(max, floorOf(b, bucket) + Math.floor(widthOf(b) / 2));
+      return Math.min(max, bucketLowerBound(b, bucket) + Math.floor(bucketWidth(b) / 2));
     }
     return max;
   }
 }
 
-/** The greatest value after a removal: the old one while its bucket is not empty, else the top of the last bucket. */
-function greatest(blocks: readonly (Block | undefined)[], before: Micros): Micros {
+/**
+ * The maximum after a removal: unchanged while its bucket is not empty, otherwise the upper bound of the last non-empty
+ * bucket.
+ */
+function maxAfterRemoval(blocks: readonly (Block | undefined)[], before: Micros): Micros {
   let b = blocks.length - 1;
   while (blocks[b] === undefined) b -= 1;
   const { counts } = blocks[b] as Block;
-  let bucket = BUCKETS - 1;
+  let bucket = BUCKETS_PER_BLOCK - 1;
   while (counts[bucket] === 0) bucket -= 1;
-  return Math.min(before, floorOf(b, bucket) + widthOf(b) - 1);
+  return Math.min(before, bucketLowerBound(b, bucket) + bucketWidth(b) - 1);
 }
 
 const EMPTY = new Histogram(0, 0, undefined, []);
 
-/** The histogram without values: always the same object. */
+/** Returns the shared empty histogram. */
 export function emptyHistogram(): Histogram {
   return EMPTY;
 }

@@ -1,4 +1,4 @@
-/** The deterministic world: what the levels above use of it. */
+/** The public API of the deterministic simulation kernel. */
 export { addressOf, compareAddresses, parseAddress } from './addresses.ts';
 export { TRUE_RATE_PPM } from './clock.ts';
 export { SCRIPT_ADDRESS } from './commands.ts';

@@ -1,4 +1,4 @@
-/** Stops loudly where the kernel or a machine is wrong. For mistakes of ours, never for input of a person. */
+/** Asserts a condition. For programming errors, never for user input. */
 export function invariant(condition: unknown, message: string): asserts condition {
   if (!condition) throw new InvariantBroken(message);
 }
@@ -7,7 +7,7 @@ export class InvariantBroken extends Error {
   override name = 'InvariantBroken';
 }
 
-/** The compiler's witness that every kind was heard. */
+/** Exhaustiveness check for a `switch`. */
 export function exhausted(value: never): never {
   throw new InvariantBroken(`not handled: ${JSON.stringify(value)}`);
 }

@@ -4,7 +4,7 @@ type SetCommand<P extends Parameters> = {
   [Name in keyof P & string]: Readonly<{ do: 'set'; parameter: Name; value: P[Name] }>;
 }[keyof P & string];
 
-type Link = { from: string; to: string; bothWays?: boolean };
+type LinkEnds = { from: string; to: string; bothWays?: boolean };
 
 /** Either the id of a `messageSent` entry, or a filter for the next message. */
 type MessageSelector<Kind> = { message?: number; kind?: Kind; from?: string; to?: string };
@@ -22,9 +22,9 @@ export type KernelCommand<P extends Parameters = Parameters, MessageKind extends
       | { do: 'slow'; target: string; factor: number; forMs?: number }
       | { do: 'partition'; sides: readonly (readonly string[])[]; id?: string }
       | { do: 'heal'; id?: string }
-      | ({ do: 'cut' } & Link)
-      | ({ do: 'slowLink'; byMs: number } & Link)
-      | ({ do: 'mend' } & Link)
+      | ({ do: 'cut' } & LinkEnds)
+      | ({ do: 'slowLink'; byMs: number } & LinkEnds)
+      | ({ do: 'mend' } & LinkEnds)
       | ({ do: 'drop' } & MessageSelector<MessageKind>)
       | ({ do: 'delay'; byMs: number } & MessageSelector<MessageKind>)
     >;

@@ -6,31 +6,31 @@ import type { Run } from './run.ts';
 import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, InFlight, Message, Micros } from './types.ts';
 
-/** Sends a message: it is lost at once, or on its way, perhaps twice. */
+/** Sends a message. The network drops it immediately, or schedules one or two deliveries. */
 export function send(run: Run, sender: Body, to: Address, message: Message, causeId: number): void {
   const from = sender.address;
   const id = run.emit('messageSent', from, causeId, { to, message });
   const { nowMicros, rules } = run;
-  const way = run.ways.between(sender, to, run.parameters);
-  const isCalm = rules.length === 0 && way.isCalm;
-  if (isCalm && way.certainMicros !== undefined) {
-    const dueMicros = nowMicros + way.certainMicros;
-    launch(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
+  const link = run.ways.between(sender, to, run.parameters);
+  const isReliable = rules.length === 0 && link.isCalm;
+  if (isReliable && link.certainMicros !== undefined) {
+    const dueMicros = nowMicros + link.certainMicros;
+    scheduleDelivery(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
   const { kind, key } = message;
-  const stream = run.ways.streamOf(way, kind);
-  // A message with a key has a stream of its own below that of its kind.
+  const stream = run.ways.streamOf(link, kind);
+  // A keyed message draws from its own substream of its kind's stream.
   const subject = key === undefined ? stream.hash : hashSubject(`${stream.name}:${key}`);
-  const counter = key === undefined && way.certainMicros === undefined ? stream.drawn++ : 0;
-  if (isCalm) {
-    const dueMicros = nowMicros + calmDelay(way.conditions, run.seed, subject, counter);
-    launch(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
+  const counter = key === undefined && link.certainMicros === undefined ? stream.drawn++ : 0;
+  if (isReliable) {
+    const dueMicros = nowMicros + calmDelay(link.conditions, run.seed, subject, counter);
+    scheduleDelivery(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
   const awaited = applyAwaitedRule(run, from, to, message, id);
   if (awaited !== undefined && awaited.byMicros === undefined) return;
-  const fate = decideFate(run.rules, way.conditions, from, to, run.seed, subject, counter);
+  const fate = decideFate(run.rules, link.conditions, from, to, run.seed, subject, counter);
   if ('dropped' in fate) {
     run.emit('messageDropped', to, id, { from, message, messageId: id, reason: fate.dropped, rule: fate.rule });
     return;
@@ -39,11 +39,11 @@ export function send(run: Run, sender: Body, to: Address, message: Message, caus
   for (let copy = 0; copy < delaysMicros.length; copy++) {
     if (copy > 0) run.emit('messageDuplicated', from, id, { to, messageId: id });
     const dueMicros = nowMicros + delaysMicros[copy]! + (awaited?.byMicros ?? 0);
-    launch(run, { id, copy, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
+    scheduleDelivery(run, { id, copy, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
   }
 }
 
-/** A rule that waited for this message applies to it and is removed, whatever else happens to the message on its way. */
+/** Applies and removes the first one-shot rule that matches the message, whatever else the network does to it. */
 function applyAwaitedRule(
   run: Run,
   from: Address,
@@ -60,18 +60,18 @@ function applyAwaitedRule(
   return rule;
 }
 
-function launch(run: Run, flight: InFlight): void {
+function scheduleDelivery(run: Run, flight: InFlight): void {
   const seq = ++run.seq;
   run.flights.add(seq, flight);
   run.agenda.add({ at: flight.dueMicros, seq, what: 'delivery', flight });
 }
 
-/** It is no longer on its way. */
+/** Removes a message from the in-flight set. */
 export function land(run: Run, flightSeq: number): void {
   run.flights.replace(flightSeq, undefined);
 }
 
-/** Loses a message that was on its way. */
+/** Drops an in-flight message and records why. */
 export function lose(run: Run, flightSeq: number, reason: DropReason, causeId: number, rule?: string): void {
   const flight = run.flights.get(flightSeq);
   if (flight === undefined) return;
@@ -80,17 +80,17 @@ export function lose(run: Run, flightSeq: number, reason: DropReason, causeId: n
   run.emit('messageDropped', flight.to, causeId, { from, message, messageId: id, reason, rule });
 }
 
-/** The copies of a message that have not arrived. */
-function copiesOf(run: Run, messageId: number): readonly (readonly [seq: number, InFlight])[] {
+/** The copies of a message that have not arrived yet. */
+function findCopies(run: Run, messageId: number): readonly (readonly [seq: number, InFlight])[] {
   const { seqs, flights } = run.flights.copy();
-  return flights.flatMap((flight, place) =>
-    flight.id === messageId && !flight.held ? [[seqs[place]!, flight] as const] : [],
+  return flights.flatMap((flight, index) =>
+    flight.id === messageId && !flight.held ? [[seqs[index]!, flight] as const] : [],
   );
 }
 
-/** Loses a message that is on its way, all its copies. */
+/** Drops all in-flight copies of a message. */
 export function dropMessage(run: Run, messageId: number, causeId: number): string | undefined {
-  const copies = copiesOf(run, messageId);
+  const copies = findCopies(run, messageId);
   if (copies.length === 0) return `message ${messageId} is not on its way`;
   for (const [seq] of copies) {
     cancelDelivery(run, seq);
@@ -100,12 +100,12 @@ export function dropMessage(run: Run, messageId: number, causeId: number): strin
 }
 
 export function delayMessage(run: Run, messageId: number, byMicros: Micros, causeId: number): string | undefined {
-  const copies = copiesOf(run, messageId);
+  const copies = findCopies(run, messageId);
   if (copies.length === 0) return `message ${messageId} is not on its way`;
   for (const [seq, flight] of copies) {
     cancelDelivery(run, seq);
     land(run, seq);
-    launch(run, { ...flight, dueMicros: flight.dueMicros + byMicros });
+    scheduleDelivery(run, { ...flight, dueMicros: flight.dueMicros + byMicros });
     run.emit('messageDelayed', flight.to, causeId, { messageId, byMicros });
   }
   return undefined;

@@ -1,12 +1,12 @@
 /**
- * The few functions of analysis that a run needs, from + − × ÷ √ and integer operations alone.
- * Measured over 20,000 inputs, `Math.log`, `exp`, `sin` and `cos` differ between browsers in the last bit, and one bit is
- * enough for two machines to see two different runs. IEEE 754 fixes the operations used here to the bit.
+ * Deterministic elementary functions, built only from + − × ÷ √ and integer operations, which IEEE 754 specifies
+ * exactly. Measured over 20,000 inputs, `Math.log`, `exp`, `sin` and `cos` differ between browsers in the last bit, and
+ * one bit is enough to make two runs diverge.
  *
- * The way is the usual one: reduce the argument to a small interval, sum a Taylor series there, and carry what rounding
- * took away in a second number (Dekker, "A floating-point technique for extending the available precision", 1971).
- * Results are off by less than 0.6 (sin: 0.7) of the last place, where rounding alone costs 0.5: tested against integer arithmetic of
- * 300 binary digits, and over all doubles against `Math`, which is itself good to about 1.
+ * Each function reduces its argument to a small interval, sums a Taylor series, and carries the rounding error in a
+ * second double (Dekker, "A floating-point technique for extending the available precision", 1971). The error is below
+ * 0.6 ulp (sin: 0.7), of which rounding alone is 0.5. Tested against 300-bit integer arithmetic, and across the range
+ * of doubles against `Math`, which is itself accurate to about 1 ulp.
  */
 
 /** ln 2 = HIGH + LOW; HIGH has 32 significant bits, so that a multiple of it by a binary exponent is exact. */
@@ -22,14 +22,14 @@ const HALF_PI_LOW = 2.0222662487959506e-21;
 const TWO_OVER_PI = 0.6366197723675814;
 
 /** The largest angle that is reduced with full accuracy: about 160,000 turns. */
-const ANGLE_MAX = 1_000_000;
+const MAX_ANGLE = 1_000_000;
 
 /** 2/3 = TWO_THIRDS + TWO_THIRDS_REST to 106 bits. */
 const TWO_THIRDS = 2 / 3;
 const TWO_THIRDS_REST = 3.700743415417188e-17;
 
 const SQRT_HALF = Math.sqrt(0.5);
-const SPLITTER = 0x800_0001; // 2²⁷ + 1 cuts a double into two halves of 26 bits
+const SPLITTER = 0x800_0001; // 2²⁷ + 1 splits a double into two 26-bit halves
 
 const bits = new DataView(new ArrayBuffer(8));
 
@@ -47,13 +47,13 @@ function scaled(value: number, k: number): number {
   return value * powerOfTwo(k);
 }
 
-/** What rounding took away from `sum` = a + b, exactly (Knuth). */
+/** The exact rounding error of `sum` = a + b (Knuth's TwoSum). */
 function sumError(a: number, b: number, sum: number): number {
   const partOfB = sum - a;
   return a - (sum - partOfB) + (b - partOfB);
 }
 
-/** What rounding took away from `product` = a × b, exactly (Dekker), if nothing overflows. */
+/** The exact rounding error of `product` = a × b (Dekker's TwoProduct), barring overflow. */
 function productError(a: number, b: number, product: number): number {
   const wideA = a * SPLITTER;
   const highA = wideA - (wideA - a);
@@ -64,7 +64,7 @@ function productError(a: number, b: number, product: number): number {
   return lowA * lowB - (product - highA * highB - lowA * highB - highA * lowB);
 }
 
-/** The rest of the last logarithm: a second result without an object per call, read at once by the caller. */
+/** The low-order part of the last `logarithm` result. A module variable avoids an allocation per call. */
 let logarithmRest = 0;
 
 /**
@@ -147,7 +147,7 @@ export function exp(x: number): number {
   return Number.isNaN(x) ? x : exponential(x, 0);
 }
 
-/** The square root: IEEE 754 fixes it to the bit, so `Math.sqrt` is ours too. */
+/** IEEE 754 specifies the square root exactly, so `Math.sqrt` is deterministic. */
 export function sqrt(x: number): number {
   return Math.sqrt(x);
 }
@@ -156,21 +156,21 @@ export function sqrt(x: number): number {
 export function power(x: number, y: number): number {
   if (y === 0) return 1;
   if (Number.isNaN(x) || Number.isNaN(y)) return Number.NaN;
-  const size = Math.abs(x);
-  const yIsEndless = y === Number.POSITIVE_INFINITY || y === Number.NEGATIVE_INFINITY;
-  if (yIsEndless) {
-    if (size === 1) return Number.NaN;
-    return size > 1 === y > 0 ? Number.POSITIVE_INFINITY : 0;
+  const magnitude = Math.abs(x);
+  const yIsInfinite = y === Number.POSITIVE_INFINITY || y === Number.NEGATIVE_INFINITY;
+  if (yIsInfinite) {
+    if (magnitude === 1) return Number.NaN;
+    return magnitude > 1 === y > 0 ? Number.POSITIVE_INFINITY : 0;
   }
   const yIsOdd = Math.abs(y % 2) === 1;
   const isNegative = x < 0 || Object.is(x, -0);
   const sign = isNegative && yIsOdd ? -1 : 1;
-  if (size === 0 || size === Number.POSITIVE_INFINITY) {
-    return sign * ((size === 0) === y > 0 ? 0 : Number.POSITIVE_INFINITY);
+  if (magnitude === 0 || magnitude === Number.POSITIVE_INFINITY) {
+    return sign * ((magnitude === 0) === y > 0 ? 0 : Number.POSITIVE_INFINITY);
   }
   if (isNegative && !Number.isInteger(y)) return Number.NaN;
-  if (size === 1) return sign;
-  const high = logarithm(size);
+  if (magnitude === 1) return sign;
+  const high = logarithm(magnitude);
   const low = logarithmRest;
   const exponent = y * high;
   if (exponent > 710) return sign * Number.POSITIVE_INFINITY;
@@ -197,10 +197,10 @@ function cosineNearZero(x: number, rest: number): number {
   return value + (1 - value - half + ((series * z * z) / 24 - halfRest - x * rest));
 }
 
-/** sin of the angle plus that many quarter turns. */
+/** sin(x + quartersAhead · π/2). */
 function sineOfQuarters(x: number, quartersAhead: number): number {
   if (!Number.isFinite(x)) return Number.NaN;
-  if (Math.abs(x) > ANGLE_MAX) throw new RangeError(`the angle ${x} is beyond ±${ANGLE_MAX} radians`);
+  if (Math.abs(x) > MAX_ANGLE) throw new RangeError(`the angle ${x} is beyond ±${MAX_ANGLE} radians`);
   const k = Math.round(x * TWO_OVER_PI);
   const first = x - k * HALF_PI_HIGH;
   const second = k * HALF_PI_MIDDLE;

@@ -1,6 +1,6 @@
 /**
- * Bit mixing on 32-bit integers: the common ground of the named randomness, the persistent map and the trace's digest.
- * Only integer operations, so every browser gives the same bits.
+ * 32-bit mixing functions, shared by the random streams, the persistent map and the trace digest. They use only integer
+ * operations, so results are identical in every browser.
  */
 
 /**
@@ -14,12 +14,12 @@ export function mix32(value: number): number {
   return x ^ (x >>> 16);
 }
 
-/** Turns the 32 bits of `value` left by `bits` (1 to 31). */
+/** `bits` must be 1 to 31. */
 export function rotateLeft(value: number, bits: number): number {
   return (value << bits) | (value >>> (32 - bits));
 }
 
-/** A 32-bit hash of a text's UTF-16 units, for tables: quick, not meant to resist an adversary. */
+/** A fast, non-cryptographic 32-bit hash of a string, for hash tables. */
 export function hashText32(text: string): number {
   let hash = text.length;
   for (let i = 0; i < text.length; i += 1) {

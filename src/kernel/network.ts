@@ -4,15 +4,15 @@ import { drawOf, type SubjectHash } from './random.ts';
 import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, Distribution, LinkConditions, Micros, Rule } from './types.ts';
 
-/** Room for the draws that one message may need, so that neighbouring counters never share one. */
+/** Draws reserved for each message, so that consecutive counters never share a draw. */
 const DRAWS_PER_MESSAGE = 16;
 
-/** What the network does to one message: it is dropped for a reason, or arrives once or twice, each copy with its delay. */
+/** What the network does to a message: drop it, or deliver one or two copies, each with its own delay. */
 export type Fate =
   | { readonly dropped: DropReason; readonly rule?: string }
   | { readonly delaysMicros: readonly Micros[] };
 
-/** The rule that keeps `from` and `to` apart, if any; the first one named wins. */
+/** The first rule that blocks messages from `from` to `to`, if any. */
 export function blockedBy(rules: readonly Rule[], from: Address, to: Address): Rule | undefined {
   for (const rule of rules) {
     switch (rule.kind) {
@@ -23,7 +23,7 @@ export function blockedBy(rules: readonly Rule[], from: Address, to: Address): R
         break;
       }
       case 'cut':
-        if (concernsWay(rule, from, to)) return rule;
+        if (appliesToLink(rule, from, to)) return rule;
         break;
       case 'slowLink':
       case 'awaitedMessage':
@@ -35,23 +35,23 @@ export function blockedBy(rules: readonly Rule[], from: Address, to: Address): R
   return undefined;
 }
 
-/** Whether messages pass between two, in both directions. */
+/** Whether messages can pass in both directions. */
 export const areConnected = (rules: readonly Rule[], one: Address, other: Address): boolean =>
   rules.length === 0 ||
   one === other ||
   (blockedBy(rules, one, other) === undefined && blockedBy(rules, other, one) === undefined);
 
-function delayedBy(rules: readonly Rule[], from: Address, to: Address): Micros {
+function getExtraDelay(rules: readonly Rule[], from: Address, to: Address): Micros {
   let micros = 0;
-  for (const rule of rules) if (rule.kind === 'slowLink' && concernsWay(rule, from, to)) micros += rule.byMicros;
+  for (const rule of rules) if (rule.kind === 'slowLink' && appliesToLink(rule, from, to)) micros += rule.byMicros;
   return micros;
 }
 
-function concernsWay(rule: Rule & { kind: 'cut' | 'slowLink' }, from: Address, to: Address): boolean {
+function appliesToLink(rule: Rule & { kind: 'cut' | 'slowLink' }, from: Address, to: Address): boolean {
   return (rule.from === from && rule.to === to) || (rule.bothWays && rule.from === to && rule.to === from);
 }
 
-/** The rule that waits for such a message and was there first, if any. */
+/** The oldest one-shot rule that matches the message, if any. */
 export function awaitedBy(
   rules: readonly Rule[],
   from: Address,
@@ -67,7 +67,7 @@ export function awaitedBy(
   return undefined;
 }
 
-/** How long a message takes where no rule holds and nothing can be lost or doubled: the usual case, cheaply. */
+/** Fast path for the usual case: the latency of a link with no rules, loss or duplication. */
 export function calmDelay({ latency }: LinkConditions, seed: number, subject: SubjectHash, counter: number): Micros {
   const first = counter * DRAWS_PER_MESSAGE + 2;
   if (latency.kind === 'uniform') return sampleUniform(latency, drawOf(seed, subject, first));
@@ -80,8 +80,8 @@ function sampleFrom(latency: Distribution, seed: number, subject: SubjectHash, f
 }
 
 /**
- * Decides one message's fate in a fixed order: cut and partition, loss, duplication, delay.
- * `subject` and `counter` name the message, so the same message meets the same conditions whatever happens elsewhere.
+ * Decides a message's outcome in a fixed order: cut and partition, loss, duplication, delay. `subject` and `counter`
+ * identify the message, so its draws don't depend on other traffic.
  */
 export function decideFate(
   rules: readonly Rule[],
@@ -98,11 +98,11 @@ export function decideFate(
   const u = () => drawOf(seed, subject, next++);
   if (conditions.lossProbability > 0 && u() < conditions.lossProbability) return { dropped: 'lost' };
   next = counter * DRAWS_PER_MESSAGE + 1;
-  const twice = conditions.duplicationProbability > 0 && u() < conditions.duplicationProbability;
+  const isDuplicated = conditions.duplicationProbability > 0 && u() < conditions.duplicationProbability;
   next = counter * DRAWS_PER_MESSAGE + 2;
-  const extra = rules.length === 0 ? 0 : delayedBy(rules, from, to);
+  const extra = rules.length === 0 ? 0 : getExtraDelay(rules, from, to);
   const first = sample(conditions.latency, u) + extra;
-  if (!twice) return { delaysMicros: [first] };
+  if (!isDuplicated) return { delaysMicros: [first] };
   next = counter * DRAWS_PER_MESSAGE + 9;
   return { delaysMicros: [first, sample(conditions.latency, u) + extra] };
 }

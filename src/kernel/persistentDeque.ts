@@ -1,32 +1,31 @@
 /**
- * An immutable line of items that is joined at either end and left at the front: a broker's queue.
- * Each step costs O(1) on average and shares what it does not change.
+ * A persistent queue that can be pushed at either end and popped at the front, such as a broker's queue. Operations
+ * take amortised O(1) time and share structure.
  */
 
 /** A linked list, shared between versions. */
-type Link<T> = { readonly value: T; readonly next: Link<T> | undefined };
+type ListNode<T> = { readonly value: T; readonly next: ListNode<T> | undefined };
 
-/** Below this many dead slots it is not worth copying the middle to let them go. */
-const DEAD_SLOTS_TOLERATED = 32;
+/** With fewer popped slots than this, compacting `middle` is not worth the copy. */
+const MIN_DEAD_SLOTS_TO_COMPACT = 32;
 
 /** An immutable double-ended queue; start from `emptyDeque()` or `dequeOf(items)`. */
 export class PersistentDeque<T> implements Iterable<T> {
-  /** How many items there are. */
   readonly size: number;
   // From front to back: `head` (the last pushed to the front first), `middle` from `offset` on, then `tail`
   // backwards (the last pushed to the back first). Invariant: unless the queue is empty, its first item is in head or middle.
-  private readonly head: Link<T> | undefined;
+  private readonly head: ListNode<T> | undefined;
   private readonly middle: readonly T[];
   private readonly offset: number;
-  private readonly tail: Link<T> | undefined;
+  private readonly tail: ListNode<T> | undefined;
 
-  /** For this file; others start from `emptyDeque()` or `dequeOf(items)`. */
+  /** Internal. Use `emptyDeque()` or `dequeOf(items)`. */
   constructor(
     size: number,
-    head: Link<T> | undefined,
+    head: ListNode<T> | undefined,
     middle: readonly T[],
     offset: number,
-    tail: Link<T> | undefined,
+    tail: ListNode<T> | undefined,
   ) {
     this.size = size;
     this.head = head;
@@ -64,10 +63,10 @@ export class PersistentDeque<T> implements Iterable<T> {
     return [value, rest.turned()];
   }
 
-  /** Keeps the invariant, and lets go of items that have left. */
+  /** Restores the invariant, and releases popped items. */
   private turned(): PersistentDeque<T> {
     if (this.head === undefined && this.offset === this.middle.length) return dequeOf(this.tailItems());
-    if (this.offset >= DEAD_SLOTS_TOLERATED && this.offset * 2 > this.middle.length) {
+    if (this.offset >= MIN_DEAD_SLOTS_TO_COMPACT && this.offset * 2 > this.middle.length) {
       return new PersistentDeque(this.size, this.head, this.middle.slice(this.offset), 0, this.tail);
     }
     return this;
@@ -79,14 +78,14 @@ export class PersistentDeque<T> implements Iterable<T> {
     return items.reverse();
   }
 
-  /** The items that `keep` accepts, in the same order; this very deque if it accepts all. */
+  /** Preserves order. Returns `this` if every item is kept. */
   filter(keep: (value: T) => boolean): PersistentDeque<T> {
     const kept: T[] = [];
     for (const value of this) if (keep(value)) kept.push(value);
     return kept.length === this.size ? this : dequeOf(kept);
   }
 
-  /** Front to back, as an array of its own. */
+  /** A new array, front to back. */
   toArray(): T[] {
     return [...this];
   }
@@ -101,12 +100,12 @@ export class PersistentDeque<T> implements Iterable<T> {
 
 const EMPTY = new PersistentDeque<never>(0, undefined, [], 0, undefined);
 
-/** The line with nobody in it: always the same object. */
+/** Returns the shared empty deque. */
 export function emptyDeque<T>(): PersistentDeque<T> {
   return EMPTY as unknown as PersistentDeque<T>;
 }
 
-/** A line of these items, front to back. */
+/** Creates a deque from items in front-to-back order. */
 export function dequeOf<T>(items: Iterable<T>): PersistentDeque<T> {
   const middle = [...items];
   return middle.length === 0 ? emptyDeque<T>() : new PersistentDeque(middle.length, undefined, middle, 0, undefined);

@@ -1,14 +1,14 @@
 /**
- * An immutable map from texts or numbers to values, as a hash trie with 32-way branches (after Bagwell, "Ideal Hash
- * Trees", 2001, and the canonical deletion of Steindorfer & Vinju, 2015). A change copies one path and shares the rest,
- * so fold states and snapshots may keep every version.
- * The trie's shape depends only on the contents, never on the order of the changes; so does the order of iteration.
- * That order is arbitrary but fixed: sort where a person reads.
+ * A persistent map with string or number keys: a 32-way hash array mapped trie (Bagwell, "Ideal Hash Trees", 2001, with
+ * the canonical deletion of Steindorfer & Vinju, 2015). An update copies one path and shares the rest, so fold states
+ * and snapshots can keep every version.
+ * The trie's shape and iteration order depend only on its contents, not on the order of updates. That order is
+ * deterministic but arbitrary, so sort before display.
  */
 import { invariant } from './invariant.ts';
 import { hashText32, mix32 } from './mix32.ts';
 
-/** What may be a key. 1 and '1' are two keys; NaN is refused, −0 is 0. */
+/** 1 and '1' are different keys. NaN is rejected, and −0 equals 0. */
 export type MapKey = string | number;
 
 type Leaf<K, V> = { readonly type: 'leaf'; readonly hash: number; readonly key: K; readonly value: V };
@@ -30,7 +30,7 @@ function hashKey(key: MapKey): number {
   return mix32(floatBits.getInt32(0) ^ mix32(floatBits.getInt32(4)));
 }
 
-/** Numbers before texts, each ascending. */
+/** Numbers before strings, each ascending. */
 function comesBefore(a: MapKey, b: MapKey): boolean {
   return typeof a === typeof b ? a < b : typeof a === 'number';
 }
@@ -66,11 +66,11 @@ function withRemoved<T>(items: readonly T[], index: number): T[] {
   return copy;
 }
 
-function leafOf<K, V>(hash: number, key: K, value: V): Leaf<K, V> {
+function createLeaf<K, V>(hash: number, key: K, value: V): Leaf<K, V> {
   return { type: 'leaf', hash, key, value };
 }
 
-/** Puts two nodes of different hashes below as many branches as they need to part. */
+/** Creates as many branch levels as are needed to separate two nodes with different hashes. */
 function join<K, V>(a: Leaf<K, V> | Collision<K, V>, b: Leaf<K, V>, shift: number): Branch<K, V> {
   const bitA = slotBit(a.hash, shift);
   const bitB = slotBit(b.hash, shift);
@@ -79,7 +79,7 @@ function join<K, V>(a: Leaf<K, V> | Collision<K, V>, b: Leaf<K, V>, shift: numbe
   return { type: 'branch', bitmap: bitA | bitB, children: aFirst ? [a, b] : [b, a] };
 }
 
-/** The caller has made sure that the key is not there with this very value. */
+/** The caller has checked that the key doesn't already have this value. */
 function insert<K extends MapKey, V>(node: Node<K, V>, leaf: Leaf<K, V>, shift: number): Node<K, V> {
   switch (node.type) {
     case 'branch': {
@@ -104,8 +104,8 @@ function insert<K extends MapKey, V>(node: Node<K, V>, leaf: Leaf<K, V>, shift: 
       if (node.hash !== leaf.hash) return join(node, leaf, shift);
       let index = 0;
       while (index < node.leaves.length && comesBefore((node.leaves[index] as Leaf<K, V>).key, leaf.key)) index += 1;
-      const there = node.leaves[index];
-      if (there === undefined || there.key !== leaf.key) {
+      const existing = node.leaves[index];
+      if (existing === undefined || existing.key !== leaf.key) {
         return { type: 'collision', hash: node.hash, leaves: withInserted(node.leaves, index, leaf) };
       }
       return { type: 'collision', hash: node.hash, leaves: withChild(node.leaves, index, leaf) };
@@ -144,10 +144,10 @@ function remove<K, V>(node: Node<K, V>, hash: number, key: K, shift: number): No
   }
 }
 
-function* leavesOf<K, V>(node: Node<K, V>): Generator<Leaf<K, V>> {
+function* iterateLeaves<K, V>(node: Node<K, V>): Generator<Leaf<K, V>> {
   if (node.type === 'leaf') yield node;
   else if (node.type === 'collision') yield* node.leaves;
-  else for (const child of node.children) yield* leavesOf(child);
+  else for (const child of node.children) yield* iterateLeaves(child);
 }
 
 function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): void {
@@ -158,11 +158,10 @@ function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): voi
 
 /** An immutable map; see the top of this file. Start from `emptyMap()`. */
 export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
-  /** The number of keys. */
   readonly size: number;
   private readonly root: Node<K, V> | undefined;
 
-  /** For this file; others start from `emptyMap()` or `mapOf(...)`. */
+  /** Internal. Use `emptyMap()` or `mapOf(...)`. */
   constructor(root: Node<K, V> | undefined, size: number) {
     this.root = root;
     this.size = size;
@@ -180,7 +179,6 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
     return node.leaves.find((leaf) => leaf.key === key);
   }
 
-  /** The value of a key, undefined if it is not there. */
   get(key: K): V | undefined {
     return this.find(hashKey(key), key)?.value;
   }
@@ -189,17 +187,17 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
     return this.find(hashKey(key), key) !== undefined;
   }
 
-  /** A map in which `key` has `value`; this very map if it has that value already (by `Object.is`). */
+  /** Returns `this` if the key already has this value (by `Object.is`). */
   set(key: K, value: V): PersistentMap<K, V> {
     const hash = hashKey(key);
-    const leaf = leafOf(hash, (key === 0 ? 0 : key) as K, value);
+    const leaf = createLeaf(hash, (key === 0 ? 0 : key) as K, value);
     if (this.root === undefined) return new PersistentMap<K, V>(leaf, 1);
-    const known = this.find(hash, key);
-    if (known !== undefined && Object.is(known.value, value)) return this;
-    return new PersistentMap(insert(this.root, leaf, 0), known === undefined ? this.size + 1 : this.size);
+    const existing = this.find(hash, key);
+    if (existing !== undefined && Object.is(existing.value, value)) return this;
+    return new PersistentMap(insert(this.root, leaf, 0), existing === undefined ? this.size + 1 : this.size);
   }
 
-  /** A map without `key`; this very map if the key is not there. */
+  /** Returns `this` if the key is absent. */
   delete(key: K): PersistentMap<K, V> {
     if (this.root === undefined) return this;
     const root = remove(this.root, hashKey(key), key, 0);
@@ -207,29 +205,29 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
     return root === undefined ? emptyMap<K, V>() : new PersistentMap(root, this.size - 1);
   }
 
-  /** A map in which `key` has what `change` makes of its present value (undefined if it is not there). */
+  /** Sets `key` to `change(current)`, where `current` is undefined if the key is absent. */
   update(key: K, change: (value: V | undefined) => V): PersistentMap<K, V> {
     return this.set(key, change(this.get(key)));
   }
 
-  /** Visits every key once, in the map's order: the quickest way through. */
+  /** Faster than the iterators, in the same order. */
   forEach(visitor: (value: V, key: K) => void): void {
     if (this.root !== undefined) visit(this.root, visitor);
   }
 
   *entries(): Generator<[K, V]> {
     if (this.root === undefined) return;
-    for (const leaf of leavesOf(this.root)) yield [leaf.key, leaf.value];
+    for (const leaf of iterateLeaves(this.root)) yield [leaf.key, leaf.value];
   }
 
   *keys(): Generator<K> {
     if (this.root === undefined) return;
-    for (const leaf of leavesOf(this.root)) yield leaf.key;
+    for (const leaf of iterateLeaves(this.root)) yield leaf.key;
   }
 
   *values(): Generator<V> {
     if (this.root === undefined) return;
-    for (const leaf of leavesOf(this.root)) yield leaf.value;
+    for (const leaf of iterateLeaves(this.root)) yield leaf.value;
   }
 
   [Symbol.iterator](): Generator<[K, V]> {
@@ -239,7 +237,7 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
 
 const EMPTY = new PersistentMap<never, never>(undefined, 0);
 
-/** The map without keys: always the same object. */
+/** Returns the shared empty map. */
 export function emptyMap<K extends MapKey, V>(): PersistentMap<K, V> {
   return EMPTY as unknown as PersistentMap<K, V>;
 }

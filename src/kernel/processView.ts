@@ -11,8 +11,8 @@ export type StateTransition = {
 export type ProcessStatus = 'up' | 'paused' | 'crashed';
 
 /**
- * What a clock reads, and what its machine has counted, at the true instant `anchorMicros`. From there on both go on at
- * `ratePpm`, in parts per million (1,000,000 = true). Setting the clock changes the reading alone.
+ * A clock's wall and monotonic readings at the true instant `anchorMicros`. Both then advance at `ratePpm`, in parts
+ * per million (1,000,000 = no drift). Setting the clock changes only the wall reading.
  */
 export type Clock = {
   readonly anchorMicros: Micros;
@@ -21,7 +21,7 @@ export type Clock = {
   readonly ratePpm: number;
 };
 
-/** A timer that runs; all instants are true simulated time. */
+/** All instants are in true simulated time. */
 export type RunningTimer = {
   readonly name: string;
   readonly startedMicros: Micros;
@@ -32,7 +32,7 @@ export type RunningTimer = {
 /** A read-only view of a process. */
 export type ProcessOfKind<Kind = string, Data = unknown, Disk = unknown> = {
   readonly address: Address;
-  /** The part of the cast: `worker`, `broker`. */
+  /** The kind of process, such as `worker` or `broker`. */
   readonly kind: Kind;
   readonly status: ProcessStatus;
   /** The `Process` that runs here. `getMachineProcess` finds its state machine. */

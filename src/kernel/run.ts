@@ -28,7 +28,7 @@ import { Ways } from './ways.ts';
 /** The kind of a world's fact, which the kernel knows only as `string`. A literal doesn't fit, so it must be a kernel kind. */
 type FactKind<Kind extends string> = string extends Kind ? Kind : never;
 
-/** What a run is made of, and who listens. Listeners change neither ids nor hash. */
+/** A run's inputs and listeners. Listeners affect neither entry ids nor the hash. */
 export type RunOptions = {
   readonly world: KernelWorld;
   readonly parameters: Parameters;
@@ -42,7 +42,7 @@ export type RunOptions = {
   readonly hash?: boolean;
 };
 
-/** A run at one instant: agenda, process data, disks, mailboxes, timers, rules, streams, running digest and folds. */
+/** The complete state of a run at one instant. */
 export type RunSnapshot = {
   readonly nowMicros: Micros;
   readonly lastEventMicros: Micros;
@@ -59,7 +59,7 @@ export type RunSnapshot = {
   readonly folds: readonly unknown[];
 };
 
-/** All that a run is made of, and its trace. Mutable inside the kernel alone, by the files that say what happens. */
+/** The mutable state of a run, and its trace output. Only the kernel mutates it. */
 export class Run {
   readonly world: KernelWorld;
   readonly seed: number;
@@ -73,7 +73,7 @@ export class Run {
   nowMicros: Micros = 0;
   lastEventMicros: Micros = 0;
   eventCount = 0;
-  /** The last place on the agenda that was given out. */
+  /** The last sequence number assigned to a scheduled event. */
   seq = 0;
   /** The id of the last trace entry. */
   lastId = 0;
@@ -81,7 +81,7 @@ export class Run {
   rules: readonly Rule[] = [];
   agenda = new Agenda<Due>();
   bodies = new Map<Address, Body>();
-  /** Who is there, in natural order. */
+  /** The addresses of the current processes, in natural order. */
   addresses: readonly Address[] = [];
   flights = new Flights();
   views = new Map<Address, BodyView>();
@@ -117,12 +117,12 @@ export class Run {
     return id;
   }
 
-  /** Whether anyone listens for entries of this kind; if not, none is made. */
+  /** Whether anything consumes entries of this kind. If not, they need not be built. */
   isHeard(kind: string): boolean {
     return this.digest !== undefined || this.onEntry !== undefined || this.folds.listeners(kind).length > 0;
   }
 
-  /** 16 hexadecimal digits over the whole trace so far; only where the digest was asked for. */
+  /** The trace digest so far, as 16 hex digits. Requires the `hash` option. */
   hash(): string {
     invariant(this.digest !== undefined, 'the digest was not asked for');
     return digestHex(this.digest);
@@ -132,21 +132,21 @@ export class Run {
     return drawOf(this.seed, stream.hash, stream.drawn++);
   }
 
-  /** The one draw of a subject, the same for all who ask. */
+  /** A subject's single draw, which is the same for every caller. */
   readonly fate = (subject: string): number => draw(this.seed, subject, 0);
 
   bodyAt(address: Address): Body {
-    const body = this.bodies.get(address);
-    if (body === undefined) invariant(false, `nobody is at ${address}`);
-    return body;
+    const slot = this.bodies.get(address);
+    if (slot === undefined) invariant(false, `nobody is at ${address}`);
+    return slot;
   }
 
-  /** Whether it has not left, and no other came in its place. */
-  isHere(body: Body): boolean {
-    return this.bodies.get(body.address) === body;
+  /** Whether the process has neither left nor been replaced. */
+  isHere(slot: Body): boolean {
+    return this.bodies.get(slot.address) === slot;
   }
 
-  /** To be called once somebody came or left. */
+  /** Rebuilds `addresses` and `views`. Call it after adding or removing a process. */
   reorder(): void {
     this.addresses = [...this.bodies.keys()].sort(compareAddresses);
     this.views = new Map(this.addresses.map((address) => [address, new BodyView(this.bodies.get(address)!)]));
@@ -173,7 +173,7 @@ export class Run {
     this.parameters = snapshot.parameters;
     this.rules = snapshot.rules;
     this.digest = snapshot.digest;
-    this.bodies = new Map(snapshot.bodies.map((body) => [body.address, copyBody(body)]));
+    this.bodies = new Map(snapshot.bodies.map((slot) => [slot.address, copyBody(slot)]));
     this.agenda = new Agenda(snapshot.agenda);
     this.flights = new Flights(snapshot.flights);
     this.streams.restore(snapshot.streams);
@@ -182,7 +182,7 @@ export class Run {
   }
 }
 
-/** Read-only sight of a run; reads through, so one view serves for its whole life. */
+/** A live, read-only view of a run. */
 class RunView implements WorldView {
   constructor(private readonly run: Run) {}
   get nowMicros(): Micros {

@@ -1,35 +1,35 @@
 import type { Address } from './types.ts';
 
-/** In a list that is longer than this, looking up an address is faster than searching for it. */
-const SEARCHED_MOST = 12;
+/** Above this length, a hash lookup is faster than a linear search. */
+const MAX_LINEAR_SEARCH = 12;
 
 /** Versions of a map share their list of addresses until one is added or removed. */
-const placesIn = new WeakMap<readonly Address[], ReadonlyMap<Address, number>>();
+const indexCache = new WeakMap<readonly Address[], ReadonlyMap<Address, number>>();
 
-/** Where the last address was found. Callers that ask for all addresses usually ask in order. */
-let lastPlace = 0;
+/** The index of the last hit. Callers usually look addresses up in order. */
+let lastIndex = 0;
 
-function placeOf(address: Address, addresses: readonly Address[]): number {
-  if (addresses.length > SEARCHED_MOST) return placeAmongMany(address, addresses);
-  for (let place = 0; place < addresses.length; place++) if (addresses[place] === address) return place;
+function indexOfAddress(address: Address, addresses: readonly Address[]): number {
+  if (addresses.length > MAX_LINEAR_SEARCH) return lookUpIndex(address, addresses);
+  for (let index = 0; index < addresses.length; index++) if (addresses[index] === address) return index;
   return -1;
 }
 
-function placeAmongMany(address: Address, addresses: readonly Address[]): number {
-  if (lastPlace + 1 < addresses.length && addresses[lastPlace + 1] === address) return ++lastPlace;
-  let places = placesIn.get(addresses);
-  if (places === undefined) {
-    places = new Map(addresses.map((one, place) => [one, place]));
-    placesIn.set(addresses, places);
+function lookUpIndex(address: Address, addresses: readonly Address[]): number {
+  if (lastIndex + 1 < addresses.length && addresses[lastIndex + 1] === address) return ++lastIndex;
+  let indexes = indexCache.get(addresses);
+  if (indexes === undefined) {
+    indexes = new Map(addresses.map((key, index) => [key, index]));
+    indexCache.set(addresses, indexes);
   }
-  const place = places.get(address) ?? -1;
-  if (place >= 0) lastPlace = place;
+  const place = indexes.get(address) ?? -1;
+  if (place >= 0) lastIndex = place;
   return place;
 }
 
 /**
- * An immutable map for addresses, in the order in which they were added. Copying a list is several times as fast as
- * copying a `Map`. Where keys come and go all the time, or there are thousands, take `persistentMap.ts`.
+ * An immutable map keyed by address, in insertion order. It is backed by arrays, which copy several times faster than a
+ * `Map`. For thousands of keys, or keys that change often, use `persistentMap.ts`.
  */
 export class SmallMap<T> {
   constructor(
@@ -38,19 +38,19 @@ export class SmallMap<T> {
   ) {}
 
   get(address: Address): T | undefined {
-    const place = placeOf(address, this.addresses);
-    return place < 0 ? undefined : this.values[place];
+    const index = indexOfAddress(address, this.addresses);
+    return index < 0 ? undefined : this.values[index];
   }
 
   has(address: Address): boolean {
-    return placeOf(address, this.addresses) >= 0;
+    return indexOfAddress(address, this.addresses) >= 0;
   }
 
   set(address: Address, value: T): SmallMap<T> {
     const values = this.values.slice();
-    const place = placeOf(address, this.addresses);
-    if (place >= 0) {
-      values[place] = value;
+    const index = indexOfAddress(address, this.addresses);
+    if (index >= 0) {
+      values[index] = value;
       return new SmallMap(this.addresses, values);
     }
     values.push(value);
@@ -58,22 +58,21 @@ export class SmallMap<T> {
   }
 
   delete(address: Address): SmallMap<T> {
-    const place = placeOf(address, this.addresses);
-    if (place < 0) return this;
-    return new SmallMap(this.addresses.toSpliced(place, 1), this.values.toSpliced(place, 1));
+    const index = indexOfAddress(address, this.addresses);
+    if (index < 0) return this;
+    return new SmallMap(this.addresses.toSpliced(index, 1), this.values.toSpliced(index, 1));
   }
 
   map(change: (value: T) => T): SmallMap<T> {
     return new SmallMap(this.addresses, this.values.map(change));
   }
 
-  /** Whether any value passes the test. */
   some(test: (value: T) => boolean): boolean {
     return this.values.some(test);
   }
 
   *[Symbol.iterator](): Generator<readonly [Address, T]> {
-    for (let place = 0; place < this.addresses.length; place++) yield [this.addresses[place]!, this.values[place]!];
+    for (let index = 0; index < this.addresses.length; index++) yield [this.addresses[index]!, this.values[index]!];
   }
 }
 

@@ -1,12 +1,12 @@
 import { hashSubject, type SubjectHash } from './random.ts';
 
-/** Where draws come from. `drawn` is the number of its next draw. */
+/** A named random stream. `drawn` is the counter of its next draw. */
 export type Stream = { readonly name: string; readonly hash: SubjectHash; drawn: number };
 
-/** How far each stream had come at one instant. Snapshots share the names until a stream is added. */
+/** A snapshot of each stream's counter. Snapshots share `names` until a stream is added. */
 export type StreamCounts = { readonly names: readonly string[]; readonly drawn: readonly number[] };
 
-/** The streams of a run. Each is one object for the run's whole life, so a caller that draws often can keep it. */
+/** A run's random streams. Each object lives as long as the run, so callers may cache it. */
 export class Streams {
   private readonly byName = new Map<string, Stream>();
   private readonly all: Stream[] = [];
@@ -27,11 +27,11 @@ export class Streams {
     return { names: this.names, drawn: this.all.map(({ drawn }) => drawn) };
   }
 
-  /** The counts may be those of another simulation, which met its streams in another order. */
+  /** The counts may come from another simulation, which created its streams in a different order. */
   restore({ names, drawn }: StreamCounts): void {
     for (const stream of this.all) stream.drawn = 0;
-    names.forEach((name, place) => {
-      this.named(name).drawn = drawn[place]!;
+    names.forEach((name, index) => {
+      this.named(name).drawn = drawn[index]!;
     });
   }
 }

@@ -5,36 +5,44 @@ import { invariant } from './invariant.ts';
 import type { Run } from './run.ts';
 import type { Effect, Micros } from './types.ts';
 
-/** Starts a timer by the process's own clock. Labour takes longer where the machine is slow. */
+/** Starts a timer on the process's own clock. Work timers are stretched by its slow factor. */
 export function startTimer(
   run: Run,
-  body: Body,
+  slot: Body,
   { name, afterMicros, work }: Effect & { kind: 'startTimer' },
   causeId: number,
 ): void {
   if (!Number.isInteger(afterMicros) || afterMicros < 0)
-    invariant(false, `timer ${name} of ${body.address} is not a whole number of microseconds`);
-  const own = work === true ? Math.round(afterMicros * body.slowFactor) : afterMicros;
-  setTimer(run, body, name, run.nowMicros, run.nowMicros + trueDuration(body.clock, own), work === true, causeId);
+    invariant(false, `timer ${name} of ${slot.address} is not a whole number of microseconds`);
+  const localMicros = work === true ? Math.round(afterMicros * slot.slowFactor) : afterMicros;
+  setTimer(
+    run,
+    slot,
+    name,
+    run.nowMicros,
+    run.nowMicros + trueDuration(slot.clock, localMicros),
+    work === true,
+    causeId,
+  );
 }
 
-/** Moves the due instants of running timers; those that are due already (and wait for a resume) stay. */
+/** Reschedules running timers, except those that are already due and waiting for a resume. */
 export function retime(
   run: Run,
-  body: Body,
-  leftAfter: (leftMicros: Micros) => Micros,
-  concerns: (timer: Timer) => boolean = () => true,
+  slot: Body,
+  mapRemaining: (remainingMicros: Micros) => Micros,
+  matches: (timer: Timer) => boolean = () => true,
 ): void {
-  for (const timer of [...body.timers.values()]) {
-    if (!concerns(timer) || timer.dueMicros <= run.nowMicros) continue;
-    const due = run.nowMicros + leftAfter(timer.dueMicros - run.nowMicros);
-    setTimer(run, body, timer.name, timer.startedMicros, due, timer.work, timer.causeId);
+  for (const timer of [...slot.timers.values()]) {
+    if (!matches(timer) || timer.dueMicros <= run.nowMicros) continue;
+    const due = run.nowMicros + mapRemaining(timer.dueMicros - run.nowMicros);
+    setTimer(run, slot, timer.name, timer.startedMicros, due, timer.work, timer.causeId);
   }
 }
 
 function setTimer(
   run: Run,
-  body: Body,
+  slot: Body,
   name: string,
   startedMicros: Micros,
   at: Micros,
@@ -42,13 +50,13 @@ function setTimer(
   causeId: number,
 ): void {
   const seq = ++run.seq;
-  const { address } = body;
-  const running = body.timers.get(name);
+  const { address } = slot;
+  const running = slot.timers.get(name);
   const entry = running?.standIn ?? running;
   // An entry that is already due may be in the mailbox, so it can't be a stand-in.
   const standIn = entry !== undefined && entry.at > run.nowMicros && entry.at <= at ? entry : undefined;
   const timer: Timer = { at, seq, what: 'timer', address, name, startedMicros, dueMicros: at, work, causeId, standIn };
-  body.timers.set(name, timer);
+  slot.timers.set(name, timer);
   if (standIn !== undefined) return;
   run.agenda.add(timer);
   sweep(run);

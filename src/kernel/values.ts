@@ -1,10 +1,10 @@
 /** Simulated time or a duration: an integer number of microseconds. */
 export type Micros = number;
 
-/** Where a process lives: `worker-2`, or without a number where there is only one: `broker`. */
+/** Identifies a process: `worker-2`, or just `broker` if it is the only one of its kind. */
 export type Address = string;
 
-/** Plain data that survives being written down and read back. */
+/** JSON-serialisable data. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
 /** The named values of a message, fact, command or trace entry. */
@@ -14,15 +14,14 @@ export type Fields = { readonly [field: string]: Json | undefined };
 export type Parameters = { readonly [name: string]: Json };
 
 /**
- * What one process says to another.
- * `key` says what the message is about (`7.2`: job 7, second delivery). The link's draws are keyed by it, so that
- * another message more or less elsewhere does not change this one's latency; a message sent again carries another key.
- * Without a key the draws are keyed by a counter for each link and kind.
+ * A message between processes. `key` identifies its subject (`7.2`: job 7, second delivery) and seeds the link's draws,
+ * so other traffic doesn't change its latency. A retransmission needs a new key. Without a key, draws use a counter per
+ * link and message kind.
  */
 export type Message = { readonly kind: string; readonly key?: string; readonly [field: string]: Json | undefined };
 
-/** Something worth telling, in the past tense (`workFailed`). It becomes a trace entry of its own kind. */
+/** A domain event, named in the past tense (`workFailed`). It becomes a trace entry of that kind. */
 export type Fact = { readonly kind: string; readonly [field: string]: Json | undefined };
 
-/** What someone does to the world, as data; `do` names the verb. The script and live clicks both consist of these. */
+/** An action on the world, from the script or from the user. `do` is the verb. */
 export type Command = { readonly do: string; readonly [field: string]: Json | undefined };

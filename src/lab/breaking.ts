@@ -6,16 +6,19 @@ import { deciderOf } from '../scenarios/recordedRule.ts';
 import { toKernelScript } from '../scenarios/scenario.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 
-/** Which promise broke in a run, and how. */
+/** Which invariant was violated, when and why. */
 export type Break = { readonly promise: string; readonly atMs: number; readonly because: string };
 
-/** A run is asked so many times whether the promises still hold. */
-const LOOKS = 40;
+/** How many times the verdicts are polled during a run. */
+const VERDICT_POLLS = 40;
 
-/** Runs a scenario only until one of these promises breaks, with nobody else watching; undefined where all hold to the end. */
-export function breakOf(scenario: Scenario, world: World, ...promises: readonly string[]): Break | undefined {
-  const watchers = world.watchers.filter(({ id }) => promises.includes(id));
-  if (watchers.length === 0) return undefined;
+/**
+ * Runs a scenario with only the given invariants' checkers, and stops at the first violation. Returns undefined if
+ * there is none.
+ */
+export function breakOf(scenario: Scenario, world: World, ...invariantIds: readonly string[]): Break | undefined {
+  const checkers = world.watchers.filter(({ id }) => invariantIds.includes(id));
+  if (checkers.length === 0) return undefined;
   const simulation = createSimulation({
     world: world.kernel,
     parameters: scenario.parameters,
@@ -23,24 +26,26 @@ export function breakOf(scenario: Scenario, world: World, ...promises: readonly 
     script: toKernelScript(scenario, world),
     start: scenario.start,
     decider: deciderOf(scenario),
-    folds: watchers,
+    folds: checkers,
   });
-  return firstBreak(simulation, watchers, microsOfMs(scenario.untilMs));
+  return firstBreak(simulation, checkers, microsOfMs(scenario.untilMs));
 }
 
-/** Goes on with a run only until one of its promises breaks. */
+/** Continues a simulation until a checker reports a violation, and returns the earliest one. */
 export function firstBreak(
   simulation: Simulation,
-  watchers: readonly Watcher[],
+  checkers: readonly Watcher[],
   untilMicros: Micros,
 ): Break | undefined {
   const fromMicros = simulation.nowMicros;
-  for (let look = 1; look <= LOOKS; look++) {
-    simulation.runUntil(fromMicros + Math.round(((untilMicros - fromMicros) * look) / LOOKS));
+  for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
+    simulation.runUntil(fromMicros + Math.round(((untilMicros - fromMicros) * poll) / VERDICT_POLLS));
     const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-    const broken = watchers.flatMap(({ id, verdict }) => {
-      const said = verdict(simulation.foldState(id), ending);
-      return said.kind === 'broken' ? [{ promise: id, atMs: msOfMicros(said.atMicros), because: said.because }] : [];
+    const broken = checkers.flatMap(({ id, verdict }) => {
+      const result = verdict(simulation.foldState(id), ending);
+      return result.kind === 'broken'
+        ? [{ promise: id, atMs: msOfMicros(result.atMicros), because: result.because }]
+        : [];
     });
     if (broken.length > 0) return broken.reduce((one, other) => (other.atMs < one.atMs ? other : one));
   }

@@ -8,39 +8,39 @@ import { reasonsOf } from '../worlds/told.ts';
 import { recordOnce } from './recordOnce.ts';
 
 /**
- * Answers why something is as it is, first without what would have helped, then with it where a second run shows that it does.
- * Yields nothing where nobody knows.
+ * Answers a "Why?" question. Yields the explanation first, then again with a remedy if a second run confirms one.
+ * Yields nothing if there is no explanation.
  */
 export function* explain(
-  whole: Scenario,
+  fullScenario: Scenario,
   world: World,
   question: Question,
   side: SideName = 'first',
 ): Generator<Answer> {
-  const scenario = sideOf(whole, side);
+  const scenario = sideOf(fullScenario, side);
   const untilMs = Math.min(scenario.untilMs, msOfMicros(question.knownMicros));
-  const said = why(question, recordOnce({ ...scenario, untilMs }, world), reasonsOf[world.id] ?? { entry: {} });
-  if (said === undefined) return;
-  yield said.answer;
-  // What would have kept a promise is a question of its own.
+  const explanation = why(question, recordOnce({ ...scenario, untilMs }, world), reasonsOf[world.id] ?? { entry: {} });
+  if (explanation === undefined) return;
+  yield explanation.answer;
+  // Remedies for a violated invariant come from the hindsight search instead.
   if (question.about.kind === 'promise') return;
-  // A second run would ask a learner's rule other questions, and only its decisions are here.
+  // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
   if (scenario.rule !== undefined) return;
-  const better = said.withRemedy((cure) => {
+  const withRemedy = explanation.withRemedy((cure) => {
     const { knownMicros } = question;
     const other = cure && cured(scenario, cure, knownMicros);
-    return recordOnce(other ?? { ...scenario, untilMs: untilTried(scenario, msOfMicros(knownMicros)) }, world);
+    return recordOnce(other ?? { ...scenario, untilMs: getRemedyEndMs(scenario, msOfMicros(knownMicros)) }, world);
   });
-  if (better !== said.answer) yield better;
+  if (withRemedy !== explanation.answer) yield withRemedy;
 }
 
-/** The run with other settings, or with what is done after the moment that was asked about, as the page does it. */
+/** Applies a remedy as the UI does: changed parameters, or a command just after the time of the question. */
 export function cured({ script, ...scenario }: Scenario, { set, act }: Cure, knownMicros: Micros): Scenario {
   if (act === undefined) return { ...scenario, script, parameters: { ...scenario.parameters, ...set } };
   const atMs = msOfMicros(knownMicros + 1);
-  return { ...scenario, untilMs: untilTried(scenario, atMs), script: mergeScripts(script, [{ atMs, ...act }]) };
+  return { ...scenario, untilMs: getRemedyEndMs(scenario, atMs), script: mergeScripts(script, [{ atMs, ...act }]) };
 }
 
-/** What is done now gets as much time to show that it helps as the run had. */
-const untilTried = ({ untilMs }: Pick<Scenario, 'untilMs'>, atMs: number): number =>
+/** Gives a remedy the run's original length to show an effect. */
+const getRemedyEndMs = ({ untilMs }: Pick<Scenario, 'untilMs'>, atMs: number): number =>
   Math.min(Math.ceil(atMs) + untilMs, longestMs(untilMs));

@@ -6,7 +6,6 @@ import { FAULT_KINDS, type FaultKind, type FaultMix } from '../scenarios/faultMi
 import { faultTimes } from '../scenarios/faultTimes.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
 
-/** What a person calls them. */
 export const FAULT_WORDS: { readonly [kind in FaultKind]: string } = {
   crash: 'crashes',
   pause: 'pauses',
@@ -18,18 +17,18 @@ export const FAULT_WORDS: { readonly [kind in FaultKind]: string } = {
   outage: 'outages',
 };
 
-/** After this share of a run nothing is faulty any more: some promises give time to recover. */
-const FAULTY_SHARE = 0.8;
-/** The shortest fault, as a share of the longest one. */
-const SHORTEST_SHARE = 0.05;
-/** How many are cut off at most. */
-const CUT_OFF_MOST = 3;
-const SLOWEST_FACTOR = 20;
-/** This share of the crashes may hit anybody. */
-const SINGLE_SHARE = 0.25;
-/** A clock is at most a fifth too slow or a quarter too fast, and at most a minute off: no lease survives more. */
-const CLOCK_PPM = [800_000, 1_250_000] as const;
-const CLOCK_OFF_MS = 60_000;
+/** All faults end by this fraction of the run, because some invariants allow time to recover. */
+const FAULT_PHASE_FRACTION = 0.8;
+/** The shortest fault, as a fraction of the longest. */
+const MIN_DURATION_FRACTION = 0.05;
+/** The maximum size of the isolated side of a partition. */
+const MAX_ISOLATED = 3;
+const MAX_SLOW_FACTOR = 20;
+/** The fraction of crashes that may target any process, including singletons. */
+const ANY_TARGET_PROBABILITY = 0.25;
+/** A clock runs at most 20% slow or 25% fast, and is at most a minute off: no lease survives more. */
+const CLOCK_RATE_RANGE_PPM = [800_000, 1_250_000] as const;
+const MAX_CLOCK_OFFSET_MS = 60_000;
 export const RIGHT_CLOCK = { ratePpm: 1_000_000, offsetMs: 0 };
 
 /** The kinds of fault that can happen in a scenario. */
@@ -39,28 +38,34 @@ export function faultKindsOf(scenario: Scenario, world: World): readonly FaultKi
   return FAULT_KINDS.filter((kind) => verbs.some((verb) => verb.do === kind));
 }
 
-/** All kinds of fault, at distances that suit the length of the run. */
+/** All applicable fault kinds, with intervals and durations scaled to the run's length. */
 export function usualMix(scenario: Scenario, world: World): FaultMix {
   const { untilMs } = scenario;
-  return { kinds: faultKindsOf(scenario, world), everyMs: readable(untilMs / 12), longestMs: readable(untilMs / 3) };
+  return {
+    kinds: faultKindsOf(scenario, world),
+    everyMs: roundToOneDigit(untilMs / 12),
+    longestMs: roundToOneDigit(untilMs / 3),
+  };
 }
 
-/** Rounded to one digit. */
-const readable = (ms: number): number => Math.max(1, Math.round(Number(ms.toPrecision(1))));
+/** Rounds to one significant digit. */
+const roundToOneDigit = (ms: number): number => Math.max(1, Math.round(Number(ms.toPrecision(1))));
 
 /**
- * The scenario with random faults in its script, each with what takes it back. Every fault has draws of its own: without one kind,
- * all others stay as they were. Faults happen to processes of which there are several, and to their links; a crash may hit
- * anybody.
+ * Adds random faults and their recoveries to the script. Each fault has its own random stream, so disabling one kind
+ * leaves the other faults unchanged. Faults target replicated processes and their links; a crash may target any
+ * process.
  */
 export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, longestMs }: FaultMix): Scenario {
   const { parameters, seed, untilMs } = scenario;
   const cast = world.kernel.cast(parameters);
-  const manifold = new Set(world.cast.flatMap(({ kind, countParameter }) => (countParameter ? [kind] : [])));
-  const several = cast.map(({ address }) => address).filter((address) => manifold.has(parseAddress(address).kind));
+  const replicatedKinds = new Set(world.cast.flatMap(({ kind, countParameter }) => (countParameter ? [kind] : [])));
+  const several = cast
+    .map(({ address }) => address)
+    .filter((address) => replicatedKinds.has(parseAddress(address).kind));
   if (kinds.length === 0 || several.length === 0) return scenario;
   const all = cast.map(({ address }) => address);
-  const quietMs = Math.floor(untilMs * FAULTY_SHARE);
+  const quietMs = Math.floor(untilMs * FAULT_PHASE_FRACTION);
   let times = 0;
   const faults: ScenarioEntry[] = [];
   let number = 0;
@@ -70,13 +75,16 @@ export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, l
     const kind = kinds.reduce((one, other) => (weight(other) > weight(one) ? other : one));
     let counter = 1;
     const chance = () => draw(seed, `${stream}:${kind}`, counter++);
-    const lastsMs = Math.max(1, Math.round(longestMs * (SHORTEST_SHARE + (1 - SHORTEST_SHARE) * chance())));
-    const endMs = Math.max(atMs + 1, Math.min(quietMs, atMs + lastsMs));
-    const [fault, end] = FAULTS[kind]({
+    const durationMs = Math.max(
+      1,
+      Math.round(longestMs * (MIN_DURATION_FRACTION + (1 - MIN_DURATION_FRACTION) * chance())),
+    );
+    const endMs = Math.max(atMs + 1, Math.min(quietMs, atMs + durationMs));
+    const [fault, end] = FAULT_GENERATORS[kind]({
       chance,
       several,
       all,
-      roles: rolesOf(world),
+      roles: getSpecificRoles(world),
       forMs: endMs - atMs,
       id: `fault-${number}`,
     });
@@ -86,11 +94,11 @@ export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, l
   return { ...scenario, script: [...scenario.script, ...faults].sort((a, b) => a.atMs - b.atMs) };
 }
 
-/** Roles that mean a certain process, not anybody. */
-const rolesOf = (world: World): readonly string[] =>
+/** Roles that identify one specific process. */
+const getSpecificRoles = (world: World): readonly string[] =>
   world.roles.map(({ name }) => name).filter((name) => !name.startsWith('any-') && !name.includes(':'));
 
-type Draws = {
+type FaultContext = {
   readonly chance: () => number;
   readonly several: readonly Address[];
   readonly all: readonly Address[];
@@ -99,48 +107,51 @@ type Draws = {
   readonly id: string;
 };
 
-const oneOf = <T>(items: readonly T[], chance: () => number): T => items[Math.floor(chance() * items.length)]!;
+const pickRandom = <T>(items: readonly T[], chance: () => number): T => items[Math.floor(chance() * items.length)]!;
 
-/** What happens, and what takes it back where it doesn't end by itself. By then a role may mean another process. */
-const FAULTS: { readonly [kind in FaultKind]: (draws: Draws) => readonly [Command, Command?] } = {
+/**
+ * Each generator returns the fault's command and, unless it ends by itself, the recovery command. Those with a recovery
+ * use addresses, because a role may resolve differently by then.
+ */
+const FAULT_GENERATORS: { readonly [kind in FaultKind]: (draws: FaultContext) => readonly [Command, Command?] } = {
   crash({ chance, several, all }) {
-    const target = oneOf(chance() < SINGLE_SHARE ? all : several, chance);
+    const target = pickRandom(chance() < ANY_TARGET_PROBABILITY ? all : several, chance);
     return [
       { do: 'crash', target },
       { do: 'restart', target },
     ];
   },
-  pause: ({ chance, several, roles, forMs }) => [{ do: 'pause', target: victim(several, roles, chance), forMs }],
+  pause: ({ chance, several, roles, forMs }) => [{ do: 'pause', target: pickTarget(several, roles, chance), forMs }],
   slow: ({ chance, several, roles, forMs }) => [
     {
       do: 'slow',
-      target: victim(several, roles, chance),
-      factor: 2 + Math.floor(chance() * SLOWEST_FACTOR - 1),
+      target: pickTarget(several, roles, chance),
+      factor: 2 + Math.floor(chance() * MAX_SLOW_FACTOR - 1),
       forMs,
     },
   ],
   partition({ chance, several, id }) {
-    const count = 1 + Math.floor(chance() * CUT_OFF_MOST);
-    const side = [...new Set(Array.from({ length: count }, () => oneOf(several, chance)))].sort();
+    const count = 1 + Math.floor(chance() * MAX_ISOLATED);
+    const side = [...new Set(Array.from({ length: count }, () => pickRandom(several, chance)))].sort();
     return [
       { do: 'partition', id, sides: [side, ['rest']] },
       { do: 'heal', id },
     ];
   },
   cut({ chance, several, all }) {
-    const ends = linkOf(several, all, chance);
+    const ends = pickLink(several, all, chance);
     const link = chance() < 0.5 ? ends : { ...ends, bothWays: false };
     return [
       { do: 'cut', ...link },
       { do: 'mend', ...link },
     ];
   },
-  drop: ({ chance, several, all }) => [{ do: 'drop', ...linkOf(several, all, chance) }],
+  drop: ({ chance, several, all }) => [{ do: 'drop', ...pickLink(several, all, chance) }],
   skew({ chance, several }) {
-    const target = oneOf(several, chance);
-    const [slowest, fastest] = CLOCK_PPM;
+    const target = pickRandom(several, chance);
+    const [slowest, fastest] = CLOCK_RATE_RANGE_PPM;
     const ratePpm = Math.round(slowest + chance() * (fastest - slowest));
-    const offsetMs = Math.round((2 * chance() - 1) * CLOCK_OFF_MS);
+    const offsetMs = Math.round((2 * chance() - 1) * MAX_CLOCK_OFFSET_MS);
     return [
       { do: 'skew', target, ratePpm, offsetMs },
       { do: 'skew', target, ...RIGHT_CLOCK },
@@ -149,13 +160,13 @@ const FAULTS: { readonly [kind in FaultKind]: (draws: Draws) => readonly [Comman
   outage: () => [{ do: 'outage' }, { do: 'recover' }],
 };
 
-/** A role as often as an address: what happens to a leader matters most. */
-const victim = (several: readonly Address[], roles: readonly string[], chance: () => number): string =>
-  oneOf(chance() < 0.5 && roles.length > 0 ? roles : several, chance);
+/** Picks a role as often as an address, because faults on a leader matter most. */
+const pickTarget = (several: readonly Address[], roles: readonly string[], chance: () => number): string =>
+  pickRandom(chance() < 0.5 && roles.length > 0 ? roles : several, chance);
 
-function linkOf(several: readonly Address[], all: readonly Address[], chance: () => number) {
-  const one = oneOf(several, chance);
-  const other = oneOf(
+function pickLink(several: readonly Address[], all: readonly Address[], chance: () => number) {
+  const one = pickRandom(several, chance);
+  const other = pickRandom(
     all.filter((address) => address !== one),
     chance,
   );

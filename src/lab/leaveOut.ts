@@ -1,7 +1,7 @@
 /**
- * Leaves out what is not needed: delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE
- * Transactions on Software Engineering 28(2), 2002), which tries halves first, then quarters, and so on. What remains can't be
- * left out one by one. `isEnough` may be asked a limited number of times; then the best so far is returned.
+ * Minimises a list by delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE
+ * Transactions on Software Engineering 28(2), 2002): it tries removing halves, then quarters, and so on. No single item
+ * can be removed from the result. To stop early with the best result so far, let `isEnough` return false from then on.
  */
 export function leaveOut<Item>(items: readonly Item[], isEnough: (kept: readonly Item[]) => boolean): readonly Item[] {
   if (items.length === 0 || isEnough([])) return [];

@@ -3,27 +3,28 @@ import type { LabWorker } from './pool.ts';
 import { type FromWorker, serveJobs, type ToWorker } from './worker.ts';
 
 /**
- * A worker that is none: its jobs run here, one after another. Where no other can be made, in tests, and beside others in
- * a thread that would stand idle; `later` must then let that thread hear what came in between two jobs.
+ * An in-process worker that runs jobs one at a time on the current thread. Used in tests, where no real worker is
+ * available, and to use an otherwise idle main thread. In that last case `defer` must yield to the event loop between
+ * jobs.
  */
 export function createLocalWorker(
-  worldOf: (id: string) => World | undefined,
-  later: (task: () => void) => void = (task) => void Promise.resolve().then(task),
+  getWorld: (id: string) => World | undefined,
+  defer: (task: () => void) => void = (task) => void Promise.resolve().then(task),
 ): LabWorker {
-  let hear: (message: FromWorker) => void = () => {};
+  let listener: (message: FromWorker) => void = () => {};
   let isStopped = false;
-  const serve = serveJobs(worldOf, (message) => {
-    if (!isStopped) hear(message);
+  const serve = serveJobs(getWorld, (message) => {
+    if (!isStopped) listener(message);
   });
   return {
     aheadCount: 1,
     post(message: ToWorker) {
-      later(() => {
+      defer(() => {
         if (!isStopped) serve(message);
       });
     },
     listen(onMessage) {
-      hear = onMessage;
+      listener = onMessage;
     },
     stop() {
       isStopped = true;

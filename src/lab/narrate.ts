@@ -9,22 +9,23 @@ import { differenceOf, linesOf } from '../worlds/told.ts';
 import { recordOnce } from './recordOnce.ts';
 import { startRun } from './run.ts';
 
-/** Runs a scenario, or both sides of a comparison, and tells it in a few sentences, as on the stage at this speed. */
+/** Runs a scenario, or both sides of a comparison, and returns the captions shown at this playback speed. */
 export function narrate(scenario: Scenario, world: World, speed = scenario.speed): readonly Caption[] {
   const { compare } = scenario;
   if (compare === undefined) return narrateRun(recordOnce(scenario, world), speed);
   const [first, second] = SIDES.map((side) => recordOnce(sideOf(scenario, side), world)) as [RecordedRun, RecordedRun];
   const differences =
     differenceOf[world.id]?.(first.entries, second.entries, (one) => spoken(world, String(one))) ?? [];
-  const told = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
-  return inOneVoice(told, compare, speed, differencesAsCaptions(differences, scenario, speed));
+  const captions = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
+  return inOneVoice(captions, compare, speed, differencesAsCaptions(differences, scenario, speed));
 }
 
 function narrateRun({ scenario, world, entries, broken }: RecordedRun, speed: number): readonly Caption[] {
-  const atOf = new Map(entries.map(({ id, atMicros }) => [id, atMicros]));
-  // A promise about time is judged later than the entry that it names: that adds nothing to the entry.
-  const brokeIt = new Set(
-    broken.filter(({ entryId, atMicros }) => atOf.get(entryId) === atMicros).map(({ entryId }) => entryId),
+  const timeById = new Map(entries.map(({ id, atMicros }) => [id, atMicros]));
+  // A time-based invariant is violated later than the entry that it cites, so that entry is not marked as the
+  // violation.
+  const violatingIds = new Set(
+    broken.filter(({ entryId, atMicros }) => timeById.get(entryId) === atMicros).map(({ entryId }) => entryId),
   );
   const run = {
     scenario,
@@ -32,7 +33,7 @@ function narrateRun({ scenario, world, entries, broken }: RecordedRun, speed: nu
     start: (onEntry: (entry: TraceEntry) => void) =>
       startRun(scenario, { ...world, watchers: [], measures: [] }, { onEntry }),
     losses: entries.filter(({ kind }) => kind === 'jobLost'),
-    breaks: ({ id, causeId }: TraceEntry) => brokeIt.has(id) || brokeIt.has(causeId),
+    breaks: ({ id, causeId }: TraceEntry) => violatingIds.has(id) || violatingIds.has(causeId),
   };
   return captionsOf(run, linesOf[world.id] ?? [], speed);
 }

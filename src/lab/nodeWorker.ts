@@ -3,7 +3,7 @@ import { invariant } from '../kernel/invariant.ts';
 import { worldOf } from '../worlds/index.ts';
 import { serveJobs } from './worker.ts';
 
-/* The lab's worker in Node. The command line bundles this file and starts it as a worker thread. */
+/* The entry point of the analysis worker in Node. The CLI bundles this file and starts it as a worker thread. */
 
 invariant(parentPort !== null, 'the lab worker was started as a program: expected a worker thread');
 const port = parentPort;

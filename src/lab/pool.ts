@@ -1,9 +1,9 @@
 import type { SweepLine, SweepPlan } from './sweep.ts';
 import type { FromWorker, ToWorker } from './worker.ts';
 
-/** A worker, wherever it runs. `cli` and `app` know how to start one, and pass that in. */
+/** A worker on any platform. The CLI and the app supply the implementations. */
 export interface LabWorker {
-  /** How many jobs it may hold at a time, the running one included. If absent, a few, because its results take time to arrive. */
+  /** The maximum number of jobs assigned at once, including the running one. Defaults to `DEFAULT_QUEUE_DEPTH`. */
   readonly aheadCount?: number;
   post(message: ToWorker): void;
   /** Called once, before anything is posted. */
@@ -11,32 +11,31 @@ export interface LabWorker {
   stop(): void;
 }
 
-/** Jobs that are with each worker, so that none stands idle while its last result travels or waits to be heard. */
-const AHEAD_COUNT = 3;
+/** Jobs queued per worker, so that it doesn't idle while its last result is in transit. */
+const DEFAULT_QUEUE_DEPTH = 3;
 
 /**
- * Lines that may be finished but not yet handed on, because an earlier one is still running. Beyond this the workers
- * wait, so that memory stays bounded.
+ * Backpressure: the maximum number of jobs started beyond the oldest unreported one. Bounds the memory for buffered
+ * results.
  */
-const HELD_MOST = 1_024;
+const MAX_BUFFERED_RESULTS = 1_024;
 
-/** Work that several workers can share. */
 export type SharedWork<Line> = {
-  /** What each worker is told first. */
+  /** The first message to each worker. */
   readonly open: ToWorker;
   readonly count: number;
   readonly jobAt: (index: number) => ToWorker;
-  /** What came of a job; undefined where a message is no such answer. */
+  /** Extracts a job's result from a message. Returns undefined for other messages. */
   readonly lineIn: (message: FromWorker) => { readonly index: number; readonly line: Line } | undefined;
 };
 
 export type PoolOptions<Line> = {
   readonly createWorker: () => LabWorker;
-  /** From 1. */
+  /** At least 1. */
   readonly workerCount: number;
-  /** Called with every line, in the order of the jobs, whatever finishes first. A promise holds the next ones back. */
+  /** Called with every result in job order. If it returns a promise, later results wait for it. */
   readonly onLine: (line: Line) => void | Promise<void>;
-  /** Asked before each job; once true, no further job is begun. */
+  /** Checked before each job. Once it is true, no more jobs start. */
   readonly isCancelled?: () => boolean;
 };
 
@@ -55,17 +54,19 @@ export const runSweep = (
     options,
   );
 
-/** Ends when the last line was handed on; fails with the reason of the first job that fails. */
+/**
+ * Distributes jobs over a worker pool. Resolves after the last result is reported, and rejects on the first failure.
+ */
 export async function shareOut<Line>(work: SharedWork<Line>, options: PoolOptions<Line>): Promise<void> {
   const workers: LabWorker[] = [];
   try {
-    await new Promise<void>((resolve, reject) => conduct(work, options, workers, resolve, reject));
+    await new Promise<void>((resolve, reject) => coordinate(work, options, workers, resolve, reject));
   } finally {
     for (const worker of workers) worker.stop();
   }
 }
 
-function conduct<Line>(
+function coordinate<Line>(
   { open, count, jobAt, lineIn }: SharedWork<Line>,
   options: PoolOptions<Line>,
   workers: LabWorker[],
@@ -73,27 +74,30 @@ function conduct<Line>(
   reject: (error: unknown) => void,
 ): void {
   const finished = new Map<number, Line>();
-  /** How many jobs are with each worker. */
+  /** The number of jobs assigned to each worker. */
   const load = new Map<LabWorker, number>();
   let nextJob = 0;
   let nextLine = 0;
-  let isHandingOn = false;
+  let isFlushing = false;
 
-  const isOver = (): boolean => nextLine === count || options.isCancelled?.() === true;
+  const isDone = (): boolean => nextLine === count || options.isCancelled?.() === true;
 
-  /** Whoever has the fewest jobs and may take one more. Near the end nobody takes a job in advance that another could run. */
+  /**
+   * The least loaded worker with spare capacity. Near the end, jobs aren't queued ahead, so that any free worker can
+   * take them.
+   */
   const nextWorker = (): LabWorker | undefined => {
-    const isScarce = count - nextJob < workers.length * AHEAD_COUNT;
+    const isNearEnd = count - nextJob < workers.length * DEFAULT_QUEUE_DEPTH;
     let found: LabWorker | undefined;
     for (const worker of workers) {
-      const most = isScarce ? 1 : (worker.aheadCount ?? AHEAD_COUNT);
-      if (load.get(worker)! < most && (found === undefined || load.get(worker)! < load.get(found)!)) found = worker;
+      const capacity = isNearEnd ? 1 : (worker.aheadCount ?? DEFAULT_QUEUE_DEPTH);
+      if (load.get(worker)! < capacity && (found === undefined || load.get(worker)! < load.get(found)!)) found = worker;
     }
     return found;
   };
 
-  const feed = (): void => {
-    while (nextJob < count && nextJob - nextLine < HELD_MOST && !isOver()) {
+  const dispatch = (): void => {
+    while (nextJob < count && nextJob - nextLine < MAX_BUFFERED_RESULTS && !isDone()) {
       const worker = nextWorker();
       if (worker === undefined) return;
       load.set(worker, load.get(worker)! + 1);
@@ -101,17 +105,17 @@ function conduct<Line>(
     }
   };
 
-  const handOn = async (): Promise<void> => {
-    if (isHandingOn) return;
-    isHandingOn = true;
-    for (let line = finished.get(nextLine); line !== undefined && !isOver(); line = finished.get(nextLine)) {
+  const flush = async (): Promise<void> => {
+    if (isFlushing) return;
+    isFlushing = true;
+    for (let line = finished.get(nextLine); line !== undefined && !isDone(); line = finished.get(nextLine)) {
       finished.delete(nextLine);
       nextLine += 1;
       await options.onLine(line);
     }
-    isHandingOn = false;
-    feed();
-    if (isOver()) resolve();
+    isFlushing = false;
+    dispatch();
+    if (isDone()) resolve();
   };
 
   const workerCount = Math.max(1, Math.min(options.workerCount, count));
@@ -126,13 +130,13 @@ function conduct<Line>(
         if (answer === undefined) return;
         finished.set(answer.index, answer.line);
         load.set(worker, load.get(worker)! - 1);
-        feed();
-        handOn().catch(reject);
+        dispatch();
+        flush().catch(reject);
       },
       (because) => reject(new Error(because)),
     );
     worker.post(open);
   }
-  feed();
-  handOn().catch(reject);
+  dispatch();
+  flush().catch(reject);
 }

@@ -4,7 +4,7 @@ import type { Scenario, World } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
 import { startRun } from './run.ts';
 
-/** Where a book calls a job `jobId`, it does not say who had it last. */
+/** A lost job in the `noJobLost` checker's state. Worlds that use `jobId` don't record `by`. */
 type Loss = {
   readonly itemId?: number;
   readonly jobId?: number;
@@ -14,21 +14,21 @@ type Loss = {
   readonly because: string;
 };
 
-/** Runs a scenario to its end, and keeps all that can be told of it. */
+/** Runs a scenario to its end, and records everything needed to narrate and explain it. */
 export function recordRun(scenario: Scenario, world: World, decider?: Decider): RecordedRun {
-  const heard: TraceEntry[] = [];
-  const simulation = startRun(scenario, world, { decider, onEntry: (entry) => heard.push(entry) });
+  const trace: TraceEntry[] = [];
+  const simulation = startRun(scenario, world, { decider, onEntry: (entry) => trace.push(entry) });
   simulation.runUntil(microsOfMs(scenario.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const broken = world.watchers.flatMap(({ id, title, verdict }) => {
-    const said = verdict(simulation.foldState(id), ending);
-    return said.kind === 'broken' ? [{ id, title, ...said }] : [];
+    const result = verdict(simulation.foldState(id), ending);
+    return result.kind === 'broken' ? [{ id, title, ...result }] : [];
   });
-  // No process notes that a job is gone; the book of all jobs knows it.
-  const book = world.watchers.some(({ id }) => id === 'noJobLost')
+  // No process emits a fact when a job is lost, so synthesise entries from the `noJobLost` checker.
+  const lossState = world.watchers.some(({ id }) => id === 'noJobLost')
     ? (simulation.foldState('noJobLost') as { readonly losses?: readonly Loss[] })
     : undefined;
-  const losses = (book?.losses ?? []).map(
+  const losses = (lossState?.losses ?? []).map(
     ({ jobId, itemId = jobId!, atMicros, entryId, by = 'script', because }): TraceEntry => ({
       id: entryId + 0.5,
       atMicros,
@@ -42,7 +42,7 @@ export function recordRun(scenario: Scenario, world: World, decider?: Decider): 
   return {
     scenario,
     world,
-    entries: [...heard, ...losses].sort((a, b) => a.id - b.id),
+    entries: [...trace, ...losses].sort((a, b) => a.id - b.id),
     broken,
     bands,
     end: ending.view,

@@ -2,19 +2,19 @@ import type { Scenario, World } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
 import { recordRun } from './record.ts';
 
-/** Both runs of a comparison. More would take much of a phone's memory. */
-const KEPT = 2;
+/** Enough for both sides of a comparison. More would use too much memory on a phone. */
+const CACHE_SIZE = 2;
 
-type Kept = { readonly text: string; readonly world: World; readonly run: RecordedRun };
+type CacheEntry = { readonly text: string; readonly world: World; readonly run: RecordedRun };
 
-/** The last recordings, the latest first. */
-let kept: readonly Kept[] = [];
+/** Most recently used first. */
+let cache: readonly CacheEntry[] = [];
 
-/** Records a run as `recordRun` does, or gives what is known of it: who asks one question about a run often asks the next. */
+/** `recordRun` with an LRU cache, since users often ask several questions about one run. */
 export function recordOnce(scenario: Scenario, world: World): RecordedRun {
   const text = JSON.stringify(scenario);
-  const isSame = (one: Kept) => one.text === text && one.world === world;
-  const latest = kept.find(isSame) ?? { text, world, run: recordRun(scenario, world) };
-  kept = [latest, ...kept.filter((one) => one !== latest)].slice(0, KEPT);
+  const isSame = (entry: CacheEntry) => entry.text === text && entry.world === world;
+  const latest = cache.find(isSame) ?? { text, world, run: recordRun(scenario, world) };
+  cache = [latest, ...cache.filter((entry) => entry !== latest)].slice(0, CACHE_SIZE);
   return latest.run;
 }

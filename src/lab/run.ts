@@ -12,11 +12,11 @@ export type RunOptions = {
   readonly hash?: boolean;
   /** Called with every trace entry, and the world as it is then; changes neither ids nor hash. */
   readonly onEntry?: (entry: TraceEntry, view: WorldView) => void;
-  /** Decides in the place of what the scenario has recorded. */
+  /** Overrides the decisions recorded in the scenario. */
   readonly decider?: Decider | undefined;
 };
 
-/** How a promise stands at the end: `null` where it is not decided, and `because` says why. */
+/** An invariant's final verdict. `kept` is null if it is undecided, and `because` says why. */
 export type PromiseResult = {
   readonly id: string;
   readonly kept: boolean | null;
@@ -25,8 +25,8 @@ export type PromiseResult = {
 };
 
 /**
- * Figures at the end, by id. A plain number (null where nothing was measured) for a figure with one window, otherwise one
- * number for each: `{ "run": 1.9, "sliding": 2.4 }`.
+ * Final metric values by id. A metric with one window is a plain number (null if nothing was measured); otherwise there
+ * is one number per window: `{ "run": 1.9, "sliding": 2.4 }`.
  */
 export type MeasureResults = {
   readonly [figure: string]: number | null | { readonly [window: string]: number | null };
@@ -40,7 +40,7 @@ export type FinalProcess = {
   readonly data: Json;
 };
 
-/** One run, as the terminal prints it. Times in milliseconds; `hash` is null where it was not asked for. */
+/** A run's result, as the CLI prints it. Times are in milliseconds. `hash` is null unless requested. */
 export type RunResult = {
   readonly scenario: Scenario;
   readonly endedAtMs: number;
@@ -51,7 +51,7 @@ export type RunResult = {
   readonly final: { readonly processes: { readonly [address: string]: FinalProcess } };
 };
 
-/** A simulation of the scenario at time 0, with the world's watchers and measures listening. */
+/** Creates a simulation at time 0, with the world's checkers and metrics attached. */
 export function startRun(scenario: Scenario, world: World, options: RunOptions = {}): Simulation {
   return createSimulation({
     world: world.kernel,
@@ -66,19 +66,19 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
   });
 }
 
-/** Runs a checked scenario to its end. Pure: the same scenario gives the same result, to the bit. */
+/** Runs a validated scenario to its end. Deterministic: the same scenario gives a bit-identical result. */
 export function runScenario(scenario: Scenario, world: World, options: RunOptions = {}): RunResult {
   const simulation = startRun(scenario, world, options);
   simulation.runUntil(microsOfMs(scenario.untilMs));
   return resultOf(simulation, scenario, world, options);
 }
 
-/** What a run has come to, at the instant where the simulation stands. */
+/** The run's result at the simulation's current time. */
 export function resultOf(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
-  return { scenario, ...outcomeOf(simulation, world, options), final: { processes: processesOf(simulation) } };
+  return { scenario, ...outcomeOf(simulation, world, options), final: { processes: getFinalProcesses(simulation) } };
 }
 
-/** The same without the processes' data. */
+/** Like `getRunResult`, without the scenario and the process data. */
 export function outcomeOf(
   simulation: Simulation,
   world: World,
@@ -88,28 +88,28 @@ export function outcomeOf(
     endedAtMs: msOfMicros(simulation.nowMicros),
     events: simulation.eventCount,
     hash: options.hash === true ? simulation.hash() : null,
-    promises: promisesOf(simulation, world),
-    measures: measuresOf(figuresOf(simulation, world)),
+    promises: getInvariantResults(simulation, world),
+    measures: toMetricResults(figuresOf(simulation, world)),
   };
 }
 
-/** All figures of a world at the present instant, in the order of its measures. */
+/** All current metric values, in the order of the world's metrics. */
 export function figuresOf(simulation: Simulation, world: World): readonly Figure[] {
-  return world.measures.flatMap((measure) => measure.figures(simulation.foldState(measure.id), simulation.nowMicros));
+  return world.measures.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
 }
 
 export function isBroken(result: { readonly promises: readonly PromiseResult[] }): boolean {
-  return result.promises.some((promise) => promise.kept === false);
+  return result.promises.some((invariant) => invariant.kept === false);
 }
 
-function promisesOf(simulation: Simulation, world: World): readonly PromiseResult[] {
+function getInvariantResults(simulation: Simulation, world: World): readonly PromiseResult[] {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
-  return world.watchers.map((watcher) => {
-    return promiseResult(watcher.id, watcher.verdict(simulation.foldState(watcher.id), ending));
+  return world.watchers.map((checker) => {
+    return toInvariantResult(checker.id, checker.verdict(simulation.foldState(checker.id), ending));
   });
 }
 
-function promiseResult(id: string, verdict: Verdict): PromiseResult {
+function toInvariantResult(id: string, verdict: Verdict): PromiseResult {
   switch (verdict.kind) {
     case 'kept':
       return { id, kept: true };
@@ -121,9 +121,9 @@ function promiseResult(id: string, verdict: Verdict): PromiseResult {
   }
 }
 
-function measuresOf(figures: readonly Figure[]): MeasureResults {
+function toMetricResults(metricValues: readonly Figure[]): MeasureResults {
   const byId = new Map<string, Figure[]>();
-  for (const figure of figures) byId.set(figure.id, [...(byId.get(figure.id) ?? []), figure]);
+  for (const figure of metricValues) byId.set(figure.id, [...(byId.get(figure.id) ?? []), figure]);
   const results: { [figure: string]: number | null | { [window: string]: number | null } } = {};
   for (const [id, windows] of byId) {
     const [first] = windows;
@@ -135,7 +135,7 @@ function measuresOf(figures: readonly Figure[]): MeasureResults {
   return results;
 }
 
-function processesOf(simulation: Simulation): { readonly [address: string]: FinalProcess } {
+function getFinalProcesses(simulation: Simulation): { readonly [address: string]: FinalProcess } {
   const processes: { [address: string]: FinalProcess } = {};
   for (const address of simulation.view.addresses()) {
     const view = simulation.view.process(address);

@@ -5,16 +5,16 @@ import { withFaults } from './faults.ts';
 import { type ShrinkOptions, type Shrunk, shrink } from './shrink.ts';
 import { tookWords } from './tookWords.ts';
 
-/** What to break, and with what. */
+/** The invariants to target, and the faults to inject. */
 export type Attack = {
-  /** Ids of promises: any of them will do. */
+  /** Invariant ids. Violating any one of them is enough. */
   readonly promises: readonly string[];
   readonly mix: FaultMix;
 };
 
 /**
- * Runs a scenario with one seed and the faults that it draws. Where that breaks a promise: the short run that does, too, which begins
- * with a sentence about what it takes.
+ * Runs a scenario with one seed and its random faults. If an invariant is violated, returns the shrunk scenario, with a
+ * summary of what causes the violation as its `watch` text.
  */
 export function attack(
   scenario: Scenario,
@@ -23,8 +23,8 @@ export function attack(
   seed: number,
   options: ShrinkOptions = {},
 ): Shrunk | undefined {
-  const attacked = withFaults({ ...scenario, seed }, world, mix);
-  const broke = breakOf(attacked, world, ...promises);
-  const found = broke && shrink(attacked, world, broke.promise, { ...options, isRandom: true });
+  const faulty = withFaults({ ...scenario, seed }, world, mix);
+  const violation = breakOf(faulty, world, ...promises);
+  const found = violation && shrink(faulty, world, violation.promise, { ...options, isRandom: true });
   return found && { ...found, scenario: { ...found.scenario, watch: tookWords(found, world)[0]! } };
 }

@@ -6,24 +6,24 @@ import { type Break, breakOf } from './breaking.ts';
 import { RIGHT_CLOCK } from './faults.ts';
 import { leaveOut } from './leaveOut.ts';
 
-/** A run that breaks the same promise, with nothing in it that is not needed. */
+/** A minimised scenario that violates the same invariant. */
 export type Shrunk = {
   readonly scenario: Scenario;
   readonly broke: Break;
-  /** How many actions there were, with those by chance, and how many are needed. */
+  /** The number of actions before shrinking, including random faults. `actions` is the number after. */
   readonly actionsBefore: number;
   readonly actions: number;
   /** Settings that differ from their defaults and are needed. */
   readonly settings: readonly string[];
   readonly runs: number;
-  /** It ended before everything was tried. */
+  /** Shrinking stopped early, so the result may not be minimal. */
   readonly isPartial: boolean;
 };
 
-/** An action, with the one that takes it back: without it nothing could ever recover. */
-type Unit = readonly ScenarioEntry[];
+/** An action together with its recovery. They are removed as a pair, or the run could never recover. */
+type ActionGroup = readonly ScenarioEntry[];
 
-const UNDONE_BY: { readonly [verb: string]: string } = {
+const RECOVERY_VERBS: { readonly [verb: string]: string } = {
   outage: 'recover',
   crash: 'restart',
   pause: 'resume',
@@ -35,38 +35,41 @@ const UNDONE_BY: { readonly [verb: string]: string } = {
 
 export type ShrinkOptions = {
   readonly runsMost?: number;
-  /** Asked before each run; once true, the best so far is returned. */
+  /** Checked before each run. Once it is true, the best result so far is returned. */
   readonly isOver?: () => boolean;
-  /** What else must be true of a run: for an exercise, that a good solution survives it. */
+  /** An extra condition on candidates. For an exercise: that a correct solution survives the run. */
   readonly isFair?: (scenario: Scenario) => boolean;
-  /** The script was made by chance, so its moments may be rounded. */
+  /** The script is randomly generated, so its times may be rounded. */
   readonly isRandom?: boolean;
 };
 
-const RUNS_MOST = 300;
-/** The run ends soon after the promise broke, so that people see it. */
-const AFTERWARDS = 1.1;
-/** Longer scripts were made by chance, or are built to the millisecond. */
-const ROUNDED_MOST = 8;
-const ROUND_MS = [1_000, 100, 10];
+const MAX_RUNS = 300;
+/** The shrunk run ends at this multiple of the violation time, so that the violation is visible. */
+const END_TIME_FACTOR = 1.1;
+/** Times are not rounded in longer scripts. */
+const MAX_ENTRIES_TO_ROUND = 8;
+const ROUNDING_STEPS_MS = [1_000, 100, 10];
 
-/** What did it take? Leaves out of a run whatever a promise breaks without. Undefined where it does not break. */
+/**
+ * Answers "What did it take?": removes everything that the violation doesn't need. Returns undefined if the invariant
+ * holds.
+ */
 export function shrink(
-  whole: Scenario,
+  original: Scenario,
   world: World,
   promise: string,
   options: ShrinkOptions = {},
 ): Shrunk | undefined {
-  const { runsMost = RUNS_MOST, isOver = () => false, isFair = () => true } = options;
+  const { runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
   let runs = 0;
   let isPartial = false;
-  let best = withoutChance(plain(whole), world);
+  let best = withoutChance(stripTeachingContent(original), world);
   let broke = breakOf(best, world, promise);
   if (broke === undefined) return undefined;
   const actionsBefore = unitsOf(best.script).length;
 
-  /** Takes the other scenario where it breaks the promise, too. */
-  const take = (other: Scenario): boolean => {
+  /** Accepts the candidate if it still violates the invariant. */
+  const tryCandidate = (other: Scenario): boolean => {
     if (runs >= runsMost || isOver()) {
       isPartial = true;
       return false;
@@ -74,33 +77,33 @@ export function shrink(
     runs++;
     const found = breakOf(other, world, promise);
     if (found === undefined || !isFair(other)) return false;
-    const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * AFTERWARDS));
+    const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
     best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
     broke = found;
     return true;
   };
 
-  take(best);
-  const isRandom = options.isRandom === true || best.script.length > whole.script.length;
-  leaveOut(unitsOf(best.script), (units) => take({ ...best, script: scriptOf(units) }));
-  fewer(world, () => best, take);
+  tryCandidate(best);
+  const isRandom = options.isRandom === true || best.script.length > original.script.length;
+  leaveOut(unitsOf(best.script), (groups) => tryCandidate({ ...best, script: toScript(groups) }));
+  reduceCounts(world, () => best, tryCandidate);
   const changed = changedSettings(best, world);
-  leaveOut(changed, (kept) => take({ ...best, parameters: withDefaults(best, world, kept) }));
-  if (isRandom && best.script.length <= ROUNDED_MOST) rounder(() => best, take);
+  leaveOut(changed, (kept) => tryCandidate({ ...best, parameters: withDefaults(best, world, kept) }));
+  if (isRandom && best.script.length <= MAX_ENTRIES_TO_ROUND) roundTimes(() => best, tryCandidate);
 
   return {
     scenario: best,
     broke,
     actionsBefore,
     actions: unitsOf(best.script).length,
-    settings: changedSettings(best, world).filter((name) => !countsOf(world).includes(name)),
+    settings: changedSettings(best, world).filter((name) => !getCountParameters(world).includes(name)),
     runs,
     isPartial,
   };
 }
 
-/** Without what teaches: the short run has its own sentence. */
-function plain({
+/** Drops the teaching content, since the shrunk run gets its own description. */
+function stripTeachingContent({
   format,
   world,
   seed,
@@ -119,7 +122,7 @@ function plain({
   };
 }
 
-/** Faults by chance become actions like all others. */
+/** Turns the world's random faults into explicit script entries. */
 export function withoutChance(scenario: Scenario, world: World): Scenario {
   const faults = world.randomFaults?.(scenario.parameters, scenario.seed) ?? [];
   if (faults.length === 0) return scenario;
@@ -130,49 +133,54 @@ export function withoutChance(scenario: Scenario, world: World): Scenario {
   };
 }
 
-/** The target of an action; the one that takes it back names the same. */
-const aimOf = ({ atMs, do: _, forMs, byMs, sides, factor, ratePpm, offsetMs, ...aim }: ScenarioEntry): string =>
+/** A key for an action's target, equal for the action and its recovery. */
+const getTargetKey = ({ atMs, do: _, forMs, byMs, sides, factor, ratePpm, offsetMs, ...aim }: ScenarioEntry): string =>
   sortedJson(aim);
 
-/** A role, or the sides of a partition: what takes it back may name somebody. */
-const isVague = ({ do: verb, target }: ScenarioEntry): boolean =>
+/** Whether the target is a role or a partition, whose recovery may identify it differently. */
+const hasIndirectTarget = ({ do: verb, target }: ScenarioEntry): boolean =>
   verb === 'partition' || (typeof target === 'string' && !/\d$/.test(target));
 
-/** A clock is changed and corrected by the same verb. */
-const isWrongClock = ({ do: verb, ratePpm = RIGHT_CLOCK.ratePpm, offsetMs = 0 }: ScenarioEntry): boolean =>
+/** `skew` both introduces and corrects clock errors, so the values tell them apart. */
+const introducesSkew = ({ do: verb, ratePpm = RIGHT_CLOCK.ratePpm, offsetMs = 0 }: ScenarioEntry): boolean =>
   verb === 'skew' && (ratePpm !== RIGHT_CLOCK.ratePpm || offsetMs !== 0);
 
-export function unitsOf(script: readonly ScenarioEntry[]): readonly Unit[] {
+export function unitsOf(script: readonly ScenarioEntry[]): readonly ActionGroup[] {
   const taken = new Set<ScenarioEntry>();
-  return script.flatMap((entry, place) => {
+  return script.flatMap((entry, index) => {
     if (taken.has(entry)) return [];
-    const undoing = UNDONE_BY[entry.do];
-    const later = script.slice(place + 1).filter((one) => one.do === undoing && !taken.has(one) && !isWrongClock(one));
-    const end = later.find((one) => aimOf(one) === aimOf(entry)) ?? (isVague(entry) ? later[0] : undefined);
+    const undoing = RECOVERY_VERBS[entry.do];
+    const later = script
+      .slice(index + 1)
+      .filter((one) => one.do === undoing && !taken.has(one) && !introducesSkew(one));
+    const end =
+      later.find((one) => getTargetKey(one) === getTargetKey(entry)) ??
+      (hasIndirectTarget(entry) ? later[0] : undefined);
     if (end !== undefined) taken.add(end);
     return [end === undefined ? [entry] : [entry, end]];
   });
 }
 
-const scriptOf = (units: readonly Unit[]): readonly ScenarioEntry[] => units.flat().sort((a, b) => a.atMs - b.atMs);
+const toScript = (groups: readonly ActionGroup[]): readonly ScenarioEntry[] =>
+  groups.flat().sort((a, b) => a.atMs - b.atMs);
 
-/** How many there are of everybody. */
-const countsOf = (world: World): readonly string[] => [
+/** The parameters that set the number of processes and jobs. */
+const getCountParameters = (world: World): readonly string[] => [
   ...new Set([...world.cast.flatMap(({ countParameter }) => countParameter ?? []), 'itemCount']),
 ];
 
-/** Fewer of everybody: the least first. No number of jobs means no end, so zero is none. */
-function fewer(world: World, now: () => Scenario, take: (other: Scenario) => boolean): void {
-  for (const name of countsOf(world)) {
+/** Reduces each count, trying the smallest value first. Never tries 0, which means unlimited for jobs. */
+function reduceCounts(world: World, getBest: () => Scenario, tryCandidate: (other: Scenario) => boolean): void {
+  for (const name of getCountParameters(world)) {
     const described = world.parameters.find((one) => one.name === name);
-    const present = now().parameters[name];
+    const present = getBest().parameters[name];
     if (described?.kind !== 'number' || typeof present !== 'number') continue;
-    const least = Math.max(1, described.min);
-    const counts = [...new Set([least, 1, 2, 3, 4, Math.floor(present / 2)])].filter(
-      (count) => count >= least && (present === 0 || count < present),
+    const min = Math.max(1, described.min);
+    const counts = [...new Set([min, 1, 2, 3, 4, Math.floor(present / 2)])].filter(
+      (count) => count >= min && (present === 0 || count < present),
     );
     for (const count of counts.sort((a, b) => a - b))
-      if (take({ ...now(), parameters: { ...now().parameters, [name]: count } })) break;
+      if (tryCandidate({ ...getBest(), parameters: { ...getBest().parameters, [name]: count } })) break;
   }
 }
 
@@ -181,26 +189,26 @@ function changedSettings({ parameters }: Scenario, world: World): readonly strin
   return Object.keys(parameters).filter((name) => sortedJson(parameters[name]) !== sortedJson(defaults[name]));
 }
 
-/** All settings as they are by default, but for those that are kept, and the counts. */
+/** Resets all parameters to their defaults, except `kept` and the counts. */
 function withDefaults({ parameters }: Scenario, world: World, kept: readonly string[]): Parameters {
-  const stays = [...kept, ...countsOf(world)];
+  const stays = [...kept, ...getCountParameters(world)];
   return { ...defaultsOf(world), ...Object.fromEntries(stays.map((name) => [name, parameters[name]!])) };
 }
 
-/** Moments and spans that one can read, where the order stays. */
-function rounder(now: () => Scenario, take: (other: Scenario) => boolean): void {
-  for (const place of now().script.keys())
+/** Rounds times and durations for readability, preserving the order of the entries. */
+function roundTimes(getBest: () => Scenario, tryCandidate: (other: Scenario) => boolean): void {
+  for (const index of getBest().script.keys())
     for (const field of ['atMs', 'forMs'] as const)
-      for (const stepMs of ROUND_MS) {
-        const { script } = now();
-        const entry = script[place];
+      for (const stepMs of ROUNDING_STEPS_MS) {
+        const { script } = getBest();
+        const entry = script[index];
         const value = entry?.[field];
         if (entry === undefined || typeof value !== 'number' || value % stepMs === 0) break;
         const rounded = Math.max(stepMs, Math.round(value / stepMs) * stepMs);
-        const changed = script.with(place, { ...entry, [field]: rounded });
+        const changed = script.with(index, { ...entry, [field]: rounded });
         if (
           changed.every(({ atMs }, k) => k === 0 || changed[k - 1]!.atMs <= atMs) &&
-          take({ ...now(), script: changed })
+          tryCandidate({ ...getBest(), script: changed })
         )
           break;
       }

@@ -6,8 +6,7 @@ import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
 import { type MeasureResults, outcomeOf, type PromiseResult, startRun } from './run.ts';
 
-/** Runs in one sweep. */
-const RUNS_MOST = 1_000_000;
+const MAX_RUNS = 1_000_000;
 
 /** One parameter and the values that it takes in turn. */
 export type Variation = { readonly name: string; readonly values: readonly Json[] };
@@ -18,10 +17,12 @@ export type SeedRange = { readonly first: number; readonly last: number };
 /** Part `index` of `of` (from 1): contiguous, so that the parts' outputs one after another are the whole output. */
 export type Shard = { readonly index: number; readonly of: number };
 
-/** One run of many: the scenario with another seed and other values. `index` is its place in the output, from 0. */
+/**
+ * One run of a sweep: the scenario with a seed and parameter overrides. `index` is its position in the output, from 0.
+ */
 export type Job = { readonly index: number; readonly seed: number; readonly vary: Parameters };
 
-/** What a sweep keeps of a run: one line of its output. */
+/** One run's line in the sweep output. */
 export type SweepLine = {
   readonly seed: number;
   readonly vary: Parameters;
@@ -35,7 +36,7 @@ export type SweepLine = {
 export type SweepPlan = {
   readonly scenario: Scenario;
   readonly hash: boolean;
-  /** Only promises count: the lines have no figures. */
+  /** Check only the invariants, and skip the metrics. */
   readonly verdictsOnly?: boolean | undefined;
   readonly jobs: readonly Job[];
 };
@@ -59,7 +60,7 @@ export function planSweep(
   const seedCount = seeds.last - seeds.first + 1;
   const combinationCount = vary.reduce((count, variation) => count * variation.values.length, 1);
   const total = seedCount * combinationCount;
-  if (total > RUNS_MOST) return refuse('sweep', `the sweep has ${total} runs: expected at most ${RUNS_MOST}`);
+  if (total > MAX_RUNS) return refuse('sweep', `the sweep has ${total} runs: expected at most ${MAX_RUNS}`);
   const combinations = combine(vary);
   for (const combination of combinations) {
     const checked = checkScenario({ ...scenario, parameters: { ...scenario.parameters, ...combination } }, catalogue);
@@ -68,9 +69,9 @@ export function planSweep(
   const first = Math.floor(((shard.index - 1) * total) / shard.of);
   const end = Math.floor((shard.index * total) / shard.of);
   const jobs: Job[] = [];
-  for (let place = first; place < end; place++) {
-    const seed = seeds.first + Math.floor(place / combinations.length);
-    jobs.push({ index: place - first, seed, vary: combinations[place % combinations.length]! });
+  for (let position = first; position < end; position++) {
+    const seed = seeds.first + Math.floor(position / combinations.length);
+    jobs.push({ index: position - first, seed, vary: combinations[position % combinations.length]! });
   }
   return accept({ scenario, hash, verdictsOnly, jobs });
 }

@@ -7,9 +7,9 @@ import { FAULT_WORDS } from './faults.ts';
 import { type Shrunk, unitsOf } from './shrink.ts';
 
 /** More actions than this are counted, not listed. */
-const LISTED_MOST = 4;
+const MAX_LISTED_ACTIONS = 4;
 
-/** What it took, in sentences: the actions, how many of everybody, and the settings. */
+/** Describes a shrunk scenario in sentences: its actions, process counts and settings. */
 export function tookWords(shrunk: Shrunk, world: World): readonly string[] {
   const { scenario, actions, actionsBefore, settings } = shrunk;
   const steps = unitsOf(scenario.script).map(([first]) => {
@@ -21,21 +21,21 @@ export function tookWords(shrunk: Shrunk, world: World): readonly string[] {
   const taken =
     actions === 0
       ? 'It takes no action at all.'
-      : `It takes ${of} ${actionsBefore === 1 ? 'action' : 'actions'}${actions > LISTED_MOST ? '' : `: ${steps.join('; ')}`}.`;
+      : `It takes ${of} ${actionsBefore === 1 ? 'action' : 'actions'}${actions > MAX_LISTED_ACTIONS ? '' : `: ${steps.join('; ')}`}.`;
   const needed = settings.map((name) => {
     const parameter = world.parameters.find((one) => one.name === name)!;
     return `${parameter.label}: ${valueWords(parameter, scenario.parameters[name]!)}`;
   });
   return [
     taken,
-    ...castWords(shrunk, world),
+    ...describeCast(shrunk, world),
     ...(needed.length === 0 ? [] : [`Needed settings: ${needed.join(' · ')}.`]),
     ...(shrunk.isPartial ? ['There may be a shorter one.'] : []),
   ];
 }
 
 /** "1 worker and 2 coordinators are enough." */
-function castWords({ scenario }: Shrunk, world: World): readonly string[] {
+function describeCast({ scenario }: Shrunk, world: World): readonly string[] {
   const counts = world.cast.flatMap(({ label, countParameter }) => {
     const count = countParameter === undefined ? undefined : scenario.parameters[countParameter];
     return typeof count === 'number' && count > 0 ? [`${count} ${label}${count === 1 ? '' : 's'}`] : [];
@@ -45,7 +45,7 @@ function castWords({ scenario }: Shrunk, world: World): readonly string[] {
   return [`${all} ${counts.length === 1 && all.startsWith('1 ') ? 'is' : 'are'} enough.`];
 }
 
-/** What was tried where nothing was found. That proves nothing, and the sentence doesn't say that it does. */
+/** Describes a search that found no violation, without implying that none exists. */
 export function triedWords(runs: number, { kinds, everyMs, longestMs }: FaultMix): string {
   const count = formatCounted(runs, 'run');
   if (kinds.length === 0) return `No promise broke in ${count} without faults.`;

@@ -1,7 +1,7 @@
 import type { LabWorker } from './pool.ts';
 import type { FromWorker, ToWorker } from './worker.ts';
 
-/** The part of a browser's Worker that the lab uses. */
+/** The subset of the browser's `Worker` that the pool uses. */
 export interface WebWorkerLike {
   postMessage(message: ToWorker): void;
   addEventListener(type: 'message', listener: (event: { readonly data: FromWorker }) => void): void;
@@ -9,13 +9,16 @@ export interface WebWorkerLike {
   terminate(): void;
 }
 
-/** A Web Worker that runs `browserWorker.ts`, as the pool takes it. The page makes it, since only the page may. */
+/**
+ * Adapts a Web Worker that runs `browserWorker.ts` for the pool. The caller creates it, since this layer can't use
+ * browser APIs.
+ */
 export function wrapWebWorker(worker: WebWorkerLike): LabWorker {
   return {
     post: (message) => worker.postMessage(message),
     listen(onMessage, onError) {
       worker.addEventListener('message', (event) => onMessage(event.data));
-      // A worker whose file does not load reports an error without words.
+      // A worker script that fails to load reports an error without a message.
       worker.addEventListener('error', (event) => onError(event.message || 'the worker did not load'));
     },
     stop: () => worker.terminate(),

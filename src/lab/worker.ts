@@ -16,19 +16,19 @@ import { shrink } from './shrink.ts';
 import { type Job, runJob, type SweepLine } from './sweep.ts';
 import { tookWords } from './tookWords.ts';
 
-/** To a worker: first the scenario, then jobs of it. */
+/** A request to a worker. `job` needs an earlier `open`, and `part` an earlier `search`; the others stand alone. */
 export type ToWorker =
   | {
       readonly kind: 'open';
       readonly scenario: Scenario;
       readonly hash: boolean;
-      /** Without figures a run is done sooner. */
+      /** Skips the metrics, which is faster. */
       readonly verdictsOnly?: boolean | undefined;
     }
   | { readonly kind: 'job'; readonly job: Job }
-  /** On its own: the captions of a run at a speed. */
+  /** Computes a run's captions at a playback speed. */
   | { readonly kind: 'narrate'; readonly scenario: Scenario; readonly speed: number; readonly id: number }
-  /** On its own: why something in a run is as it is. */
+  /** Answers a "Why?" question. */
   | {
       readonly kind: 'explain';
       readonly scenario: Scenario;
@@ -36,7 +36,7 @@ export type ToWorker =
       readonly side: SideName;
       readonly id: number;
     }
-  /** On its own: what it took to break a promise. */
+  /** Minimises a scenario that violates an invariant. */
   | {
       readonly kind: 'shrink';
       readonly scenario: Scenario;
@@ -44,10 +44,10 @@ export type ToWorker =
       readonly promise: string;
       readonly id: number;
     }
-  /** First the run that breaks a promise, then the parts of the search for what would have kept it. */
+  /** Starts a search for fixes, whose parts are then requested by `part`. */
   | { readonly kind: 'search'; readonly scenario: Scenario; readonly promise: string }
   | { readonly kind: 'part'; readonly index: number }
-  /** On its own: what these rows' changes still save if they come later. */
+  /** Computes the partial benefit of applying these fixes late. */
   | {
       readonly kind: 'late';
       readonly scenario: Scenario;
@@ -55,9 +55,9 @@ export type ToWorker =
       readonly rows: readonly RowEnd[];
       readonly id: number;
     }
-  /** On its own: at which moments a fault breaks a promise that the run keeps. */
+  /** Finds the periods in which a single fault violates an invariant. */
   | { readonly kind: 'weak'; readonly scenario: Scenario; readonly fault: SingleFault; readonly id: number }
-  /** On its own: one of many runs that try to break one of these promises. */
+  /** Runs one seed with random faults, to try to violate one of these invariants. */
   | {
       readonly kind: 'attack';
       readonly scenario: Scenario;
@@ -67,14 +67,14 @@ export type ToWorker =
       readonly id: number;
     };
 
-/** From a worker: a finished job, or the reason why it can't be finished. */
+/** A worker's result or failure. */
 export type FromWorker =
   | { readonly kind: 'done'; readonly index: number; readonly line: SweepLine }
   | { readonly kind: 'failed'; readonly because: string }
   | { readonly kind: 'searched'; readonly index: number; readonly line: Part<ShownRow> }
-  /** In the order of the rows. */
+  /** In the order of the request's `rows`. */
   | { readonly kind: 'late'; readonly id: number; readonly late: readonly (ShownLate | undefined)[] }
-  /** When each process is weak, as far as it is known. */
+  /** The vulnerable periods found so far. `isWhole` marks the final message. */
   | {
       readonly kind: 'weak';
       readonly id: number;
@@ -82,23 +82,23 @@ export type FromWorker =
       readonly isWhole: boolean;
     }
   | { readonly kind: 'told'; readonly id: number; readonly captions: readonly Caption[] }
-  /** Twice where a second run may show what would have helped: `isWhole` is the last. No answer: nobody knows. */
+  /** Sent for each refinement; `isWhole` marks the final message. `answer` is undefined if there is no explanation. */
   | { readonly kind: 'explained'; readonly id: number; readonly answer: Answer | undefined; readonly isWhole: boolean }
-  /** The short run, and what it took in sentences; absent where the promise holds. */
+  /** The shrunk scenario and its description. Undefined if the invariant holds. */
   | { readonly kind: 'shrunk'; readonly id: number; readonly short: ShortRun | undefined }
-  /** Likewise, with how it broke. */
+  /** Like `shrunk`, with the violation's reason as the first sentence. */
   | { readonly kind: 'attacked'; readonly id: number; readonly short: ShortRun | undefined };
 
 export type ShortRun = { readonly scenario: Scenario; readonly words: readonly string[] };
 
-/** What a worker does with a message, whatever carries the messages. */
-export function serveJobs(worldOf: (id: string) => World | undefined, post: (message: FromWorker) => void) {
+/** Creates a worker's message handler, independent of the transport. */
+export function serveJobs(getWorld: (id: string) => World | undefined, post: (message: FromWorker) => void) {
   let opened: { scenario: Scenario; world: World; hash: boolean } | undefined;
-  let search: ((place: number) => Part<ShownRow>) | undefined;
+  let search: ((partIndex: number) => Part<ShownRow>) | undefined;
   return (message: ToWorker): void => {
     try {
       if (message.kind === 'open') {
-        const world = worldOf(message.scenario.world);
+        const world = getWorld(message.scenario.world);
         if (world === undefined) throw new Error(`there is no world ${message.scenario.world}`);
         const { scenario, hash, verdictsOnly } = message;
         opened = { scenario, world: verdictsOnly ? { ...world, measures: [] } : world, hash };
@@ -106,13 +106,13 @@ export function serveJobs(worldOf: (id: string) => World | undefined, post: (mes
       }
       if (message.kind === 'narrate') {
         const { scenario, speed, id } = message;
-        const world = worldOf(scenario.world);
+        const world = getWorld(scenario.world);
         if (world !== undefined) post({ kind: 'told', id, captions: narrate(scenario, world, speed) });
         return;
       }
       if (message.kind === 'explain') {
         const { scenario, question, side, id } = message;
-        const world = worldOf(scenario.world);
+        const world = getWorld(scenario.world);
         let answer: Answer | undefined;
         for (answer of world === undefined ? [] : explain(scenario, world, question, side))
           post({ kind: 'explained', id, answer, isWhole: false });
@@ -121,11 +121,11 @@ export function serveJobs(worldOf: (id: string) => World | undefined, post: (mes
       }
       if (message.kind === 'search') {
         const { scenario, promise } = message;
-        const world = worldOf(scenario.world)!;
-        const [find, shown] = [findIn(scenario, world, promise), rowsShownOf(scenario, world)];
-        search = (place) => {
-          const { isRule, rows } = find(place);
-          return { isRule, rows: rows.map(shown) };
+        const world = getWorld(scenario.world)!;
+        const [find, toView] = [findIn(scenario, world, promise), rowsShownOf(scenario, world)];
+        search = (partIndex) => {
+          const { isRule, rows } = find(partIndex);
+          return { isRule, rows: rows.map(toView) };
         };
         return;
       }
@@ -136,15 +136,15 @@ export function serveJobs(worldOf: (id: string) => World | undefined, post: (mes
       }
       if (message.kind === 'late') {
         const { scenario, promise, rows, id } = message;
-        post({ kind: 'late', id, late: rows.map(lateShownOf(scenario, worldOf(scenario.world)!, promise)) });
+        post({ kind: 'late', id, late: rows.map(lateShownOf(scenario, getWorld(scenario.world)!, promise)) });
         return;
       }
       if (message.kind === 'weak') {
         const { scenario, fault, id } = message;
-        const world = worldOf(scenario.world);
+        const world = getWorld(scenario.world);
         let strips: readonly ShownStrip[] = [];
-        for (const picture of world === undefined ? [] : weak(scenario, world, fault)) {
-          strips = shownStrips(picture.strips, world!);
+        for (const report of world === undefined ? [] : weak(scenario, world, fault)) {
+          strips = shownStrips(report.strips, world!);
           post({ kind: 'weak', id, strips, isWhole: false });
         }
         post({ kind: 'weak', id, strips, isWhole: true });
@@ -152,14 +152,14 @@ export function serveJobs(worldOf: (id: string) => World | undefined, post: (mes
       }
       if (message.kind === 'shrink') {
         const { scenario, side, promise, id } = message;
-        const world = worldOf(scenario.world);
+        const world = getWorld(scenario.world);
         const shrunk = world && shrink(sideOf(scenario, side), world, promise);
         post({ kind: 'shrunk', id, short: shrunk && { scenario: shrunk.scenario, words: tookWords(shrunk, world) } });
         return;
       }
       if (message.kind === 'attack') {
         const { scenario, promises, mix, seed, id } = message;
-        const world = worldOf(scenario.world);
+        const world = getWorld(scenario.world);
         const found = world && attack(scenario, world, { promises, mix }, seed);
         const words = found && [found.broke.because, ...tookWords(found, world)];
         post({ kind: 'attacked', id, short: found && { scenario: found.scenario, words: words! } });

@@ -1,14 +1,14 @@
 import type { Env, Json } from '../kernel/types.ts';
 
-/** Where a learner's rule may decide: its name, and what it may answer. */
+/** A hook at which a learner's rule can override a decision. */
 export type RulePlace<Decision extends Json> = {
   readonly name: string;
-  /** Undefined where this is a decision; else what was expected: "retryNow(), retryAfter(ms) or giveUp()". */
+  /** Returns undefined for a valid decision, otherwise what was expected: "retryNow(), retryAfter(ms) or giveUp()". */
   refuse(decision: Json): string | undefined;
   readonly decision?: Decision;
 };
 
-/** What the run's own rule decides here; undefined in a run that has none for this place. */
+/** Asks the learner's rule for a decision. Returns undefined if the run has no rule for this hook. */
 export function ruled<Decision extends Json>(
   { decider }: Pick<Env, 'decider'>,
   { name, refuse }: RulePlace<Decision>,
@@ -21,7 +21,7 @@ export function ruled<Decision extends Json>(
   return decision as Decision;
 }
 
-/** For rules that answer yes or no. */
+/** A hook whose decision is a boolean. */
 export const yesOrNo = (name: string): RulePlace<boolean> => ({
   name,
   refuse: (decision) => (typeof decision === 'boolean' ? undefined : 'true or false'),

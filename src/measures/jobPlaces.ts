@@ -1,58 +1,61 @@
 import type { Address, Command, Micros } from '../kernel/types.ts';
 
-/** A job in its place. */
+/** A job as listed in a location. */
 export type JobThere = {
   readonly id: number;
   readonly isPoison?: boolean;
-  /** The process that has it. */
+  /** The process that holds the job. */
   readonly who?: Address;
-  /** More about it: "delivered 3 times". */
+  /** A detail for display, such as "delivered 3 times". */
   readonly words?: string;
-  /** When it goes back to the queue if nothing happens. */
+  /** When the job returns to the queue if nothing else happens. */
   readonly backMicros?: Micros;
-  /** What you can do with it here. */
+  /** The action that the user can take on this job. */
   readonly action?: JobAction;
 };
 
 export type JobAction = { readonly label: string; readonly command: Command };
 
-/** A place where jobs can be: "In flight", "Dead letters". */
+/** A location of jobs, such as "In flight" or "Dead letters". */
 export type JobPlace = {
   readonly title: string;
   readonly count: number;
-  /** The first of them, at most `JOBS_LISTED`. */
+  /** The first `MAX_LISTED_JOBS` jobs. */
   readonly jobs: readonly JobThere[];
-  /** What you can do with all of them. */
+  /** Actions on all the jobs in this location. */
   readonly actions?: readonly JobAction[];
 };
 
 export const JOBS_LISTED = 24;
 
-/** All who may be in a place, before it is known who is there. */
+/** The jobs that may be in a location, before deduplication. */
 export type Candidates = {
   readonly title: string;
-  /** A job that several places know is where this is highest. */
+  /** A job that is a candidate in several locations goes to the one with the highest rank. */
   readonly rank: number;
   readonly jobs: readonly JobThere[];
   readonly actions?: readonly JobAction[];
-  /** Jobs that are there, and no longer known by name. */
+  /** The number of further jobs whose ids are no longer tracked. */
   readonly unnamed?: number;
-  /** Left out while it is empty. */
+  /** Omit the location while it is empty. */
   readonly isRare?: true;
 };
 
-/** Puts each job into one place, though a queue, a worker and the store may all have a copy of it. `isDone`: it has its result. */
-export function inOnePlace(places: readonly Candidates[], isDone: (id: number) => boolean): readonly JobPlace[] {
+/**
+ * Assigns each job to one location, although a queue, a worker and the store may all hold a copy. Jobs for which
+ * `isDone` is true are omitted.
+ */
+export function inOnePlace(locations: readonly Candidates[], isDone: (id: number) => boolean): readonly JobPlace[] {
   const taken = new Set<number>();
-  const here = new Map<Candidates, readonly JobThere[]>();
-  for (const place of places.toSorted((a, b) => b.rank - a.rank))
-    here.set(
-      place,
-      place.jobs.filter(({ id }) => !taken.has(id) && !isDone(id) && taken.add(id)),
+  const assigned = new Map<Candidates, readonly JobThere[]>();
+  for (const location of locations.toSorted((a, b) => b.rank - a.rank))
+    assigned.set(
+      location,
+      location.jobs.filter(({ id }) => !taken.has(id) && !isDone(id) && taken.add(id)),
     );
-  return places.flatMap((place): readonly JobPlace[] => {
-    const { title, actions, unnamed = 0, isRare } = place;
-    const jobs = here.get(place)!;
+  return locations.flatMap((location): readonly JobPlace[] => {
+    const { title, actions, unnamed = 0, isRare } = location;
+    const jobs = assigned.get(location)!;
     const count = jobs.length + unnamed;
     if (isRare && count === 0) return [];
     return [{ title, count, jobs: jobs.slice(0, JOBS_LISTED), ...(actions && { actions }) }];
@@ -63,7 +66,7 @@ export function times(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
-/** The lost jobs, the latest first. Only some of them are known by name. */
+/** The lost jobs, newest first. `jobs` may list fewer than `count`. */
 export const lostJobs = (count: number, jobs: readonly JobThere[]): Candidates => ({
   title: 'Lost',
   rank: 1,

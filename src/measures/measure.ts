@@ -5,9 +5,9 @@ export type FigureUnit = 'count' | 'perSecond' | 'ms' | 'ratio' | 'share';
 
 /** One number with its label. `value` is undefined if nothing was measured yet (an average over no jobs). */
 export type Figure = {
-  /** As the terminal names it: `completions`, `timeInSystemP95Ms`. */
+  /** The name in the CLI: `completions`, `timeInSystemP95Ms`. */
   readonly id: string;
-  /** As the page names it: "Completed". */
+  /** The name in the UI: "Completed". */
   readonly label: string;
   readonly unit: FigureUnit;
   readonly value: number | undefined;
@@ -50,13 +50,13 @@ export type Band = {
   readonly jobId?: number;
 };
 
-/** A figure or series folded over the trace. */
+/** A fold that computes metric values and time series from the trace. */
 export interface Measure<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
   extends Fold<S, W, Kind> {
   figures(state: S, nowMicros: Micros): readonly Figure[];
   series?(state: S): readonly ChartSeries[];
   /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
   bands?(state: S): readonly Band[];
-  /** Where the jobs are at an instant, in the order of their way through the system. */
+  /** Where the jobs are at an instant, in the order in which jobs pass through the locations. */
   jobPlaces?(view: WorldView<W>, state: S): readonly JobPlace[];
 }

@@ -5,7 +5,7 @@ import type { ChartSeries, FigureUnit, Tone } from './measure.ts';
 
 /** A chart of the values at the end of each bucket. */
 export type Chart<Bucket> = {
-  /** The question that it answers. */
+  /** The question that the chart answers. */
   readonly title: string;
   readonly unit: FigureUnit;
   readonly lines: readonly Line<Bucket>[];
@@ -13,23 +13,23 @@ export type Chart<Bucket> = {
 
 type Line<Bucket> = { readonly id: string; readonly label: string; readonly tone?: Tone } & (
   | { readonly at: (bucket: Bucket) => number | undefined }
-  /** A total. The chart shows how much it grows per second. */
+  /** A cumulative total, charted as a rate per second. */
   | { readonly rateOf: (bucket: Bucket) => number }
 );
 
-/** The lines of the charts from the closed buckets, calculated again only after another bucket has closed. */
+/** Returns a function from the closed buckets to chart series, memoised until another bucket closes. */
 export function chartsOver<Bucket>(
-  /** Rates are taken over `rateBuckets`. */
+  /** Rates are averaged over `rateBuckets` buckets. */
   { stepMicros, rateBuckets }: { readonly stepMicros: Micros; readonly rateBuckets: number },
-  chartsOf: (buckets: readonly Bucket[]) => readonly Chart<Bucket>[],
+  getCharts: (buckets: readonly Bucket[]) => readonly Chart<Bucket>[],
 ): (closed: ChunkedVector<Bucket>) => readonly ChartSeries[] {
-  const drawn = new WeakMap<object, readonly ChartSeries[]>();
+  const cache = new WeakMap<object, readonly ChartSeries[]>();
   const rateSeconds = (rateBuckets * stepMicros) / MICROS_PER_SECOND;
   return (closed) => {
-    const known = drawn.get(closed);
-    if (known !== undefined) return known;
+    const cached = cache.get(closed);
+    if (cached !== undefined) return cached;
     const buckets = closed.toArray();
-    const series = chartsOf(buckets).flatMap(({ title, unit, lines }) =>
+    const series = getCharts(buckets).flatMap(({ title, unit, lines }) =>
       lines.map((line): ChartSeries => {
         const { id, label, tone = 'active' } = line;
         const values = buckets.map((bucket, k) => {
@@ -40,12 +40,11 @@ export function chartsOver<Bucket>(
         return { chart: title, id, label, tone, unit, stepMicros, values };
       }),
     );
-    drawn.set(closed, series);
+    cache.set(closed, series);
     return series;
   };
 }
 
-/** In milliseconds; undefined stays undefined. */
 export function inMs(micros: Micros | undefined): number | undefined {
   return micros === undefined ? undefined : msOfMicros(micros);
 }

@@ -15,21 +15,20 @@ export type MomentKind = 'election' | 'leader' | 'stepDown' | 'commit' | 'refusa
 /** A moment that the timeline marks. If several things happen at the same moment, only the first one counts. */
 export type TapeMark = { readonly atMicros: Micros; readonly kind: MomentKind };
 
-/** The whole run as one line. */
+/** The leadership periods and key moments of a run, for the timeline. */
 export type Tape = {
   readonly spells: ChunkedVector<Spell>;
   readonly moments: ChunkedVector<TapeMark>;
   readonly commitIndex: number;
 };
 
-/** The line at the start of a run. */
 export const EMPTY_TAPE: Tape = {
   spells: emptyVector(),
   moments: emptyVector(),
   commitIndex: 0,
 };
 
-/** Adds a moment to the line. If there is one at the same time already, that one stays. */
+/** Appends a marker, unless there is already one at the same time. */
 export function addMoment(tape: Tape, moment: TapeMark): Tape {
   return tape.moments.last?.atMicros === moment.atMicros ? tape : { ...tape, moments: tape.moments.append(moment) };
 }

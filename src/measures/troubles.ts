@@ -3,13 +3,13 @@ import type { EntryOf, Micros, WorldWith } from '../kernel/types.ts';
 import type { Band, Measure } from './measure.ts';
 
 /** A fault that lasts for a while: a network partition, a cut link, a process that has crashed or is paused. */
-type Trouble = Band & { readonly kind: 'split' | 'cut' | 'paused' | 'down' };
+type FaultPeriod = Band & { readonly kind: 'split' | 'cut' | 'paused' | 'down' };
 
 export type Troubles = {
-  /** In the order in which they ended. */
-  readonly over: ChunkedVector<Trouble>;
-  /** The faults that continue, by key. */
-  readonly lasting: ReadonlyMap<string, Trouble>;
+  /** Faults that have ended, in the order in which they ended. */
+  readonly over: ChunkedVector<FaultPeriod>;
+  /** Active faults, by key. */
+  readonly lasting: ReadonlyMap<string, FaultPeriod>;
 };
 
 /** Besides the kernel's faults, a world may report outages and hung disks. */
@@ -33,7 +33,7 @@ const KINDS = [
 
 type Kind = (typeof KINDS)[number];
 
-/** All faults and their times, in the same words in every world. */
+/** Tracks all fault periods as timeline bands, with the same labels in every world. */
 export const troubles: Measure<Troubles, FaultWorld, Kind> = {
   id: 'troubles',
   hears: KINDS,
@@ -45,11 +45,17 @@ export const troubles: Measure<Troubles, FaultWorld, Kind> = {
 
 function step(state: Troubles, { kind, address, atMicros, data }: EntryOf<FaultWorld, Kind>): Troubles {
   const disk = `disk ${address}`;
-  const begin = (key: string, what: Trouble['kind'], words: string, ...short: readonly string[]): Troubles => {
+  const begin = (key: string, what: FaultPeriod['kind'], words: string, ...short: readonly string[]): Troubles => {
     // A process that crashes is no longer paused, and its disk no longer hangs.
     const { over, lasting } = end(kind === 'crashed' ? end(state, disk, atMicros) : state, key, atMicros);
-    const trouble: Trouble = { kind: what, fromMicros: atMicros, toMicros: undefined, words, short: [words, ...short] };
-    return { over, lasting: new Map(lasting).set(key, trouble) };
+    const period: FaultPeriod = {
+      kind: what,
+      fromMicros: atMicros,
+      toMicros: undefined,
+      words,
+      short: [words, ...short],
+    };
+    return { over, lasting: new Map(lasting).set(key, period) };
   };
   switch (kind) {
     case 'partitioned':
@@ -77,9 +83,9 @@ function step(state: Troubles, { kind, address, atMicros, data }: EntryOf<FaultW
 }
 
 function end(state: Troubles, key: string, toMicros: Micros): Troubles {
-  const trouble = state.lasting.get(key);
-  if (trouble === undefined) return state;
+  const period = state.lasting.get(key);
+  if (period === undefined) return state;
   const lasting = new Map(state.lasting);
   lasting.delete(key);
-  return { lasting, over: state.over.append({ ...trouble, toMicros }) };
+  return { lasting, over: state.over.append({ ...period, toMicros }) };
 }

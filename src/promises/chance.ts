@@ -1,9 +1,9 @@
 import { log } from '../kernel/mathematics.ts';
 
-/** Anything that happens less than once in a million times counts as never. */
-const NEVER = 1e-6;
+/** Anything less likely than this is treated as impossible. */
+const NEGLIGIBLE_PROBABILITY = 1e-6;
 
-/** The most times in a row that something with this probability (between 0 and 1) happens. */
-export function mostInARow(chance: number): number {
-  return Math.ceil(log(1 / NEVER) / log(1 / chance));
+/** The longest plausible streak of an event with this probability (between 0 and 1). */
+export function mostInARow(probability: number): number {
+  return Math.ceil(log(1 / NEGLIGIBLE_PROBABILITY) / log(1 / probability));
 }

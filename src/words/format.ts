@@ -1,6 +1,4 @@
-/*
- * Numbers as people read them. No Intl and no locale: the same text on every machine, in the page and in a test.
- */
+/* Number formatting. It avoids `Intl` and locales, so the output is the same on every machine. */
 
 /** A number with at most `digits` significant digits and no trailing zeros: 1.25, 40, 0.3. */
 function significant(value: number, digits: number): string {
@@ -9,27 +7,27 @@ function significant(value: number, digits: number): string {
 
 const sign = (value: number) => (value < 0 ? '−' : '');
 
-/** A span of time in the unit that suits it: "40 µs", "250 ms", "1.25 s", "2 min 5 s", "1 h 3 min". Takes microseconds. */
+/** Formats microseconds in a suitable unit: "40 µs", "250 ms", "1.25 s", "2 min 5 s", "1 h 3 min". */
 export function formatDuration(micros: number): string {
-  const size = Math.abs(micros);
-  const before = sign(micros);
-  if (size === 0) return '0 s';
-  if (size < 1_000) return `${before}${significant(size, 3)} µs`;
-  // Rounded to what is shown first, so that 999.9 ms becomes "1 s" and never "1000 ms".
-  const millis = Number((size / 1_000).toPrecision(3));
-  if (millis < 1_000) return `${before}${millis} ms`;
-  const seconds = Number((size / 1_000_000).toPrecision(3));
-  if (seconds < 60) return `${before}${seconds} s`;
-  const whole = Math.round(size / 1_000_000);
-  if (whole < 3_600) return `${before}${two(Math.floor(whole / 60), 'min', whole % 60, 's')}`;
+  const magnitude = Math.abs(micros);
+  const prefix = sign(micros);
+  if (magnitude === 0) return '0 s';
+  if (magnitude < 1_000) return `${prefix}${significant(magnitude, 3)} µs`;
+  // Round before choosing the unit, so that 999.9 ms becomes "1 s" and not "1000 ms".
+  const millis = Number((magnitude / 1_000).toPrecision(3));
+  if (millis < 1_000) return `${prefix}${millis} ms`;
+  const seconds = Number((magnitude / 1_000_000).toPrecision(3));
+  if (seconds < 60) return `${prefix}${seconds} s`;
+  const whole = Math.round(magnitude / 1_000_000);
+  if (whole < 3_600) return `${prefix}${formatTwoUnits(Math.floor(whole / 60), 'min', whole % 60, 's')}`;
   const minutes = Math.round(whole / 60);
-  return `${before}${two(Math.floor(minutes / 60), 'h', minutes % 60, 'min')}`;
+  return `${prefix}${formatTwoUnits(Math.floor(minutes / 60), 'h', minutes % 60, 'min')}`;
 }
 
-const two = (large: number, largeUnit: string, small: number, smallUnit: string) =>
+const formatTwoUnits = (large: number, largeUnit: string, small: number, smallUnit: string) =>
   small === 0 ? `${large} ${largeUnit}` : `${large} ${largeUnit} ${small} ${smallUnit}`;
 
-/** A moment for the transport: "0:12.345", "1:02:03.004". Cut off, not rounded: it never shows a moment not yet reached. */
+/** Formats a playback position: "0:12.345", "1:02:03.004". Truncates, so it never shows a time not yet reached. */
 export function formatTime(micros: number): string {
   const millis = Math.floor(Math.abs(micros) / 1_000);
   const pad = (value: number, width: number) => String(value).padStart(width, '0');
@@ -47,15 +45,15 @@ export function formatCount(count: number): string {
 }
 
 /** "1 job", "3 jobs". */
-export const formatCounted = (count: number, one: string, several = `${one}s`): string =>
-  `${formatCount(count)} ${count === 1 ? one : several}`;
+export const formatCounted = (count: number, singular: string, plural = `${singular}s`): string =>
+  `${formatCount(count)} ${count === 1 ? singular : plural}`;
 
 /** A rate with its unit: "2.5 per second", "120 per second". Three significant digits. */
 export function formatRate(perSecond: number): string {
   return `${formatNumber(perSecond)} per second`;
 }
 
-/** A share of one as a percentage: 0.125 → "12.5%", 1 → "100%". What is more than nothing never reads "0%", what is less than all never "100%". */
+/** Formats a fraction as a percentage: 0.125 → "12.5%". Only 0 gives "0%", and only 1 gives "100%". */
 export function formatShare(share: number): string {
   if (share > 0 && share < 0.001) return '<0.1%';
   if (share > 0.999 && share < 1) return '>99.9%';

@@ -1,12 +1,11 @@
-/*
- * Numbers of a scenario in words, so that its title, question and answers stay true when its data changes.
- */
+/* Spells out numbers, so that a scenario's title, question and answers can be generated from its data. */
 
-const WORDS = 'no one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen'.split(' ');
+const NUMBER_WORDS =
+  'no one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen'.split(' ');
 
-/** A whole number as a word: `inWords(12)` → "twelve", `inWords(20)` → "twenty"; others in digits. */
+/** Spells out 0 ("no") to 15, and 20. Other numbers stay in digits. */
 export function inWords(count: number): string {
-  return count === 20 ? 'twenty' : (WORDS[count] ?? String(count));
+  return count === 20 ? 'twenty' : (NUMBER_WORDS[count] ?? String(count));
 }
 
 /** How many times, as a word: "once", "twice", "five times". */
@@ -14,12 +13,11 @@ export function timesInWords(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`;
 }
 
-/** A span in seconds: `secondsOf(3_500)` → "3.5 seconds". Takes milliseconds. */
+/** Formats milliseconds as seconds: 3_500 → "3.5 seconds". */
 export function secondsOf(ms: number): string {
   return ms === 1_000 ? '1 second' : `${ms / 1_000} seconds`;
 }
 
-/** Where a sentence begins: "Twelve". */
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

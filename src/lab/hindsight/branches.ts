@@ -4,15 +4,15 @@ import { type Change, doneAt } from './change.ts';
 import { recordUntil } from './snapshots.ts';
 import { begin, type LostRun, type Question, type Worth, worthOf } from './trial.ts';
 
-/** What a change is worth that comes at this moment. */
+/** Evaluates a change that is applied at the given time. */
 export type Branch = (change: Change, atMicros: Micros) => Worth;
 
-/** Plays the lost run once. Each branch goes on from the last snapshot before its change. */
-export function branchesOf(question: Question, lost: LostRun): Branch {
-  const simulation = begin(question, lost.scenario);
-  const goBack = recordUntil(simulation, lost.breaksMicros);
+/** Runs the failing scenario once with snapshots. Each branch resumes from the last snapshot before its change. */
+export function branchesOf(question: Question, failing: LostRun): Branch {
+  const simulation = begin(question, failing.scenario);
+  const rewind = recordUntil(simulation, failing.breaksMicros);
   return (change, atMicros) => {
-    goBack(atMicros, toKernelScript(doneAt(lost.scenario, change, atMicros), question.world));
-    return worthOf(question, lost, simulation);
+    rewind(atMicros, toKernelScript(doneAt(failing.scenario, change, atMicros), question.world));
+    return worthOf(question, failing, simulation);
   };
 }

@@ -4,23 +4,26 @@ import { helpsOthers, runsAlike } from './luck.ts';
 import { playedWith, type Row } from './row.ts';
 import type { LostRun, Question } from './trial.ts';
 
-/** Tells whether a change that saves the run is a cure: neither luck nor a dodge. What all rows need is only made once. */
-export function cureTest(question: Question, lost: LostRun): (row: Row) => boolean {
-  let alike: readonly LostRun[] | undefined;
-  let isDodged: ReturnType<typeof dodgeTest> | undefined;
-  const { parameters, seed } = lost.scenario;
+/**
+ * Returns a test of whether a fix is robust: it works for other seeds, and doesn't merely shift the timing. The data
+ * that all fixes share is computed lazily, once.
+ */
+export function cureTest(question: Question, failing: LostRun): (fix: Row) => boolean {
+  let similarRuns: readonly LostRun[] | undefined;
+  let onlyShiftsTiming: ReturnType<typeof dodgeTest> | undefined;
+  const { parameters, seed } = failing.scenario;
   const hasRandomFaults = (question.world.randomFaults?.(parameters, seed) ?? []).length > 0;
-  return (row) => {
-    const { change, isDear } = row;
-    const changed = (scenario: Scenario) => playedWith(row, scenario);
-    // Random faults come at other moments with other seeds, so no action fits there.
+  return (fix) => {
+    const { change, isDear } = fix;
+    const changed = (scenario: Scenario) => playedWith(fix, scenario);
+    // Other seeds put random faults at other times, so a timed action doesn't carry over.
     if (change.kind === 'setting' || !hasRandomFaults) {
-      alike ??= runsAlike(question, lost);
-      if (!helpsOthers(question, alike, changed, isDear)) return false;
+      similarRuns ??= runsAlike(question, failing);
+      if (!helpsOthers(question, similarRuns, changed, isDear)) return false;
     }
-    // What ends a fault, or is done to its victim, means nothing without that fault.
+    // An action on a specific fault or its target is meaningless once that fault is moved.
     if (change.kind === 'action' && change.commands.some(({ target, id }) => (target ?? id) !== undefined)) return true;
-    isDodged ??= dodgeTest(question, lost);
-    return !isDodged(changed);
+    onlyShiftsTiming ??= dodgeTest(question, failing);
+    return !onlyShiftsTiming(changed);
   };
 }

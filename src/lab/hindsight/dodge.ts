@@ -7,49 +7,55 @@ import { type Hit, hitOf } from './hit.ts';
 import { momentsOf } from './moments.ts';
 import type { LostRun, Question } from './trial.ts';
 
-const TRIALS = 8;
-/** The run goes on for so many times as long, so that late faults have time to do harm. */
-const TIMES = 2;
+const MAX_TRIALS = 8;
+/** Trials run this many times longer, so that late faults have time to cause a violation. */
+const RUN_LENGTH_FACTOR = 2;
 
 /**
- * Tells whether a changed run only dodges the fault. A crash that hits one bad tenth of a second is "saved" by anything that shifts
- * the run a little. So the crash comes again, wherever the changed run has somebody in the same situation.
+ * Returns a test of whether a change avoids the violation only through timing. A crash that must hit a 100 ms window is
+ * "fixed" by anything that shifts the run slightly. So the fault is injected again wherever the changed run has a
+ * process in the same situation.
  */
-export function dodgeTest(question: Question, lost: LostRun): (changed: (scenario: Scenario) => Scenario) => boolean {
-  const hit = hitOf(question, lost);
-  const before = hit && harmOf(question, lost.scenario, hit);
+export function dodgeTest(
+  question: Question,
+  failing: LostRun,
+): (changed: (scenario: Scenario) => Scenario) => boolean {
+  const trigger = hitOf(question, failing);
+  const before = trigger && getViolationRate(question, failing.scenario, trigger);
   return (changed) => {
-    // A run that breaks without the fault, too, has nothing to dodge.
-    if (hit === undefined || before === undefined || before === 0) return false;
-    const after = harmOf(question, changed(lost.scenario), hit);
+    // No baseline: the fault alone can't be shown to cause the violation.
+    if (trigger === undefined || before === undefined || before === 0) return false;
+    const after = getViolationRate(question, changed(failing.scenario), trigger);
     return after !== undefined && after >= before / 2;
   };
 }
 
 /**
- * In which share of the trials the fault breaks the promise, where it hits somebody in the same situation. Undefined where nobody
- * comes into it, or where the promise breaks without the fault.
+ * The fraction of trials that violate the invariant when the fault hits a process in the same situation. Undefined if
+ * that situation never occurs, or if the invariant is violated even without the fault.
  */
-function harmOf({ world, promise }: Question, scenario: Scenario, hit: Hit): number | undefined {
-  const calm = { ...scenario, script: scenario.script.filter((entry) => !hit.unit.includes(entry)) };
-  if (breakOf(calm, world, promise) !== undefined) return undefined;
-  const { moments } = momentsOf(calm, world);
+function getViolationRate({ world, promise }: Question, scenario: Scenario, trigger: Hit): number | undefined {
+  const withoutFault = { ...scenario, script: scenario.script.filter((entry) => !trigger.unit.includes(entry)) };
+  if (breakOf(withoutFault, world, promise) !== undefined) return undefined;
+  const { moments } = momentsOf(withoutFault, world);
   const endMicros = microsOfMs(scenario.untilMs);
-  const alike = moments.filter(({ situation, atMicros }) => situation === hit.situation && atMicros > 0);
-  const chosen = alike.filter((_, place) => place % Math.ceil(alike.length / TRIALS) === 0);
+  const similar = moments.filter(({ situation, atMicros }) => situation === trigger.situation && atMicros > 0);
+  const chosen = similar.filter((_, index) => index % Math.ceil(similar.length / MAX_TRIALS) === 0);
   if (chosen.length === 0) return undefined;
   const harmful = chosen.filter((moment) => {
     const next = moments.find(({ address, atMicros }) => address === moment.address && atMicros > moment.atMicros);
     const stayMicros = (next?.atMicros ?? endMicros) - moment.atMicros;
-    // At the same moment the script comes first, so the situation still lasts.
-    const sinceMicros = hit.sinceMicros <= stayMicros ? hit.sinceMicros : Math.floor(stayMicros / 2);
+    // Script entries run first within an instant, so the situation still holds at its end.
+    const sinceMicros = trigger.sinceMicros <= stayMicros ? trigger.sinceMicros : Math.floor(stayMicros / 2);
     const atMicros = moment.atMicros + sinceMicros;
-    const isThere = (address: Address) => {
+    const isPresent = (address: Address) => {
       const last = moments.findLast((one) => one.address === address && one.atMicros <= atMicros);
       return last !== undefined && last.kind !== 'left';
     };
-    const script = mergeScripts(calm.script, hit.again(moment.address, atMicros, isThere));
-    return breakOf({ ...calm, untilMs: TIMES * scenario.untilMs, script }, world, promise) !== undefined;
+    const script = mergeScripts(withoutFault.script, trigger.again(moment.address, atMicros, isPresent));
+    return (
+      breakOf({ ...withoutFault, untilMs: RUN_LENGTH_FACTOR * scenario.untilMs, script }, world, promise) !== undefined
+    );
   });
   return harmful.length / chosen.length;
 }

@@ -7,34 +7,34 @@ import { startRun } from '../run.ts';
 import { type FaultAt, trialEndMs, withFault } from './singleFault.ts';
 import { recordUntil } from './snapshots.ts';
 
-/** The promise that a fault breaks first. */
+/** The first invariant violation that a fault causes. */
 export type Harm = {
   readonly promise: string;
   readonly breaksMicros: Micros;
-  /** The run with the fault, for as long as it takes to see that the promise is broken. */
+  /** The scenario with the fault, long enough to show the violation. */
   readonly scenario: Scenario;
 };
 
-/** What a fault breaks of all that the run keeps. */
+/** Injects one fault, and checks the invariants that the original run keeps. */
 export type FaultTrial = (fault: FaultAt) => Harm | undefined;
 
-/** Plays the run once, and goes on after its end. Undefined where it keeps no promise. */
+/** Runs the scenario once, past its end, as a baseline. Returns undefined if it keeps no invariant. */
 export function faultTrialOf(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
   const endMs = trialEndMs(scenario, forMs);
   const simulation = startRun(scenario, { ...world, measures: [] });
-  const goBack = recordUntil(simulation, microsOfMs(scenario.untilMs));
+  const rewind = recordUntil(simulation, microsOfMs(scenario.untilMs));
   simulation.runUntil(microsOfMs(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const kept = world.watchers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
   if (kept.length === 0) return undefined;
   return (fault) => {
-    goBack(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));
-    const broke = firstBreak(simulation, kept, microsOfMs(endMs));
-    if (broke === undefined) return undefined;
+    rewind(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));
+    const violation = firstBreak(simulation, kept, microsOfMs(endMs));
+    if (violation === undefined) return undefined;
     const seenMs = Math.ceil(simulation.nowMicros / 1_000);
     return {
-      promise: broke.promise,
-      breaksMicros: microsOfMs(broke.atMs),
+      promise: violation.promise,
+      breaksMicros: microsOfMs(violation.atMs),
       scenario: withFault(scenario, fault, Math.max(scenario.untilMs, seenMs)),
     };
   };

@@ -1,37 +1,40 @@
 import type { Harm } from './faultTrial.ts';
 import type { Station } from './stations.ts';
 
-/** What the trials have shown so far, and what that says of the stations that were not tried. */
+/** The trial results so far, with nearest-neighbour predictions for untested intervals. */
 export class Findings {
   private readonly harms = new Map<Station, Harm | undefined>();
-  /** The stations that were tried, by their situation. */
+  /** The tested intervals, by situation. */
   private readonly alike = new Map<string, Station[]>();
 
   get size(): number {
     return this.harms.size;
   }
 
-  has(station: Station): boolean {
-    return this.harms.has(station);
+  has(interval: Station): boolean {
+    return this.harms.has(interval);
   }
 
-  harmAt(station: Station): Harm | undefined {
-    return this.harms.get(station);
+  harmAt(interval: Station): Harm | undefined {
+    return this.harms.get(interval);
   }
 
-  add(station: Station, harm: Harm | undefined): void {
-    this.harms.set(station, harm);
-    const alike = this.alike.get(station.situation);
-    if (alike === undefined) this.alike.set(station.situation, [station]);
-    else alike.push(station);
+  add(interval: Station, violation: Harm | undefined): void {
+    this.harms.set(interval, violation);
+    const similar = this.alike.get(interval.situation);
+    if (similar === undefined) this.alike.set(interval.situation, [interval]);
+    else similar.push(interval);
   }
 
-  /** The promise that breaks there: as it was found, or else as at the nearest station of its kind. */
-  likelyAt(station: Station): string | undefined {
-    const distance = (other: Station) => Math.abs(other.fromMicros - station.fromMicros);
-    const nearest = this.has(station)
-      ? station
-      : this.alike.get(station.situation)?.reduce((best, other) => (distance(other) < distance(best) ? other : best));
+  /**
+   * The invariant that a fault in this interval violates: as tested, or else as in the nearest tested interval with the
+   * same situation.
+   */
+  likelyAt(interval: Station): string | undefined {
+    const distance = (other: Station) => Math.abs(other.fromMicros - interval.fromMicros);
+    const nearest = this.has(interval)
+      ? interval
+      : this.alike.get(interval.situation)?.reduce((best, other) => (distance(other) < distance(best) ? other : best));
     return nearest && this.harms.get(nearest)?.promise;
   }
 }

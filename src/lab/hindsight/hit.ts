@@ -7,22 +7,22 @@ import { unitsOf } from '../shrink.ts';
 import { FAULTS, momentsOf } from './moments.ts';
 import type { LostRun, Question } from './trial.ts';
 
-/** The fault that led to the break. */
+/** The fault that triggered the violation. */
 export type Hit = {
-  /** What the script says of it, with the entry that ends it. */
+  /** The fault's script entry, and its recovery if there is one. */
   readonly unit: readonly ScenarioEntry[];
-  /** The situation that the victim was in, and for how long. */
+  /** The target's situation when the fault hit. `sinceMicros` is how long it had lasted. */
   readonly situation: string;
   readonly sinceMicros: Micros;
-  /** The same fault at another moment, with another victim. It hits no process that is not there. */
+  /** The same fault at another time and on another target. Absent processes are left out of partitions. */
   readonly again: (
     victim: Address,
     atMicros: Micros,
-    isThere: (address: Address) => boolean,
+    isPresent: (address: Address) => boolean,
   ) => readonly ScenarioEntry[];
 };
 
-/** The last fault of the script before the promise broke, if it hit a process that has others beside it. */
+/** The last scripted fault before the violation. Undefined if there is none, or its target had no earlier event. */
 export function hitOf({ world, hindsight }: Question, { scenario, breaksMicros }: LostRun): Hit | undefined {
   const { moments, faults } = momentsOf(scenario, world);
   const fault = faults.findLast(({ atMicros }) => atMicros <= breaksMicros);
@@ -30,7 +30,7 @@ export function hitOf({ world, hindsight }: Question, { scenario, breaksMicros }
   const unit = unitsOf(scenario.script).find(
     ([first]) => first?.do === FAULTS[fault.kind] && microsOfMs(first!.atMs) === fault.atMicros,
   );
-  const ends = endsOf(fault);
+  const ends = getAffectedProcesses(fault);
   const victim = ends.find((address) => hindsight.replaceable.includes(parseAddress(address).kind)) ?? ends[0];
   const before = moments.findLast(({ address, atMicros }) => address === victim && atMicros < fault.atMicros);
   if (unit === undefined || victim === undefined || before === undefined) return undefined;
@@ -38,19 +38,19 @@ export function hitOf({ world, hindsight }: Question, { scenario, breaksMicros }
     unit,
     situation: before.situation,
     sinceMicros: fault.atMicros - before.atMicros,
-    again: (other, atMicros, isThere) => {
+    again: (other, atMicros, isPresent) => {
       const swapped = (address: Address) => (address === victim ? other : address === other ? victim : address);
       return unit.map((entry) => ({
         ...entry,
-        ...aimedAt(fault, entry, swapped, isThere),
+        ...retarget(fault, entry, swapped, isPresent),
         atMs: entry.atMs - unit[0]!.atMs + msOfMicros(atMicros),
       }));
     },
   };
 }
 
-/** The processes that a fault hits; of a partition, those that are not on the largest side. */
-const endsOf = (fault: TraceEntry): readonly Address[] => {
+/** The processes that a fault affects. For a partition, those outside the largest side. */
+const getAffectedProcesses = (fault: TraceEntry): readonly Address[] => {
   if (isKind(fault, 'linkCut') || isKind(fault, 'messageAwaited'))
     return [fault.data.from, fault.data.to].filter((end) => end !== undefined);
   return isKind(fault, 'partitioned') ? smallerSides(fault).flat() : [fault.address];
@@ -59,12 +59,12 @@ const endsOf = (fault: TraceEntry): readonly Address[] => {
 const smallerSides = ({ data }: KernelEntry<'partitioned'>): readonly (readonly Address[])[] =>
   data.sides.toSorted((one, other) => other.length - one.length).slice(1);
 
-/** The fields that say whom an entry means, by address: a role may mean somebody else at another moment. */
-function aimedAt(
+/** The entry's target fields as addresses, because a role may resolve differently at another time. */
+function retarget(
   fault: TraceEntry,
   entry: ScenarioEntry,
   swapped: (address: Address) => Address,
-  isThere: (address: Address) => boolean,
+  isPresent: (address: Address) => boolean,
 ): Partial<ScenarioEntry> {
   const { kind, address, data } = fault;
   if (kind === 'crashed' || kind === 'paused') return { target: swapped(address) };
@@ -73,5 +73,5 @@ function aimedAt(
       ['from', 'to'].flatMap((end) => (typeof data[end] === 'string' ? [[end, swapped(data[end])]] : [])),
     );
   if (entry.do !== 'partition') return {};
-  return { sides: [...smallerSides(fault).map((side) => side.map(swapped).filter(isThere)), ['rest']] };
+  return { sides: [...smallerSides(fault).map((side) => side.map(swapped).filter(isPresent)), ['rest']] };
 }

@@ -12,35 +12,38 @@ import type { Row } from './row.ts';
 import { momentsOf } from './settingRow.ts';
 import { recordUntil } from './snapshots.ts';
 
-/** A change, and the last moment at which it saves the run. */
+/** A change, and the last time at which it prevents the violation. */
 export type RowEnd = Pick<Row, 'change' | 'untilMicros'>;
 
-/** A change that comes too late to keep the promise, but with which it is broken fewer times. */
+/** A change that is too late to prevent all violations, but reduces their number. */
 export type LateChange = {
   readonly atMicros: Micros;
-  /** How many times it is broken, by the end of the run. */
+  /** The number of violations by the end of the run. */
   readonly breaks: number;
 };
 
-/** What a change still saves that comes after the last moment of its row. */
+/** The partial benefit of applying a fix after its deadline. */
 export type Late = {
-  /** The figure that counts how many times the promise is broken, in the run as it was. */
+  /** The metric that counts violations, in the original run. */
   readonly lost: Figure;
-  /** In order of time. A change that comes after the last one saves nothing. */
+  /** In time order. A change after the last one has no benefit. */
   readonly changes: readonly LateChange[];
 };
 
-/** So many late changes are enough for each row. */
-const CHANGES = 4;
+/** Roughly how many late changes are reported for each fix. */
+const LATE_CHANGES_PER_FIX = 4;
 
-/** Tries later moments for a row. Only settings have them, and only where the breaks of the promise can be counted. */
+/**
+ * Returns a function that tries a fix after its deadline. Only for parameter changes, and for invariants whose
+ * violations a metric counts.
+ */
 export function lateChangesIn(scenario: Scenario, world: World, promise: string): (row: RowEnd) => Late | undefined {
-  const figure = hindsightOf[world.id]?.breakCounts[promise];
-  let count: Count | undefined;
+  const metricId = hindsightOf[world.id]?.breakCounts[promise];
+  let counter: ViolationCounter | undefined;
   return ({ change, untilMicros }) => {
-    if (figure === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
-    count ??= countIn(scenario, world, figure);
-    const { lost, readings, breaksWith } = count;
+    if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
+    counter ??= createViolationCounter(scenario, world, metricId);
+    const { lost, readings, breaksWith } = counter;
     if (lost.value! < 2) return undefined;
     const endMicros = microsOfMs(scenario.untilMs);
     const later = momentsOf(world, readings, change, endMicros).filter((atMicros) => atMicros > untilMicros);
@@ -51,39 +54,39 @@ export function lateChangesIn(scenario: Scenario, world: World, promise: string)
       return breaks < lost.value!;
     });
     if (lastMicros === undefined) return undefined;
-    // Whatever was tried before the last moment saves some, too.
-    const known = tried.filter(({ atMicros }) => atMicros <= lastMicros).sort((a, b) => b.atMicros - a.atMicros);
+    // The times tried before the last helpful one are assumed to help too.
+    const helpful = tried.filter(({ atMicros }) => atMicros <= lastMicros).sort((a, b) => b.atMicros - a.atMicros);
     const changes: LateChange[] = [];
-    for (const one of known) {
+    for (const one of helpful) {
       const next = changes[0];
-      const isApart = !next || next.atMicros - one.atMicros >= (lastMicros - untilMicros) / CHANGES;
+      const isApart = !next || next.atMicros - one.atMicros >= (lastMicros - untilMicros) / LATE_CHANGES_PER_FIX;
       if (isApart) changes.unshift(one);
     }
     return { lost, changes };
   };
 }
 
-type Count = {
+type ViolationCounter = {
   readonly lost: Figure;
   readonly readings: Readings;
   readonly breaksWith: (change: Change, atMicros: Micros) => number;
 };
 
-/** Plays the run once, and then from the last snapshot before each change to its end. */
-function countIn(scenario: Scenario, world: World, figure: string): Count {
-  const measure = world.measures.find((one) => one.figures(one.start, 0).some(({ id }) => id === figure))!;
+/** Runs the scenario once with snapshots, then to the end from the last snapshot before each change. */
+function createViolationCounter(scenario: Scenario, world: World, metricId: string): ViolationCounter {
+  const metric = world.measures.find((one) => one.figures(one.start, 0).some(({ id }) => id === metricId))!;
   const endMicros = microsOfMs(scenario.untilMs);
-  const simulation = startRun(scenario, { ...world, watchers: [], measures: [measure] });
-  const goBack = recordUntil(simulation, endMicros);
+  const simulation = startRun(scenario, { ...world, watchers: [], measures: [metric] });
+  const rewind = recordUntil(simulation, endMicros);
   const atEnd = (): Figure => {
     simulation.runUntil(endMicros);
-    return measure.figures(simulation.foldState(measure.id), endMicros).find(({ id }) => id === figure)!;
+    return metric.figures(simulation.foldState(metric.id), endMicros).find(({ id }) => id === metricId)!;
   };
   return {
     lost: atEnd(),
     readings: readingsOf(scenario, world, endMicros),
     breaksWith(change, atMicros) {
-      goBack(atMicros, toKernelScript(doneAt(scenario, change, atMicros), world));
+      rewind(atMicros, toKernelScript(doneAt(scenario, change, atMicros), world));
       return atEnd().value!;
     },
   };

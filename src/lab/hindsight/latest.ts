@@ -1,11 +1,11 @@
 import type { Micros } from '../../kernel/types.ts';
 
-/** Where between the start and the end of the time that helps it is tried again. */
-const CHECKED = [0.25, 0.5, 0.75];
+/** Fractions of the helpful range that are rechecked, in case the predicate is not monotonic. */
+const SPOT_CHECK_FRACTIONS = [0.25, 0.5, 0.75];
 
 /**
- * The latest of these moments at which something helps, if it helps at the first one and then until some moment. Where it helps now
- * and then, the first stretch counts.
+ * Binary search for the latest time at which `helps` is true, assuming that it is true up to some point. If a spot
+ * check finds a gap, the search is repeated before that gap.
  */
 export function latest(moments: readonly Micros[], helps: (atMicros: Micros) => boolean): Micros | undefined {
   let low = -1;
@@ -16,9 +16,9 @@ export function latest(moments: readonly Micros[], helps: (atMicros: Micros) => 
     else high = middle;
   }
   if (low < 0) return undefined;
-  for (const part of CHECKED) {
-    const place = Math.floor(low * part);
-    if (place < low && !helps(moments[place]!)) return latest(moments.slice(0, place), helps);
+  for (const fraction of SPOT_CHECK_FRACTIONS) {
+    const index = Math.floor(low * fraction);
+    if (index < low && !helps(moments[index]!)) return latest(moments.slice(0, index), helps);
   }
   return moments[low];
 }

@@ -2,40 +2,39 @@ import { SEED_MOST } from '../../scenarios/change.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { begin, type LostRun, loseRun, type Question, worthOf } from './trial.ts';
 
-/** So many runs like this one are enough. */
-const ALIKE = 10;
-/** So many seeds are tried to find them: some promises break in few runs. */
-const SEEDS_MOST = 60;
-/** Of ten runs like this one, so many must be saved. */
-const SHARE_LEAST = 0.8;
-/** Seeds that are far apart, so that those of two scenarios seldom meet. */
+const MAX_SIMILAR_RUNS = 10;
+/** Some invariants are violated in only a few runs, so many seeds may be needed. */
+const MAX_SEEDS = 60;
+/** The fraction of similar runs that a change must fix. */
+const MIN_FIXED_FRACTION = 0.8;
+/** A large step, so that the seeds of two scenarios rarely overlap. */
 const SEED_STEP = 7_919;
 
-/** Runs like this one: other seeds that break the same promise. */
+/** Finds other seeds that violate the same invariant. */
 export function runsAlike(question: Question, { scenario }: LostRun): readonly LostRun[] {
-  const alike: LostRun[] = [];
-  for (let tried = 1; tried <= SEEDS_MOST && alike.length < ALIKE; tried++) {
+  const similarRuns: LostRun[] = [];
+  for (let tried = 1; tried <= MAX_SEEDS && similarRuns.length < MAX_SIMILAR_RUNS; tried++) {
     const seed = (scenario.seed + SEED_STEP * tried) % (SEED_MOST + 1);
-    const lost = loseRun(question, { ...scenario, seed }, 1);
-    if (lost !== undefined) alike.push(lost);
+    const failing = loseRun(question, { ...scenario, seed }, 1);
+    if (failing !== undefined) similarRuns.push(failing);
   }
-  return alike;
+  return similarRuns;
 }
 
-/** Whether a change also helps in runs like this one. Otherwise it was luck. */
+/** Whether a change also fixes similar runs, rather than working by luck. */
 export function helpsOthers(
   question: Question,
-  alike: readonly LostRun[],
+  similarRuns: readonly LostRun[],
   changed: (scenario: Scenario) => Scenario,
-  isDear: boolean,
+  isCostly: boolean,
 ): boolean {
-  const needed = Math.ceil(SHARE_LEAST * alike.length);
+  const needed = Math.ceil(MIN_FIXED_FRACTION * similarRuns.length);
   let helped = 0;
-  for (const [tried, lost] of alike.entries()) {
-    // The others can't change it any more.
-    if (helped === needed || helped + alike.length - tried < needed) break;
-    const worth = worthOf(question, lost, begin(question, changed(lost.scenario)));
-    if (worth === 'all' || (isDear && worth === 'half')) helped++;
+  for (const [tried, failing] of similarRuns.entries()) {
+    // Stop once the remaining runs can't change the result.
+    if (helped === needed || helped + similarRuns.length - tried < needed) break;
+    const outcome = worthOf(question, failing, begin(question, changed(failing.scenario)));
+    if (outcome === 'all' || (isCostly && outcome === 'half')) helped++;
   }
   return helped === needed;
 }

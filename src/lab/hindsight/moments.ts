@@ -6,7 +6,7 @@ import { isObject } from '../../scenarios/json.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { startRun } from '../run.ts';
 
-/** Something that happened to a process. Moments with the same `situation` are alike. */
+/** An event at a process. Events with the same `situation` are treated as equivalent. */
 export type Moment = {
   readonly address: Address;
   readonly atMicros: Micros;
@@ -17,7 +17,7 @@ export type Moment = {
   readonly isUp: boolean;
 };
 
-/** The faults that can come again, by the entry in the trace: what the script calls them. */
+/** The script verb for each trace entry kind of a fault that can be replayed. */
 export const FAULTS: { readonly [entry: string]: string } = {
   crashed: 'crash',
   paused: 'pause',
@@ -26,7 +26,7 @@ export const FAULTS: { readonly [entry: string]: string } = {
   partitioned: 'partition',
 };
 
-/** All that happened to the processes of a run, what the others sent to them, and the faults that hit them. */
+/** Runs a scenario, and collects its process events, its sends (listed under the recipient) and its faults. */
 export function momentsOf(
   scenario: Scenario,
   world: World,
@@ -46,7 +46,7 @@ export function momentsOf(
         const address = isSent ? entry.data.to : entry.address;
         const process = view.process(address);
         const about = isObject(data.message) ? data.message.kind : (data.name ?? '');
-        // The same timer or message of another job is alike.
+        // Strip digits, so that the same timer or message for another job is the same situation.
         const situation = `${parseAddress(address).kind} ${process?.state} ${kind} ${about}`.replace(/\d+/g, '');
         (isSent ? sent : moments).push({ address, atMicros, kind, situation, isUp: process?.status === 'up' });
       },

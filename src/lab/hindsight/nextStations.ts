@@ -3,35 +3,35 @@ import type { Findings } from './findings.ts';
 import type { Station } from './stations.ts';
 import { weakGroups } from './strips.ts';
 
-/** What is tried first: the longest station of each kind, and for each process some that lie evenly over time. */
-export function firstStations(stations: readonly Station[], untilMicros: Micros, count: number): readonly Station[] {
-  const longest = groupsBy(stations, 'situation').map((alike) =>
-    alike.reduce((best, one) => (timeOf([one]) > timeOf([best]) ? one : best)),
+/** The intervals to test first: the longest of each situation, and an evenly spaced sample for each process. */
+export function firstStations(intervals: readonly Station[], untilMicros: Micros, count: number): readonly Station[] {
+  const longest = groupIntervals(intervals, 'situation').map((similar) =>
+    similar.reduce((best, one) => (spanMicros([one]) > spanMicros([best]) ? one : best)),
   );
-  const each = Math.ceil(count / groupsBy(stations, 'address').length);
-  const moments = Array.from({ length: each }, (_, place) => (untilMicros * (place + 0.5)) / each);
-  const spread = stations.filter(({ fromMicros, toMicros }) =>
+  const perProcess = Math.ceil(count / groupIntervals(intervals, 'address').length);
+  const moments = Array.from({ length: perProcess }, (_, index) => (untilMicros * (index + 0.5)) / perProcess);
+  const spread = intervals.filter(({ fromMicros, toMicros }) =>
     moments.some((atMicros) => fromMicros < atMicros && atMicros <= toMicros),
   );
   return [...new Set([...longest, ...spread])];
 }
 
 /**
- * What is tried next: guesses that a stretch is weak; then what lies between trials of one kind that disagree; then the longest time
- * in which nothing was tried.
+ * The intervals to test next. In order of priority: unconfirmed predicted violations; gaps between trials of one
+ * situation that disagree; the longest untested gap.
  */
-export function nextStations(stations: readonly Station[], findings: Findings): readonly Station[] {
-  const guessed = weakGroups(stations, findings).filter((group) => !group.some((station) => findings.has(station)));
-  if (guessed.length > 0) return guessed.map(middle);
-  const disputed = groupsBy(stations, 'situation').flatMap((alike) =>
-    gapsIn(alike, findings).filter(
-      ({ before, after }) => before && after && findings.harmAt(before)?.promise !== findings.harmAt(after)?.promise,
+export function nextStations(intervals: readonly Station[], results: Findings): readonly Station[] {
+  const predicted = weakGroups(intervals, results).filter((group) => !group.some((interval) => results.has(interval)));
+  if (predicted.length > 0) return predicted.map(middle);
+  const disputed = groupIntervals(intervals, 'situation').flatMap((similar) =>
+    findGaps(similar, results).filter(
+      ({ before, after }) => before && after && results.harmAt(before)?.promise !== results.harmAt(after)?.promise,
     ),
   );
   if (disputed.length > 0) return disputed.map(({ untried }) => middle(untried));
-  const gaps = groupsBy(stations, 'address').flatMap((own) => gapsIn(own, findings));
+  const gaps = groupIntervals(intervals, 'address').flatMap((own) => findGaps(own, results));
   if (gaps.length === 0) return [];
-  const { untried } = gaps.reduce((best, gap) => (timeOf(gap.untried) > timeOf(best.untried) ? gap : best));
+  const { untried } = gaps.reduce((best, gap) => (spanMicros(gap.untried) > spanMicros(best.untried) ? gap : best));
   return [middle(untried)];
 }
 
@@ -41,34 +41,34 @@ type Gap = {
   readonly after: Station | undefined;
 };
 
-/** The stations between those that were tried. */
-function gapsIn(stations: readonly Station[], findings: Findings): readonly Gap[] {
+/** The runs of untested intervals between tested ones. */
+function findGaps(intervals: readonly Station[], results: Findings): readonly Gap[] {
   const gaps: Gap[] = [];
   let before: Station | undefined;
   let untried: Station[] = [];
-  for (const station of [...stations, undefined]) {
-    if (station !== undefined && !findings.has(station)) {
-      untried.push(station);
+  for (const interval of [...intervals, undefined]) {
+    if (interval !== undefined && !results.has(interval)) {
+      untried.push(interval);
       continue;
     }
-    if (untried.length > 0) gaps.push({ before, untried, after: station });
-    before = station;
+    if (untried.length > 0) gaps.push({ before, untried, after: interval });
+    before = interval;
     untried = [];
   }
   return gaps;
 }
 
-function groupsBy(stations: readonly Station[], key: 'address' | 'situation'): readonly (readonly Station[])[] {
+function groupIntervals(intervals: readonly Station[], key: 'address' | 'situation'): readonly (readonly Station[])[] {
   const groups = new Map<string, Station[]>();
-  for (const station of stations) {
-    const group = groups.get(station[key]);
-    if (group === undefined) groups.set(station[key], [station]);
-    else group.push(station);
+  for (const interval of intervals) {
+    const group = groups.get(interval[key]);
+    if (group === undefined) groups.set(interval[key], [interval]);
+    else group.push(interval);
   }
-  // Several processes may be in the same situation.
+  // A situation's group can span several processes, so sort it by time.
   return [...groups.values()].map((group) => group.sort((a, b) => a.fromMicros - b.fromMicros));
 }
 
-const middle = (stations: readonly Station[]): Station => stations[stations.length >> 1]!;
+const middle = (intervals: readonly Station[]): Station => intervals[intervals.length >> 1]!;
 
-const timeOf = (stations: readonly Station[]): Micros => stations.at(-1)!.toMicros - stations[0]!.fromMicros;
+const spanMicros = (intervals: readonly Station[]): Micros => intervals.at(-1)!.toMicros - intervals[0]!.fromMicros;

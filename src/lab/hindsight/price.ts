@@ -6,34 +6,42 @@ import { hindsightOf } from '../../worlds/hindsight.ts';
 import { figuresOf, startRun } from '../run.ts';
 import { playedMicros, playedWith, type Row } from './row.ts';
 
-/** A figure that grows by less is no price. */
-const MORE = 1.25;
+/** A metric must grow by more than this factor to count as a cost. */
+const COST_THRESHOLD_FACTOR = 1.25;
 
-/** Says what a change costs others: figures that grow by a quarter or more, and what most runs don't show. */
-export function pricesIn(scenario: Scenario, world: World): (row: Row) => readonly string[] {
+/**
+ * Returns a function that describes a fix's costs: metrics that grow by more than a quarter, and any declared hidden
+ * cost.
+ */
+export function pricesIn(scenario: Scenario, world: World): (fix: Row) => readonly string[] {
   const ids = hindsightOf[world.id]?.prices ?? [];
   const measures = world.measures.filter((one) => one.figures(one.start, 0).some(({ id }) => ids.includes(id)));
   const counted = { ...world, watchers: [], measures };
-  const figuresIn = (played: Scenario): readonly Figure[] => {
+  const getFinalMetrics = (played: Scenario): readonly Figure[] => {
     const simulation = startRun(played, counted);
     simulation.runUntil(microsOfMs(played.untilMs));
     return figuresOf(simulation, counted);
   };
-  let lost: readonly Figure[] | undefined;
-  return (row) => {
-    lost ??= figuresIn(scenario);
-    const saved = figuresIn(playedWith(row, scenario));
-    // Sooner or later it costs something else.
-    const when = row.change.kind === 'action' ? `, if done at ${formatDuration(playedMicros(row))}` : '';
-    const figures = ids.flatMap((id) => {
-      const [before, after] = [lost!, saved].map((all) => all.find((one) => one.id === id));
-      if (before?.value === undefined || after?.value === undefined || after.value <= MORE * before.value) return [];
-      return [`${before.label}: ${valueWords(before)} → ${valueWords(after)}${when}`];
+  let baseline: readonly Figure[] | undefined;
+  return (fix) => {
+    baseline ??= getFinalMetrics(scenario);
+    const fixed = getFinalMetrics(playedWith(fix, scenario));
+    // An action's cost depends on when it is taken.
+    const when = fix.change.kind === 'action' ? `, if done at ${formatDuration(playedMicros(fix))}` : '';
+    const costs = ids.flatMap((id) => {
+      const [before, after] = [baseline!, fixed].map((all) => all.find((one) => one.id === id));
+      if (
+        before?.value === undefined ||
+        after?.value === undefined ||
+        after.value <= COST_THRESHOLD_FACTOR * before.value
+      )
+        return [];
+      return [`${before.label}: ${formatMetricValue(before)} → ${formatMetricValue(after)}${when}`];
     });
-    const hidden = row.change.kind === 'setting' ? row.change.price : undefined;
-    return hidden === undefined ? figures : [...figures, hidden];
+    const hidden = fix.change.kind === 'setting' ? fix.change.price : undefined;
+    return hidden === undefined ? costs : [...costs, hidden];
   };
 }
 
-const valueWords = ({ unit, value }: Figure): string =>
+const formatMetricValue = ({ unit, value }: Figure): string =>
   unit === 'ms' ? formatDuration(value! * 1_000) : formatNumber(value!);

@@ -2,23 +2,23 @@ import type { Micros } from '../../kernel/types.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { type Change, doneAt, withSettings } from './change.ts';
 
-/** A single change that would have saved a run, and the time in which it helps. */
+/** A single change that would have prevented a violation, and the period in which it works. */
 export type Row = {
   readonly change: Change;
-  /** When there was a reason for it; 0 for a setting. */
+  /** When the change became applicable. 0 for a setting. */
   readonly fromMicros: Micros;
-  /** The last moment at which it helps; 0 where it has to be so from the start. */
+  /** The last time at which the change works. 0 if it must be in place from the start. */
   readonly untilMicros: Micros;
-  /** It is only here because no other setting helps: up to half of the useful work is not done. */
+  /** The change loses up to half of the useful work. Reported only if no other setting helps. */
   readonly isDear: boolean;
 };
 
-/** When an action is done in the run that shows it: after some time to think of it. */
+/** When the demonstration run applies an action: a third into its period, to allow for reaction time. */
 export const playedMicros = ({ fromMicros, untilMicros }: Row): Micros =>
   Math.floor(fromMicros + (untilMicros - fromMicros) / 3);
 
-/** The run in which the change is made: a setting from the start. */
-export const playedWith = (row: Row, scenario: Scenario): Scenario =>
-  row.change.kind === 'setting'
-    ? withSettings(scenario, row.change.set)
-    : doneAt(scenario, row.change, playedMicros(row));
+/** The scenario with the fix applied. A setting applies from the start. */
+export const playedWith = (fix: Row, scenario: Scenario): Scenario =>
+  fix.change.kind === 'setting'
+    ? withSettings(scenario, fix.change.set)
+    : doneAt(scenario, fix.change, playedMicros(fix));

@@ -5,7 +5,7 @@ import { type Readings, readingsOf } from './readings.ts';
 import type { Row } from './row.ts';
 import type { LostRun, Question } from './trial.ts';
 
-/** What all rows of a lost run are found with. */
+/** The shared context for finding the fixes of one failing run. */
 export type Search = {
   readonly question: Question;
   readonly lost: LostRun;
@@ -22,12 +22,12 @@ export const searchIn = (question: Question, lost: LostRun): Search => ({
   isCure: cureTest(question, lost),
 });
 
-/** Where a change may help at any moment, so many of them are tried. */
-const MOMENTS = 200;
+/** The number of sample steps, for a change that may help at any time. */
+const SAMPLE_STEPS = 200;
 
-/** Moments between two others, from the first one on until just before the second one. */
+/** Evenly spaced times from just after `fromMicros` to just before `toMicros`. */
 export function spread(fromMicros: Micros, toMicros: Micros): readonly Micros[] {
   const firstMicros = Math.min(fromMicros + 1, toMicros - 1);
-  const stepMicros = (toMicros - 1 - firstMicros) / MOMENTS;
-  return Array.from({ length: MOMENTS + 1 }, (_, place) => Math.floor(firstMicros + place * stepMicros));
+  const stepMicros = (toMicros - 1 - firstMicros) / SAMPLE_STEPS;
+  return Array.from({ length: SAMPLE_STEPS + 1 }, (_, index) => Math.floor(firstMicros + index * stepMicros));
 }

@@ -10,49 +10,49 @@ import { type Search, spread } from './search.ts';
 import type { Alternatives } from './settings.ts';
 import { begin, workIn, worthOf } from './trial.ts';
 
-/** What helps only for a smaller share of the time has to be so from the start. */
-const SHORTEST = 0.01;
+/** A deadline below this fraction of the time to the violation is reported as "from the start". */
+const MIN_DEADLINE_FRACTION = 0.01;
 
-/** The row of a setting: of several values that would have saved the run, the one that helps longest. */
+/** Finds the fix for one setting. If several values work, picks the one with the latest deadline. */
 export function rowOfSetting(search: Search, lists: Alternatives['lists']): Row | undefined {
   const { question, readings, lost } = search;
-  const rows = lists.flatMap((changes) => firstCure(search, changes) ?? []);
-  const timed = rows
+  const fixes = lists.flatMap((changes) => findFirstFix(search, changes) ?? []);
+  const timed = fixes
     .filter(({ isDear }) => !isDear)
-    .map((row) => {
-      const helps = (atMicros: Micros) => search.branch(row.change, atMicros) === 'all';
-      const moments = momentsOf(question.world, readings, row.change, lost.breaksMicros);
+    .map((fix) => {
+      const helps = (atMicros: Micros) => search.branch(fix.change, atMicros) === 'all';
+      const moments = momentsOf(question.world, readings, fix.change, lost.breaksMicros);
       let untilMicros = latest(moments, helps) ?? 0;
-      if (untilMicros > 0 && isPostponed(search, row.change, untilMicros)) {
+      if (untilMicros > 0 && isPostponed(search, fix.change, untilMicros)) {
         const earlier = moments.filter((atMicros) => atMicros < untilMicros);
-        untilMicros = latest(earlier, (atMicros) => helps(atMicros) && !isPostponed(search, row.change, atMicros)) ?? 0;
+        untilMicros = latest(earlier, (atMicros) => helps(atMicros) && !isPostponed(search, fix.change, atMicros)) ?? 0;
       }
-      return { ...row, untilMicros: untilMicros < SHORTEST * lost.breaksMicros ? 0 : untilMicros };
+      return { ...fix, untilMicros: untilMicros < MIN_DEADLINE_FRACTION * lost.breaksMicros ? 0 : untilMicros };
     });
-  return timed.length === 0 ? rows[0] : timed.reduce((best, row) => (row.untilMicros > best.untilMicros ? row : best));
+  return timed.length === 0 ? fixes[0] : timed.reduce((best, fix) => (fix.untilMicros > best.untilMicros ? fix : best));
 }
 
-type SettingRow = Row & { readonly change: SettingChange };
+type SettingFix = Row & { readonly change: SettingChange };
 
-/** The first of these changes that saves the run if it is so from the start; one that costs much of the work, where no other does. */
-function firstCure(search: Search, changes: readonly SettingChange[]): SettingRow | undefined {
+/** The first change that prevents the violation when applied from the start. Falls back to a costly one. */
+function findFirstFix(search: Search, changes: readonly SettingChange[]): SettingFix | undefined {
   const { question, lost, isCure } = search;
-  let dear: SettingRow | undefined;
+  let costly: SettingFix | undefined;
   for (const change of changes) {
-    if (!isHeeded(search, change)) continue;
-    const worth = worthOf(question, lost, begin(question, withSettings(lost.scenario, change.set)));
-    if (worth === 'nothing' || (worth === 'half' && dear !== undefined)) continue;
-    const row = { change, fromMicros: 0, untilMicros: 0, isDear: worth === 'half' };
-    if (isPostponed(search, change, 0) || !isCure(row)) continue;
-    if (worth === 'all') return row;
-    dear = row;
+    if (!canTakeEffect(search, change)) continue;
+    const outcome = worthOf(question, lost, begin(question, withSettings(lost.scenario, change.set)));
+    if (outcome === 'nothing' || (outcome === 'half' && costly !== undefined)) continue;
+    const fix = { change, fromMicros: 0, untilMicros: 0, isDear: outcome === 'half' };
+    if (isPostponed(search, change, 0) || !isCure(fix)) continue;
+    if (outcome === 'all') return fix;
+    costly = fix;
   }
-  return dear;
+  return costly;
 }
 
 /**
- * A longer wait may only put the break off until the run is over. So the run goes on for once more, and for as long as it waits.
- * `atMicros`: when the setting is changed, 0 for the start.
+ * A longer timeout may only postpone the violation past the end, so the run is extended by its own length plus that
+ * timeout. `atMicros` is when the setting changes, or 0 for the start.
  */
 function isPostponed(search: Search, change: SettingChange, atMicros: Micros): boolean {
   const { question, lost } = search;
@@ -69,15 +69,16 @@ function isPostponed(search: Search, change: SettingChange, atMicros: Micros): b
   return isUnfinished?.(changed, 0) === true && isUnfinished(changed, workIn(question, longer));
 }
 
-const whenChanged = (world: World, setting: string) => world.parameters.find(({ name }) => name === setting)!.changes;
+const getChangeTiming = (world: World, setting: string) =>
+  world.parameters.find(({ name }) => name === setting)!.changes;
 
-/** What nobody reads before the promise breaks can't save anything. */
-const isHeeded = ({ question, readings }: Search, { set }: SettingChange): boolean =>
-  Object.keys(set).some((name) => whenChanged(question.world, name) !== 'nextUse' || readings.has(name));
+/** A parameter that no process reads before the violation can't prevent it. */
+const canTakeEffect = ({ question, readings }: Search, { set }: SettingChange): boolean =>
+  Object.keys(set).some((name) => getChangeTiming(question.world, name) !== 'nextUse' || readings.has(name));
 
 /**
- * The moments until then at which settings may be changed: just before somebody reads them, because at the same moment the script comes
- * first. None where they count only from the start.
+ * The candidate times for changing a setting: just before each read of it. Empty if the setting only applies from the
+ * start.
  */
 export function momentsOf(
   world: World,
@@ -86,9 +87,9 @@ export function momentsOf(
   untilMicros: Micros,
 ): readonly Micros[] {
   const names = Object.keys(set);
-  const changes = names.map((name) => whenChanged(world, name));
+  const changes = names.map((name) => getChangeTiming(world, name));
   if (changes.includes('restart')) return [];
-  // A process that is told at once may act at any moment.
+  // A process that is notified immediately may react at any time.
   if (changes.includes('now')) return spread(0, untilMicros);
   const moments = new Set(names.flatMap((name) => readings.get(name) ?? []));
   return [...moments].flatMap((atMicros) => (atMicros > 1 ? [atMicros - 1] : [])).sort((a, b) => a - b);

@@ -5,43 +5,43 @@ import { pricesIn } from './price.ts';
 import { playedWith, type Row } from './row.ts';
 import { changeWords, lateWords, partWords, timeWords } from './words.ts';
 
-/** A row as plain data, which can be posted. */
+/** A fix with its display texts, as plain data for `postMessage`. */
 export type ShownRow = Row & {
   readonly words: string;
   readonly when: string;
   readonly prices: readonly string[];
-  /** The run in which the change is made. */
+  /** The scenario with the fix applied. */
   readonly scenario: Scenario;
-  /** Absent where a change that comes later saves nothing, and until that is known. */
+  /** Absent if a later change has no benefit, or until that has been computed. */
   readonly late?: ShownLate | undefined;
 };
 
-/** What a change still saves that comes later. */
+/** The partial benefit of applying the fix late, for display. */
 export type ShownLate = {
   readonly when: string;
   readonly changes: readonly {
     readonly atMicros: Micros;
-    /** Of all that the promise lost, this much is saved: above 0, at most 1. */
+    /** The fraction of violations that are prevented: above 0, at most 1. */
     readonly share: number;
     readonly words: string;
   }[];
 };
 
-export function rowsShownOf(scenario: Scenario, world: World): (row: Row) => ShownRow {
-  const pricesOf = pricesIn(scenario, world);
-  return (row) => ({
-    ...row,
-    words: changeWords(row, world),
-    when: timeWords(row, scenario.speed),
-    prices: pricesOf(row),
-    scenario: playedWith(row, scenario),
+export function rowsShownOf(scenario: Scenario, world: World): (fix: Row) => ShownRow {
+  const describeCosts = pricesIn(scenario, world);
+  return (fix) => ({
+    ...fix,
+    words: changeWords(fix, world),
+    when: timeWords(fix, scenario.speed),
+    prices: describeCosts(fix),
+    scenario: playedWith(fix, scenario),
   });
 }
 
-export function lateShownOf(scenario: Scenario, world: World, promise: string): (row: RowEnd) => ShownLate | undefined {
-  const lateOf = lateChangesIn(scenario, world, promise);
-  return (row) => {
-    const late = lateOf(row);
+export function lateShownOf(scenario: Scenario, world: World, promise: string): (fix: RowEnd) => ShownLate | undefined {
+  const findPartialFix = lateChangesIn(scenario, world, promise);
+  return (fix) => {
+    const late = findPartialFix(fix);
     if (late === undefined) return undefined;
     const changes = late.changes.map((one) => ({
       atMicros: one.atMicros,

@@ -3,18 +3,18 @@ import { spokenFirst } from '../../scenarios/names.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import type { Strip } from './strips.ts';
 
-/** A stretch of time in which a fault breaks a promise, as plain data, which can be posted. */
+/** A period in which a fault violates an invariant, as plain data for `postMessage`. */
 export type ShownStretch = {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
-  /** The promise that breaks, by its title. */
+  /** The title of the violated invariant. */
   readonly title: string;
-  /** The run with the fault, and when the fault comes. */
+  /** The scenario with the fault, which is injected at `hitMicros`. */
   readonly scenario: Scenario;
   readonly hitMicros: Micros;
 };
 
-/** When a process is weak. */
+/** The vulnerable periods of one process. */
 export type ShownStrip = { readonly name: string; readonly stretches: readonly ShownStretch[] };
 
 export function shownStrips(strips: readonly Strip[], world: World): readonly ShownStrip[] {

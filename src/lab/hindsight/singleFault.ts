@@ -8,20 +8,21 @@ import type { Scenario } from '../../scenarios/types.ts';
 export type SingleFault = 'crash' | 'pause' | 'cut';
 export const SINGLE_FAULTS: readonly SingleFault[] = ['crash', 'pause', 'cut'];
 
-/** A fault lasts this many times as long as the others wait for a silent process: a shorter one often shows nothing. */
-const TIMES_AS_LONG = 1.5;
-/** Where nobody waits, it lasts for this share of the run. */
-const SHORTEST_SHARE = 0.025;
-/** A trial goes on after the end of the run for this many times as long as the fault: a late fault needs time to do harm. */
-const AFTERWARDS = 3;
+/** Faults last this multiple of the failure-detection timeout, because shorter ones often have no effect. */
+const TIMEOUT_FACTOR = 1.5;
+/** The minimum fault duration, as a fraction of the run. */
+const MIN_DURATION_FRACTION = 0.025;
+/**
+ * Trials continue past the run's end for this multiple of the fault duration, so that a late fault has time to cause a
+ * violation.
+ */
+const RUN_EXTENSION_FACTOR = 3;
 
-/** How long a fault lasts in a scenario. */
 export const faultMs = ({ parameters, untilMs }: Scenario, { waitMs }: Hindsight): number =>
-  Math.ceil(Math.max(TIMES_AS_LONG * waitMs(parameters), SHORTEST_SHARE * untilMs));
+  Math.ceil(Math.max(TIMEOUT_FACTOR * waitMs(parameters), MIN_DURATION_FRACTION * untilMs));
 
-/** When a trial ends. */
 export const trialEndMs = ({ untilMs }: Scenario, forMs: number): number =>
-  Math.min(longestMs(untilMs), untilMs + AFTERWARDS * forMs);
+  Math.min(longestMs(untilMs), untilMs + RUN_EXTENSION_FACTOR * forMs);
 
 export type FaultAt = {
   readonly fault: SingleFault;
@@ -30,23 +31,28 @@ export type FaultAt = {
   readonly forMs: number;
 };
 
-/** The scenario with one fault more. It ends at `untilMs`, or when the fault is over. */
+/** Adds one fault to the scenario, which then ends at `untilMs` or when the fault ends, whichever is later. */
 export function withFault(scenario: Scenario, { fault, target, atMicros, forMs }: FaultAt, untilMs: number): Scenario {
   const atMs = atMicros / 1_000;
   const endMs = (atMicros + 1_000 * forMs) / 1_000;
-  const mostMs = longestMs(scenario.untilMs);
-  // No other partition of the script has this name.
-  const [start, end] = commandsOf(fault, target, forMs, `cut-off-${scenario.script.length}`);
-  const entries = [{ atMs, ...start }, ...(end === undefined || endMs > mostMs ? [] : [{ atMs: endMs, ...end }])];
+  const maxMs = longestMs(scenario.untilMs);
+  // The script length makes the partition id unique.
+  const [start, end] = getFaultCommands(fault, target, forMs, `cut-off-${scenario.script.length}`);
+  const entries = [{ atMs, ...start }, ...(end === undefined || endMs > maxMs ? [] : [{ atMs: endMs, ...end }])];
   return {
     ...scenario,
-    untilMs: Math.min(mostMs, Math.max(untilMs, Math.ceil(endMs))),
+    untilMs: Math.min(maxMs, Math.max(untilMs, Math.ceil(endMs))),
     script: mergeScripts(scenario.script, entries),
   };
 }
 
-/** What happens, and what takes it back where it doesn't end by itself. */
-function commandsOf(fault: SingleFault, target: Address, forMs: number, id: string): readonly [Command, Command?] {
+/** The fault's command and, unless it ends by itself, the recovery command. */
+function getFaultCommands(
+  fault: SingleFault,
+  target: Address,
+  forMs: number,
+  id: string,
+): readonly [Command, Command?] {
   switch (fault) {
     case 'pause':
       return [{ do: 'pause', target, forMs }];

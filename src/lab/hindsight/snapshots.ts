@@ -1,16 +1,16 @@
 import type { Simulation, Snapshot } from '../../kernel/simulation.ts';
 import type { Micros, ScriptEntry } from '../../kernel/types.ts';
 
-const SNAPSHOTS = 32;
+const SNAPSHOT_COUNT = 32;
 
-/** Takes the simulation to a moment before this one, from which it goes on with another script. */
+/** Restores the last snapshot before `atMicros`, to continue with another script. */
 export type GoBack = (atMicros: Micros, script: readonly ScriptEntry[]) => void;
 
-/** Plays a run once until a moment, with snapshots on the way. */
+/** Takes evenly spaced snapshots of a run before `untilMicros`. */
 export function recordUntil(simulation: Simulation, untilMicros: Micros): GoBack {
   const snapshots: Snapshot[] = [];
-  for (let place = 0; place < SNAPSHOTS; place++) {
-    simulation.runUntil(Math.floor((untilMicros * place) / SNAPSHOTS));
+  for (let index = 0; index < SNAPSHOT_COUNT; index++) {
+    simulation.runUntil(Math.floor((untilMicros * index) / SNAPSHOT_COUNT));
     snapshots.push(simulation.snapshot());
   }
   return (atMicros, script) => {

@@ -5,19 +5,24 @@ import type { Scenario, World } from '../../scenarios/types.ts';
 import { momentsOf } from './moments.ts';
 import type { SingleFault } from './singleFault.ts';
 
-/** The time between two events of a process. One trial stands for all of it. */
+/** The interval between two events of a process. One trial represents the whole interval. */
 export type Station = {
   readonly address: Address;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
-  /** Stations after the same kind of event in the same state are alike. */
+  /** Intervals that follow the same kind of event in the same state share a situation. */
   readonly situation: string;
 };
 
-/** A crash takes what the process has then. The harm of the others also depends on when they end, so their stations are shorter. */
-const LONGEST_SHARE = 0.02;
+/**
+ * A crash's effect depends only on the process's state. The effect of other faults also depends on when they end, so
+ * their intervals are capped at this fraction of the run.
+ */
+const MAX_INTERVAL_FRACTION = 0.02;
 
-/** All stations of the processes of these kinds, process after process, in order of time. A process that is down has none. */
+/**
+ * The intervals of all processes of these kinds, by process and then by time. Crashed and paused periods are excluded.
+ */
 export function stationsOf(
   scenario: Scenario,
   world: World,
@@ -29,32 +34,32 @@ export function stationsOf(
   const downs = faults
     .filter(({ kind }) => kind === 'crashed' || kind === 'paused')
     .map(({ address, atMicros }) => ({ address, atMicros, situation: '', isUp: false }));
-  // A cut stops what is sent after it, not what is on its way already.
+  // For a cut, it also matters whether a message to the process has been sent yet.
   const all = [...moments, ...(fault === 'cut' ? sent : []), ...downs].sort((a, b) => a.atMicros - b.atMicros);
-  const longestMicros = fault === 'crash' ? untilMicros : Math.ceil(LONGEST_SHARE * untilMicros);
+  const maxMicros = fault === 'crash' ? untilMicros : Math.ceil(MAX_INTERVAL_FRACTION * untilMicros);
   return world.kernel
     .cast(scenario.parameters)
     .filter(({ address }) => kinds.includes(parseAddress(address).kind))
     .flatMap(({ address }) => {
       const own = all.filter((moment) => moment.address === address);
-      return own.flatMap(({ atMicros, situation, isUp }, place) => {
-        const toMicros = own[place + 1]?.atMicros ?? untilMicros;
-        return isUp ? piecesOf({ address, fromMicros: atMicros, toMicros, situation }, longestMicros) : [];
+      return own.flatMap(({ atMicros, situation, isUp }, index) => {
+        const toMicros = own[index + 1]?.atMicros ?? untilMicros;
+        return isUp ? splitInterval({ address, fromMicros: atMicros, toMicros, situation }, maxMicros) : [];
       });
     });
 }
 
-/** A long station in pieces. Those that come as late after the event are alike. */
-function piecesOf(station: Station, longestMicros: Micros): readonly Station[] {
-  const { fromMicros, toMicros, situation } = station;
-  const count = Math.ceil((toMicros - fromMicros) / longestMicros);
-  return Array.from({ length: count }, (_, place) => ({
-    ...station,
-    fromMicros: fromMicros + place * longestMicros,
-    toMicros: Math.min(toMicros, fromMicros + (place + 1) * longestMicros),
-    situation: `${situation} ${place}`,
+/** Splits a long interval. Pieces at the same offset from the event share a situation. */
+function splitInterval(interval: Station, maxMicros: Micros): readonly Station[] {
+  const { fromMicros, toMicros, situation } = interval;
+  const count = Math.ceil((toMicros - fromMicros) / maxMicros);
+  return Array.from({ length: count }, (_, index) => ({
+    ...interval,
+    fromMicros: fromMicros + index * maxMicros,
+    toMicros: Math.min(toMicros, fromMicros + (index + 1) * maxMicros),
+    situation: `${situation} ${index}`,
   }));
 }
 
-/** The moment at which a fault is tried there. At the same moment the script comes before the next event. */
+/** The time at which the fault is injected. Rounding up is safe, because script entries run first within an instant. */
 export const middleOf = ({ fromMicros, toMicros }: Station): Micros => Math.ceil((fromMicros + toMicros) / 2);

@@ -5,16 +5,16 @@ import type { Hindsight } from '../../scenarios/hindsight.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 
-/** Which promise is to be kept, in which world. */
+/** The invariant to find fixes for, and its world. */
 export type Question = {
   readonly world: World;
   readonly hindsight: Hindsight;
   readonly promise: string;
-  /** A rule of the protocol is no matter of choice, so it may cost work. */
+  /** Protocol rules are mandatory, so enabling one may reduce the useful work. */
   readonly isAboutRules?: boolean;
 };
 
-/** How a run stands at a moment. */
+/** A run's verdicts and progress at one time. */
 export type Standing = {
   readonly kept: readonly string[];
   readonly broken: readonly string[];
@@ -22,22 +22,22 @@ export type Standing = {
   readonly work: number;
 };
 
-/** A run that breaks the promise. */
+/** A run that violates the invariant. */
 export type LostRun = {
   readonly scenario: Scenario;
   readonly breaksMicros: Micros;
-  /** How it stands at its end, after twice the time, and so on. A changed run is compared with all of these. */
+  /** The status at the run's end, at twice that time, and so on. A changed run is compared with each. */
   readonly standings: readonly Standing[];
 };
 
-/** How much of the useful work is done in a run that is saved; nothing where it is not saved. */
+/** How much of the useful work a fixed run completes. `nothing` also means that it is not fixed. */
 export type Worth = 'all' | 'half' | 'nothing';
 
-/** A run is asked so many times whether the promise still holds. */
-const LOOKS = 40;
+/** How many times the verdict is polled per run length. */
+const VERDICT_POLLS = 40;
 const USEFUL_WORK = 'usefulWork';
 
-const usefulWork = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => ({
+const createUsefulWorkCounter = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => ({
   id: USEFUL_WORK,
   hears: [kind],
   start: 0,
@@ -47,7 +47,7 @@ const usefulWork = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => 
   },
 });
 
-/** A simulation at time 0, in which only what is judged is counted. */
+/** Creates a simulation with only the checkers and the useful-work counter. */
 export function begin({ world, hindsight }: Question, scenario: Scenario): Simulation {
   return createSimulation({
     world: world.kernel,
@@ -55,37 +55,41 @@ export function begin({ world, hindsight }: Question, scenario: Scenario): Simul
     seed: scenario.seed,
     script: toKernelScript(scenario, world),
     start: scenario.start,
-    folds: [...world.watchers, usefulWork(hindsight)],
+    folds: [...world.watchers, createUsefulWorkCounter(hindsight)],
   });
 }
 
-/** When the promise broke, as far as the run has come. */
-function breakMicros({ world, promise }: Question, simulation: Simulation): Micros | undefined {
-  const watcher = world.watchers.find(({ id }) => id === promise)!;
-  const verdict = watcher.verdict(simulation.foldState(promise), {
+/** The time of the violation, if there has been one so far. */
+function getViolationMicros({ world, promise }: Question, simulation: Simulation): Micros | undefined {
+  const checker = world.watchers.find(({ id }) => id === promise)!;
+  const verdict = checker.verdict(simulation.foldState(promise), {
     atMicros: simulation.nowMicros,
     view: simulation.view,
   });
   return verdict.kind === 'broken' ? verdict.atMicros : undefined;
 }
 
-function standingOf({ world }: Question, simulation: Simulation): Standing {
+function getRunStatus({ world }: Question, simulation: Simulation): Standing {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const verdicts = world.watchers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
-  const are = (kind: string) => verdicts.filter((one) => one.kind === kind).map(({ id }) => id);
-  return { kept: are('kept'), broken: are('broken'), work: simulation.foldState<number>(USEFUL_WORK) };
+  const idsWithVerdict = (kind: string) => verdicts.filter((one) => one.kind === kind).map(({ id }) => id);
+  return {
+    kept: idsWithVerdict('kept'),
+    broken: idsWithVerdict('broken'),
+    work: simulation.foldState<number>(USEFUL_WORK),
+  };
 }
 
-/** Plays a scenario in which the promise may break, so many times as long as it is; undefined where the promise holds. */
+/** Runs a scenario for `times` times its length. Returns undefined if the invariant holds at its original end. */
 export function loseRun(question: Question, scenario: Scenario, times: number): LostRun | undefined {
   const simulation = begin(question, scenario);
   const standings: Standing[] = [];
   let breaksMicros: Micros | undefined;
   while (standings.length < times) {
     simulation.runUntil((standings.length + 1) * microsOfMs(scenario.untilMs));
-    breaksMicros ??= breakMicros(question, simulation);
+    breaksMicros ??= getViolationMicros(question, simulation);
     if (breaksMicros === undefined) return undefined;
-    standings.push(standingOf(question, simulation));
+    standings.push(getRunStatus(question, simulation));
   }
   return { scenario, breaksMicros: breaksMicros!, standings };
 }
@@ -97,27 +101,27 @@ export function workIn(question: Question, scenario: Scenario): number {
   return simulation.foldState<number>(USEFUL_WORK);
 }
 
-/** Plays a changed run from where it stands, until the promise breaks or nothing is left to judge. */
-export function worthOf(question: Question, lost: LostRun, simulation: Simulation): Worth {
-  const wholeMicros = microsOfMs(lost.scenario.untilMs);
-  let worth: Worth = 'all';
-  for (const [place, standing] of lost.standings.entries()) {
+/** Continues a changed run and compares it with the failing one. Stops early at a violation. */
+export function worthOf(question: Question, failing: LostRun, simulation: Simulation): Worth {
+  const wholeMicros = microsOfMs(failing.scenario.untilMs);
+  let outcome: Worth = 'all';
+  for (const [index, status] of failing.standings.entries()) {
     const fromMicros = simulation.nowMicros;
-    const leftMicros = (place + 1) * wholeMicros - fromMicros;
-    for (let look = 1; look <= LOOKS; look++) {
-      simulation.runUntil(fromMicros + Math.round((leftMicros * look) / LOOKS));
-      if (breakMicros(question, simulation) !== undefined) return 'nothing';
+    const leftMicros = (index + 1) * wholeMicros - fromMicros;
+    for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
+      simulation.runUntil(fromMicros + Math.round((leftMicros * poll) / VERDICT_POLLS));
+      if (getViolationMicros(question, simulation) !== undefined) return 'nothing';
     }
-    const here = compare(question, standing, standingOf(question, simulation));
-    if (here === 'nothing') return here;
-    if (here === 'half') worth = here;
+    const result = compare(question, status, getRunStatus(question, simulation));
+    if (result === 'nothing') return result;
+    if (result === 'half') outcome = result;
   }
-  return worth;
+  return outcome;
 }
 
-/** The promise is kept, nothing else breaks that held before, and the work is done. */
-function compare({ promise, isAboutRules }: Question, lost: Standing, saved: Standing): Worth {
-  if (!saved.kept.includes(promise) || !saved.broken.every((id) => lost.broken.includes(id))) return 'nothing';
-  if (isAboutRules || saved.work >= Math.min(0.9 * lost.work, lost.work - 1)) return 'all';
-  return saved.work >= 0.5 * lost.work ? 'half' : 'nothing';
+/** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
+function compare({ promise, isAboutRules }: Question, failing: Standing, changed: Standing): Worth {
+  if (!changed.kept.includes(promise) || !changed.broken.every((id) => failing.broken.includes(id))) return 'nothing';
+  if (isAboutRules || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
+  return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';
 }

@@ -8,47 +8,47 @@ import { faultMs, type SingleFault } from './singleFault.ts';
 import { middleOf, type Station, stationsOf } from './stations.ts';
 import { type Strip, stripsOf } from './strips.ts';
 
-/** So many trials show nearly all. */
-const TRIALS_MOST = 300;
-/** So many of them lie evenly over time. */
-const SPREAD = 60;
-/** After so many more there is a new picture. */
-const NEWS = 60;
+/** Enough to find nearly all vulnerable periods. */
+const MAX_TRIALS = 300;
+/** The number of initial trials that are evenly spaced in time. */
+const EVENLY_SPACED_TRIALS = 60;
+const TRIALS_PER_UPDATE = 60;
 
-/** The strips of all processes, as far as they are known after so many trials. */
+/** The strips of all processes after `trials` trials. */
 export type Picture = { readonly strips: readonly Strip[]; readonly trials: number };
 
 /**
- * Where is it weak? For each process the moments at which one fault breaks a promise that the run keeps. Each picture is better than
- * the one before, and the last one is the answer. There is none where the run keeps no promise.
+ * Answers "Where is it weak?": for each process, the periods in which a single fault violates an invariant that the run
+ * keeps. Yields progressively refined results, of which the last is final. Yields nothing if the run keeps no
+ * invariant.
  */
 export function* weak(
   scenario: Scenario,
   world: World,
   fault: SingleFault,
-  trialsMost = TRIALS_MOST,
+  maxTrials = MAX_TRIALS,
 ): Generator<Picture> {
   const hindsight = hindsightOf[world.id];
-  // A learner's rule would be asked other questions, and only its decisions are here.
+  // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
   if (hindsight === undefined || scenario.rule !== undefined) return;
   const forMs = faultMs(scenario, hindsight);
   const trial = faultTrialOf(scenario, world, forMs);
   if (trial === undefined) return;
-  const stations = stationsOf(scenario, world, hindsight.exposed, fault);
-  const findings = new Findings();
-  const most = Math.min(trialsMost, stations.length);
-  let next: readonly Station[] = firstStations(stations, microsOfMs(scenario.untilMs), SPREAD);
-  let shown = 0;
-  while (findings.size < most) {
-    for (const station of next.slice(0, most - findings.size)) {
-      const harm = trial({ fault, target: station.address, atMicros: middleOf(station), forMs });
-      findings.add(station, harm);
+  const intervals = stationsOf(scenario, world, hindsight.exposed, fault);
+  const results = new Findings();
+  const trialCount = Math.min(maxTrials, intervals.length);
+  let next: readonly Station[] = firstStations(intervals, microsOfMs(scenario.untilMs), EVENLY_SPACED_TRIALS);
+  let reported = 0;
+  while (results.size < trialCount) {
+    for (const interval of next.slice(0, trialCount - results.size)) {
+      const violation = trial({ fault, target: interval.address, atMicros: middleOf(interval), forMs });
+      results.add(interval, violation);
     }
-    if (findings.size >= shown + NEWS && findings.size < most) {
-      shown = findings.size;
-      yield { strips: stripsOf(stations, findings), trials: shown };
+    if (results.size >= reported + TRIALS_PER_UPDATE && results.size < trialCount) {
+      reported = results.size;
+      yield { strips: stripsOf(intervals, results), trials: reported };
     }
-    next = nextStations(stations, findings);
+    next = nextStations(intervals, results);
   }
-  yield { strips: stripsOf(stations, findings), trials: findings.size };
+  yield { strips: stripsOf(intervals, results), trials: results.size };
 }

@@ -8,12 +8,12 @@ import { commandsOf } from './change.ts';
 import type { Late, LateChange } from './lateChanges.ts';
 import type { Row } from './row.ts';
 
-/** Nobody who watches a run acts faster than this. */
-const AT_ONCE_MICROS = 1_000_000;
+/** The fastest that a viewer can react, in real time. */
+const REACTION_TIME_MICROS = 1_000_000;
 
-/** What people could have done: "Visibility timeout: 5 s", "Pre-vote", "Restart worker 2". */
+/** Describes a fix: "Visibility timeout: 5 s", "Pre-vote", "Restart worker 2". */
 export const changeWords = ({ change }: Row, world: World): string => {
-  const inWords = (command: Command) =>
+  const getCustomLabel = (command: Command) =>
     isKernelCommand(command) && command.do === 'set'
       ? hindsightOf[world.id]?.choices.find(({ setting }) => setting === command.parameter)?.words?.(command.value)
       : undefined;
@@ -21,24 +21,24 @@ export const changeWords = ({ change }: Row, world: World): string => {
     ? change.words
     : commandsOf(change)
         .filter(({ parameter }) => !world.parameters.some(({ name, ofRecord }) => ofRecord && name === parameter))
-        // Switches are only ever switched on.
-        .map((command) => inWords(command) ?? commandWords(command, world).replace(/: on$/, ''))
+        // Boolean settings are only ever turned on.
+        .map((command) => getCustomLabel(command) ?? commandWords(command, world).replace(/: on$/, ''))
         .join(', ');
 };
 
-/** When it would have helped, in a run that is watched at this speed: "until 2.3 s". */
+/** Describes when a fix works, at this playback speed: "until 2.3 s". */
 export function timeWords({ change, fromMicros, untilMicros }: Row, speed: number): string {
   if (untilMicros === 0) return 'only from the start';
   const until = `until ${formatDuration(untilMicros)}`;
   if (change.kind === 'setting') return until;
-  return (untilMicros - fromMicros) / speed < AT_ONCE_MICROS
+  return (untilMicros - fromMicros) / speed < REACTION_TIME_MICROS
     ? `only at once, ${until}`
     : `from ${formatDuration(fromMicros)} ${until}`;
 }
 
-/** Until when it would have saved a part: "partly until 8.2 s". */
+/** Describes the deadline for a partial fix: "partly until 8.2 s". */
 export const partWords = ({ changes }: Late): string => `partly until ${formatDuration(changes.at(-1)!.atMicros)}`;
 
-/** What a late change saves: "Lost: 9 → 4, if done at 6 s". */
+/** Describes a late change's benefit: "Lost: 9 → 4, if done at 6 s". */
 export const lateWords = ({ lost }: Late, { atMicros, breaks }: LateChange): string =>
   `${lost.label}: ${lost.value} → ${breaks}, if done at ${formatDuration(atMicros)}`;

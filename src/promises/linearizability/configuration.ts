@@ -1,19 +1,19 @@
 /**
- * A place in the search: a state of the object, and the calls that have taken effect. Also sets of such places, without those
- * that another one covers.
+ * A configuration is a node of the search: the object's state, and which calls have been linearized. This module also
+ * has sets of configurations, pruned by subsumption.
  */
 import type { ChunkedVector } from '../../kernel/chunkedVector.ts';
 import type { PersistentMap } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
 import { type Invocation, type Model, UNKNOWN } from './model.ts';
 
-/** An operation of one key, numbered in the order of the calls. */
+/** An operation on one key, numbered in call order. */
 export type Call<I> = {
   readonly index: number;
   readonly invocation: Invocation<I>;
-  /** The same for the same input. */
+  /** Equal for equal inputs. */
   readonly inputKey: string;
-  /** The calls of the same client whose answers came before this one, at the same microsecond. */
+  /** The same client's calls that returned before this one began, within the same microsecond. */
   readonly after: readonly number[];
 };
 
@@ -26,93 +26,93 @@ export type Return<I, O> = {
   readonly callsBefore: number;
 };
 
-/** What is known about one key. Calls and returns keep their numbers, even after the oldest ones are deleted. */
+/** The calls and returns of one key. They keep their indexes after the oldest are dropped. */
 export type Events<S, I, O> = {
   readonly model: Model<S, I, O>;
   readonly calls: ChunkedVector<Call<I>>;
   readonly returns: ChunkedVector<Return<I, O>>;
-  /** The answers to calls, by the call's index; it may lack those from before the last checkpoint. */
+  /** Outputs by call index. Those from before the last checkpoint may be missing. */
   readonly outputs: PersistentMap<number, O>;
-  /** The calls whose answer nobody will hear. */
+  /** The calls that will never return. */
   readonly abandoned: PersistentMap<number, true>;
 };
 
-/** A call before its answer was known, and a state in which it was answered, by whose answer it is known. */
-type Foretold<S, I> = { readonly call: Call<I>; readonly state: S; readonly answerKey: string };
+/** A call whose output was not yet known, with a state in which it was evaluated and the key of its output there. */
+type Prediction<S, I> = { readonly call: Call<I>; readonly state: S; readonly answerKey: string };
 
 export type Configuration<S, I> = {
   readonly state: S;
-  /** The calls that came and have not taken effect, in order. */
+  /** Calls that have been invoked but not linearized, in call order. */
   readonly waiting: readonly Call<I>[];
-  /** The calls that have taken effect and whose answer is still to come. */
-  readonly foretold: readonly Foretold<S, I>[];
-  /** The answers that waiting calls could have had by only looking. */
-  readonly seen: readonly Foretold<S, I>[];
-  /** How many calls were ever looked at. */
+  /** Calls that have been linearized but have not returned yet. */
+  readonly foretold: readonly Prediction<S, I>[];
+  /** The outputs that waiting calls could have had as read-only operations. */
+  readonly seen: readonly Prediction<S, I>[];
+  /** The number of calls added so far. */
   readonly callsSeen: number;
 };
 
-/** How many more model steps may be taken. The one thing that changes in a search; it never leaves it. */
+/** The remaining model steps. This is a search's only mutable state, and it never escapes the search. */
 export type Budget = { stepsLeft: number };
 
-/** Looking through so many answers takes as long as a model step, and counts as one. */
-const ANSWERS_FOR_A_STEP = 16;
+/** Scanning this many predictions costs as much as one model step, and counts as one. */
+const PREDICTIONS_PER_STEP = 16;
 
-/** The place where the calls up to number `callsBefore` have come. */
+/** Adds the calls with an index below `callsBefore` to the configuration. */
 export function withCalls<S, I, O>(
-  at: Configuration<S, I>,
+  config: Configuration<S, I>,
   events: Events<S, I, O>,
   callsBefore: number,
   budget: Budget,
 ): Configuration<S, I> {
-  if (at.callsSeen >= callsBefore) return at;
-  const waiting = [...at.waiting, ...events.calls.slice(at.callsSeen, callsBefore)];
-  return withLooks({ ...at, waiting, callsSeen: callsBefore }, events, budget);
+  if (config.callsSeen >= callsBefore) return config;
+  const waiting = [...config.waiting, ...events.calls.slice(config.callsSeen, callsBefore)];
+  return withLooks({ ...config, waiting, callsSeen: callsBefore }, events, budget);
 }
 
 /**
- * The place after all waiting calls have looked at the state. If a call only looks, and has seen what its answer says, it has
- * taken effect. There is no reason for it to wait longer.
+ * Evaluates all waiting calls against the current state. A read-only call that has observed its actual output is
+ * linearized immediately, since waiting longer gains nothing.
  */
 export function withLooks<S, I, O>(
-  at: Configuration<S, I>,
+  config: Configuration<S, I>,
   events: Events<S, I, O>,
   budget: Budget,
 ): Configuration<S, I> {
   const { model, outputs, abandoned } = events;
-  if (model.answer === undefined) return at;
+  if (model.answer === undefined) return config;
   const waiting: Call<I>[] = [];
-  const seen = [...at.seen];
-  for (const call of at.waiting) {
+  const seen = [...config.seen];
+  for (const call of config.waiting) {
     const { index, after } = call;
     const { input } = call.invocation;
-    const isHeldBack = after.some((one) => !abandoned.has(one) && isAmong(waiting, one));
+    const isHeldBack = after.some((item) => !abandoned.has(item) && containsCall(waiting, item));
     const isKnown = outputs.has(index);
     if (isHeldBack || (abandoned.has(index) && !isKnown)) {
       waiting.push(call);
       continue;
     }
-    budget.stepsLeft -= 1 + Math.floor(seen.length / ANSWERS_FOR_A_STEP);
-    const answer = model.answer(at.state, input);
+    budget.stepsLeft -= 1 + Math.floor(seen.length / PREDICTIONS_PER_STEP);
+    const answer = model.answer(config.state, input);
     if (isKnown) {
       const output = outputs.get(index) as O;
       const hasSeen =
-        (answer.onlyLooks && model.step(at.state, input, output).ok) ||
-        seen.some((one) => one.call.index === index && model.step(one.state, input, output).ok);
+        (answer.onlyLooks && model.step(config.state, input, output).ok) ||
+        seen.some((item) => item.call.index === index && model.step(item.state, input, output).ok);
       if (!hasSeen) waiting.push(call);
       continue;
     }
     waiting.push(call);
     if (!answer.onlyLooks) continue;
-    if (seen.some((one) => one.call.index === index && one.answerKey === answer.key)) continue;
-    seen.push({ call, state: at.state, answerKey: answer.key });
+    if (seen.some((item) => item.call.index === index && item.answerKey === answer.key)) continue;
+    seen.push({ call, state: config.state, answerKey: answer.key });
   }
-  if (waiting.length === at.waiting.length) return { ...at, waiting, seen };
-  return { ...at, waiting, seen: seen.filter((one) => isAmong(waiting, one.call.index)) };
+  if (waiting.length === config.waiting.length) return { ...config, waiting, seen };
+  return { ...config, waiting, seen: seen.filter((item) => containsCall(waiting, item.call.index)) };
 }
 
-/** Whether a call is among these, which stand in order. Clients may have hundreds open at once. */
-function isAmong<I>(calls: readonly Call<I>[], index: number): boolean {
+/** Binary search in calls sorted by index. Hundreds of calls may be open at once. */
+function containsCall<I>(calls: readonly Call<I>[], index: number): boolean {
   let from = 0;
   let to = calls.length;
   while (from < to) {
@@ -123,8 +123,8 @@ function isAmong<I>(calls: readonly Call<I>[], index: number): boolean {
   return calls[from]?.index === index;
 }
 
-/** Whether a waiting call has an answer that is no longer possible from this state on. */
-function isHopeless<S, I, O>({ state, waiting }: Configuration<S, I>, { model, outputs }: Events<S, I, O>): boolean {
+/** Whether some waiting call's known output is unreachable from this state. */
+function isDeadEnd<S, I, O>({ state, waiting }: Configuration<S, I>, { model, outputs }: Events<S, I, O>): boolean {
   if (model.canStillAnswer === undefined) return false;
   return waiting.some(
     ({ index, invocation }) =>
@@ -132,115 +132,121 @@ function isHopeless<S, I, O>({ state, waiting }: Configuration<S, I>, { model, o
   );
 }
 
-/** The place after a waiting call has changed the state; undefined if it cannot, or if that would not help. */
+/** Linearizes a waiting call that changes the state. Returns undefined if that is impossible or useless. */
 export function withEffect<S, I, O>(
-  at: Configuration<S, I>,
+  config: Configuration<S, I>,
   call: Call<I>,
   events: Events<S, I, O>,
   budget: Budget,
 ): Configuration<S, I> | undefined {
-  if (mustWait(at, call, events)) return undefined;
+  if (mustWait(config, call, events)) return undefined;
   budget.stepsLeft -= 1;
   const { model } = events;
   const { input } = call.invocation;
-  const answer = model.answer?.(at.state, input);
-  // It has looked already.
+  const answer = model.answer?.(config.state, input);
+  // Read-only calls are handled by `linearizeReads`.
   if (answer?.onlyLooks) return undefined;
   const isKnown = events.outputs.has(call.index);
   const output = isKnown ? (events.outputs.get(call.index) as O) : UNKNOWN;
-  const { ok, state } = model.step(at.state, input, output);
+  const { ok, state } = model.step(config.state, input, output);
   if (!ok) return undefined;
   const isAbandoned = !isKnown && events.abandoned.has(call.index);
-  // Of abandoned calls that ask the same, the oldest goes first: one is as good as the other.
-  if (isAbandoned && hasOlderTwin(at, call, events)) return undefined;
-  // It never needs to take effect, so it does so only where that changes something.
-  if (isAbandoned && model.stateKey(state) === model.stateKey(at.state)) return undefined;
-  const answerKey = answer?.key ?? model.stateKey(at.state);
+  // Symmetry reduction: abandoned calls with the same input are interchangeable, so only the oldest is tried.
+  if (isAbandoned && hasOlderEquivalent(config, call, events)) return undefined;
+  // An abandoned call need never take effect, so try it only if it changes the state.
+  if (isAbandoned && model.stateKey(state) === model.stateKey(config.state)) return undefined;
+  const answerKey = answer?.key ?? model.stateKey(config.state);
   const next = {
     state,
-    waiting: at.waiting.filter((other) => other !== call),
-    foretold: isKnown || isAbandoned ? at.foretold : [...at.foretold, { call, state: at.state, answerKey }],
-    seen: at.seen.filter((one) => one.call !== call),
-    callsSeen: at.callsSeen,
+    waiting: config.waiting.filter((other) => other !== call),
+    foretold: isKnown || isAbandoned ? config.foretold : [...config.foretold, { call, state: config.state, answerKey }],
+    seen: config.seen.filter((item) => item.call !== call),
+    callsSeen: config.callsSeen,
   };
   const after = withLooks(next, events, budget);
-  return isHopeless(after, events) ? undefined : after;
+  return isDeadEnd(after, events) ? undefined : after;
 }
 
-/** Whether an older abandoned call asks the same and still waits. */
-function hasOlderTwin<S, I, O>(at: Configuration<S, I>, call: Call<I>, { abandoned }: Events<S, I, O>): boolean {
-  for (const other of at.waiting) {
+/** Whether an older abandoned call with the same input is still waiting. */
+function hasOlderEquivalent<S, I, O>(
+  config: Configuration<S, I>,
+  call: Call<I>,
+  { abandoned }: Events<S, I, O>,
+): boolean {
+  for (const other of config.waiting) {
     if (other.index >= call.index) return false;
     if (other.inputKey === call.inputKey && abandoned.has(other.index)) return true;
   }
   return false;
 }
 
-/** Whether its client had another answer first, of a call that waits itself. */
-function mustWait<S, I, O>(at: Configuration<S, I>, { after }: Call<I>, { abandoned }: Events<S, I, O>): boolean {
-  return after.some((one) => !abandoned.has(one) && at.waiting.some((other) => other.index === one));
+/** Whether an earlier call of the same client must be linearized first. */
+function mustWait<S, I, O>(config: Configuration<S, I>, { after }: Call<I>, { abandoned }: Events<S, I, O>): boolean {
+  return after.some((item) => !abandoned.has(item) && config.waiting.some((other) => other.index === item));
 }
 
 /**
- * The state of a call at the time of its return. It still `waits`; or it took effect and its answer fits (with the place from
- * which to continue); or it took effect when the object would have answered differently (`contradicted`).
+ * Checks a return against a configuration. Returns `waits` if the call is not linearized yet, `contradicted` if it was
+ * linearized with a different output, and otherwise the configuration to continue from.
  */
 export function standingOf<S, I, O>(
-  at: Configuration<S, I>,
+  config: Configuration<S, I>,
   { call, output }: Return<I, O>,
   events: Events<S, I, O>,
   budget: Budget,
 ): 'waits' | 'contradicted' | Configuration<S, I> {
-  if (at.waiting.some((other) => other.index === call.index)) return 'waits';
-  const foretold = at.foretold.find((other) => other.call.index === call.index);
-  if (foretold === undefined) return at;
+  if (config.waiting.some((other) => other.index === call.index)) return 'waits';
+  const foretold = config.foretold.find((other) => other.call.index === call.index);
+  if (foretold === undefined) return config;
   budget.stepsLeft -= 1;
   if (!events.model.step(foretold.state, call.invocation.input, output).ok) return 'contradicted';
-  return { ...at, foretold: at.foretold.filter((other) => other !== foretold) };
+  return { ...config, foretold: config.foretold.filter((other) => other !== foretold) };
 }
 
 /**
- * Places by what cannot be made up for: the state, the calls that must still take effect, the answers that must still
- * come. Of two places that differ only in calls that need not take effect, or in what was seen, the one where more of
- * these still wait, and have seen more, covers the other: whatever can go on from there can go on from here.
+ * A set of configurations, pruned by subsumption. They are grouped by state, required waiting calls and pending
+ * outputs. Within a group, one covers another if it has at least the same optional calls waiting and the same observed
+ * outputs: every continuation of the other is then also one of its own.
  */
 export class Places<S, I, O> {
   private readonly byKey = new Map<string, Configuration<S, I>[]>();
   size = 0;
 
-  /** `isFree`: the call need not take effect, and its answer will not come. */
+  /** `isFree` says that a call is optional: it need not take effect, and will not return. */
   constructor(
     private readonly model: Model<S, I, O>,
     private readonly isFree: (call: Call<I>) => boolean,
   ) {}
 
-  private keyOf(at: Configuration<S, I>): string {
-    let key = `${at.callsSeen}`;
-    for (const call of at.waiting) if (!this.isFree(call)) key += ` ${call.index}`;
-    // In order of the calls, whatever the order of the effects.
-    const foretold = at.foretold.filter(({ call }) => !this.isFree(call)).sort((a, b) => a.call.index - b.call.index);
+  private keyOf(config: Configuration<S, I>): string {
+    let key = `${config.callsSeen}`;
+    for (const call of config.waiting) if (!this.isFree(call)) key += ` ${call.index}`;
+    // Sort by call index, so that the linearization order doesn't affect the key.
+    const foretold = config.foretold
+      .filter(({ call }) => !this.isFree(call))
+      .sort((a, b) => a.call.index - b.call.index);
     for (const { call, answerKey } of foretold) key += `|${call.index} ${answerKey}`;
-    return `${key}/${this.model.stateKey(at.state)}`;
+    return `${key}/${this.model.stateKey(config.state)}`;
   }
 
-  /** Whether one of the places covers this one, or is it. */
-  covers(at: Configuration<S, I>): boolean {
-    return this.byKey.get(this.keyOf(at))?.some((other) => this.isCover(other, at)) ?? false;
+  /** Whether the set contains this configuration or one that covers it. */
+  covers(config: Configuration<S, I>): boolean {
+    return this.byKey.get(this.keyOf(config))?.some((other) => this.isCover(other, config)) ?? false;
   }
 
-  /** Adds a place and removes those that it covers; false if it was covered already. */
-  add(at: Configuration<S, I>): boolean {
-    const key = this.keyOf(at);
+  /** Adds a configuration and removes those that it covers. Returns false if it was already covered. */
+  add(config: Configuration<S, I>): boolean {
+    const key = this.keyOf(config);
     const others = this.byKey.get(key);
     if (others === undefined) {
-      this.byKey.set(key, [at]);
+      this.byKey.set(key, [config]);
       this.size += 1;
       return true;
     }
-    if (others.some((other) => this.isCover(other, at))) return false;
-    const kept = others.filter((other) => !this.isCover(at, other));
+    if (others.some((other) => this.isCover(other, config))) return false;
+    const kept = others.filter((other) => !this.isCover(config, other));
     this.size += kept.length + 1 - others.length;
-    kept.push(at);
+    kept.push(config);
     this.byKey.set(key, kept);
     return true;
   }
@@ -257,9 +263,9 @@ export class Places<S, I, O> {
       if (a.waiting[i]?.index !== call.index) return false;
     }
     return b.seen.every(
-      (one) =>
-        this.isFree(one.call) ||
-        a.seen.some((other) => other.call.index === one.call.index && other.answerKey === one.answerKey),
+      (item) =>
+        this.isFree(item.call) ||
+        a.seen.some((other) => other.call.index === item.call.index && other.answerKey === item.answerKey),
     );
   }
 }

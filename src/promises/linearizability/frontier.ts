@@ -1,7 +1,7 @@
 /**
- * All places where a history may stand after its returns, stage by stage: just-in-time linearization (Lowe, "Testing for
- * linearizability", 2017). A call takes effect no earlier than some return needs it, and the last to take effect
- * before a return is the one that returns.
+ * Breadth-first search for all configurations that are possible after each return, using just-in-time linearization
+ * (Lowe, "Testing for linearizability", 2017). A call is linearized only when some return needs it, and the returning
+ * call is always linearized last.
  */
 import {
   type Budget,
@@ -15,7 +15,7 @@ import {
   withLooks,
 } from './configuration.ts';
 
-/** The places after one return, from these before it; undefined if there are more than `limit`, or no steps are left. */
+/** Advances the frontier over one return. Returns undefined if it exceeds `limit` or the budget runs out. */
 function afterReturn<S, I, O>(
   events: Events<S, I, O>,
   before: readonly Configuration<S, I>[],
@@ -26,33 +26,33 @@ function afterReturn<S, I, O>(
   const returned = events.returns.get(stage)!;
   const isFree = (call: Call<I>) => events.abandoned.has(call.index);
   const after = new Places(events.model, isFree);
-  const within = new Places(events.model, isFree);
-  // First in, first out: fewer effects come first, and cover those with more.
+  const visited = new Places(events.model, isFree);
+  // FIFO order: configurations with fewer linearized calls come first, and cover those with more.
   const queue: Configuration<S, I>[] = [];
   for (const earlier of before) {
-    // A call whose answer has become known since may have looked in time.
-    const at = withLooks(withCalls(earlier, events, returned.callsBefore, budget), events, budget);
-    const standing = standingOf(at, returned, events, budget);
-    if (standing === 'waits') {
-      if (within.add(at)) queue.push(at);
-    } else if (standing !== 'contradicted') after.add(standing);
+    // A read whose output has become known may match a state that it observed earlier.
+    const config = withLooks(withCalls(earlier, events, returned.callsBefore, budget), events, budget);
+    const result = standingOf(config, returned, events, budget);
+    if (result === 'waits') {
+      if (visited.add(config)) queue.push(config);
+    } else if (result !== 'contradicted') after.add(result);
   }
   for (let i = 0; i < queue.length; i += 1) {
-    const at = queue[i]!;
-    for (const call of at.waiting) {
-      const next = withEffect(at, call, events, budget);
+    const config = queue[i]!;
+    for (const call of config.waiting) {
+      const next = withEffect(config, call, events, budget);
       if (next === undefined) continue;
       if (next.waiting.every((other) => other.index !== returned.call.index)) after.add(next);
-      else if (within.add(next)) queue.push(next);
-      if (budget.stepsLeft < 0 || after.size > limit || within.size > limit) return undefined;
+      else if (visited.add(next)) queue.push(next);
+      if (budget.stepsLeft < 0 || after.size > limit || visited.size > limit) return undefined;
     }
   }
   return after.toArray();
 }
 
 /**
- * All places after all returns from number `stage` on; none if the history is not linearizable from `base`; undefined if
- * on the way there were more than `limit` of them, or the steps ran out.
+ * Advances the frontier `base` over all returns from index `stage` on. The result is empty if the history is not
+ * linearizable, and undefined if the frontier exceeded `limit` or the budget ran out.
  */
 export function frontierAfter<S, I, O>(
   events: Events<S, I, O>,
@@ -66,5 +66,5 @@ export function frontierAfter<S, I, O>(
     frontier = afterReturn(events, frontier, i, limit, budget);
     if (frontier === undefined || frontier.length === 0) return frontier;
   }
-  return frontier.map((at) => withCalls(at, events, events.calls.endIndex, budget));
+  return frontier.map((config) => withCalls(config, events, events.calls.endIndex, budget));
 }

@@ -10,9 +10,11 @@ import { type Course, startCourse, withAbandoned, withCall, withReturns } from '
 import { type Explanation, explainBreak } from './explanation.ts';
 import { begunOperation, type Invocation, type Model, type Operation } from './model.ts';
 
-/** How much a search may cost. */
 export type HistoryOptions = {
-  /** Model steps for one return, depth first, and as many again breadth first; beyond that the verdict is `unknown`. */
+  /**
+   * Model steps per return, for the depth-first and again for the breadth-first search. Beyond that the verdict is
+   * `unknown`.
+   */
   readonly stepLimit: number;
 };
 
@@ -24,11 +26,11 @@ export type HistoryVerdict<I, O> =
   | { readonly kind: 'unknown'; readonly because: string };
 
 type KeyHistory<S, I, O> = {
-  /** All before the last instant. */
+  /** The check without the returns of the latest instant. */
   readonly settled: Course<S, I, O>;
-  /** The answers of the last instant: a call may still come that began before them, at the same microsecond. */
+  /** The returns of the latest instant. A call that arrives later in the same microsecond is ordered before them. */
   readonly unsettled: readonly Omit<Return<I, O>, 'callsBefore'>[];
-  /** With these answers. */
+  /** The check including `unsettled`. */
   readonly current: Course<S, I, O>;
   readonly verdict: HistoryVerdict<I, O>;
 };
@@ -39,7 +41,7 @@ export type History<S, I, O> = {
   readonly atMicros: Micros;
   readonly open: PersistentMap<string, { readonly key: string; readonly call: Call<I> }>;
   readonly keys: PersistentMap<string, KeyHistory<S, I, O>>;
-  /** The keys whose verdict is not `kept`, in the order in which they lost it. */
+  /** The keys whose verdict is not `kept`, ordered by when their verdict last changed. */
   readonly troubled: readonly string[];
 };
 
@@ -54,15 +56,15 @@ export function startHistory<S, I, O>(model: Model<S, I, O>, options: Partial<Hi
   };
 }
 
-/** An operation begins. Times never go back; at the same microsecond, beginnings count as before answers. */
+/** Records a call. Times must not decrease. Within a microsecond, calls are ordered before returns. */
 export function invoke<S, I, O>(history: History<S, I, O>, invocation: Invocation<I>): History<S, I, O> {
   const { id, client, atMicros } = invocation;
   invariant(atMicros >= history.atMicros, `operation ${id} begins in the past`);
   invariant(!history.open.has(id), `operation ${id} is already open`);
-  const key = keyOf(history, invocation);
+  const key = getKey(history, invocation);
   const before = settledBefore(history, key, atMicros);
-  const own = before.unsettled.filter((one) => one.call.invocation.client === client);
-  const after = own.map((one) => one.call.index);
+  const own = before.unsettled.filter((item) => item.call.invocation.client === client);
+  const after = own.map((item) => item.call.index);
   const inputKey = JSON.stringify(invocation.input);
   const call: Call<I> = { index: before.settled.events.calls.endIndex, invocation, inputKey, after };
   const settled = withCall(before.settled, call);
@@ -71,7 +73,7 @@ export function invoke<S, I, O>(history: History<S, I, O>, invocation: Invocatio
   return withKey({ ...history, atMicros, open }, key, { settled, unsettled: before.unsettled, current });
 }
 
-/** The answer to an open operation. */
+/** Records the return of an open operation. */
 export function complete<S, I, O>(
   history: History<S, I, O>,
   id: string,
@@ -89,7 +91,7 @@ export function complete<S, I, O>(
   return withKey({ ...history, atMicros, open }, key, { settled: before.settled, unsettled, current });
 }
 
-/** Nobody will hear the answer to an open operation. It stays one that may take effect, now, later or never. */
+/** Marks an open operation as never returning. It may still take effect at any time, or never. */
 export function abandon<S, I, O>(history: History<S, I, O>, id: string): History<S, I, O> {
   const { key, call } = openCall(history, id);
   const before = history.keys.get(key)!;
@@ -98,20 +100,20 @@ export function abandon<S, I, O>(history: History<S, I, O>, id: string): History
   return withKey({ ...history, open: history.open.delete(id) }, key, { settled, unsettled: before.unsettled, current });
 }
 
-/** Whether the history so far is linearizable. What is open counts as what may have taken effect or not. */
+/** Whether the history so far is linearizable. Open operations may or may not have taken effect. */
 export function verdictOf<S, I, O>(history: History<S, I, O>): HistoryVerdict<I, O> {
   const verdicts = history.troubled.map((key) => history.keys.get(key)!.verdict);
-  return verdicts.find((one) => one.kind === 'broken') ?? verdicts[0] ?? { kind: 'kept' };
+  return verdicts.find((item) => item.kind === 'broken') ?? verdicts[0] ?? { kind: 'kept' };
 }
 
-/** The operations that have begun and neither returned nor been abandoned, by their beginnings. */
+/** The operations that have neither returned nor been abandoned, in call order. */
 export function openOperations<S, I, O>(history: History<S, I, O>): readonly Operation<I, O>[] {
   return [...history.open.values()]
     .sort((a, b) => a.call.invocation.entryId - b.call.invocation.entryId)
     .map(({ key, call }) => begunOperation(call.invocation, key));
 }
 
-function keyOf<S, I, O>(history: History<S, I, O>, invocation: Invocation<I>): string {
+function getKey<S, I, O>(history: History<S, I, O>, invocation: Invocation<I>): string {
   return invocation.key ?? history.model.partition(invocation.input);
 }
 
@@ -121,7 +123,7 @@ function openCall<S, I, O>(history: History<S, I, O>, id: string) {
   return found;
 }
 
-/** The key's history at an instant: answers from before it are settled. */
+/** The key's history at an instant, with all earlier returns settled. */
 function settledBefore<S, I, O>(
   history: History<S, I, O>,
   key: string,
@@ -129,29 +131,29 @@ function settledBefore<S, I, O>(
 ): Omit<KeyHistory<S, I, O>, 'verdict'> {
   const known = history.keys.get(key);
   if (known === undefined) {
-    const course = startCourse(history.model);
-    return { settled: course, unsettled: [], current: course };
+    const check = startCourse(history.model);
+    return { settled: check, unsettled: [], current: check };
   }
   const last = known.unsettled[known.unsettled.length - 1];
   if (last === undefined || last.atMicros === atMicros) return known;
   return { ...known, settled: known.current, unsettled: [] };
 }
 
-/** Puts a key's history in its place, with its verdict and its name among the troubled. */
+/** Stores a key's history, and updates its verdict and `failingKeys`. */
 function withKey<S, I, O>(
   history: History<S, I, O>,
   key: string,
   { settled, unsettled, current }: Omit<KeyHistory<S, I, O>, 'verdict'>,
 ): History<S, I, O> {
   const before = history.keys.get(key);
-  const verdict = judge(history, key, current, before);
+  const verdict = computeVerdict(history, key, current, before);
   const keys = history.keys.set(key, { settled, unsettled, current, verdict });
   if (verdict.kind === (before?.verdict.kind ?? 'kept')) return { ...history, keys };
   const others = history.troubled.filter((other) => other !== key);
   return { ...history, keys, troubled: verdict.kind === 'kept' ? others : [...others, key] };
 }
 
-function judge<S, I, O>(
+function computeVerdict<S, I, O>(
   history: History<S, I, O>,
   key: string,
   current: Course<S, I, O>,
@@ -161,7 +163,7 @@ function judge<S, I, O>(
     case 'kept':
       return { kind: 'kept' };
     case 'broken':
-      // A broken course hears no more returns.
+      // A broken check ignores further returns, so its explanation can be reused.
       if (before?.verdict.kind === 'broken' && before.current.events.returns === current.events.returns) {
         return before.verdict;
       }

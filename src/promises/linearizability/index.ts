@@ -1,4 +1,4 @@
-/** The linearizability checker: what others use of it. */
+/** The public API of the linearizability checker. */
 export {
   abandon,
   complete,

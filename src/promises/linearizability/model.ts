@@ -1,53 +1,49 @@
 import type { Micros } from '../../kernel/types.ts';
 
-/** The answer of an operation whose answer nobody heard, or not yet. */
+/** The output of an operation that has not returned. */
 export const UNKNOWN: unique symbol = Symbol('unknown');
 export type Unknown = typeof UNKNOWN;
 
 /**
- * One object as it would be if it did one thing after another (Herlihy & Wing, "Linearizability", 1990, sequential
- * specification). Everything in it is pure. The object is deterministic: state and input decide the answer and the next
- * state, so that a step with `UNKNOWN` leads to the state to which the true answer leads.
+ * An object's sequential specification (Herlihy & Wing, "Linearizability", 1990). All methods are pure. The object must
+ * be deterministic: state and input determine the output and the next state, so a step with `UNKNOWN` reaches the same
+ * state as a step with the real output.
  */
 export interface Model<S, I, O> {
   /** The state of each key before its first operation. */
   readonly initial: S;
-  /** The object that an input is about. Objects are checked one by one: a history is linearizable if each part is. */
+  /** The key of the object that an input acts on. Linearizability is local, so each key is checked separately. */
   partition(input: I): string;
-  /** Whether the object can answer so in this state, and the state that follows. With `UNKNOWN` it is always `ok`. */
+  /** Whether the object can give this output in this state, and the next state. Always `ok` for `UNKNOWN`. */
   step(state: S, input: I, output: O | Unknown): { readonly ok: boolean; readonly state: S };
-  /** Two states are the same if and only if their texts are. */
+  /** Must be equal exactly for equal states. */
   stateKey(state: S): string;
-  /**
-   * Whether the object, once in this state, can still come to answer so, now or later. Left out: always. The sooner a
-   * state is seen to lead nowhere, the shorter the search.
-   */
+  /** Whether this output is still reachable from this state. Used to prune the search. Defaults to true. */
   canStillAnswer?(state: S, input: I, output: O): boolean;
   /**
-   * What the object would answer in this state. Left out, each state has an answer of its own, which no other gives.
-   * A model that says which operations only look is checked much faster: they need no place in the order of the others.
+   * The output that the object would give in this state. By default every state is assumed to give a different one.
+   * Identifying read-only operations makes the check much faster, since they need not be ordered among the others.
    */
   answer?(state: S, input: I): Answer;
-  /** What a client did and heard, to follow its name: "read x = 1". */
+  /** Describes an operation, to follow the client's name: "read x = 1". */
   describe(input: I, output: O | Unknown): string;
   /** What a key's state is, as a clause: "x was 1". */
   describeState(state: S, key: string): string;
 }
 
-/** An answer of the object. */
 export type Answer = {
-  /** Two answers are the same if and only if their texts are. */
+  /** Must be equal exactly for equal outputs. */
   readonly key: string;
-  /** Whether an operation that is answered so never changes anything, whatever the state: a read, a refusal. */
+  /** Whether an operation with this output leaves every state unchanged, such as a read or a refusal. */
   readonly onlyLooks: boolean;
 };
 
-/** An operation begins. */
+/** The start of an operation. */
 export type Invocation<I> = {
   /** Unique in its history. */
   readonly id: string;
   readonly client: string;
-  /** The object; if left out, the model's `partition` says it. */
+  /** Defaults to the model's `partition` of the input. */
   readonly key?: string;
   readonly input: I;
   readonly atMicros: Micros;
@@ -55,13 +51,12 @@ export type Invocation<I> = {
   readonly entryId: number;
 };
 
-/** How an operation ended. Abandoned: nobody will ever hear; it may have taken effect, may yet, or never will. */
+/** An abandoned operation will never return. It may have taken effect, may do so later, or never. */
 export type Outcome<O> =
   | { readonly kind: 'open' }
   | { readonly kind: 'abandoned' }
   | { readonly kind: 'returned'; readonly output: O; readonly atMicros: Micros; readonly entryId: number };
 
-/** An operation as far as it is known. */
 export type Operation<I, O> = {
   readonly id: string;
   readonly client: string;
@@ -72,7 +67,6 @@ export type Operation<I, O> = {
   readonly outcome: Outcome<O>;
 };
 
-/** An operation that has begun. */
 export function begunOperation<I>(invocation: Invocation<I>, key: string): Operation<I, never> {
   return {
     id: invocation.id,

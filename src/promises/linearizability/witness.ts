@@ -1,7 +1,7 @@
 /**
- * One order in which the operations may have taken effect: a search depth first with a memory of dead places (Wing &
- * Gong 1993; Lowe 2017; Horn & Kroening 2015; the same family as Porcupine). Its stack is kept as an immutable list, so
- * that with one return more it goes on from where it stood. What was dead stays dead: more answers only forbid more.
+ * Finds one linearization by depth-first search, memoising dead ends (Wing & Gong 1993; Lowe 2017; Horn & Kroening
+ * 2015; the same family as Porcupine). The stack is an immutable list, so the search can resume after each new return.
+ * Dead ends stay dead, because further returns only add constraints.
  */
 import {
   type Budget,
@@ -18,14 +18,14 @@ import {
 type Frame<S, I> = {
   readonly below: Frame<S, I> | undefined;
   readonly stage: number;
-  /** The place before the choice. */
+  /** The configuration before the choice. */
   readonly at: Configuration<S, I>;
   readonly chosen: Call<I>;
-  /** The number of the choice among those of this place. */
+  /** The index of the choice among this configuration's options. */
   readonly choice: number;
 };
 
-/** The order found, as far as it goes. `stage`: the returns with a lower number are accounted for. */
+/** A linearization of the first `stage` returns. */
 export type Witness<S, I> = {
   readonly baseIndex: number;
   readonly frames: Frame<S, I> | undefined;
@@ -33,12 +33,12 @@ export type Witness<S, I> = {
   readonly at: Configuration<S, I>;
 };
 
-/** The witness before the first choice. */
+/** An empty witness that starts from `base[baseIndex]`. */
 export function witnessAt<S, I>(base: readonly Configuration<S, I>[], baseIndex: number, stage: number): Witness<S, I> {
   return { baseIndex, frames: undefined, stage, at: base[baseIndex]! };
 }
 
-/** Carries a witness on over all returns. `none`: there is no order at all; `outOfSteps`: it could not be decided. */
+/** Extends a witness over all returns. `none`: no linearization exists. `outOfSteps`: the budget ran out. */
 export function extendWitness<S, I, O>(
   events: Events<S, I, O>,
   base: readonly Configuration<S, I>[],
@@ -46,8 +46,8 @@ export function extendWitness<S, I, O>(
   from: Witness<S, I>,
   budget: Budget,
 ): Witness<S, I> | 'none' | 'outOfSteps' {
-  // Until its answer comes, a call need not have taken effect.
-  const dead = new Places(events.model, (call: Call<I>) => !events.outputs.has(call.index));
+  // A call is optional until it returns.
+  const deadEnds = new Places(events.model, (call: Call<I>) => !events.outputs.has(call.index));
   let { baseIndex, frames, stage, at } = from;
   let choice = 0;
   while (stage < events.returns.endIndex) {
@@ -56,20 +56,20 @@ export function extendWitness<S, I, O>(
     let isStuck = false;
     let culprit: Call<I> | undefined;
     if (choice === 0) {
-      // A call whose answer has become known since may have looked in time.
+      // A read whose output has become known may match a state that it observed earlier.
       at = withLooks(withCalls(at, events, returned.callsBefore, budget), events, budget);
-      const standing = standingOf(at, returned, events, budget);
-      if (standing === 'contradicted') {
+      const result = standingOf(at, returned, events, budget);
+      if (result === 'contradicted') {
         isStuck = true;
         culprit = returned.call;
-      } else if (standing !== 'waits') {
-        at = standing;
+      } else if (result !== 'waits') {
+        at = result;
         stage += 1;
         continue;
-      } else if (dead.size > 0 && dead.covers(at)) isStuck = true;
+      } else if (deadEnds.size > 0 && deadEnds.covers(at)) isStuck = true;
     }
     if (!isStuck) {
-      // The one that returns is tried first (choice 0), then the others in the order of their calls.
+      // Try the returning call first (choice 0), then the others in call order.
       let next: Configuration<S, I> | undefined;
       let chosen: Call<I> = returned.call;
       for (; choice <= at.waiting.length; choice += 1) {
@@ -84,9 +84,9 @@ export function extendWitness<S, I, O>(
         choice = 0;
         continue;
       }
-      dead.add(at);
+      deadEnds.add(at);
     }
-    // Back to the last choice; with a culprit, to the moment when it took effect too early or too late.
+    // Backtrack to the last choice or, if a call was contradicted, backjump to where it was linearized.
     if (culprit !== undefined)
       while (frames !== undefined && frames.chosen.index !== culprit.index) frames = frames.below;
     if (frames !== undefined) {

@@ -8,15 +8,15 @@ export type JobQueueInput =
   | { readonly kind: 'complete'; readonly queue: string; readonly idempotencyKey: string };
 
 export type JobQueueOutput =
-  /** To a submission, the first or a repeated one. */
+  /** The reply to a first or repeated submission. */
   | { readonly kind: 'accepted' }
   | { readonly kind: 'job'; readonly idempotencyKey: string }
   | { readonly kind: 'empty' }
   | { readonly kind: 'completed' }
-  /** To the completion of a job that is not in work. */
+  /** The reply to completing a job that is not in progress. */
   | { readonly kind: 'notInWork' };
 
-/** The jobs by idempotency key: waiting (first in, first out), in work, and completed. */
+/** Jobs by idempotency key: waiting (FIFO), in progress, and completed. */
 export type JobQueueState = {
   readonly waiting: readonly string[];
   readonly inWork: readonly string[];
@@ -24,8 +24,8 @@ export type JobQueueState = {
 };
 
 /**
- * A queue that delivers each job once, first in, first out. This model does not fit a queue that delivers a job again after a
- * visibility timeout. Other promises check such a queue, for example that no job is lost.
+ * A FIFO queue that delivers each job once. It doesn't model redelivery after a visibility timeout; other invariants
+ * check such queues, for example that no job is lost.
  */
 export const jobQueueModel: Model<JobQueueState, JobQueueInput, JobQueueOutput> = {
   initial: { waiting: [], inWork: [], completed: [] },
@@ -92,7 +92,7 @@ export const jobQueueModel: Model<JobQueueState, JobQueueInput, JobQueueOutput> 
     waiting.length === 0 ? 'the queue was empty' : `the queue was ${waiting.join(', ')}`,
 };
 
-/** Sorted, so that the same jobs are the same state. */
+/** Sorted, so that equal sets of jobs give equal state keys. */
 function withJob(jobs: readonly string[], job: string): readonly string[] {
   return [...jobs, job].sort();
 }

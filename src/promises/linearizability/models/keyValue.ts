@@ -1,6 +1,6 @@
 import { type Model, UNKNOWN } from '../model.ts';
 
-/** What a client asks of a register. Each key is a register of its own. */
+/** An operation on a register. Each key is a separate register. */
 export type KeyValueInput =
   | { readonly kind: 'read'; readonly key: string }
   | { readonly kind: 'write'; readonly key: string; readonly value: string }
@@ -8,10 +8,10 @@ export type KeyValueInput =
   | { readonly kind: 'compareAndSet'; readonly key: string; readonly expected: string | null; readonly value: string };
 
 export type KeyValueOutput =
-  /** What a read saw; null: nothing was ever written. */
+  /** The result of a read. Null if the key was never written. */
   | { readonly kind: 'value'; readonly value: string | null }
   | { readonly kind: 'written' }
-  /** A compare-and-set that found another value than the expected. */
+  /** A compare-and-set whose comparison failed. */
   | { readonly kind: 'notEqual' };
 
 /** A store of registers: read, write, compare-and-set. The state is one key's value, null before the first write. */

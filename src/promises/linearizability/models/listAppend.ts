@@ -1,11 +1,11 @@
 import { type Model, UNKNOWN } from '../model.ts';
 
-/** What a client asks of a list. With values that are appended once each, a read shows what was lost or came twice. */
+/** An operation on a list. If each value is appended once, a read reveals lost and duplicated values. */
 export type ListAppendInput =
   | { readonly kind: 'append'; readonly key: string; readonly value: string }
   | { readonly kind: 'read'; readonly key: string };
 
-/** What a read saw, oldest first; null is the answer to an append. */
+/** The list that a read returned, oldest first, or null for an append. */
 export type ListAppendOutput = readonly string[] | null;
 
 /** Lists that grow at their end (Kingsbury & Alvaro, "Elle", 2020). The state is one key's list. */
@@ -29,15 +29,15 @@ export const listAppendModel: Model<readonly string[], ListAppendInput, ListAppe
     }
     return output === UNKNOWN || output === null
       ? `asked to read ${input.key}`
-      : `read ${input.key} = ${listWords(output)}`;
+      : `read ${input.key} = ${formatList(output)}`;
   },
-  describeState: (state, key) => `${key} was ${listWords(state)}`,
+  describeState: (state, key) => `${key} was ${formatList(state)}`,
 };
 
 function isSameList(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((value, i) => value === b[i]);
 }
 
-function listWords(values: readonly string[]): string {
+function formatList(values: readonly string[]): string {
   return `[${values.join(', ')}]`;
 }

@@ -3,7 +3,7 @@ import { type Model, UNKNOWN } from '../model.ts';
 export type MutexInput = {
   readonly kind: 'acquire' | 'release';
   readonly lock: string;
-  /** The client that asks. */
+  /** The requesting client. */
   readonly holder: string;
 };
 
@@ -15,14 +15,14 @@ export const mutexModel: Model<string | null, MutexInput, MutexOutput> = {
   initial: null,
   partition: (input) => input.lock,
   step(state, input, output) {
-    const isDone = input.kind === 'acquire' ? state === null : state === input.holder;
-    const ok = output === UNKNOWN || output === isDone;
-    if (!isDone) return { ok, state };
+    const succeeds = input.kind === 'acquire' ? state === null : state === input.holder;
+    const ok = output === UNKNOWN || output === succeeds;
+    if (!succeeds) return { ok, state };
     return { ok, state: input.kind === 'acquire' ? input.holder : null };
   },
   answer(state, input) {
-    const isDone = input.kind === 'acquire' ? state === null : state === input.holder;
-    return { key: `${isDone}`, onlyLooks: !isDone };
+    const succeeds = input.kind === 'acquire' ? state === null : state === input.holder;
+    return { key: `${succeeds}`, onlyLooks: !succeeds };
   },
   stateKey: (state) => (state === null ? '' : `=${state}`),
   describe(input, output) {

@@ -1,18 +1,18 @@
 import { type Model, UNKNOWN } from '../model.ts';
 
-/** An object as a program: what it answers and becomes. The texts of two answers are the same if the answers are. */
+/** An object defined by its transition function. `outputKey` must be equal for equal outputs. */
 export type SequentialObject<S, I, O> = {
   readonly initial: S;
   readonly partition: (input: I) => string;
   readonly apply: (state: S, input: I) => { readonly output: O; readonly state: S };
   readonly stateKey: (state: S) => string;
   readonly outputKey: (output: O) => string;
-  /** Whether an operation that is answered so never changes anything. Left out: none is known to. */
+  /** Whether an operation with this output is read-only. Defaults to false. */
   readonly onlyLooks?: (input: I, output: O) => boolean;
   readonly describeInput: (input: I) => string;
 };
 
-/** The model of any deterministic object, from the function that is its sequential program. */
+/** Builds the model of a deterministic object from its transition function. */
 export function sequentialModel<S, I, O>(object: SequentialObject<S, I, O>): Model<S, I, O> {
   const { initial, partition, stateKey, outputKey, describeInput } = object;
   return {

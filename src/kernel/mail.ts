@@ -12,9 +12,9 @@ export function send(run: Run, sender: Body, to: Address, message: Message, caus
   const id = run.emit('messageSent', from, causeId, { to, message });
   const { nowMicros, rules } = run;
   const link = run.ways.between(sender, to, run.parameters);
-  const isReliable = rules.length === 0 && link.isCalm;
-  if (isReliable && link.certainMicros !== undefined) {
-    const dueMicros = nowMicros + link.certainMicros;
+  const isReliable = rules.length === 0 && link.isReliable;
+  if (isReliable && link.fixedDelayMicros !== undefined) {
+    const dueMicros = nowMicros + link.fixedDelayMicros;
     scheduleDelivery(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
@@ -22,7 +22,7 @@ export function send(run: Run, sender: Body, to: Address, message: Message, caus
   const stream = run.ways.streamOf(link, kind);
   // A keyed message draws from its own substream of its kind's stream.
   const subject = key === undefined ? stream.hash : hashSubject(`${stream.name}:${key}`);
-  const counter = key === undefined && link.certainMicros === undefined ? stream.drawn++ : 0;
+  const counter = key === undefined && link.fixedDelayMicros === undefined ? stream.drawn++ : 0;
   if (isReliable) {
     const dueMicros = nowMicros + calmDelay(link.conditions, run.seed, subject, counter);
     scheduleDelivery(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });

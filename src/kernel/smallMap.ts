@@ -22,9 +22,9 @@ function lookUpIndex(address: Address, addresses: readonly Address[]): number {
     indexes = new Map(addresses.map((key, index) => [key, index]));
     indexCache.set(addresses, indexes);
   }
-  const place = indexes.get(address) ?? -1;
-  if (place >= 0) lastIndex = place;
-  return place;
+  const index = indexes.get(address) ?? -1;
+  if (index >= 0) lastIndex = index;
+  return index;
 }
 
 /**

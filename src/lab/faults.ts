@@ -60,10 +60,10 @@ export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, l
   const { parameters, seed, untilMs } = scenario;
   const cast = world.kernel.cast(parameters);
   const replicatedKinds = new Set(world.cast.flatMap(({ kind, countParameter }) => (countParameter ? [kind] : [])));
-  const several = cast
+  const replicated = cast
     .map(({ address }) => address)
     .filter((address) => replicatedKinds.has(parseAddress(address).kind));
-  if (kinds.length === 0 || several.length === 0) return scenario;
+  if (kinds.length === 0 || replicated.length === 0) return scenario;
   const all = cast.map(({ address }) => address);
   const quietMs = Math.floor(untilMs * FAULT_PHASE_FRACTION);
   let times = 0;
@@ -74,15 +74,15 @@ export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, l
     const weight = (kind: FaultKind) => draw(seed, `${stream}:${kind}`, 0);
     const kind = kinds.reduce((one, other) => (weight(other) > weight(one) ? other : one));
     let counter = 1;
-    const chance = () => draw(seed, `${stream}:${kind}`, counter++);
+    const random = () => draw(seed, `${stream}:${kind}`, counter++);
     const durationMs = Math.max(
       1,
-      Math.round(longestMs * (MIN_DURATION_FRACTION + (1 - MIN_DURATION_FRACTION) * chance())),
+      Math.round(longestMs * (MIN_DURATION_FRACTION + (1 - MIN_DURATION_FRACTION) * random())),
     );
     const endMs = Math.max(atMs + 1, Math.min(quietMs, atMs + durationMs));
     const [fault, end] = FAULT_GENERATORS[kind]({
-      chance,
-      several,
+      random,
+      replicated,
       all,
       roles: getSpecificRoles(world),
       forMs: endMs - atMs,
@@ -99,59 +99,61 @@ const getSpecificRoles = (world: World): readonly string[] =>
   world.roles.map(({ name }) => name).filter((name) => !name.startsWith('any-') && !name.includes(':'));
 
 type FaultContext = {
-  readonly chance: () => number;
-  readonly several: readonly Address[];
+  readonly random: () => number;
+  readonly replicated: readonly Address[];
   readonly all: readonly Address[];
   readonly roles: readonly string[];
   readonly forMs: number;
   readonly id: string;
 };
 
-const pickRandom = <T>(items: readonly T[], chance: () => number): T => items[Math.floor(chance() * items.length)]!;
+const pickRandom = <T>(items: readonly T[], random: () => number): T => items[Math.floor(random() * items.length)]!;
 
 /**
  * Each generator returns the fault's command and, unless it ends by itself, the recovery command. Those with a recovery
  * use addresses, because a role may resolve differently by then.
  */
 const FAULT_GENERATORS: { readonly [kind in FaultKind]: (draws: FaultContext) => readonly [Command, Command?] } = {
-  crash({ chance, several, all }) {
-    const target = pickRandom(chance() < ANY_TARGET_PROBABILITY ? all : several, chance);
+  crash({ random, replicated, all }) {
+    const target = pickRandom(random() < ANY_TARGET_PROBABILITY ? all : replicated, random);
     return [
       { do: 'crash', target },
       { do: 'restart', target },
     ];
   },
-  pause: ({ chance, several, roles, forMs }) => [{ do: 'pause', target: pickTarget(several, roles, chance), forMs }],
-  slow: ({ chance, several, roles, forMs }) => [
+  pause: ({ random, replicated, roles, forMs }) => [
+    { do: 'pause', target: pickTarget(replicated, roles, random), forMs },
+  ],
+  slow: ({ random, replicated, roles, forMs }) => [
     {
       do: 'slow',
-      target: pickTarget(several, roles, chance),
-      factor: 2 + Math.floor(chance() * MAX_SLOW_FACTOR - 1),
+      target: pickTarget(replicated, roles, random),
+      factor: 2 + Math.floor(random() * MAX_SLOW_FACTOR - 1),
       forMs,
     },
   ],
-  partition({ chance, several, id }) {
-    const count = 1 + Math.floor(chance() * MAX_ISOLATED);
-    const side = [...new Set(Array.from({ length: count }, () => pickRandom(several, chance)))].sort();
+  partition({ random, replicated, id }) {
+    const count = 1 + Math.floor(random() * MAX_ISOLATED);
+    const side = [...new Set(Array.from({ length: count }, () => pickRandom(replicated, random)))].sort();
     return [
       { do: 'partition', id, sides: [side, ['rest']] },
       { do: 'heal', id },
     ];
   },
-  cut({ chance, several, all }) {
-    const ends = pickLink(several, all, chance);
-    const link = chance() < 0.5 ? ends : { ...ends, bothWays: false };
+  cut({ random, replicated, all }) {
+    const ends = pickLink(replicated, all, random);
+    const link = random() < 0.5 ? ends : { ...ends, bothWays: false };
     return [
       { do: 'cut', ...link },
       { do: 'mend', ...link },
     ];
   },
-  drop: ({ chance, several, all }) => [{ do: 'drop', ...pickLink(several, all, chance) }],
-  skew({ chance, several }) {
-    const target = pickRandom(several, chance);
+  drop: ({ random, replicated, all }) => [{ do: 'drop', ...pickLink(replicated, all, random) }],
+  skew({ random, replicated }) {
+    const target = pickRandom(replicated, random);
     const [slowest, fastest] = CLOCK_RATE_RANGE_PPM;
-    const ratePpm = Math.round(slowest + chance() * (fastest - slowest));
-    const offsetMs = Math.round((2 * chance() - 1) * MAX_CLOCK_OFFSET_MS);
+    const ratePpm = Math.round(slowest + random() * (fastest - slowest));
+    const offsetMs = Math.round((2 * random() - 1) * MAX_CLOCK_OFFSET_MS);
     return [
       { do: 'skew', target, ratePpm, offsetMs },
       { do: 'skew', target, ...RIGHT_CLOCK },
@@ -161,15 +163,15 @@ const FAULT_GENERATORS: { readonly [kind in FaultKind]: (draws: FaultContext) =>
 };
 
 /** Picks a role as often as an address, because faults on a leader matter most. */
-const pickTarget = (several: readonly Address[], roles: readonly string[], chance: () => number): string =>
-  pickRandom(chance() < 0.5 && roles.length > 0 ? roles : several, chance);
+const pickTarget = (replicated: readonly Address[], roles: readonly string[], random: () => number): string =>
+  pickRandom(random() < 0.5 && roles.length > 0 ? roles : replicated, random);
 
-function pickLink(several: readonly Address[], all: readonly Address[], chance: () => number) {
-  const one = pickRandom(several, chance);
+function pickLink(replicated: readonly Address[], all: readonly Address[], random: () => number) {
+  const one = pickRandom(replicated, random);
   const other = pickRandom(
     all.filter((address) => address !== one),
-    chance,
+    random,
   );
-  const [from, to] = chance() < 0.5 ? [one, other] : [other, one];
+  const [from, to] = random() < 0.5 ? [one, other] : [other, one];
   return { from, to };
 }

@@ -10,7 +10,7 @@ const address = fc.oneof(
 );
 
 describe('addresses', () => {
-  it('come apart into what they were made of', () => {
+  it('parse back into their kind and number', () => {
     fc.assert(
       fc.property(kind, number, (k, n) => {
         expect(parseAddress(addressOf(k, n))).toEqual({ kind: k, number: n });
@@ -18,7 +18,7 @@ describe('addresses', () => {
     );
   });
 
-  it('are written as people write them', () => {
+  it('are formatted as kind-number, with numbers from 1', () => {
     expect(addressOf('worker', 2)).toBe('worker-2');
     expect(addressOf('broker')).toBe('broker');
     expect(parseAddress('dead-letter-queue')).toEqual({ kind: 'dead-letter-queue', number: undefined });
@@ -27,7 +27,7 @@ describe('addresses', () => {
     expect(() => addressOf('worker', 1.5)).toThrow();
   });
 
-  it('have a natural order: kinds by their letters, then numbers by size', () => {
+  it('sort by kind, then numerically', () => {
     const inOrder = [
       'broker',
       'producer-1',
@@ -42,7 +42,7 @@ describe('addresses', () => {
     expect([...inOrder].sort().sort(compareAddresses)).toEqual(inOrder);
   });
 
-  it('have one order: whoever sorts them, from whatever order', () => {
+  it('have a total order', () => {
     fc.assert(
       fc.property(address, address, address, (a, b, c) => {
         expect(compareAddresses(a, b) === 0).toBe(a === b);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { cancel, leave, ms, note, persist, puppet, send, stage, timer } from '../support/stage.ts';
 
-/** Contracts §2, "Bodies": what crash, restart and pause do to a process. */
+/** How crash, restart and pause affect a process. */
 describe('a crashed process', () => {
-  it('drops what arrives, with the reason, and keeps its disk alone', () => {
+  it('drops incoming messages with a reason, and keeps only its disk', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() } })
       .tell('b', persist('kept'))
       .tell('a', send('b', 'hello'))
@@ -18,7 +18,7 @@ describe('a crashed process', () => {
     expect(world.inFlight()).toEqual([]);
   });
 
-  it('has lost its timers, also after it is up again', () => {
+  it('does not get its timers back after a restart', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('alarm', 20))
       .crash('a')
@@ -29,7 +29,7 @@ describe('a crashed process', () => {
     expect(world.see('a').timers).toEqual([]);
   });
 
-  it('has sent what it had sent: its messages arrive after its crash', () => {
+  it('still has its earlier messages delivered', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() } })
       .tell('a', send('b', 'last words'))
       .crash('a')
@@ -37,7 +37,7 @@ describe('a crashed process', () => {
     expect(world.heard('b')).toEqual(['message last words from a']);
   });
 
-  it('loses what waited for it while it was paused', () => {
+  it('loses the mailbox that it filled while paused', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() } })
       .tell('b', timer('alarm', 5))
       .tell('a', send('b', 'hello'))
@@ -51,7 +51,7 @@ describe('a crashed process', () => {
     expect(world.heard('b')).toEqual([]);
   });
 
-  it('hears neither commands nor changes of parameters, and the command says why', () => {
+  it('receives no commands or parameter changes, and the command reports why', () => {
     const world = stage({ cast: { a: puppet() }, hearers: { rate: ['a'] } })
       .crash('a')
       .tell('a', note('never'))
@@ -61,7 +61,7 @@ describe('a crashed process', () => {
     expect(world.trace('parameterHeard', 'commanded', 'never')).toEqual([]);
   });
 
-  it('boots again as at the start, and tells its first state anew', () => {
+  it('boots again on restart, and re-enters its initial state', () => {
     const world = stage({ cast: { a: puppet({ onBoot: () => [note('booted')] }) } })
       .runFor(5)
       .tell('a', note('spoke'))
@@ -81,7 +81,7 @@ describe('a crashed process', () => {
     expect(world.see('a').statusSinceMicros).toBe(ms(10));
   });
 
-  it('crashes once and restarts once: more of it misses, with the reason', () => {
+  it('rejects commands that do not fit its status, with a reason', () => {
     const world = stage({ cast: { a: puppet() } })
       .restart('a')
       .crash('a')
@@ -94,7 +94,7 @@ describe('a crashed process', () => {
 });
 
 describe('a paused process', () => {
-  it('handles nothing, and at the resume everything at that instant in the original order', () => {
+  it('handles nothing until it resumes, then everything in the original order', () => {
     const world = stage({
       cast: { a: puppet(), b: puppet() },
       latency: { kind: 'constant', micros: ms(10) },
@@ -124,7 +124,7 @@ describe('a paused process', () => {
     expect(world.runFor(100).moments('timerFired').at(-1)).toBe(90);
   });
 
-  it('hears the script before what else fell on the same microsecond: lane 0 comes first', () => {
+  it('handles script entries before other events of the same microsecond', () => {
     const world = stage({
       cast: { a: puppet() },
       script: [
@@ -137,7 +137,7 @@ describe('a paused process', () => {
     expect(world.heard('a')).toEqual(['commanded', 'commanded', 'timer alarm']);
   });
 
-  it('can still cancel or replace a timer that was due while it slept', () => {
+  it('can still cancel or replace a timer that came due during the pause', () => {
     const a = puppet({
       on: (event) => (event.type === 'message' ? [cancel('cancelled'), timer('replaced', 5)] : []),
     });
@@ -151,8 +151,8 @@ describe('a paused process', () => {
     expect(world.trace('timerFired')).toMatchObject([{ atMs: 45, name: 'replaced' }]);
   });
 
-  it('resumes by itself after forMs, and by hand before; the plan of a pause that ended is void', () => {
-    // The other one's timer keeps the agenda from letting go of the void plan too early.
+  it('resumes after forMs or on command, and ignores the scheduled resume of an earlier pause', () => {
+    // The other process's timer keeps the stale resume event from being discarded early.
     const world = stage({ cast: { a: puppet(), b: puppet() } })
       .tell('b', timer('alarm', 15))
       .pause('a', 20)
@@ -171,7 +171,7 @@ describe('a paused process', () => {
     expect(crashed.see('a').pausedUntilMicros).toBeUndefined();
   });
 
-  it('holds messages: they are in flight, marked as held, until it hears them', () => {
+  it('keeps its messages in flight, marked as held, until it handles them', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() } })
       .tell('a', send('b', 'hello'))
       .pause('b')
@@ -186,7 +186,7 @@ describe('a paused process', () => {
     expect(world.resume('b').runFor(1).inFlight()).toEqual([]);
   });
 
-  it('reads, on its own clock and at the resume, how long it slept: no time is hidden', () => {
+  it('sees the length of the pause on its clock when it resumes', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('alarm', 10))
       .pause('a')
@@ -198,7 +198,7 @@ describe('a paused process', () => {
 });
 
 describe('timers', () => {
-  it('fire once, at their instant, caused by the entry that started them', () => {
+  it('fire once, on time, caused by the entry that started them', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('alarm', 7))
       .runFor(100);
@@ -206,21 +206,21 @@ describe('timers', () => {
     expect(world.trace('timerFired')[0]!.causeId).toBe(world.trace('commanded')[0]!.id);
   });
 
-  it('are replaced by starting the same name, and gone by cancelling it', () => {
+  it('are replaced when restarted under the same name, and removed when cancelled', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('alarm', 7), timer('gone', 8), timer('alarm', 9), cancel('gone'))
       .runFor(100);
     expect(world.trace('timerFired').map(({ atMs, name }) => [atMs, name])).toEqual([[9, 'alarm']]);
   });
 
-  it('of equal moment fire in the order in which they were started', () => {
+  it('that are due at the same time fire in start order', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('b', 5), timer('c', 5), timer('a', 5), timer('b', 5))
       .runFor(10);
     expect(world.heard('a').slice(1)).toEqual(['timer c', 'timer a', 'timer b']);
   });
 
-  it('may take no time at all; a fraction of a microsecond is a mistake', () => {
+  it('may have zero duration, but not a fractional one', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', timer('now', 0))
       .runFor(1);
@@ -232,7 +232,7 @@ describe('timers', () => {
     ).toThrow(/whole number of microseconds/);
   });
 
-  it('survive a thorough clean-out of the agenda: a thousand cancelled ones take none of the live with them', () => {
+  it('survive compaction of an event queue with thousands of cancelled timers', () => {
     const restless = puppet({
       on: (event) =>
         event.type === 'commanded'
@@ -265,7 +265,7 @@ describe('the cast', () => {
     parameters: { workers: 3 },
   });
 
-  it('boots in natural order of the addresses, at time 0, rooted in nothing', () => {
+  it('boots in natural address order at time 0, without a cause', () => {
     const world = stage({ ...workers(12), parameters: { workers: 11 } });
     expect(world.trace('started').map(({ address, causeId, atMs }) => [address, causeId, atMs])).toEqual(
       Array.from({ length: 11 }, (_, i) => [`worker-${i + 1}`, 0, 0]),
@@ -273,7 +273,7 @@ describe('the cast', () => {
     expect(world.present().at(-1)).toBe('worker-11');
   });
 
-  it('grows with its parameter: newcomers start because of the change', () => {
+  it('grows with its parameter, and the change is the cause of the new starts', () => {
     const world = stage(workers(5)).set('workers', 5).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-4', 'worker-5']);
     const [change] = world.trace('parameterChanged');
@@ -285,18 +285,18 @@ describe('the cast', () => {
     ).toEqual([change!.id, change!.id]);
   });
 
-  it('asks those who are too many to leave, highest numbers; they leave when they have finished', () => {
+  it('asks the highest-numbered surplus processes to leave, and waits until they finish', () => {
     const world = stage(workers(3)).set('workers', 1).runFor(1);
     expect(world.trace('leaveRequested').map(({ address }) => address)).toEqual(['worker-2', 'worker-3']);
     expect(world.present()).toHaveLength(3);
     world.tell('worker-3', timer('done', 5)).runFor(10);
     expect(world.present()).toEqual(['worker-1', 'worker-2']);
     expect(world.trace('left')).toMatchObject([{ atMs: 6, address: 'worker-3' }]);
-    // The asking was once: another change of the number does not ask again.
+    // A process is asked only once, even if the count changes again.
     expect(world.set('workers', 0).runFor(1).trace('leaveRequested')).toHaveLength(3);
   });
 
-  it('grows where a process sets the parameter, which then goes on', () => {
+  it('grows when a process sets the parameter, and performs the remaining effects of that process', () => {
     const more = { kind: 'set', parameter: 'workers', value: 4 } as const;
     const world = stage(workers(5)).tell('worker-1', more, note('ordered')).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2', 'worker-3', 'worker-4']);
@@ -304,20 +304,20 @@ describe('the cast', () => {
     expect(world.trace('ordered')).toHaveLength(1);
   });
 
-  it('lets the crashed go at once, and who was asked to leave when it crashes', () => {
+  it('removes a surplus process immediately if it is crashed, or when it crashes', () => {
     const world = stage(workers(3)).crash('worker-3').set('workers', 1).runFor(1);
     expect(world.present()).toEqual(['worker-1', 'worker-2']);
     expect(world.crash('worker-2').runFor(1).present()).toEqual(['worker-1']);
     expect(world.restart('worker-2').runFor(1).misses()).toEqual(['nobody is worker-2 at this moment']);
   });
 
-  it('asks a paused one when it resumes', () => {
+  it('asks a paused process to leave when it resumes', () => {
     const world = stage(workers(2)).pause('worker-2').set('workers', 1).runFor(20);
     expect(world.trace('leaveRequested')).toEqual([]);
     expect(world.resume('worker-2').runFor(1).heard('worker-2')).toEqual(['leaveRequested']);
   });
 
-  it('takes back who was wanted again before it left, with an empty disk and a fresh state', () => {
+  it('restarts a leaving process that is needed again, with an empty disk and a fresh state', () => {
     const world = stage(workers(2)).tell('worker-2', persist('old'), timer('done', 20));
     world.set('workers', 1).runFor(5).set('workers', 3).runFor(50);
     expect(world.present()).toEqual(['worker-1', 'worker-2']);
@@ -327,7 +327,7 @@ describe('the cast', () => {
     expect(world.disk('worker-2')).toBeUndefined();
   });
 
-  it('drops what arrives for who has left, and what waited for it', () => {
+  it('drops the mailbox of a process that has left, and later messages to it', () => {
     const world = stage({ ...workers(2), parameters: { workers: 2 } })
       .tell('worker-1', send('worker-2', 'first'), send('worker-2', 'second'))
       .tell('worker-2', timer('done', 5))

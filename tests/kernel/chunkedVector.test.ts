@@ -38,7 +38,7 @@ function expectSame(vector: ChunkedVector<number>, { first, items }: Model, prob
 }
 
 describe('ChunkedVector', () => {
-  it('does what an array does after any steps, from any earlier version, and no version changes', () => {
+  it('behaves like an array under any operations, and never mutates earlier versions', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), fc.nat(), (steps, probe) => {
         const versions: [ChunkedVector<number>, Model][] = [[emptyVector(), { first: 0, items: [] }]];
@@ -84,7 +84,7 @@ describe('ChunkedVector', () => {
     expect(later.last).toBe(-1);
   });
 
-  it('finds the first item that is late enough, by absolute index', () => {
+  it('finds the absolute index of the first matching item', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 200 }), fc.nat(220), fc.nat(510), (values, dropped, wanted) => {
         const sorted = values.sort((a, b) => a - b);
@@ -95,17 +95,17 @@ describe('ChunkedVector', () => {
     );
   });
 
-  it('refuses to replace the last of none', () => {
+  it('throws on setLast when empty', () => {
     expect(() => emptyVector().setLast(1)).toThrow();
     expect(() => vectorOf([1]).dropFront(1).setLast(1)).toThrow();
   });
 
-  it('frees a tree that is full when only what came after it is left', () => {
+  it('frees a full tree when only the tail is left', () => {
     const left = vectorOf(Array.from({ length: 32 * 32 + 6 }, (_, n) => ({ n }))).dropFront(32 * 32 + 2);
     expect([...reachableFrom(left)].filter((object) => 'n' in object)).toHaveLength(6);
   });
 
-  it('shares its structure, and frees what was let go by chunks', () => {
+  it('shares structure, and frees dropped items in chunks', () => {
     const item = (n: number) => ({ n });
     let vector = vectorOf(Array.from({ length: 40_000 }, (_, i) => item(i)));
     // One path: at most 3 levels and a chunk, each an object and its array; the tail, the item, the vector.

@@ -4,11 +4,11 @@ import { instantOf, ownDuration, readClock, readElapsed, skewed, trueDuration } 
 import type { Clock } from '../../src/kernel/types.ts';
 import { ms, note, type PuppetState, persist, puppet, send, stage, timer, work } from '../support/stage.ts';
 
-/** What the process's own clock read when it last heard something, in milliseconds. */
-const reading = (world: ReturnType<typeof stage>, address: string) =>
+/** The process's clock reading at its last event, in milliseconds. */
+const lastClockReadingMs = (world: ReturnType<typeof stage>, address: string) =>
   (world.see(address).data as PuppetState).ownMs.at(-1);
 
-/** Contracts §2: own clock = offset + rate × (true − anchor). */
+/** Local clock = offset + rate × (true time − anchor). */
 describe('skew', () => {
   it('moves the reading by an offset, not the running timers', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() } })
@@ -18,10 +18,10 @@ describe('skew', () => {
       .skew('a', { offsetMs: -4_000 })
       .runFor(100);
     expect(world.moments('timerFired')).toEqual([30, 30]);
-    expect([reading(world, 'a'), reading(world, 'b')]).toEqual([30 - 4_000, 30]);
+    expect([lastClockReadingMs(world, 'a'), lastClockReadingMs(world, 'b')]).toEqual([30 - 4_000, 30]);
   });
 
-  it('sets the offset against the truth: twice the same is once', () => {
+  it('sets the offset relative to true time, so repeating it changes nothing', () => {
     const world = stage({ cast: { a: puppet() } })
       .skew('a', { offsetMs: 50 })
       .runFor(10)
@@ -29,7 +29,7 @@ describe('skew', () => {
       .runFor(10)
       .tell('a', note('spoke'));
     expect(world.trace('spoke')).toHaveLength(1);
-    expect(reading(world, 'a')).toBe(70);
+    expect(lastClockReadingMs(world, 'a')).toBe(70);
   });
 
   it('changes the rate from now on, without a jump of the reading', () => {
@@ -38,20 +38,20 @@ describe('skew', () => {
       .skew('a', { ratePpm: 1_500_000 })
       .tell('a', note('spoke'));
     world.trace();
-    expect(reading(world, 'a')).toBe(100);
+    expect(lastClockReadingMs(world, 'a')).toBe(100);
     world.runFor(40).tell('a', note('spoke'));
     world.trace();
-    expect(reading(world, 'a')).toBe(160);
+    expect(lastClockReadingMs(world, 'a')).toBe(160);
     world.runFor(10).skew('a', { offsetMs: 0 }).runFor(10).tell('a', note('spoke'));
     world.trace();
-    expect(reading(world, 'a')).toBeCloseTo(165, 2);
+    expect(lastClockReadingMs(world, 'a')).toBeCloseTo(165, 2);
   });
 
   it('recomputes the true expiry of running timers at a new rate, and starts later ones by it', () => {
     const world = stage({ cast: { fast: puppet(), slow: puppet(), right: puppet() } });
     for (const address of ['fast', 'slow', 'right']) world.tell(address, timer('alarm', 100));
     world.runFor(40).skew('fast', { ratePpm: 2_000_000 }).skew('slow', { ratePpm: 500_000 });
-    // A ring that shows how much of a timer is over starts where the timer did.
+    // The start time is kept, for progress indicators.
     expect(world.see('fast').timers).toMatchObject([{ startedMicros: 0, dueMicros: ms(70) }]);
     world.runFor(200);
     expect([
@@ -66,7 +66,7 @@ describe('skew', () => {
     expect(world.moments('timerFired', 'slow').at(-1)).toBe(1_200);
   });
 
-  it('does not touch disks, messages, or a timer that was due already and waits for a resume', () => {
+  it('does not affect disk writes, messages, or a due timer that waits for a resume', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 20 })
       .tell('a', timer('due', 5), persist(1, note('durable')), send('b', 'hello'))
       .pause('a')
@@ -79,7 +79,7 @@ describe('skew', () => {
     expect(world.moments('messageDelivered')).toEqual([10]);
   });
 
-  it('outlives a crash: it is the machine that has the wrong clock', () => {
+  it('survives a crash', () => {
     const world = stage({ cast: { a: puppet() } })
       .skew('a', { offsetMs: 500 })
       .crash('a')
@@ -87,7 +87,7 @@ describe('skew', () => {
       .runFor(10)
       .tell('a', note('spoke'));
     world.trace();
-    expect(reading(world, 'a')).toBe(510);
+    expect(lastClockReadingMs(world, 'a')).toBe(510);
   });
 });
 
@@ -107,7 +107,7 @@ describe('a clock', () => {
         const start = clock.anchorMicros + sinceAnchor;
         const due = start + trueDuration(clock, ownMicros);
         expect(readClock(clock, due) - readClock(clock, start)).toBeGreaterThanOrEqual(ownMicros);
-        // … and no more than what one true microsecond is worth too late.
+        // … and fires at most one true microsecond late.
         if (due > start) expect(readClock(clock, due - 1) - readClock(clock, start)).toBeLessThanOrEqual(ownMicros);
       }),
     );
@@ -136,7 +136,7 @@ describe('a clock', () => {
     );
   });
 
-  it('counts durations both ways to within a microsecond of each clock', () => {
+  it('converts durations both ways to within one tick', () => {
     fc.assert(
       fc.property(clocks, fc.nat(1_000_000_000), (clock, trueMicros) => {
         const back = trueDuration(clock, ownDuration(clock, trueMicros));
@@ -162,7 +162,7 @@ describe('slow', () => {
     expect(world.moments('messageDelivered')).toEqual([10]);
   });
 
-  it('takes hold of what is under way: half done, the other half takes factor times as long', () => {
+  it('stretches the remainder of work in progress', () => {
     const world = stage({ cast: { a: puppet() }, diskSyncMs: 40 })
       .tell('a', work('labour', 40), timer('protocol', 40), persist(1, note('one')), persist(2, note('two')))
       .runFor(20)
@@ -188,12 +188,12 @@ describe('slow', () => {
     expect(world.see('a').slowFactor).toBe(2);
   });
 
-  it('ends by itself after forMs, for what is under way too; a newer one without an end stays', () => {
+  it('ends after forMs, also for work in progress, unless a newer slowdown replaces it', () => {
     const world = stage({ cast: { a: puppet() }, diskSyncMs: 10 })
       .slow('a', 10, 50)
       .tell('a', work('labour', 10), persist(1))
       .runFor(200);
-    // 50 of 100 are over when it ends: the rest is the last half of 10.
+    // 50 of 100 ms have passed when it ends, so half of the original 10 ms remains.
     expect(world.moments('timerFired')).toEqual([55]);
     expect(world.moments('diskSynced')).toEqual([55]);
     expect(world.trace('slowed').map(({ atMs, factor }) => [atMs, factor])).toEqual([
@@ -204,7 +204,7 @@ describe('slow', () => {
     expect(world.see('a').slowFactor).toBe(7);
   });
 
-  it('works together with a clock of another rate: labour is timed by the own clock and stretched', () => {
+  it('combines with clock drift for work timers', () => {
     const world = stage({ cast: { a: puppet() } })
       .skew('a', { ratePpm: 2_000_000 })
       .slow('a', 3)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { WorldView } from '../../src/kernel/types.ts';
 import { leave, ms, note, puppet, send, stage, telling, timer } from '../support/stage.ts';
 
-const four = () => ({ 'node-1': puppet(), 'node-2': puppet(), 'node-3': puppet(), 'node-10': puppet() });
+const fourNodes = () => ({ 'node-1': puppet(), 'node-2': puppet(), 'node-3': puppet(), 'node-10': puppet() });
 
 const roles = {
   'any-node': (_: string, view: WorldView, random: () => number) => {
@@ -13,10 +13,10 @@ const roles = {
   stranger: () => 'node-99',
 };
 
-/** Contracts §7: what a script's entry means is decided when it runs. */
+/** A script entry's targets are resolved when it runs. */
 describe('a command', () => {
-  it('stands in the trace as a root, and what it does is caused by it', () => {
-    const world = stage({ cast: four() }).runFor(5).crash('node-2').runFor(1);
+  it('is a root entry in the trace, and the cause of its effects', () => {
+    const world = stage({ cast: fourNodes() }).runFor(5).crash('node-2').runFor(1);
     const [given] = world.trace('commandGiven');
     expect(given).toMatchObject({
       atMs: 5,
@@ -27,9 +27,9 @@ describe('a command', () => {
     expect(world.trace('crashed')[0]!.causeId).toBe(given!.id);
   });
 
-  it('cuts no link from one to itself, which two roles may come to mean', () => {
+  it('does not cut a link whose ends resolve to the same process', () => {
     const world = stage({
-      cast: four(),
+      cast: fourNodes(),
       roles,
       script: [[5, { do: 'cut', from: 'oldest', to: 'oldest' }]],
     }).runFor(10);
@@ -39,9 +39,9 @@ describe('a command', () => {
     });
   });
 
-  it('meets its moment before everything else of that microsecond, and in script order', () => {
+  it('runs before other events of the same microsecond, in script order', () => {
     const world = stage({
-      cast: four(),
+      cast: fourNodes(),
       script: [
         [0, telling('node-1', timer('alarm', 10), send('node-2', 'hello'))],
         [10, telling('node-1', note('first'))],
@@ -59,8 +59,8 @@ describe('a command', () => {
     ]);
   });
 
-  it('that finds nobody is missed, with the reason, and the run goes on', () => {
-    const world = stage({ cast: four(), roles })
+  it('without a valid target is reported as missed, and the run continues', () => {
+    const world = stage({ cast: fourNodes(), roles })
       .crash('node-7')
       .crash('nonsense')
       .crash('stranger')
@@ -95,7 +95,7 @@ describe('a command', () => {
 describe('a role', () => {
   it('is looked up when the entry runs, not when the script was written', () => {
     const world = stage({
-      cast: four(),
+      cast: fourNodes(),
       roles,
       script: [
         [1, { do: 'crash', target: 'oldest' }],
@@ -107,9 +107,9 @@ describe('a role', () => {
     expect(world.trace('crashed').map(({ address }) => address)).toEqual(['node-1', 'node-2', 'node-1']);
   });
 
-  it('that chooses draws from the stream of that microsecond: the same choice in every run, others at other times', () => {
+  it('with a random choice depends only on the seed and the time', () => {
     const chosen = (seed: number, atMs: number) =>
-      stage({ cast: four(), roles, seed })
+      stage({ cast: fourNodes(), roles, seed })
         .runUntil(atMs)
         .crash('any-node')
         .trace('crashed')
@@ -117,16 +117,16 @@ describe('a role', () => {
         .join();
     const seeds = Array.from({ length: 40 }, (_, seed) => seed);
     expect(seeds.map((seed) => chosen(seed, 5))).toEqual(seeds.map((seed) => chosen(seed, 5)));
-    expect(new Set(seeds.map((seed) => chosen(seed, 5)))).toEqual(new Set(Object.keys(four())));
-    expect(new Set(seeds.map((atMs) => chosen(1, atMs)))).toEqual(new Set(Object.keys(four())));
+    expect(new Set(seeds.map((seed) => chosen(seed, 5)))).toEqual(new Set(Object.keys(fourNodes())));
+    expect(new Set(seeds.map((atMs) => chosen(1, atMs)))).toEqual(new Set(Object.keys(fourNodes())));
   });
 
-  it('that chooses again at the same microsecond draws anew, and no other stream moves', () => {
-    const world = stage({ cast: four(), roles }).crash('any-node').crash('any-node').crash('any-node').runFor(1);
+  it('with a random choice draws again when reused in the same microsecond', () => {
+    const world = stage({ cast: fourNodes(), roles }).crash('any-node').crash('any-node').crash('any-node').runFor(1);
     expect(new Set(world.trace('crashed').map(({ address }) => address)).size).toBe(3);
   });
 
-  it('makes way for an address of the same name', () => {
+  it('is shadowed by an address of the same name', () => {
     const world = stage({ cast: { oldest: puppet(), younger: puppet() }, roles: { oldest: () => 'younger' } });
     expect(world.crash('oldest').trace('crashed')).toMatchObject([{ address: 'oldest' }]);
   });
@@ -134,7 +134,7 @@ describe('a role', () => {
 
 describe('the sides of a partition', () => {
   it('may name addresses, roles and the rest', () => {
-    const world = stage({ cast: four(), roles }).crash('node-1').partition(['oldest', 'node-10'], ['rest']);
+    const world = stage({ cast: fourNodes(), roles }).crash('node-1').partition(['oldest', 'node-10'], ['rest']);
     expect(world.rules()).toEqual([
       {
         id: 'partition-1',
@@ -155,20 +155,23 @@ describe('the sides of a partition', () => {
     ]);
   });
 
-  it('take nobody twice: two that choose choose two, and never one who is named', () => {
+  it('resolve random roles to distinct processes that are not named explicitly', () => {
     for (let seed = 0; seed < 30; seed++) {
-      const world = stage({ cast: four(), roles, seed }).partition(['any-node', 'any-node'], ['node-3', 'any-node']);
+      const world = stage({ cast: fourNodes(), roles, seed }).partition(
+        ['any-node', 'any-node'],
+        ['node-3', 'any-node'],
+      );
       const [rule] = world.rules();
       const all = rule!.kind === 'partition' ? rule!.sides.flat() : [];
-      expect(all.toSorted()).toEqual(Object.keys(four()).toSorted());
+      expect(all.toSorted()).toEqual(Object.keys(fourNodes()).toSorted());
       expect(rule).toMatchObject({
         sides: [expect.not.arrayContaining(['node-3']), expect.arrayContaining(['node-3'])],
       });
     }
   });
 
-  it('miss where someone would stand on both', () => {
-    const world = stage({ cast: four(), roles })
+  it('are rejected if a process would be on two of them', () => {
+    const world = stage({ cast: fourNodes(), roles })
       .partition(['node-1'], ['node-1', 'node-2'])
       .partition(['oldest'], ['node-1'])
       .partition(['node-1', 'any-node', 'any-node', 'any-node'], ['any-node'])
@@ -183,10 +186,10 @@ describe('the sides of a partition', () => {
 });
 
 describe('drop and delay', () => {
-  const sent = () => stage({ cast: four() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
+  const sent = () => stage({ cast: fourNodes() }).tell('node-1', send('node-2', 'hello'), send('node-3', 'hello'));
   const idOf = (world: ReturnType<typeof sent>) => world.trace('messageSent')[0]!.id;
 
-  it('lose or hold back one message by its id, and no other', () => {
+  it('affect only the message with the given id', () => {
     const dropped = sent();
     dropped.do({ do: 'drop', message: idOf(dropped) }).runFor(50);
     expect(dropped.trace('messageDropped')).toMatchObject([{ reason: 'byHand', address: 'node-2', from: 'node-1' }]);
@@ -204,7 +207,7 @@ describe('drop and delay', () => {
 
   it('can still catch a message in the microsecond of its arrival, since the script comes first', () => {
     const world = stage({
-      cast: four(),
+      cast: fourNodes(),
       script: [
         [0, telling('node-1', send('node-2', 'hello'))],
         [10, { do: 'drop', message: 11 }],
@@ -214,8 +217,8 @@ describe('drop and delay', () => {
     expect(world.heard('node-2')).toEqual([]);
   });
 
-  it('take all copies, and find nothing once it arrived or waits at a paused process', () => {
-    const world = stage({ cast: four(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+  it('affect all copies, and miss a message that has arrived at a paused process', () => {
+    const world = stage({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
     const { id } = world.trace('messageSent')[0]!;
     world
       .pause('node-2')
@@ -224,7 +227,7 @@ describe('drop and delay', () => {
       .do({ do: 'delay', message: id, byMs: 5 })
       .runFor(1);
     expect(world.misses()).toEqual([`message ${id} is not on its way`, `message ${id} is not on its way`]);
-    const other = stage({ cast: four(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
+    const other = stage({ cast: fourNodes(), duplicationProbability: 1 }).tell('node-1', send('node-2', 'twice'));
     other.do({ do: 'drop', message: id }).runFor(50);
     expect(other.trace('messageDropped')).toHaveLength(2);
     expect(other.heard('node-2')).toEqual([]);
@@ -232,11 +235,11 @@ describe('drop and delay', () => {
 });
 
 describe('drop and delay of the next message', () => {
-  const hello = (world: ReturnType<typeof stage>, ...to: readonly string[]) =>
+  const sendHello = (world: ReturnType<typeof stage>, ...to: readonly string[]) =>
     world.tell('node-1', ...to.map((one) => send(one, 'hello'))).runFor(50);
 
-  it('wait for the first message sent from then on that fits, not for one on its way, and are gone', () => {
-    const world = stage({ cast: four() })
+  it('apply once, to the first matching message sent afterwards', () => {
+    const world = stage({ cast: fourNodes() })
       .tell('node-1', send('node-2', 'hello'))
       .runFor(1)
       .do({ do: 'drop', kind: 'hello', from: 'node-1', to: 'node-2' })
@@ -245,31 +248,31 @@ describe('drop and delay of the next message', () => {
       .runFor(50);
     expect(world.trace('messageDropped')).toEqual([]);
     expect(world.rules()).toMatchObject([{ id: 'drop-1', messageKind: 'hello', from: 'node-1', to: 'node-2' }]);
-    hello(world, 'node-2', 'node-2');
-    const [, , , , struck] = world.trace('messageSent');
+    sendHello(world, 'node-2', 'node-2');
+    const [, , , , affected] = world.trace('messageSent');
     expect(world.trace('messageDropped')).toMatchObject([
-      { reason: 'byHand', rule: 'drop-1', messageId: struck!.id, causeId: struck!.id, address: 'node-2' },
+      { reason: 'byHand', rule: 'drop-1', messageId: affected!.id, causeId: affected!.id, address: 'node-2' },
     ]);
     expect(world.heard('node-2').filter((one) => one === 'message hello from node-1')).toHaveLength(2);
     expect(world.rules()).toEqual([]);
   });
 
-  it('delay every copy of it, on top of the delay of the link', () => {
-    const world = stage({ cast: four(), duplicationProbability: 1 }).do({ do: 'delay', to: 'node-2', byMs: 25 });
-    hello(world, 'node-3', 'node-2', 'node-2');
-    const struck = world.trace('messageSent')[1]!;
+  it('delay every copy, in addition to the link latency', () => {
+    const world = stage({ cast: fourNodes(), duplicationProbability: 1 }).do({ do: 'delay', to: 'node-2', byMs: 25 });
+    sendHello(world, 'node-3', 'node-2', 'node-2');
+    const affected = world.trace('messageSent')[1]!;
     expect(world.trace('messageDelayed')).toMatchObject([
-      { messageId: struck.id, byMicros: ms(25), rule: 'delay-1', causeId: struck.id, address: 'node-2' },
+      { messageId: affected.id, byMicros: ms(25), rule: 'delay-1', causeId: affected.id, address: 'node-2' },
     ]);
     expect(world.moments('messageDelivered')).toEqual([10, 10, 10, 10, 35, 35]);
   });
 
-  it('strike in the order in which they were given, one message each', () => {
-    const world = stage({ cast: four() })
+  it('apply in the order given, to one message each', () => {
+    const world = stage({ cast: fourNodes() })
       .do({ do: 'delay', from: 'node-1', byMs: 5 })
       .do({ do: 'drop', kind: 'hello' })
       .do({ do: 'delay', to: 'node-2', byMs: 70 });
-    hello(world, 'node-2', 'node-2', 'node-2', 'node-2').runFor(50);
+    sendHello(world, 'node-2', 'node-2', 'node-2', 'node-2').runFor(50);
     expect(world.trace('messageDropped', 'messageDelayed').map(({ rule }) => rule)).toEqual([
       'delay-1',
       'drop-1',
@@ -278,21 +281,21 @@ describe('drop and delay of the next message', () => {
     expect(world.moments('messageDelivered')).toEqual([10, 15, 80].map((at) => at + world.moments('messageSent')[0]!));
   });
 
-  it('mean by a role whoever has it when they are given', () => {
+  it('resolve roles when the command runs', () => {
     let chief = 'node-2';
-    const world = stage({ cast: four(), roles: { chief: () => chief } })
+    const world = stage({ cast: fourNodes(), roles: { chief: () => chief } })
       .do({ do: 'drop', to: 'chief' })
       .runFor(1);
     chief = 'node-3';
-    hello(world, 'node-3', 'node-2');
+    sendHello(world, 'node-3', 'node-2');
     expect(world.trace('messageDropped').map(({ address }) => address)).toEqual(['node-2']);
     expect(world.do({ do: 'drop', from: 'nobody' }).runFor(1).misses()).toEqual(['nobody is nobody at this moment']);
   });
 
-  it('take the first that is sent even where the link would have lost it: the draws of the others stay theirs', () => {
-    const options = { cast: four(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(40) } } as const;
+  it('apply even to a message that the link would drop, and do not change the draws of other messages', () => {
+    const options = { cast: fourNodes(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(40) } } as const;
     const arrivals = (world: ReturnType<typeof stage>) => {
-      hello(world, 'node-2', 'node-2', 'node-2');
+      sendHello(world, 'node-2', 'node-2', 'node-2');
       const sent = world.trace('messageSent').map(({ id }) => id);
       return Object.fromEntries(
         world.trace('messageDelivered').map(({ causeId, atMs }) => [sent.indexOf(causeId), atMs]),
@@ -300,27 +303,30 @@ describe('drop and delay of the next message', () => {
     };
     const { 0: _, ...others } = arrivals(stage(options).heal());
     expect(arrivals(stage(options).do({ do: 'drop', kind: 'hello' }))).toEqual(others);
-    const cut = hello(stage({ cast: four() }).cut('node-1', 'node-2').do({ do: 'drop', kind: 'hello' }), 'node-2');
+    const cut = sendHello(
+      stage({ cast: fourNodes() }).cut('node-1', 'node-2').do({ do: 'drop', kind: 'hello' }),
+      'node-2',
+    );
     expect(cut.trace('messageDropped').map(({ reason }) => reason)).toEqual(['byHand']);
   });
 
-  it('are in a snapshot, and can be lifted by their id before they strike', () => {
-    const world = stage({ cast: four() }).do({ do: 'drop', to: 'node-2' });
+  it('are included in snapshots, and can be removed by id before they apply', () => {
+    const world = stage({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' });
     const snapshot = world.snapshot();
-    hello(world, 'node-2', 'node-2');
+    sendHello(world, 'node-2', 'node-2');
     expect(world.heard('node-2')).toHaveLength(1);
-    // The script goes on as before: both are said again, and one of them is lost again.
+    // The script replays: both messages are sent again, and one is dropped again.
     world.restore(snapshot).runFor(50);
     expect(world.heard('node-2')).toHaveLength(1);
-    const lifted = stage({ cast: four() }).do({ do: 'drop', to: 'node-2' }).heal().heal('drop-1');
-    expect(hello(lifted, 'node-2').heard('node-2')).toHaveLength(1);
+    const lifted = stage({ cast: fourNodes() }).do({ do: 'drop', to: 'node-2' }).heal().heal('drop-1');
+    expect(sendHello(lifted, 'node-2').heard('node-2')).toHaveLength(1);
     expect(lifted.trace('messageNotAwaited').map(({ id }) => id)).toEqual(['drop-1']);
     expect(lifted.misses()).toEqual(['there is nothing to lift']);
   });
 });
 
 describe('slowLink', () => {
-  const talk = (world: ReturnType<typeof stage>) => {
+  const measureLatencies = (world: ReturnType<typeof stage>) => {
     world.tell('node-1', send('node-2', 'there')).tell('node-2', send('node-1', 'back')).runFor(100);
     return world
       .trace('messageDelivered')
@@ -331,9 +337,9 @@ describe('slowLink', () => {
       ]);
   };
 
-  it('makes a link slower both ways, or one way where asked, and adds up', () => {
-    const world = stage({ cast: four() }).do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 });
-    expect(talk(world)).toEqual([
+  it('slows a link in both directions or in one, and accumulates', () => {
+    const world = stage({ cast: fourNodes() }).do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 });
+    expect(measureLatencies(world)).toEqual([
       ['node-2', 17],
       ['node-1', 17],
     ]);
@@ -341,15 +347,15 @@ describe('slowLink', () => {
       { id: 'slowLink-1', from: 'node-1', to: 'node-2', byMicros: ms(7), bothWays: true },
     ]);
     world.do({ do: 'slowLink', from: 'node-2', to: 'node-1', byMs: 20, bothWays: false });
-    expect(talk(world)).toEqual([
+    expect(measureLatencies(world)).toEqual([
       ['node-2', 17],
       ['node-1', 37],
     ]);
   });
 
-  it('is mended with the cuts of its link, or lifted by its id', () => {
+  it('is removed by mend along with cuts, or by its id', () => {
     const slow = () =>
-      stage({ cast: four() })
+      stage({ cast: fourNodes() })
         .do({ do: 'slowLink', from: 'node-1', to: 'node-2', byMs: 7 })
         .do({ do: 'slowLink', from: 'node-1', to: 'node-3', byMs: 7 });
     const mended = slow().cut('node-2', 'node-1').mend('node-2', 'node-1').runFor(1);
@@ -360,8 +366,8 @@ describe('slowLink', () => {
     expect(lifted.trace('linkMended', 'healed').map(({ kind }) => kind)).toEqual(['linkMended']);
   });
 
-  it('misses where both ends are one, or nobody', () => {
-    const world = stage({ cast: four() })
+  it('is missed if both ends are the same, or one does not exist', () => {
+    const world = stage({ cast: fourNodes() })
       .do({ do: 'slowLink', from: 'node-1', to: 'node-1', byMs: 7 })
       .do({ do: 'slowLink', from: 'node-1', to: 'nobody', byMs: 7 })
       .runFor(1);
@@ -374,14 +380,17 @@ describe('slowLink', () => {
 
 describe('set', () => {
   const options = () => ({
-    cast: four(),
+    cast: fourNodes(),
     parameters: { rate: 1, latencyMs: 10 },
     hearers: { rate: ['node'] },
   });
 
-  it('replaces the parameter for everybody, and tells the kinds that asked, in natural order', () => {
+  it('changes the parameter, and notifies subscribed kinds in natural order', () => {
     const seen: unknown[] = [];
-    const cast = { ...four(), 'node-2': puppet({ on: (_, env) => (seen.push(env.parameters.rate) > 0 ? [] : []) }) };
+    const cast = {
+      ...fourNodes(),
+      'node-2': puppet({ on: (_, env) => (seen.push(env.parameters.rate) > 0 ? [] : []) }),
+    };
     const world = stage({ ...options(), cast })
       .set('rate', 5)
       .runFor(1);
@@ -397,14 +406,14 @@ describe('set', () => {
     expect(world.simulation.view.parameters).toEqual({ rate: 5, latencyMs: 10 });
   });
 
-  it('says nothing to those who read it at its next use, and leaves what is under way alone', () => {
+  it('does not notify other processes, or affect messages in flight', () => {
     const world = stage(options()).tell('node-1', send('node-2', 'before')).set('latencyMs', 30);
     world.tell('node-1', send('node-2', 'after')).runFor(100);
     expect(world.trace('parameterHeard')).toEqual([]);
     expect(world.moments('messageDelivered')).toEqual([10, 30]);
   });
 
-  it('goes on where a process leaves because of it', () => {
+  it('keeps notifying after a process leaves in response', () => {
     const quitter = puppet({ on: (event) => (event.type === 'parameterChanged' ? [leave] : []) });
     const world = stage({
       ...options(),

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { note, persist, puppet, send, stage, timer } from '../support/stage.ts';
 
-/** Contracts §2, "Disk". */
 describe('the disk', () => {
   it('is replaced as a whole, and is durable after diskSyncMs', () => {
     const world = stage({ cast: { a: puppet() }, diskSyncMs: 5 }).tell('a', persist({ term: 1, log: ['x'] }));
@@ -15,7 +14,7 @@ describe('the disk', () => {
     ).toEqual({ term: 2 });
   });
 
-  it('completes writes first in, first out, each diskSyncMs after it was asked for', () => {
+  it('completes writes in FIFO order, each diskSyncMs after its request', () => {
     const world = stage({ cast: { a: puppet() }, diskSyncMs: 5 })
       .tell('a', persist(1, note('wroteOne')), persist(2, note('wroteTwo')))
       .runFor(2)
@@ -29,7 +28,7 @@ describe('the disk', () => {
     expect(world.disk('a')).toBe(3);
   });
 
-  it('lets no write overtake an earlier one, also where the disk has become faster in between', () => {
+  it('keeps writes in order even if it becomes faster', () => {
     const world = stage({ cast: { a: puppet() }, parameters: { diskSyncMs: 50 } })
       .tell('a', persist('slow', note('wroteSlow')))
       .runFor(10)
@@ -47,7 +46,7 @@ describe('the disk', () => {
     expect(world.disk('a')).toBe('instant');
   });
 
-  it('writes within the same event where diskSyncMs is zero: `then` comes at its place among the effects', () => {
+  it('writes synchronously if diskSyncMs is zero, with `then` in effect order', () => {
     const world = stage({ cast: { a: puppet() } }).tell(
       'a',
       note('before'),
@@ -60,7 +59,7 @@ describe('the disk', () => {
     expect(world.simulation.eventCount).toBe(1);
   });
 
-  it('holds `then` back until the write is durable; effects outside of it leave at once', () => {
+  it('defers `then` until the write is durable, but not other effects', () => {
     const world = stage({ cast: { a: puppet(), b: puppet() }, diskSyncMs: 30 })
       .tell('a', persist('vote', send('b', 'granted')), send('b', 'hello'))
       .runFor(100);
@@ -70,7 +69,7 @@ describe('the disk', () => {
     ]);
   });
 
-  it('tells the process that asked to hear of it, after `then`, and the trace in any case', () => {
+  it('notifies subscribed processes after `then`, and always records the sync', () => {
     const cast = {
       deaf: puppet(),
       keen: puppet({ hearsDiskSynced: true, on: (event) => (event.type === 'diskSynced' ? [note('heardIt')] : []) }),
@@ -144,7 +143,7 @@ describe('the disk', () => {
     expect(world.trace('durable')).toEqual([]);
   });
 
-  it('is wiped only while its owner is down', () => {
+  it('can be wiped only while its process is crashed', () => {
     const world = stage({ cast: { a: puppet() } })
       .tell('a', persist('kept'))
       .wipeDisk('a')
@@ -158,7 +157,7 @@ describe('the disk', () => {
     expect(world.moments('diskWiped', 'a')).toHaveLength(1);
   });
 
-  it('is not read by anyone who has left: a write after `leave` comes to nothing', () => {
+  it('ignores writes and sync notifications after `leave`', () => {
     const world = stage({ cast: { a: puppet({ hearsDiskSynced: true }), b: puppet() }, present: onlyWhile('a') })
       .set('a', false)
       .tell('a', persist(1), { kind: 'leave' }, persist(2), timer('late', 1), note('late'))

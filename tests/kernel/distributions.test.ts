@@ -12,7 +12,7 @@ function samplesOf(distribution: Distribution, seed: number): number[] {
   });
 }
 
-/** Φ(1): how much of a normal distribution lies below one deviation. */
+/** Φ(1), the standard normal CDF at one standard deviation. */
 const PHI_1 = 0.841344746068543;
 /** The upper quartile of the standard normal distribution, which is the median of |N(0, 1)|. */
 const Z_75 = 0.674489750196082;
@@ -21,7 +21,7 @@ type Case = {
   distribution: Distribution;
   mean: number;
   deviation: number;
-  /** Pairs of a value and the share of samples at or below it, from the textbook. */
+  /** Reference points of the CDF. */
   shares: [value: number, share: number][];
 };
 
@@ -73,7 +73,7 @@ const CASES: Case[] = [
     shares: [],
   },
   {
-    // Shape 3: least value mean·2/3, variance (3/4)·least².
+    // Shape 3: minimum = mean·2/3, variance = (3/4)·minimum².
     distribution: { kind: 'pareto', meanMicros: 300_000, shape: 3 },
     mean: 300_000,
     deviation: 200_000 * Math.sqrt(0.75),
@@ -107,7 +107,7 @@ describe.each(CASES)('samples of $distribution', ({ distribution, mean, deviatio
       );
     }
   });
-  it('have the mean that meanOf states', () => {
+  it('have the mean that distributionMean returns', () => {
     expect(meanOf(distribution) / mean).toBeCloseTo(1, 12);
   });
 });
@@ -141,14 +141,14 @@ describe('sample', () => {
     expect(meanOf({ kind: 'constant', micros: 1_500 })).toBe(1_500);
   });
 
-  it('rises with its draw where one draw decides, so the same fate stays comparable', () => {
+  it('is monotonic in the draw for single-draw distributions', () => {
     for (const distribution of ALL.filter((d) => drawsOf(d) === 1)) {
       const at = (u: number) => sample(distribution, () => u);
       for (let i = 1; i < 100; i += 1) expect(at(i / 100)).toBeGreaterThan(at((i - 1) / 100));
     }
   });
 
-  it('stops a giant before it leaves the exact integers', () => {
+  it('caps extreme values within the safe integers', () => {
     const giant = sample({ kind: 'pareto', meanMicros: 1e9, shape: 1.01 }, () => 1 - 2 ** -53);
     expect(giant).toBe(2 ** 51);
   });

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { Flights } from '../../src/kernel/flights.ts';
 import type { InFlight } from '../../src/kernel/types.ts';
 
-const flightOf = (id: number, held = false) => ({ id, held }) as InFlight;
+const createFlight = (id: number, held = false) => ({ id, held }) as InFlight;
 
 const step = fc.record({
   verb: fc.constantFrom('add', 'add', 'add', 'add', 'land', 'land', 'land', 'land', 'hold', 'look', 'copy'),
   number: fc.nat(),
 });
 
-test('flights are what a map by their places would be, and a copy stays as it was', () => {
+test('InFlightMessages behaves like a Map by sequence number, and its copies are immutable', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 400 }), fc.boolean(), (steps, isWatched) => {
       let flights = new Flights();
@@ -18,18 +18,18 @@ test('flights are what a map by their places would be, and a copy stays as it wa
       const copies: [unknown, unknown][] = [];
       let last = 0;
       for (const { verb, number } of steps) {
-        // Mostly one that is on its way; else one that has arrived, or a place that no message ever had.
+        // Usually an in-flight message; otherwise a delivered one, or an unused sequence number.
         const seq = [...model.keys()][number % (model.size + 1)] ?? number % (last + 2);
         if (verb === 'add') {
           last += 1 + (number % 3);
-          model.set(last, flightOf(last));
-          flights.add(last, flightOf(last));
+          model.set(last, createFlight(last));
+          flights.add(last, createFlight(last));
         } else if (verb === 'land') {
           model.delete(seq);
           flights.replace(seq, undefined);
         } else if (verb === 'hold') {
-          if (model.has(seq)) model.set(seq, flightOf(seq, true));
-          flights.replace(seq, flightOf(seq, true));
+          if (model.has(seq)) model.set(seq, createFlight(seq, true));
+          flights.replace(seq, createFlight(seq, true));
         } else if (isWatched && verb === 'look') expect(flights.all()).toEqual([...model.values()]);
         else if (isWatched) {
           const copy = flights.copy();

@@ -3,37 +3,37 @@ import { FoldRunner } from '../../src/kernel/fold.ts';
 import type { Fold, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 
 const VIEW = {} as WorldView;
-const HEARS = ['crashed'];
+const ENTRY_KINDS = ['crashed'];
 const crashed: TraceEntry = { id: 1, atMicros: 5, kind: 'crashed', address: 'worker-1', causeId: 0, data: {} };
 
-function tell(runner: FoldRunner, entry: TraceEntry): void {
+function feed(runner: FoldRunner, entry: TraceEntry): void {
   runner.step(runner.listeners(entry.kind), entry, VIEW);
 }
 
 describe('folds over a trace', () => {
-  it('steps what several promises share once, and gives each of them the state', () => {
+  it('steps a shared fold once, and exposes its state under each id', () => {
     let steps = 0;
     const step = (count: unknown) => {
       steps += 1;
       return (count as number) + 1;
     };
-    const shared = { hears: HEARS, start: 0, step };
+    const shared: Omit<Fold, 'id'> = { hears: ENTRY_KINDS, start: 0, step };
     const runner = new FoldRunner([{ id: 'first', ...shared } as Fold, { id: 'second', ...shared } as Fold]);
-    tell(runner, crashed);
+    feed(runner, crashed);
     expect(steps).toBe(1);
     expect([runner.state('first'), runner.state('second')]).toEqual([1, 1]);
   });
 
-  it('keeps folds apart that differ in where they start, or in what they hear', () => {
+  it('keeps folds separate if their start states or entry kinds differ', () => {
     const step = (count: unknown) => (count as number) + 1;
     const runner = new FoldRunner([
-      { id: 'fromZero', hears: HEARS, start: 0, step } as Fold,
-      { id: 'fromTen', hears: HEARS, start: 10, step } as Fold,
+      { id: 'fromZero', hears: ENTRY_KINDS, start: 0, step } as Fold,
+      { id: 'fromTen', hears: ENTRY_KINDS, start: 10, step } as Fold,
       { id: 'deaf', hears: ['restarted'], start: 0, step } as Fold,
       { id: 'everything', hears: 'everything', start: 0, step } as Fold,
     ]);
-    tell(runner, crashed);
-    tell(runner, { ...crashed, id: 2, kind: 'paused' });
+    feed(runner, crashed);
+    feed(runner, { ...crashed, id: 2, kind: 'paused' });
     const states = ['fromZero', 'fromTen', 'deaf', 'everything'].map((id) => runner.state(id));
     expect(states).toEqual([1, 11, 0, 2]);
   });

@@ -12,13 +12,13 @@ const BASE: TraceEntry = {
   data: { to: 'broker', nested: { list: [1, -2.5, 'ä🂡', null, true, false, []], empty: {} } },
 };
 
-function hexOf(...entries: TraceEntry[]): string {
+function hashEntries(...entries: TraceEntry[]): string {
   return digestHex(entries.reduce(digestEntry, startDigest()));
 }
 
-/** The digest of one value, in the place where facts carry theirs. */
-function hexOfValue(value: Json | undefined): string {
-  return hexOf({ ...BASE, data: { value } });
+/** The digest of an entry whose data holds this value. */
+function hashValue(value: Json | undefined): string {
+  return hashEntries({ ...BASE, data: { value } });
 }
 
 const entry: fc.Arbitrary<TraceEntry> = fc.record({
@@ -32,15 +32,17 @@ const entry: fc.Arbitrary<TraceEntry> = fc.record({
 
 describe('the digest of a trace', () => {
   // Computed by a second implementation in another language. Changing these changes the hash of every run.
-  it('stays what it was', () => {
+  it('matches the reference values', () => {
     const started: TraceEntry = { id: 1, atMicros: 0, kind: 'processStarted', address: 'broker', causeId: 0, data: {} };
-    expect(hexOf()).toBe('928a35752db4bff6');
-    expect(hexOf(started)).toBe('75952a3db66b5fe2');
-    expect(hexOf(started, BASE)).toBe('65c6b0c7d83273b6');
+    expect(hashEntries()).toBe('928a35752db4bff6');
+    expect(hashEntries(started)).toBe('75952a3db66b5fe2');
+    expect(hashEntries(started, BASE)).toBe('65c6b0c7d83273b6');
   });
 
   it('is 16 hexadecimal digits', () => {
-    fc.assert(fc.property(fc.array(entry, { maxLength: 5 }), (entries) => /^[0-9a-f]{16}$/.test(hexOf(...entries))));
+    fc.assert(
+      fc.property(fc.array(entry, { maxLength: 5 }), (entries) => /^[0-9a-f]{16}$/.test(hashEntries(...entries))),
+    );
   });
 
   it('changes with every single field', () => {
@@ -58,38 +60,42 @@ describe('the digest of a trace', () => {
       { ...BASE, id: BASE.causeId, causeId: BASE.id },
       { ...BASE, kind: BASE.address, address: BASE.kind },
     ];
-    const hexes = [BASE, ...changed].map((e) => hexOf(e));
+    const hexes = [BASE, ...changed].map((e) => hashEntries(e));
     expect(new Set(hexes).size).toBe(hexes.length);
   });
 
-  it('tells every two entries apart that differ as text', () => {
+  it('differs exactly when the serialised entries differ', () => {
     fc.assert(
       fc.property(entry, entry, (a, b) => {
         const text = (e: TraceEntry) =>
           JSON.stringify([e.id, e.atMicros, e.kind, e.address, e.causeId, sorted(e.data)]);
-        expect(hexOf(a) === hexOf(b)).toBe(text(a) === text(b));
+        expect(hashEntries(a) === hashEntries(b)).toBe(text(a) === text(b));
       }),
     );
   });
 
   it('depends on the order and number of entries', () => {
     const other = { ...BASE, id: 3 };
-    const hexes = [[], [BASE], [other], [BASE, other], [other, BASE], [BASE, BASE]].map((entries) => hexOf(...entries));
+    const hexes = [[], [BASE], [other], [BASE, other], [other, BASE], [BASE, BASE]].map((entries) =>
+      hashEntries(...entries),
+    );
     expect(new Set(hexes).size).toBe(hexes.length);
   });
 
-  it('does not see the order of keys, undefined fields or the sign of zero', () => {
+  it('ignores key order, undefined fields and the sign of zero', () => {
     const nested = { y: 1, x: { b: 2, a: 3 } };
     const turned = { x: { a: 3, b: 2 }, y: 1 };
-    expect(hexOf({ ...BASE, data: { p: 1, q: nested } })).toBe(hexOf({ ...BASE, data: { q: turned, p: 1 } }));
-    expect(hexOf({ ...BASE, data: { p: 1, gone: undefined } })).toBe(hexOf({ ...BASE, data: { p: 1 } }));
-    expect(hexOfValue(-0)).toBe(hexOfValue(0));
-    expect(hexOf({ ...BASE, data: { '10': 1, '9': 2, a: 3 } })).toBe(
-      hexOf({ ...BASE, data: { a: 3, '9': 2, '10': 1 } }),
+    expect(hashEntries({ ...BASE, data: { p: 1, q: nested } })).toBe(
+      hashEntries({ ...BASE, data: { q: turned, p: 1 } }),
+    );
+    expect(hashEntries({ ...BASE, data: { p: 1, gone: undefined } })).toBe(hashEntries({ ...BASE, data: { p: 1 } }));
+    expect(hashValue(-0)).toBe(hashValue(0));
+    expect(hashEntries({ ...BASE, data: { '10': 1, '9': 2, a: 3 } })).toBe(
+      hashEntries({ ...BASE, data: { a: 3, '9': 2, '10': 1 } }),
     );
   });
 
-  it('cannot be read in two ways', () => {
+  it('encodes values unambiguously', () => {
     const values: (Json | undefined)[] = [
       undefined,
       null,
@@ -130,21 +136,21 @@ describe('the digest of a trace', () => {
       Number.NaN,
       Number.POSITIVE_INFINITY,
     ];
-    const hexes = values.map(hexOfValue);
+    const hexes = values.map(hashValue);
     expect(new Set(hexes).size).toBe(values.length);
   });
 
-  it('spreads: 20,000 entries that differ by one count give 20,000 digests, even in each half', () => {
-    const hexes = Array.from({ length: 20_000 }, (_, i) => hexOf({ ...BASE, id: i }));
+  it('has no collisions among 20,000 similar entries, and almost none in each half', () => {
+    const hexes = Array.from({ length: 20_000 }, (_, i) => hashEntries({ ...BASE, id: i }));
     expect(new Set(hexes).size).toBe(20_000);
     for (const half of [0, 8]) {
-      // By chance, 0.05 pairs of 20,000 meet among 2^32.
+      // 0.05 collisions are expected among 20,000 random 32-bit values.
       expect(new Set(hexes.map((hex) => hex.slice(half, half + 8))).size).toBeGreaterThan(19_996);
     }
   });
 });
 
-/** The same value with all keys in order, so that equal values are equal texts. */
+/** Sorts all keys, so that equal values serialise equally. */
 function sorted(value: Json | { readonly [key: string]: Json | undefined } | undefined): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? 0 : value;

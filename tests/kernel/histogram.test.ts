@@ -10,8 +10,8 @@ const value = fc.oneof(
   fc.integer({ min: 1, max: 53 }).map((e) => 2 ** e - 1),
 );
 
-/** Nearest rank, the obvious way. */
-function dumbQuantile(values: readonly number[], p: number): number | undefined {
+/** The nearest-rank quantile, as a reference. */
+function referenceQuantile(values: readonly number[], p: number): number | undefined {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(1, Math.ceil(p * sorted.length)) - 1];
 }
@@ -22,13 +22,13 @@ function expectClose(seen: number | undefined, wanted: number | undefined): void
 }
 
 describe('Histogram', () => {
-  it('has the quantiles of the values to 0.8 %, and their exact count, mean and greatest', () => {
+  it('gives quantiles to within 0.8%, and the exact count, mean and maximum', () => {
     fc.assert(
       fc.property(fc.array(value, { maxLength: 100 }), fc.double({ min: 0, max: 1, noNaN: true }), (values, p) => {
         const histogram = values.reduce((h, v) => h.add(v), emptyHistogram());
         expect(histogram.count).toBe(values.length);
         expect(histogram.max).toBe(values.length === 0 ? undefined : Math.max(...values));
-        expectClose(histogram.quantile(p), dumbQuantile(values, p));
+        expectClose(histogram.quantile(p), referenceQuantile(values, p));
         expect(histogram.quantile(1)).toBe(histogram.max);
         const small = values.filter((v) => v < 2 ** 45);
         const ofSmall = small.reduce((h, v) => h.add(v), emptyHistogram());
@@ -37,7 +37,7 @@ describe('Histogram', () => {
     );
   });
 
-  it('lets a window slide: what was added first leaves first, and earlier versions stay', () => {
+  it('supports a sliding window without mutating earlier versions', () => {
     fc.assert(
       fc.property(
         fc.array(value, { minLength: 1, maxLength: 80 }),
@@ -52,7 +52,7 @@ describe('Histogram', () => {
           versions.forEach((version, i) => {
             const inside = values.slice(Math.max(0, i - width + 1), i + 1);
             expect(version.count).toBe(inside.length);
-            for (const p of [0, 0.5, 0.95]) expectClose(version.quantile(p), dumbQuantile(inside, p));
+            for (const p of [0, 0.5, 0.95]) expectClose(version.quantile(p), referenceQuantile(inside, p));
             const max = Math.max(...inside);
             expect(version.max).toBeGreaterThanOrEqual(max);
             expect(version.max!).toBeLessThanOrEqual(max < 128 ? max : max * (1 + 1 / 64));
@@ -62,7 +62,7 @@ describe('Histogram', () => {
     );
   });
 
-  it('counts several at once like one after the other', () => {
+  it('treats adding with a count like repeated adding', () => {
     fc.assert(
       fc.property(value, fc.integer({ min: 0, max: 30 }), (v, count) => {
         let oneByOne = emptyHistogram().add(5);
@@ -74,13 +74,13 @@ describe('Histogram', () => {
     );
   });
 
-  it('is empty again when all have left', () => {
+  it('is empty after all values are removed', () => {
     expect(emptyHistogram().add(7).add(900).remove(7).remove(900)).toBe(emptyHistogram());
     expect(emptyHistogram().quantile(0.5)).toBeUndefined();
     expect(emptyHistogram().mean).toBeUndefined();
   });
 
-  it('refuses what it cannot hold and what it does not have', () => {
+  it('rejects invalid arguments and the removal of absent values', () => {
     expect(() => emptyHistogram().add(-1)).toThrow();
     expect(() => emptyHistogram().add(0.5)).toThrow();
     expect(() => emptyHistogram().add(Number.POSITIVE_INFINITY)).toThrow();
@@ -91,7 +91,7 @@ describe('Histogram', () => {
   it('stays bounded however many different values it sees', () => {
     let histogram = emptyHistogram();
     for (let i = 0; i < 20_000; i += 1) histogram = histogram.add(i * 449_711);
-    // 54 blocks of 64 counts are all there can ever be.
+    // There are at most 54 blocks of 64 counts.
     expect(JSON.stringify(histogram).length).toBeLessThan(54 * 64 * 6);
   });
 });

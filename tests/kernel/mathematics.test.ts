@@ -4,8 +4,8 @@ import { cos, exp, log, power, sin, sqrt } from '../../src/kernel/mathematics.ts
 
 const view = new DataView(new ArrayBuffer(8));
 
-/** A double's place among the doubles: neighbours differ by one. */
-function placeOf(value: number): bigint {
+/** A double's ordinal: adjacent doubles differ by one. */
+function toOrdinal(value: number): bigint {
   view.setFloat64(0, value);
   const bits = view.getBigInt64(0);
   return bits < 0n ? -(bits & 0x7fff_ffff_ffff_ffffn) : bits;
@@ -15,7 +15,7 @@ function placeOf(value: number): bigint {
 function ulpsBetween(a: number, b: number): number {
   if (Number.isNaN(a) && Number.isNaN(b)) return 0;
   if (Number.isNaN(a) || Number.isNaN(b)) return Number.POSITIVE_INFINITY;
-  const distance = placeOf(a) - placeOf(b);
+  const distance = toOrdinal(a) - toOrdinal(b);
   return Number(distance < 0n ? -distance : distance);
 }
 
@@ -23,13 +23,13 @@ const RUNS = { numRuns: 3_000 };
 const positive = fc.double({ min: 0, minExcluded: true, noNaN: true, noDefaultInfinity: true });
 const finite = (min: number, max: number) => fc.double({ min, max, noNaN: true });
 
-/** Fixed point with 300 binary digits after the point: the truth, slowly. */
+/** Reference arithmetic: fixed point with 300 fractional bits. */
 const POINT = 300n;
 const ONE = 1n << POINT;
-const times = (a: bigint, b: bigint) => (a * b) >> POINT;
+const multiply = (a: bigint, b: bigint) => (a * b) >> POINT;
 
-/** A double that is not tiny, exactly. */
-function exactly(value: number): bigint {
+/** Converts a double to fixed point. Exact unless it is tiny. */
+function toFixedPoint(value: number): bigint {
   if (Math.abs(value) >= 2 ** 60) return BigInt(value) << POINT;
   return (BigInt(value * 2 ** 200) << POINT) >> 200n;
 }
@@ -41,7 +41,7 @@ function series(x: bigint, first: 0 | 1, alternating: boolean): bigint {
   for (let n = 0n; term !== 0n; n += 1n) {
     if (!alternating) sum += term;
     else if (n % 2n === BigInt(first)) sum += (n / 2n) % 2n === 0n ? term : -term;
-    term = times(term, x) / (n + 1n);
+    term = multiply(term, x) / (n + 1n);
     if (term === -1n) break;
   }
   return sum;
@@ -53,45 +53,44 @@ const trueCos = (x: bigint) => series(x, 0, true);
 
 /** By Newton's method from a first guess of 50 good bits. */
 function trueLog(x: bigint, guess: number): bigint {
-  let y = exactly(guess);
-  for (let i = 0; i < 3; i += 1) y += times(x, trueExp(-y)) - ONE;
+  let y = toFixedPoint(guess);
+  for (let i = 0; i < 3; i += 1) y += multiply(x, trueExp(-y)) - ONE;
   return y;
 }
 
-/** How far a result is from the truth, in units of its last place. */
 function errorInUlps(result: number, truth: bigint): number {
   view.setFloat64(0, Math.abs(result));
   view.setUint32(0, view.getUint32(0) & 0x7ff0_0000);
   view.setUint32(4, 0);
   const lastPlace = view.getFloat64(0) * 2 ** -52;
-  const difference = exactly(result) - truth;
-  return Number(((difference < 0n ? -difference : difference) << 20n) / exactly(lastPlace)) / 2 ** 20;
+  const difference = toFixedPoint(result) - truth;
+  return Number(((difference < 0n ? -difference : difference) << 20n) / toFixedPoint(lastPlace)) / 2 ** 20;
 }
 
-describe('against the truth', () => {
-  // Rounding alone costs up to 0.5 of the last place.
+describe('against a high-precision reference', () => {
+  // Rounding alone costs up to 0.5 ulp.
   const arguments_ = Array.from({ length: 400 }, (_, i) => ((i + 1) * 0.618_033_988_749_895) % 1);
 
-  it('log, exp and power are off by less than 0.6 of the last place', () => {
+  it('log, exp and power are within 0.6 ulp', () => {
     for (const u of arguments_) {
       const x = u * 40;
-      expect(errorInUlps(log(x), trueLog(exactly(x), Math.log(x))), `log ${x}`).toBeLessThan(0.6);
-      for (const y of [x, -x / 4]) expect(errorInUlps(exp(y), trueExp(exactly(y))), `exp ${y}`).toBeLessThan(0.6);
-      const base = trueLog(exactly(u), Math.log(u));
-      const truth = trueExp(times(base, exactly(-0.7)));
+      expect(errorInUlps(log(x), trueLog(toFixedPoint(x), Math.log(x))), `log ${x}`).toBeLessThan(0.6);
+      for (const y of [x, -x / 4]) expect(errorInUlps(exp(y), trueExp(toFixedPoint(y))), `exp ${y}`).toBeLessThan(0.6);
+      const base = trueLog(toFixedPoint(u), Math.log(u));
+      const truth = trueExp(multiply(base, toFixedPoint(-0.7)));
       expect(errorInUlps(power(u, -0.7), truth), `${u} to the -0.7`).toBeLessThan(0.6);
-      // A huge result asks most of the logarithm's second half.
+      // A huge result stresses the low-order part of the logarithm.
       const y = 650 / Math.log(u);
-      const huge = trueExp(times(base, exactly(y)));
+      const huge = trueExp(multiply(base, toFixedPoint(y)));
       expect(errorInUlps(power(u, y), huge), `${u} to the ${y}`).toBeLessThan(0.6);
     }
   });
 
-  it('sin is off by less than 0.7 of the last place, cos by less than 0.6', () => {
+  it('sin is within 0.7 ulp, and cos within 0.6', () => {
     for (const u of arguments_) {
       const x = u * 14 - 7;
-      expect(errorInUlps(sin(x), trueSin(exactly(x))), `sin ${x}`).toBeLessThan(0.7);
-      expect(errorInUlps(cos(x), trueCos(exactly(x))), `cos ${x}`).toBeLessThan(0.6);
+      expect(errorInUlps(sin(x), trueSin(toFixedPoint(x))), `sin ${x}`).toBeLessThan(0.7);
+      expect(errorInUlps(cos(x), trueCos(toFixedPoint(x))), `cos ${x}`).toBeLessThan(0.6);
     }
   });
 });
@@ -155,7 +154,7 @@ describe('sin and cos', () => {
       RUNS,
     );
   });
-  it('refuse what they cannot reduce', () => {
+  it('throw for angles that are too large to reduce', () => {
     expect(() => sin(1_000_001)).toThrow(RangeError);
     expect(() => cos(-2e9)).toThrow(RangeError);
   });

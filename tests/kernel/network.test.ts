@@ -7,15 +7,18 @@ import { ms, puppet, send, stage } from '../support/stage.ts';
 
 const SUBJECT = hashSubject('a message');
 const trio = () => ({ a: puppet(), b: puppet(), c: puppet() });
-const calm = { latency: { kind: 'constant', micros: ms(10) }, lossProbability: 0, duplicationProbability: 0 } as const;
-const wild = {
+const reliable = {
+  latency: { kind: 'constant', micros: ms(10) },
+  lossProbability: 0,
+  duplicationProbability: 0,
+} as const;
+const unreliable = {
   latency: { kind: 'exponential', meanMicros: ms(10) },
   lossProbability: 0.3,
   duplicationProbability: 0.3,
 } as const;
 
-/** Contracts §4. */
-describe('the stages of the network', () => {
+describe('the network model', () => {
   const apart: Rule = { id: 'fire', kind: 'partition', sides: [['a'], ['b']] };
   const cut: Rule = { id: 'cable', kind: 'cut', from: 'a', to: 'b', bothWays: false };
   const slowed = (id: string, by: number): Rule => ({
@@ -27,8 +30,8 @@ describe('the stages of the network', () => {
     bothWays: false,
   });
 
-  it('stand in order: a cut comes before loss, loss before duplication, and the first drop names itself', () => {
-    const certain = { ...calm, lossProbability: 1, duplicationProbability: 1 };
+  it('applies cuts, then loss, then duplication, and reports the first cause of a drop', () => {
+    const certain = { ...reliable, lossProbability: 1, duplicationProbability: 1 };
     expect(decideFate([apart, cut], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({
       dropped: 'partitioned',
       rule: 'fire',
@@ -40,19 +43,19 @@ describe('the stages of the network', () => {
     });
   });
 
-  it('add up base latency and every slow-down of the link, for each copy, in that direction only', () => {
+  it('adds every slowdown in that direction to the latency of each copy', () => {
     const rules = [
       slowed('x', 5),
       slowed('y', 7),
       { ...slowed('z', 100), from: 'b', to: 'a' } as Rule,
       { ...slowed('w', 200), from: 'c' } as Rule,
     ];
-    expect(decideFate(rules, { ...calm, duplicationProbability: 1 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
+    expect(decideFate(rules, { ...reliable, duplicationProbability: 1 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
       delaysMicros: [ms(22), ms(22)],
     });
   });
 
-  it('draw for a message by its name alone: rules of other links change nothing', () => {
+  it('gives a message the same outcome regardless of rules on other links', () => {
     fc.assert(
       fc.property(fc.nat(), fc.string(), fc.nat(1_000), (seed, name, counter) => {
         const subject = hashSubject(name);
@@ -61,21 +64,21 @@ describe('the stages of the network', () => {
           { ...slowed('x', 9), to: 'c' } as Rule,
           { ...cut, from: 'b', to: 'c' },
         ];
-        expect(decideFate(elsewhere, wild, 'a', 'b', seed, subject, counter)).toEqual(
-          decideFate([], wild, 'a', 'b', seed, subject, counter),
+        expect(decideFate(elsewhere, unreliable, 'a', 'b', seed, subject, counter)).toEqual(
+          decideFate([], unreliable, 'a', 'b', seed, subject, counter),
         );
       }),
     );
   });
 
-  it('draw loss, duplication and latency independently: one more sure than before moves no other', () => {
+  it('draws loss, duplication and latency independently', () => {
     for (let counter = 0; counter < 500; counter++) {
-      const base = decideFate([], wild, 'a', 'b', 7, SUBJECT, counter);
-      const neverLost = decideFate([], { ...wild, lossProbability: 0 }, 'a', 'b', 7, SUBJECT, counter);
+      const base = decideFate([], unreliable, 'a', 'b', 7, SUBJECT, counter);
+      const neverLost = decideFate([], { ...unreliable, lossProbability: 0 }, 'a', 'b', 7, SUBJECT, counter);
       if (!('dropped' in base)) expect(neverLost).toEqual(base);
       const single = decideFate(
         [],
-        { ...wild, lossProbability: 0, duplicationProbability: 0 },
+        { ...unreliable, lossProbability: 0, duplicationProbability: 0 },
         'a',
         'b',
         7,
@@ -87,8 +90,8 @@ describe('the stages of the network', () => {
     }
   });
 
-  it('give neighbouring messages draws of their own: whether one is lost says nothing of the delay of another', () => {
-    const certain = { ...wild, latency: { kind: 'uniform', minMicros: 0, maxMicros: 2 ** 40 } } as const;
+  it('shares no draws between consecutive messages', () => {
+    const certain = { ...unreliable, latency: { kind: 'uniform', minMicros: 0, maxMicros: 2 ** 40 } } as const;
     const seen = new Set<number>();
     let expected = 0;
     for (let counter = 0; counter < 300; counter++) {
@@ -96,7 +99,7 @@ describe('the stages of the network', () => {
       if ('dropped' in fate) continue;
       for (const delay of fate.delaysMicros) seen.add(delay);
       expected += fate.delaysMicros.length;
-      // The draw that decides on loss is found by asking at which probability the message is lost.
+      // Recover the loss draw by bisecting on the loss probability.
       let [low, high] = [0, 1];
       for (let halving = 0; halving < 45; halving++) {
         const middle = (low + high) / 2;
@@ -110,27 +113,27 @@ describe('the stages of the network', () => {
     expect(seen.size).toBe(expected);
   });
 
-  it('lose and double as often as the link says, and give each copy a delay of its own', () => {
+  it('loses and duplicates at the configured rates, with a separate delay for each copy', () => {
     const n = 20_000;
     let lost = 0;
-    let doubled = 0;
+    let duplicated = 0;
     let alike = 0;
     for (let counter = 0; counter < n; counter++) {
-      const fate = decideFate([], wild, 'a', 'b', 3, SUBJECT, counter);
+      const fate = decideFate([], unreliable, 'a', 'b', 3, SUBJECT, counter);
       if ('dropped' in fate) lost++;
       else if (fate.delaysMicros.length === 2) {
-        doubled++;
+        duplicated++;
         if (fate.delaysMicros[0] === fate.delaysMicros[1]) alike++;
       }
     }
     // Four standard errors of a binomial share.
     const within = (p: number, of: number) => 4 * Math.sqrt((p * (1 - p)) / of);
     expect(Math.abs(lost / n - 0.3)).toBeLessThan(within(0.3, n));
-    expect(Math.abs(doubled / (n - lost) - 0.3)).toBeLessThan(within(0.3, n - lost));
-    expect(alike / doubled).toBeLessThan(0.01);
+    expect(Math.abs(duplicated / (n - lost) - 0.3)).toBeLessThan(within(0.3, n - lost));
+    expect(alike / duplicated).toBeLessThan(0.01);
   });
 
-  it('keep apart exactly those on different sides; who is on none talks to all', () => {
+  it('blocks only processes on different sides, and none that is on no side', () => {
     expect(blockedBy([apart], 'a', 'b')).toBe(apart);
     expect(blockedBy([apart], 'b', 'a')).toBe(apart);
     expect(blockedBy([apart], 'a', 'c')).toBeUndefined();
@@ -141,7 +144,7 @@ describe('the stages of the network', () => {
 });
 
 describe('a partition', () => {
-  it('stops what is sent across it, names itself, and lets the rest through', () => {
+  it('drops messages across it with its id, and lets others through', () => {
     const world = stage({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'fire' })
       .tell('a', send('b', 'across'), send('c', 'around'))
@@ -152,7 +155,7 @@ describe('a partition', () => {
     expect(world.heard('c')).toEqual(['message around from a']);
   });
 
-  it('drops what was on its way across it when it came', () => {
+  it('drops messages that were already in flight across it', () => {
     const world = stage({ cast: trio() })
       .tell('a', send('b', 'across'), send('c', 'around'))
       .runFor(5)
@@ -164,7 +167,7 @@ describe('a partition', () => {
     expect(world.heard('c')).toEqual(['message around from a']);
   });
 
-  it('harms nothing that it outlasted: healed before the arrival, the message arrives', () => {
+  it('does not drop a message if it heals before the arrival', () => {
     const world = stage({ cast: trio() })
       .tell('a', send('b', 'across'))
       .runFor(2)
@@ -175,7 +178,7 @@ describe('a partition', () => {
     expect(world.heard('b')).toEqual(['message across from a']);
   });
 
-  it('does not take back what had arrived at a paused process before it came', () => {
+  it('does not drop messages that had already reached a paused process', () => {
     const world = stage({ cast: trio() })
       .pause('b')
       .tell('a', send('b', 'in time'))
@@ -188,7 +191,7 @@ describe('a partition', () => {
     expect(world.heard('b')).toEqual(['message in time from a']);
   });
 
-  it('is lifted by its id, or with all the others without one', () => {
+  it('is healed by its id, or with all others if no id is given', () => {
     const world = stage({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'one' })
       .partition(['a'], ['c'])
@@ -210,12 +213,12 @@ describe('a partition', () => {
         .map(({ id }) => id),
     ).toEqual(['cut-1']);
     expect(world.trace('healed').map(({ id }) => id)).toEqual(['partition-1', 'one', 'partition-2']);
-    // By its name anything can be lifted; a link is mended then.
+    // `heal` with an id removes any rule. For a cut, the trace says `linkMended`.
     expect(world.heal('cut-1').rules()).toEqual([]);
     expect(world.trace('linkMended').map(({ id }) => id)).toEqual(['cut-1']);
   });
 
-  it('takes the place of the one with its id, and of no other rule', () => {
+  it('replaces a partition with the same id, but no other kind of rule', () => {
     const world = stage({ cast: trio() })
       .do({ do: 'partition', sides: [['a'], ['b']], id: 'one' })
       .do({ do: 'partition', sides: [['a'], ['c']], id: 'one' })
@@ -231,7 +234,7 @@ describe('a partition', () => {
 });
 
 describe('a cut', () => {
-  it('is both ways by default, one way where asked, and mended likewise', () => {
+  it('is bidirectional by default or one-way on request, and so is mend', () => {
     const chatter = (world: ReturnType<typeof stage>) =>
       world.tell('a', send('b', 'there')).tell('b', send('a', 'back')).runFor(20);
     const both = chatter(stage({ cast: trio() }).cut('a', 'b'));
@@ -242,13 +245,13 @@ describe('a cut', () => {
     const oneWay = chatter(stage({ cast: trio() }).cut('a', 'b', false));
     expect(oneWay.heard('b')).toEqual(['commanded']);
     expect(oneWay.heard('a')).toEqual(['commanded', 'message back from b']);
-    // The other way round is another cut.
+    // The opposite direction is a different cut.
     expect(oneWay.mend('b', 'a', false).runFor(1).misses()).toEqual(['there is nothing to lift']);
     expect(chatter(oneWay.mend('b', 'a')).heard('b').at(-1)).toBe('message there from a');
     expect(oneWay.trace('linkMended').map(({ id }) => id)).toEqual(['cut-1']);
   });
 
-  it('drops what was on its way, in its direction', () => {
+  it('drops in-flight messages in its direction', () => {
     const world = stage({ cast: trio() })
       .tell('a', send('b', 'there'))
       .tell('b', send('a', 'back'))
@@ -261,7 +264,7 @@ describe('a cut', () => {
 });
 
 describe('messages', () => {
-  it('that are doubled go on alone: one copy may be dropped and the other arrive', () => {
+  it('that are duplicated travel independently', () => {
     const world = stage({
       cast: trio(),
       latency: { kind: 'uniform', minMicros: ms(10), maxMicros: ms(100) },
@@ -289,7 +292,7 @@ describe('messages', () => {
     expect(order).not.toEqual(Array.from({ length: 20 }, (_, n) => `n${n}`));
   });
 
-  it('that are keyed meet the same conditions whatever else was sent; those without go by their number', () => {
+  it('get their latency from their key, or without one from their count per kind', () => {
     const latencies = (...kinds: (readonly [string, string | undefined])[]) =>
       stage({ cast: trio(), latency: { kind: 'uniform', minMicros: 0, maxMicros: ms(100) } })
         .tell('a', ...kinds.map(([kind, key]) => send('b', kind, { key })))
@@ -306,12 +309,12 @@ describe('messages', () => {
     expect(job).not.toBe(first);
   });
 
-  it('go to nobody where nobody is, and the trace says so', () => {
+  it('to an unknown address are dropped with a reason', () => {
     const world = stage({ cast: trio() }).tell('a', send('nobody', 'hello')).runFor(20);
     expect(world.trace('messageDropped')).toMatchObject([{ atMs: 10, reason: 'noSuchRecipient', address: 'nobody' }]);
   });
 
-  it('may be sent to oneself, and take the way as any other', () => {
+  it('to oneself go through the network like any other', () => {
     expect(stage({ cast: trio() }).tell('a', send('a', 'note')).runFor(10).heard('a')).toEqual([
       'commanded',
       'message note from a',

@@ -14,7 +14,7 @@ const step = fc.oneof(
 );
 
 describe('PersistentDeque', () => {
-  it('does what an array does after any steps, from any earlier version, and no version changes', () => {
+  it('behaves like an array under any operations, and never mutates earlier versions', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const versions: [PersistentDeque<number>, number[]][] = [[emptyDeque(), []]];
@@ -57,25 +57,25 @@ describe('PersistentDeque', () => {
     );
   });
 
-  it('gives nothing from an empty line', () => {
+  it('returns undefined when empty', () => {
     expect(emptyDeque().popFront()).toBeUndefined();
     expect(emptyDeque().front).toBeUndefined();
     expect(dequeOf([])).toBe(emptyDeque());
     expect(dequeOf([1]).popFront()?.[1]).toBe(emptyDeque());
   });
 
-  it('hands on an item that is undefined', () => {
+  it('can hold undefined items', () => {
     const deque = dequeOf([undefined, 2]);
     expect(deque.popFront()?.[0]).toBeUndefined();
     expect(deque.popFront()?.[1].size).toBe(1);
   });
 
-  it('is the very same line where the filter keeps all', () => {
+  it('returns the same deque if the filter keeps everything', () => {
     const deque = dequeOf([1, 2, 3]).pushBack(4).pushFront(0);
     expect(deque.filter(() => true)).toBe(deque);
   });
 
-  it('shares its structure, and lets go of those who have left', () => {
+  it('shares structure, and releases popped items', () => {
     const item = (n: number) => ({ n });
     let deque = emptyDeque<{ n: number }>();
     for (let i = 0; i < 1_000; i += 1) deque = deque.pushBack(item(i));

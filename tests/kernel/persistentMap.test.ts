@@ -6,7 +6,7 @@ import { objectsMade } from '../support/reach.ts';
 
 type Key = string | number;
 
-/** Pairs of texts whose 32-bit hashes are the same, found by looking at enough of them. */
+/** Pairs of strings with the same 32-bit hash, found by brute force. */
 const COLLIDING = (() => {
   const seen = new Map<number, string>();
   const pairs: [string, string][] = [];
@@ -44,11 +44,11 @@ function expectSame(map: PersistentMap<Key, number>, model: ReadonlyMap<Key, num
 }
 
 describe('PersistentMap', () => {
-  it('was tried with keys that really collide', () => {
+  it('has colliding keys to test with', () => {
     expect(COLLIDING.length).toBe(3);
   });
 
-  it('holds what a Map holds after any changes, and no earlier version changes', () => {
+  it('behaves like a Map under any changes, and never mutates earlier versions', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 80 }), (changes) => {
         let map = emptyMap<Key, number>();
@@ -83,7 +83,7 @@ describe('PersistentMap', () => {
             .map((entry) => ({ entry, rank: dice.next().value as number }))
             .sort((a, b) => a.rank - b.rank)
             .map(({ entry }) => entry);
-          // The other way to the same contents: other keys come first and go last.
+          // Reach the same contents another way: add extra keys first, and delete them last.
           const strangers = Array.from({ length: detours }, (_, i) => `stranger ${i}`);
           let winding = mapOf<Key, number>(strangers.map((name) => [name, 0]));
           for (const [k, v] of shuffled) winding = winding.set(k, -1).set(k, v);
@@ -95,7 +95,7 @@ describe('PersistentMap', () => {
     );
   });
 
-  it('keeps keys with the same hash apart, in every order of coming and going', () => {
+  it('handles hash collisions in any order of insertion and deletion', () => {
     for (const [a, b] of COLLIDING) {
       const ab = emptyMap<string, number>().set(a, 1).set(b, 2);
       const ba = emptyMap<string, number>().set(b, 2).set(a, 1);
@@ -112,7 +112,7 @@ describe('PersistentMap', () => {
     }
   });
 
-  it('is the very same map where nothing changes', () => {
+  it('returns the same map if nothing changes', () => {
     const map = mapOf<Key, number>(Array.from({ length: 100 }, (_, i) => [`job:${i}`, i]));
     expect(map.set('job:7', 7)).toBe(map);
     expect(map.delete('job:700')).toBe(map);
@@ -121,7 +121,7 @@ describe('PersistentMap', () => {
     expect(mapOf([[1, 1]]).delete(1)).toBe(emptyMap());
   });
 
-  it('tells 1 from "1", takes -0 for 0 and refuses NaN', () => {
+  it('distinguishes 1 from "1", treats -0 as 0 and rejects NaN', () => {
     const map = mapOf<Key, string>([
       [1, 'number'],
       ['1', 'text'],
@@ -134,19 +134,19 @@ describe('PersistentMap', () => {
     expect(() => map.set(Number.NaN, 'x')).toThrow();
   });
 
-  it('tells an absent key from one whose value is undefined', () => {
+  it('distinguishes an absent key from an undefined value', () => {
     const map = emptyMap<string, undefined>().set('a', undefined);
     expect(map.has('a')).toBe(true);
     expect(map.size).toBe(1);
     expect(map.has('b')).toBe(false);
   });
 
-  it('updates from what was there', () => {
+  it('passes the current value to update', () => {
     const count = (n: number | undefined) => (n ?? 0) + 1;
     expect(emptyMap<string, number>().update('a', count).update('a', count).get('a')).toBe(2);
   });
 
-  it('shares its structure: a change in 20,000 keys makes one path anew', () => {
+  it('shares structure: a change among 20,000 keys copies one path', () => {
     const map = mapOf<number, number>(Array.from({ length: 20_000 }, (_, i) => [i, i]));
     // A path has at most 7 branches, each an object and its array, then the map and a leaf.
     expect(objectsMade(map, map.set(777, -1))).toBeLessThanOrEqual(16);

@@ -4,8 +4,8 @@ import { draw, hashSubject } from '../../src/kernel/random.ts';
 
 const SEEDS = [0, 1, 2, 3, 42, 1234567, 0x7fffffff, 0x80000000, 0xfffffffe, 0xffffffff];
 
-/** How far counts in equal bins are from even, in standard deviations of the chi-square distribution. */
-function unevenness(draws: readonly number[], bins: number): number {
+/** The chi-square statistic for uniformity, as a z-score. */
+function chiSquareZScore(draws: readonly number[], bins: number): number {
   const counts = new Array<number>(bins).fill(0);
   for (const value of draws) counts[Math.floor(value * bins)]! += 1;
   const expected = draws.length / bins;
@@ -31,7 +31,7 @@ describe('draw', () => {
     [4294967295, 'link:worker-1>broker:ack', 123456, 0.07844203199917399],
     [1, 'arrivals:producer-1', 1099511627781, 0.6622911010703857],
     [1, 'größe:🂡', 3, 0.8027991577828478],
-  ])('of seed %d, subject "%s", counter %d stays what it was', (seed, subject, counter, value) => {
+  ])('matches the reference value for seed %d, subject "%s", counter %d', (seed, subject, counter, value) => {
     expect(draw(seed, subject, counter)).toBe(value);
   });
 
@@ -46,31 +46,31 @@ describe('draw', () => {
     );
   });
 
-  it('has no memory: the order of the questions does not matter', () => {
+  it('is stateless, so call order does not matter', () => {
     const ask = (i: number) => draw(7, `job:${i}`, i % 5);
     const forwards = range(25_000).map(ask);
     const backwards = range(25_000).reverse().map(ask).reverse();
     expect(backwards).toEqual(forwards);
   });
 
-  it.each(SEEDS)('is even along the counters, seed %d', (seed) => {
+  it.each(SEEDS)('is uniform across counters, seed %d', (seed) => {
     const draws = range(20_000).map((counter) => draw(seed, 'link:broker>worker-1:deliver', counter));
-    expect(Math.abs(unevenness(draws, 256))).toBeLessThan(5);
+    expect(Math.abs(chiSquareZScore(draws, 256))).toBeLessThan(5);
   });
 
-  it.each([0, 1, 2 ** 32 - 1, 2 ** 32, 2 ** 45])('is even along the seeds, counter %d', (counter) => {
+  it.each([0, 1, 2 ** 32 - 1, 2 ** 32, 2 ** 45])('is uniform across seeds, counter %d', (counter) => {
     const draws = range(20_000).map((seed) => draw(seed, 'job:1', counter));
-    expect(Math.abs(unevenness(draws, 256))).toBeLessThan(5);
+    expect(Math.abs(chiSquareZScore(draws, 256))).toBeLessThan(5);
   });
 
-  it.each(['job:', 'job:7:attempt:', 'arrivals:producer-'])('is even along the subjects "%s…"', (start) => {
+  it.each(['job:', 'job:7:attempt:', 'arrivals:producer-'])('is uniform across the subjects "%s…"', (start) => {
     const draws = range(20_000).map((i) => draw(42, `${start}${i}`, 0));
-    expect(Math.abs(unevenness(draws, 256))).toBeLessThan(5);
+    expect(Math.abs(chiSquareZScore(draws, 256))).toBeLessThan(5);
   });
 
-  it('is even in its low bits too', () => {
+  it('is uniform in its low bits too', () => {
     const draws = range(20_000).map((counter) => (draw(42, 'job:1', counter) * 2 ** 45) % 1);
-    expect(Math.abs(unevenness(draws, 256))).toBeLessThan(5);
+    expect(Math.abs(chiSquareZScore(draws, 256))).toBeLessThan(5);
   });
 
   it('does not correlate with its neighbours in counter, seed or subject', () => {
@@ -111,7 +111,7 @@ describe('draw', () => {
 });
 
 describe('hashSubject', () => {
-  it('tells names apart: no two of 60,000 similar names share a hash', () => {
+  it('has no collisions among 60,000 similar names', () => {
     const seen = new Set<string>();
     for (let i = 0; i < 30_000; i += 1) {
       for (const name of [`job:${i}`, `job:${i}:attempt:1`]) {
@@ -122,7 +122,7 @@ describe('hashSubject', () => {
     expect(seen.size).toBe(60_000);
   });
 
-  it('gives each of its halves 32 bits of its own', () => {
+  it('has almost no collisions in either 32-bit half', () => {
     const highs = new Set<number>();
     const lows = new Set<number>();
     for (let i = 0; i < 20_000; i += 1) {
@@ -130,7 +130,7 @@ describe('hashSubject', () => {
       highs.add(high);
       lows.add(low);
     }
-    // Of 20,000 values among 2^32 about 0.05 pairs meet by chance.
+    // 0.05 collisions are expected among 20,000 random 32-bit values.
     expect(highs.size).toBeGreaterThan(19_996);
     expect(lows.size).toBeGreaterThan(19_996);
   });

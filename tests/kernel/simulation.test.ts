@@ -6,7 +6,7 @@ import { ms, note, type PuppetState, persist, puppet, send, stage, telling, time
 const pair = () => ({ a: puppet(), b: puppet() });
 
 describe('time', () => {
-  it('stands where the run was advanced to, and never before', () => {
+  it('advances to the requested time, and never goes back', () => {
     const { simulation } = stage({ cast: pair() }).tell('a', timer('alarm', 5));
     simulation.runUntil(ms(3));
     expect([simulation.nowMicros, simulation.lastEventMicros]).toEqual([ms(3), 0]);
@@ -18,13 +18,13 @@ describe('time', () => {
     expect(simulation.step()).toBe(false);
   });
 
-  it('includes the instant that it runs until', () => {
+  it('includes the end instant of runUntil', () => {
     const world = stage({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(4.999);
     expect(world.trace('timerFired')).toHaveLength(0);
     expect(world.runUntil(5).trace('timerFired')).toHaveLength(1);
   });
 
-  it('says when the next event is due, never one that was cancelled', () => {
+  it('reports the next event time, skipping cancelled events', () => {
     const { simulation } = stage({ cast: pair(), script: [[30, { do: 'crash', target: 'b' }]] })
       .tell('a', timer('alarm', 5), timer('alarm', 20))
       .runFor(1);
@@ -33,7 +33,7 @@ describe('time', () => {
     expect(simulation.nextAtMicros()).toBe(ms(30));
   });
 
-  it('takes no action in the past: not at or before the last event, not before now', () => {
+  it('rejects actions in the past, or at the time of the last event', () => {
     const { simulation } = stage({ cast: pair() }).tell('a', timer('alarm', 5)).runUntil(9);
     const action = (atMs: number) => () =>
       simulation.schedule({ atMicros: ms(atMs), command: { do: 'crash', target: 'a' } });
@@ -42,7 +42,7 @@ describe('time', () => {
     expect(action(9)).not.toThrow();
   });
 
-  it('stops loudly where something happens again and again without taking any time', () => {
+  it('throws on an endless zero-delay loop', () => {
     const again = (afterMs: number) => ({ state: undefined, effects: [timer('again', afterMs)] });
     const restless = (afterMs: number): Process => ({
       boot: () => again(afterMs),
@@ -56,40 +56,40 @@ describe('time', () => {
     expect(run(0.001)).not.toThrow();
   });
 
-  it('takes a seed only in its range', () => {
+  it('rejects seeds that are out of range', () => {
     for (const seed of [-1, 0.5, 2 ** 32, Number.NaN]) expect(() => stage({ cast: pair(), seed })).toThrow(/seed/);
     for (const seed of [0, 2 ** 32 - 1]) expect(() => stage({ cast: pair(), seed })).not.toThrow();
   });
 });
 
-describe('the agenda', () => {
-  it('is cleared out only each time that it has doubled, also if nothing was cancelled', () => {
-    const agenda = new Agenda<{ at: number; seq: number }>();
+describe('the event queue', () => {
+  it('needs compaction only when its size has doubled, even if nothing was cancelled', () => {
+    const queue = new Agenda<{ at: number; seq: number }>();
     const sizes: number[] = [];
     for (let seq = 1; seq <= 5_000; seq++) {
-      agenda.add({ at: seq, seq });
-      if (!agenda.isCrowded) continue;
+      queue.add({ at: seq, seq });
+      if (!queue.isCrowded) continue;
       sizes.push(seq);
-      agenda.retain(() => true);
+      queue.retain(() => true);
     }
     expect(sizes).toEqual([1_024, 2_048, 4_096]);
   });
 
-  it('gives back by moment, then by number, whatever the order in which it was filled', () => {
+  it('pops by time, then by sequence number, regardless of insertion order', () => {
     const due = Array.from({ length: 300 }, (_, i) => ({ at: (i * 7919) % 40, seq: (i * 104729) % 300 }));
-    const agenda = new Agenda<{ at: number; seq: number }>();
-    for (const one of due) agenda.add(one);
-    agenda.retain(({ seq }) => seq % 3 !== 0);
-    agenda.add({ at: 20, seq: 1_000 });
-    const popped = Array.from({ length: agenda.size }, () => agenda.pop()!);
+    const queue = new Agenda<{ at: number; seq: number }>();
+    for (const one of due) queue.add(one);
+    queue.retain(({ seq }) => seq % 3 !== 0);
+    queue.add({ at: 20, seq: 1_000 });
+    const popped = Array.from({ length: queue.size }, () => queue.pop()!);
     const expected = [...due.filter(({ seq }) => seq % 3 !== 0), { at: 20, seq: 1_000 }];
     expect(popped).toEqual(expected.sort((x, y) => x.at - y.at || x.seq - y.seq));
-    expect(agenda.pop()).toBeUndefined();
+    expect(queue.pop()).toBeUndefined();
   });
 });
 
 describe('the trace', () => {
-  it('shows the process as it is after the event, and its cause before it', () => {
+  it('gives folds the process state after the event', () => {
     const seen: unknown[] = [];
     const watch: Fold = {
       id: 'watch',
@@ -118,7 +118,7 @@ describe('the trace', () => {
     expect(world.simulation.foldState('watch')).toBe(4);
   });
 
-  it('names the state that was entered and the one that was left, once for each change', () => {
+  it('records the new and previous state once for each change', () => {
     const a = puppet({ stateName: ({ heard }) => (heard.length < 2 ? 'young' : 'old') });
     const world = stage({ cast: { a } }).tell('a').tell('a').tell('a').runFor(1);
     expect(world.trace('stateEntered').map(({ state, from }) => [state, from])).toEqual([
@@ -139,7 +139,7 @@ describe('the trace', () => {
 });
 
 describe('the environment', () => {
-  it('draws by purpose: one stream more in a process leaves its other streams where they were', () => {
+  it('keeps a separate random stream for each purpose', () => {
     const drawing = (purposes: readonly string[]) => {
       const drawn: { [purpose: string]: number[] } = {};
       const a = puppet({
@@ -160,7 +160,7 @@ describe('the environment', () => {
     expect(new Set([...jitter!, ...both.victim!]).size).toBe(9);
   });
 
-  it('tells a fate by its subject: the same for whoever asks, however often, and another for another seed', () => {
+  it('gives every caller the same fate for a subject, depending on the seed', () => {
     const fates = (seed: number) => {
       const seen: number[] = [];
       const asking = puppet({
@@ -183,7 +183,7 @@ describe('the environment', () => {
 });
 
 describe('a snapshot', () => {
-  const story = () =>
+  const createBusyRun = () =>
     stage({
       cast: { a: puppet({ hearsDiskSynced: true }), b: puppet(), c: puppet() },
       diskSyncMs: 7,
@@ -207,7 +207,7 @@ describe('a snapshot', () => {
       .cut('a', 'c')
       .runFor(6);
 
-  const sight = (view: WorldView) => ({
+  const captureView = (view: WorldView) => ({
     now: view.nowMicros,
     processes: view.addresses().map((address) => {
       const { status, state, data, disk, clock, timers, heldCount, slowFactor } = view.process(address)!;
@@ -217,22 +217,22 @@ describe('a snapshot', () => {
     rules: view.rules(),
   });
 
-  it('is untouched by what comes after it, and may be restored again and again', () => {
-    const world = story();
+  it('is unaffected by later events, and can be restored repeatedly', () => {
+    const world = createBusyRun();
     const snapshot = world.snapshot();
-    const at = sight(world.simulation.view);
+    const at = captureView(world.simulation.view);
     const ends = Array.from({ length: 3 }, () => {
       world.simulation.runUntil(ms(500));
-      const end = [world.simulation.hash(), world.simulation.foldState('kinds'), sight(world.simulation.view)];
+      const end = [world.simulation.hash(), world.simulation.foldState('kinds'), captureView(world.simulation.view)];
       world.simulation.restore(snapshot);
-      expect(sight(world.simulation.view)).toEqual(at);
+      expect(captureView(world.simulation.view)).toEqual(at);
       return end;
     });
     expect(ends[1]).toEqual(ends[0]);
     expect(ends[2]).toEqual(ends[0]);
   });
 
-  it('may be restored with another script from there on: that is a branch', () => {
+  it('can be restored with another script, to branch the run', () => {
     const world = stage({ cast: pair(), hash: true, script: [[20, { do: 'crash', target: 'b' }]] })
       .tell('a', timer('alarm', 5))
       .runFor(10);

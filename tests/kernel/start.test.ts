@@ -3,14 +3,13 @@ import { createSimulation } from '../../src/kernel/simulation.ts';
 import { gossipWorld } from '../support/gossip.ts';
 import { ms, note, persist, puppet, stage } from '../support/stage.ts';
 
-/** Says on which disk it boots. */
+/** A process that records the disk that it boots from. */
 const reader = () => puppet({ onBoot: (disk) => [note('booted', { disk: (disk as string | undefined) ?? 'empty' })] });
 const pair = () => ({ a: reader(), b: reader() });
 const disks = (world: ReturnType<typeof stage>) => world.trace('booted').map(({ address, disk }) => [address, disk]);
 
-/** Contracts §7: a given state, where waiting can't lead there. */
-describe('a given state', () => {
-  it('is the disk with which some boot at time 0; they count as started, and the others boot on an empty one', () => {
+describe('a start state', () => {
+  it('provides the initial disks, and other processes boot with an empty one', () => {
     const world = stage({ cast: pair(), start: { b: 'term 7' } });
     expect(disks(world)).toEqual([
       ['a', 'empty'],
@@ -37,7 +36,7 @@ describe('a given state', () => {
     ]);
   });
 
-  it('is of the first instant only: who comes later, or again, has an empty disk', () => {
+  it('does not apply to processes that join or rejoin later', () => {
     const world = stage({
       cast: { ...pair(), c: reader() },
       start: { b: 'term 7', c: 'term 9' },
@@ -55,14 +54,14 @@ describe('a given state', () => {
     ]);
   });
 
-  it('is in a snapshot, and not laid over it again', () => {
+  it('is overridden by a restored snapshot', () => {
     const world = stage({ cast: pair(), start: { b: 'term 7' } }).tell('b', persist('term 8'));
     const snapshot = world.snapshot();
     const other = stage({ cast: pair(), start: { b: 'term 1' } }).restore(snapshot);
     expect(other.disk('b')).toBe('term 8');
   });
 
-  it('depends on the parameters at the start where the world says so', () => {
+  it('can depend on the initial parameters', () => {
     const world = {
       ...gossipWorld(),
       startDisks: (start: unknown, { nodes }: { [name: string]: unknown }) =>
@@ -73,7 +72,7 @@ describe('a given state', () => {
     expect(simulation.view.process('node-1')?.data).toMatchObject({ known: 103 });
   });
 
-  it('is refused by a kernel whose world takes none', () => {
+  it('is rejected if the world does not support one', () => {
     const { startDisks: _, ...world } = gossipWorld();
     const options = { world, parameters: { nodes: 3, chatterMs: 20 }, seed: 1, script: [] };
     expect(() => createSimulation({ ...options, start: {} })).toThrow(/the world gossip takes no given state/);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Streams } from '../../src/kernel/streams.ts';
 
-test('a stream that somebody keeps follows the counts of another simulation, and begins anew where that had not met it', () => {
+test('restore updates existing stream objects, and resets those that the snapshot lacks', () => {
   const [frontier, reader] = [new Streams(), new Streams()];
   frontier.named('a').drawn = 1;
   const early = frontier.copy();

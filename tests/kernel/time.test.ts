@@ -13,7 +13,7 @@ describe('simulated time', () => {
     expect(microsOfSeconds(2)).toBe(2_000_000);
   });
 
-  it('survives the way through milliseconds with three decimals, as scenarios write them', () => {
+  it('round-trips through milliseconds with three decimals, as in scenarios', () => {
     fc.assert(
       fc.property(micros, (t) => {
         expect(microsOfMs(msOfMicros(t))).toBe(t);
@@ -23,7 +23,7 @@ describe('simulated time', () => {
     );
   });
 
-  it('is always a whole number, the nearest one', () => {
+  it('rounds to the nearest microsecond', () => {
     expect(microsOfMs(0.0004)).toBe(0);
     expect(microsOfMs(0.0006)).toBe(1);
     expect(microsOfMs(1.0015)).toBe(1_002);

@@ -7,7 +7,7 @@ import { catalogue } from '../../src/worlds/released.ts';
 const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
 const world = worldOf(naive.world)!;
 
-test('the same run is recorded once; another seed, length or world is another run', () => {
+test('caches a recording, but not across seeds, lengths or worlds', () => {
   const first = recordOnce(naive, world);
   expect(recordOnce({ ...naive }, world)).toBe(first);
   for (const [scenario, where] of [

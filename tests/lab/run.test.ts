@@ -13,7 +13,7 @@ const evening = (fields: object = {}): Scenario => {
 };
 
 describe('runScenario', () => {
-  test('says how it ended: time, events, promises, measures, processes', () => {
+  test('reports the end time, events, invariants, metrics and processes', () => {
     const scenario = evening({ parameters: { crackProbability: 0 } });
     const result = runScenario(scenario, belfry);
     expect(result.scenario).toEqual(scenario);
@@ -30,12 +30,12 @@ describe('runScenario', () => {
     expect(result.final.processes.tower).toEqual({ kind: 'tower', status: 'up', state: 'listening', data: { heard } });
   });
 
-  test('a figure with two windows is an object, one that measured nothing is null', () => {
+  test('a metric with two windows is an object, and one without data is null', () => {
     const { measures } = runScenario(evening({ parameters: { crackProbability: 0 } }), belfry);
     expect(measures).toMatchObject({ heardPerSecond: { run: 110 / 20, sliding: 1 }, silence: null });
   });
 
-  test('a broken promise names its moment and reason', () => {
+  test('a violated invariant has a time and a reason', () => {
     const result = runScenario(evening({ parameters: { crackProbability: 1 } }), belfry);
     expect(result.promises[0]).toEqual({ id: 'noBellCracks', kept: false, brokenAtMs: 100, because: 'a bell cracked' });
     expect(isBroken(result)).toBe(true);
@@ -61,7 +61,7 @@ describe('runScenario', () => {
     expect(entries.map((entry) => entry.id)).toEqual(entries.map((_, index) => index + 1));
   });
 
-  test('what only teaches stays outside the hash; seed and script do not', () => {
+  test('the hash depends on the seed and script, but not on teaching content', () => {
     const hashOf = (fields: object): string | null => runScenario(evening(fields), belfry, { hash: true }).hash;
     const hash = hashOf({});
     expect(hashOf({ title: 'Other', speed: 4, question: null, answers: null })).toBe(hash);
@@ -70,7 +70,7 @@ describe('runScenario', () => {
   });
 });
 
-test('a run begins where its given state says', () => {
+test('a run begins from its start state', () => {
   const heardFrom = (start: number | undefined) => {
     const { final, hash } = runScenario({ ...midnight, parameters: defaultsOf(heardBelfry), start }, heardBelfry, {
       hash: true,

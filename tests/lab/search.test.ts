@@ -10,27 +10,27 @@ import type { Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const given = (id: string, parameters: Scenario['parameters'] = {}) => {
+const loadPreset = (id: string, parameters: Scenario['parameters'] = {}) => {
   const scenario = sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
   const world = worldOf(scenario.world)!;
   return { world, scenario: { ...scenario, parameters: { ...scenario.parameters, ...parameters } } };
 };
 
 describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-leader'])('random faults in %s', (id) => {
-  const { scenario, world } = given(id);
+  const { scenario, world } = loadPreset(id);
   const mix = usualMix(scenario, world);
   const seeds = [1, 2, 3, 4, 5];
-  const attacked = seeds.map((seed) => withFaults({ ...scenario, seed }, world, mix));
+  const faulty = seeds.map((seed) => withFaults({ ...scenario, seed }, world, mix));
 
-  test('every kind occurs, and a scenario can hold them', () => {
-    const verbs = new Set(attacked.flatMap(({ script }) => script.map((entry) => entry.do)));
+  test('include every kind, and give valid scenarios', () => {
+    const verbs = new Set(faulty.flatMap(({ script }) => script.map((entry) => entry.do)));
     expect([...verbs]).toEqual(expect.arrayContaining([...mix.kinds]));
-    for (const one of attacked) expect(checkScenario(one, catalogue)).toMatchObject({ ok: true });
+    for (const one of faulty) expect(checkScenario(one, catalogue)).toMatchObject({ ok: true });
   });
 
-  test('they happen to every kind of which there are several', () => {
-    // A crash may hit anybody.
-    const others = attacked.flatMap(({ script }) =>
+  test('target every replicated kind of process', () => {
+    // A crash may target any process.
+    const others = faulty.flatMap(({ script }) =>
       script.filter((entry) => entry.do !== 'crash' && entry.do !== 'restart'),
     );
     const hit = new Set(others.map(({ target }) => String(target)));
@@ -43,8 +43,8 @@ describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-le
     }
   });
 
-  test('each is taken back before the end', () => {
-    for (const one of attacked) {
+  test('all recover before the end', () => {
+    for (const one of faulty) {
       const simulation = startRun(one, world);
       simulation.runUntil(one.untilMs * 1_000);
       const { view } = simulation;
@@ -53,9 +53,9 @@ describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-le
     }
   });
 
-  test('without one kind, all others happen as before', () => {
+  test('are otherwise unchanged when one kind is disabled', () => {
     const kinds = mix.kinds.filter((kind) => kind !== 'pause');
-    for (const { seed, script } of attacked) {
+    for (const { seed, script } of faulty) {
       const others = withFaults({ ...scenario, seed }, world, { ...mix, kinds }).script;
       expect(others).toEqual(expect.arrayContaining(script.filter((entry) => entry.do !== 'pause')));
       expect(others.some((entry) => entry.do === 'pause')).toBe(false);
@@ -65,7 +65,7 @@ describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-le
 
 test('an outage is possible only where there is a photo store', () => {
   const isPossible = (id: string) => {
-    const { scenario, world } = given(id);
+    const { scenario, world } = loadPreset(id);
     return faultKindsOf(scenario, world).includes('outage');
   };
   expect(isPossible('exponential')).toBe(true);
@@ -73,25 +73,25 @@ test('an outage is possible only where there is a photo store', () => {
   expect(FAULT_KINDS).toContain('outage');
 });
 
-// In each world a rule or a setting that can't stand some fault, beside the same run with the right one.
+// For each world: a setting that can't tolerate some fault, and the value that can.
 describe.each([
   ['exponential', 'noJobLost', { maxAttempts: 2 }, { maxAttempts: 50 }],
   ['paused-zombie', 'noStaleWriteAccepted', { storageChecksTokens: false }, { storageChecksTokens: true }],
   ['kill-the-leader', 'exactlyOnceInSession', { replicatesSessions: false }, { replicatesSessions: true }],
-])('an attack on %s', (id, promise, wrong, right) => {
-  const { scenario, world } = given(id, wrong);
+])('fuzzing %s', (id, promise, wrong, right) => {
+  const { scenario, world } = loadPreset(id, wrong);
   const mix = usualMix(scenario, world);
   const promises = [promise];
 
-  test('finds a run that breaks the promise, and only with the wrong rule', () => {
-    const calm = { ...scenario, script: [] };
+  test('finds a violation that occurs only with the wrong setting', () => {
+    const withoutFaults = { ...scenario, script: [] };
     let seed = 1;
-    let found = attack(calm, world, { promises, mix }, seed);
-    while (found === undefined && seed < 60) found = attack(calm, world, { promises, mix }, ++seed);
+    let found = attack(withoutFaults, world, { promises, mix }, seed);
+    while (found === undefined && seed < 60) found = attack(withoutFaults, world, { promises, mix }, ++seed);
     expect(found!.broke.promise).toBe(promise);
     expect(found!.actions).toBeGreaterThan(0);
     expect(breakOf(found!.scenario, world, promise)).toEqual(found!.broke);
-    const mended = { ...found!.scenario, parameters: { ...found!.scenario.parameters, ...right } };
-    expect(breakOf(mended, world, promise)).toBeUndefined();
+    const fixed = { ...found!.scenario, parameters: { ...found!.scenario.parameters, ...right } };
+    expect(breakOf(fixed, world, promise)).toBeUndefined();
   });
 });

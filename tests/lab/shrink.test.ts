@@ -9,9 +9,9 @@ import { checkScenario } from '../../src/scenarios/schema.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const scenarioOf = (id: string) => sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
+const getScenario = (id: string) => sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
 
-test('leaves out all but what is needed together, wherever it stands', () => {
+test('delta debugging keeps exactly the needed items, wherever they are', () => {
   const items = Array.from({ length: 64 }, (_, place) => place);
   for (const needed of [[], [0], [63], [5, 40], [1, 2, 3], [0, 31, 32, 63]]) {
     let asked = 0;
@@ -24,7 +24,7 @@ test('leaves out all but what is needed together, wherever it stands', () => {
   }
 });
 
-test('what takes an action back stays with it', () => {
+test('an action is grouped with its recovery', () => {
   const crash = { atMs: 1, do: 'crash', target: 'worker-1' };
   const outage = { atMs: 2, do: 'outage' };
   const other = { atMs: 3, do: 'restart', target: 'worker-2' };
@@ -36,17 +36,17 @@ test('what takes an action back stays with it', () => {
   expect(unitsOf(clocks)).toEqual([[clocks[0], clocks[2]], [clocks[1]]]);
 });
 
-// One for each way to break something: by settings alone, by one action of many, by several together.
+// One case for each kind of cause: settings alone, one action among many, and several actions together.
 describe.each([
   ['naive', 'noJobLost', 0],
   ['fencing-off-chaos', 'noStaleWriteAccepted', 1],
   ['paused-zombie', 'noStaleWriteAccepted', 1],
   ['at-least-once', 'eachJobTakesEffectOnce', 3],
 ])('%s', (id, promise, actions) => {
-  const scenario = scenarioOf(id);
+  const scenario = getScenario(id);
   const world = worldOf(scenario.world)!;
 
-  test('breaks the same promise in its short run, which needs all that is left in it', () => {
+  test('shrinks to a run that violates the same invariant and needs every remaining action', () => {
     const shrunk = shrink(scenario, world, promise)!;
     expect(checkScenario(shrunk.scenario, catalogue)).toMatchObject({ ok: true });
     expect(recordRun(shrunk.scenario, world).broken.map((one) => one.id)).toContain(promise);
@@ -63,7 +63,7 @@ describe.each([
   });
 });
 
-test('a promise that holds takes nothing', () => {
-  const scenario = scenarioOf('exponential');
+test('returns undefined if the invariant holds', () => {
+  const scenario = getScenario('exponential');
   expect(shrink(scenario, worldOf(scenario.world)!, 'noJobLost')).toBeUndefined();
 });

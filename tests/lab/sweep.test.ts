@@ -9,22 +9,22 @@ import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Checked, Scenario } from '../../src/scenarios/types.ts';
 import { belfry, fakeCatalogue } from '../support/fakeWorld.ts';
 
-const mustBe = <T>(checked: Checked<T>): T => {
+const unwrap = <T>(checked: Checked<T>): T => {
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return checked.value;
 };
-const scenario: Scenario = mustBe(checkScenario({ format: 1, preset: 'evening', untilMs: 10_000 }, fakeCatalogue));
+const scenario: Scenario = unwrap(checkScenario({ format: 1, preset: 'evening', untilMs: 10_000 }, fakeCatalogue));
 const plan = (options: Partial<Parameters<typeof planSweep>[2]> = {}): Checked<SweepPlan> =>
   planSweep(scenario, fakeCatalogue, { seeds: { first: 1, last: 5 }, ...options });
 const worldOf = (id: string) => (id === 'belfry' ? belfry : undefined);
 
 describe('planSweep', () => {
-  test('seeds in order, for each all combinations, the last named changing fastest', () => {
+  test('lists all combinations for each seed, with the last parameter changing fastest', () => {
     const vary = [
       { name: 'bells', values: [1, 2] },
       { name: 'muffled', values: [false, true] },
     ];
-    const { jobs } = mustBe(plan({ seeds: { first: 8, last: 9 }, vary }));
+    const { jobs } = unwrap(plan({ seeds: { first: 8, last: 9 }, vary }));
     expect(jobs.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
     expect(jobs.map(({ seed, vary: { bells, muffled } }) => `${seed} ${bells} ${muffled}`)).toEqual([
       '8 1 false',
@@ -38,13 +38,13 @@ describe('planSweep', () => {
     ]);
   });
 
-  test('the shards, one after another, are the whole', () => {
+  test('concatenated shards equal the whole sweep', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 1, max: 30 }), (of, last) => {
         const options = { seeds: { first: 1, last }, vary: [{ name: 'bells', values: [1, 2, 3] }] };
-        const whole = mustBe(plan(options)).jobs;
+        const whole = unwrap(plan(options)).jobs;
         const shards = Array.from({ length: of }, (_, index) =>
-          mustBe(plan({ ...options, shard: { index: index + 1, of } })),
+          unwrap(plan({ ...options, shard: { index: index + 1, of } })),
         );
         const named = (jobs: SweepPlan['jobs']) => jobs.map(({ seed, vary }) => ({ seed, vary }));
         expect(shards.flatMap(({ jobs }) => named(jobs))).toEqual(named(whole));
@@ -53,7 +53,7 @@ describe('planSweep', () => {
     );
   });
 
-  test('a combination that breaks the rules is refused before anything runs', () => {
+  test('rejects an invalid combination or too many runs before running anything', () => {
     const sentenceOf = (checked: Checked<SweepPlan>) => (checked.ok ? '' : checked.problem.sentence);
     expect(sentenceOf(plan({ vary: [{ name: 'bells', values: [2, 150] }] }))).toContain('151 processes');
     expect(sentenceOf(plan({ seeds: { first: 1, last: 1_000_001 } }))).toBe(
@@ -62,7 +62,7 @@ describe('planSweep', () => {
   });
 });
 
-test('a job is the scenario with its seed and values, run', () => {
+test('a job runs the scenario with its seed and parameter values', () => {
   const line = runJob(scenario, { index: 0, seed: 3, vary: { bells: 5 } }, belfry, true);
   const alone = runScenario({ ...scenario, seed: 3, parameters: { ...scenario.parameters, bells: 5 } }, belfry, {
     hash: true,
@@ -72,7 +72,7 @@ test('a job is the scenario with its seed and values, run', () => {
 });
 
 describe('runSweep', () => {
-  const sweep = async (options: Partial<Parameters<typeof runSweep>[1]> = {}, thePlan = mustBe(plan())) => {
+  const sweep = async (options: Partial<Parameters<typeof runSweep>[1]> = {}, thePlan = unwrap(plan())) => {
     const lines: SweepLine[] = [];
     await runSweep(thePlan, {
       createWorker: () => createLocalWorker(worldOf),
@@ -83,8 +83,8 @@ describe('runSweep', () => {
     return lines;
   };
 
-  test('gives the lines of one run after another', async () => {
-    const { jobs } = mustBe(plan());
+  test('gives the same lines as sequential runs', async () => {
+    const { jobs } = unwrap(plan());
     const expected = jobs.map((job) => runJob(scenario, job, belfry, false));
     expect(await sweep()).toEqual(expected);
     expect(await sweep({ workerCount: 1 })).toEqual(expected);
@@ -95,21 +95,21 @@ describe('runSweep', () => {
     const seeds = { first: 1, last: 60 };
     const answers: (() => void)[] = [];
     /** Answers its jobs last in, first out. */
-    const stubborn = (): LabWorker => {
-      let hear: (message: FromWorker) => void = () => {};
+    const createLifoWorker = (): LabWorker => {
+      let listener: (message: FromWorker) => void = () => {};
       return {
         post(message: ToWorker) {
           if (message.kind !== 'job') return;
           const { index, seed } = message.job;
-          answers.push(() => hear({ kind: 'done', index, line: { seed } as SweepLine }));
+          answers.push(() => listener({ kind: 'done', index, line: { seed } as SweepLine }));
         },
         listen: (onMessage) => {
-          hear = onMessage;
+          listener = onMessage;
         },
         stop: () => {},
       };
     };
-    const running = sweep({ createWorker: stubborn, workerCount: 7 }, mustBe(plan({ seeds })));
+    const running = sweep({ createWorker: createLifoWorker, workerCount: 7 }, unwrap(plan({ seeds })));
     while (answers.length > 0) {
       answers.pop()!();
       await Promise.resolve();
@@ -137,21 +137,21 @@ describe('runSweep', () => {
     expect(posted.slice(0, 3)).toEqual([0, 1, 2]);
   });
 
-  test('a worker takes jobs in advance only while there are plenty, and no more than it says', async () => {
+  test('queues jobs ahead only while many remain, up to the queue depth of the worker', async () => {
     const takenBy = async (seedCount: number, aheadCount?: number) => {
       const taken: number[] = [];
       let isCancelled = false;
-      const mute = () => {
+      const createSilentWorker = () => {
         const name = taken.push(0) - 1;
         return {
           ...(aheadCount !== undefined && { aheadCount }),
           post: (message: ToWorker) => void (message.kind === 'job' && taken[name]!++),
-          listen: (hear: (message: FromWorker) => void) => {
-            // The first answers once, after everything was handed out, so that the sweep can end.
+          listen: (listener: (message: FromWorker) => void) => {
+            // The first worker replies once, after all jobs are dispatched, so that the sweep can end.
             if (name !== 0) return;
             setTimeout(() => {
               isCancelled = true;
-              hear({ kind: 'done', index: 0, line });
+              listener({ kind: 'done', index: 0, line });
             });
           },
           stop: () => {},
@@ -159,7 +159,7 @@ describe('runSweep', () => {
       };
       const line = runJob(scenario, { index: 0, seed: 1, vary: {} }, belfry, false);
       const seeds = { first: 1, last: seedCount };
-      await sweep({ createWorker: mute, isCancelled: () => isCancelled }, mustBe(plan({ seeds })));
+      await sweep({ createWorker: createSilentWorker, isCancelled: () => isCancelled }, unwrap(plan({ seeds })));
       return taken;
     };
     expect(await takenBy(4)).toEqual([1, 1]);
@@ -167,21 +167,21 @@ describe('runSweep', () => {
     expect(await takenBy(40, 1)).toEqual([1, 1]);
   });
 
-  test('a reader that is slow holds it back, and gets every line', async () => {
+  test('waits for a slow consumer, which gets every line', async () => {
     let waiting = 0;
-    let most = 0;
+    let maxWaiting = 0;
     const lines: number[] = [];
     await sweep({
       onLine: async (line) => {
         waiting += 1;
-        most = Math.max(most, waiting);
+        maxWaiting = Math.max(maxWaiting, waiting);
         await Promise.resolve();
         waiting -= 1;
         lines.push(line.seed);
       },
     });
     expect(lines).toEqual([1, 2, 3, 4, 5]);
-    expect(most).toBe(1);
+    expect(maxWaiting).toBe(1);
   });
 
   test('a job that fails ends the sweep with its reason, and every worker is stopped', async () => {
@@ -202,7 +202,7 @@ describe('runSweep', () => {
     expect(stopped).toBe(2);
   });
 
-  test('an error of the reader ends it too', async () => {
+  test('an error in the consumer also ends the sweep', async () => {
     const failing = sweep({
       onLine: () => {
         throw new Error('disk full');
@@ -222,8 +222,8 @@ describe('runSweep', () => {
     expect(count).toBe(2);
   });
 
-  test('nothing to do ends at once', async () => {
-    const empty = mustBe(plan({ seeds: { first: 1, last: 1 }, shard: { index: 1, of: 3 } }));
+  test('an empty sweep ends immediately', async () => {
+    const empty = unwrap(plan({ seeds: { first: 1, last: 1 }, shard: { index: 1, of: 3 } }));
     expect(empty.jobs).toEqual([]);
     expect(await sweep({}, empty)).toEqual([]);
   });

@@ -11,7 +11,7 @@ if (!checked.ok) throw new Error(checked.problem.sentence);
 const plan = planSweep(checked.value, fakeCatalogue, { seeds: { first: 1, last: 6 } });
 if (!plan.ok) throw new Error(plan.problem.sentence);
 
-/** A Web Worker's outside; its inside is the lab's own, and whatever passes is copied as a browser copies it. */
+/** A fake Web Worker that runs the real handler, and structured-clones messages as a browser does. */
 class FakeWebWorker extends EventTarget {
   static running = 0;
   private readonly serve = serveJobs(
@@ -33,7 +33,7 @@ class FakeWebWorker extends EventTarget {
   }
 }
 
-test('a sweep over Web Workers gives the same lines, and ends them', async () => {
+test('a sweep over Web Workers gives the same lines, and terminates them', async () => {
   const lines: unknown[] = [];
   await runSweep(plan.value, {
     createWorker: () => wrapWebWorker(new FakeWebWorker() as unknown as WebWorkerLike),
@@ -60,12 +60,12 @@ test('a worker that does not load ends the sweep with a reason', async () => {
   await expect(sweep).rejects.toThrow('the worker did not load');
 });
 
-test('a job that fails names its seed, so that somebody can run it again', () => {
-  const said: FromWorker[] = [];
+test('a failed job reports its seed, so that it can be reproduced', () => {
+  const responses: FromWorker[] = [];
   const serve = serveJobs(
     () => belfry,
-    (message) => said.push(message),
+    (message) => responses.push(message),
   );
   serve({ kind: 'job', job: plan.value.jobs[2]! });
-  expect(said).toMatchObject([{ kind: 'failed', because: expect.stringMatching(/^seed 3: /) }]);
+  expect(responses).toMatchObject([{ kind: 'failed', because: expect.stringMatching(/^seed 3: /) }]);
 });

@@ -6,28 +6,28 @@ import { machineProcess } from '../../src/machines/machineProcess.ts';
 import { besideXState, Difference } from '../support/besideXState.ts';
 import { EVENTS, randomMachine } from '../support/randomMachine.ts';
 
-/** What happened in all machines together, so that the law is not about nothing. */
-const told = { steps: 0, timersFired: 0, moves: 0, endless: 0 };
+/** Totals over all machines, to check that the property is not vacuous. */
+const totals = { steps: 0, timersFired: 0, moves: 0, endless: 0 };
 
-/** An environment whose every draw is another. */
-function luckyEnv(seed: number): Env {
+/** An environment that returns a new random draw on each call. */
+function createRandomEnv(seed: number): Env {
   let draws = 0;
   const random = (purpose: string) => draw(seed, purpose, draws++);
   return { address: 'm', nowMicros: 0, elapsedMicros: 0, parameters: {}, random, fate: () => 0.5 };
 }
 
-/** Feeds a machine by both and keeps account of its timers; ends where both fail. */
-function follow(process: Process, seed: number, picks: readonly number[]): void {
-  const env = luckyEnv(seed);
+/** Feeds events to a process, tracking its timers so that only running ones fire. */
+function drive(process: Process, seed: number, picks: readonly number[]): void {
+  const env = createRandomEnv(seed);
   const running = new Set<string>();
-  const note = (effects: readonly Effect[]) => {
+  const trackTimers = (effects: readonly Effect[]) => {
     for (const effect of effects) {
       if (effect.kind === 'startTimer') running.add(effect.name);
       if (effect.kind === 'cancelTimer') running.delete(effect.name);
     }
   };
   let { state, effects } = process.boot(undefined, env);
-  note(effects);
+  trackTimers(effects);
   for (const pick of picks) {
     const timers = [...running];
     const choice = pick % (EVENTS.length + timers.length);
@@ -39,37 +39,37 @@ function follow(process: Process, seed: number, picks: readonly number[]): void 
     if (name !== undefined) running.delete(name);
     const before = process.stateName(state);
     ({ state, effects } = process.handle(state, event, env));
-    note(effects);
-    told.steps += 1;
-    if (name !== undefined) told.timersFired += 1;
-    if (process.stateName(state) !== before) told.moves += 1;
+    trackTimers(effects);
+    totals.steps += 1;
+    if (name !== undefined) totals.timersFired += 1;
+    if (process.stateName(state) !== before) totals.moves += 1;
   }
 }
 
-/** Both say that `always` follows `always` without end. */
+/** Whether both interpreters reported an endless loop of `always` transitions. */
 function isEndless({ message, cause }: Error): boolean {
   return message.includes('never rests') && String(cause).includes('Infinite loop');
 }
 
-describe('machines made at random', () => {
-  it('do at every step what XState does', () => {
+describe('randomly generated machines', () => {
+  it('match XState at every step', () => {
     const picks = fc.array(fc.nat({ max: 59 }), { minLength: 5, maxLength: 30 });
     fc.assert(
       fc.property(fc.gen(), fc.nat(), picks, (g, seed, steps) => {
         const machine = randomMachine(g);
         try {
-          follow(besideXState(machineProcess({ machine }) as Process, machine), seed, steps);
+          drive(besideXState(machineProcess({ machine }) as Process, machine), seed, steps);
         } catch (error) {
           if (error instanceof Difference || !isEndless(error as Error)) throw error;
-          told.endless += 1;
+          totals.endless += 1;
         }
       }),
-      // A machine made at random shrinks for minutes and gets hardly smaller.
+      // Shrinking a random machine takes minutes and gains little.
       { numRuns: 600, endOnFailure: true },
     );
-    expect(told.steps).toBeGreaterThan(2_000);
-    expect(told.moves).toBeGreaterThan(500);
-    expect(told.timersFired).toBeGreaterThan(200);
-    expect(told.endless).toBeGreaterThan(5);
+    expect(totals.steps).toBeGreaterThan(2_000);
+    expect(totals.moves).toBeGreaterThan(500);
+    expect(totals.timersFired).toBeGreaterThan(200);
+    expect(totals.endless).toBeGreaterThan(5);
   });
 });

@@ -28,13 +28,13 @@ const seen = new Map<AnyStateMachine, Set<string>>(MACHINES.map((machine) => [ma
 
 const paired = new Map<Process, Process>();
 
-/** A world may put a process of its own around one of these (with other parameters, say). That one runs as it is. */
-const bare = new Set(EXPORTED);
+/** A world may wrap one of these processes, for example to change its parameters. Such wrappers are not compared. */
+const unwrapped = new Set(EXPORTED);
 
-/** The process that does everything twice, made once for each. */
-function pairOf(process: Process): Process {
+/** Returns a cached process that runs both our interpreter and XState, and compares them. */
+function withXStateComparison(process: Process): Process {
   const { machine } = process as MachineProcess<unknown>;
-  if (!bare.has(process)) return process;
+  if (!unwrapped.has(process)) return process;
   const known = paired.get(process);
   if (known !== undefined) return known;
   const pair = besideXState(process, machine, (state) => seen.get(machine)?.add(state));
@@ -42,28 +42,29 @@ function pairOf(process: Process): Process {
   return pair;
 }
 
-/** The same world; all its processes do everything twice. */
-function doubled(world: KernelWorld): KernelWorld {
+/** The same world, with every process compared against XState. */
+function createComparedWorld(world: KernelWorld): KernelWorld {
   return {
     ...world,
-    cast: (parameters) => world.cast(parameters).map((member) => ({ ...member, process: pairOf(member.process) })),
+    cast: (parameters) =>
+      world.cast(parameters).map((member) => ({ ...member, process: withXStateComparison(member.process) })),
   };
 }
 
-/** Runs a world as it is and doubled. The doubled one would throw at the first difference. */
+/** Runs a world with and without the comparison, which throws at the first difference. */
 function compare(world: KernelWorld, parameters: Parameters, seed: number, script: readonly ScriptEntry[], ms: number) {
   const run = (one: KernelWorld) => {
     const simulation = createSimulation({ world: one, parameters, seed, script, hash: true });
     simulation.runUntil(microsOfMs(ms));
     return { hash: simulation.hash(), events: simulation.eventCount };
   };
-  const { hash, events } = run(doubled(world));
+  const { hash, events } = run(createComparedWorld(world));
   expect(events).toBeGreaterThan(10);
   expect(hash).toBe(run(world).hash);
 }
 
-/** Every two seconds the leader dies, and a second later whoever is down comes back. */
-function randomFaults(untilMs: number): readonly ScriptEntry[] {
+/** Crashes the leader every two seconds, and restarts crashed servers a second later. */
+function repeatedLeaderCrashes(untilMs: number): readonly ScriptEntry[] {
   const script: ScriptEntry[] = [];
   for (let ms = 2_000; ms < untilMs; ms += 2_000) {
     script.push({ atMicros: microsOfMs(ms), command: { do: 'crash', target: 'leader' } });
@@ -74,19 +75,19 @@ function randomFaults(untilMs: number): readonly ScriptEntry[] {
   return script;
 }
 
-describe('in whole runs every machine does at every step what XState does', () => {
+describe('every machine matches XState at every step of a full run', () => {
   it.each(catalogue.presets.map((preset) => [preset.preset!, preset] as const))('%s', (_, preset) => {
     const world = worldOf(preset.world)!;
     const { parameters, seed, untilMs } = preset;
     compare(world.kernel, parameters, seed, toKernelScript(preset, world), Math.min(untilMs, PRESET_MS));
   });
 
-  it.each([false, true])('five servers whose leader dies again and again, pre-vote %s', (preVote) => {
+  it.each([false, true])('five servers with repeated leader crashes, pre-vote %s', (preVote) => {
     const parameters = { ...defaultsOf(replicatedQueue), operationIntervalMs: 200, preVote };
-    compare(replicatedQueue.kernel, parameters, 7, randomFaults(30_000), 30_000);
+    compare(replicatedQueue.kernel, parameters, 7, repeatedLeaderCrashes(30_000), 30_000);
   });
 
-  it('a work queue that is full, then watched rarely, then taken down', () => {
+  it('a work queue that is full, then polled, then scaled down', () => {
     const parameters = {
       ...defaultsOf(workQueue),
       producers: 2,
@@ -97,40 +98,40 @@ describe('in whole runs every machine does at every step what XState does', () =
     const sets = { longPollMs: 0, pollIntervalMs: 100, arrivalRatePerSecond: 1 };
     const less = { dependencyConcurrency: 0, producers: 1, workers: 1 };
     const script = [
-      ...setting(10_000, { dependencyConcurrency: 2 }),
-      ...setting(20_000, sets),
-      ...setting(40_000, less),
+      ...setParametersAt(10_000, { dependencyConcurrency: 2 }),
+      ...setParametersAt(20_000, sets),
+      ...setParametersAt(40_000, less),
     ];
     compare(workQueue.kernel, parameters, 7, script, 60_000);
   });
 
   it('a cluster that its clients and workers leave', () => {
     const parameters = { ...defaultsOf(replicatedQueue), clients: 3, workers: 3 };
-    compare(replicatedQueue.kernel, parameters, 7, setting(10_000, { clients: 1, workers: 1 }), 20_000);
+    compare(replicatedQueue.kernel, parameters, 7, setParametersAt(10_000, { clients: 1, workers: 1 }), 20_000);
   });
 
-  it.each(sharing.policies.map(({ id }) => id))('workers that come and go, the policy %s', (dispatchPolicy) => {
+  it.each(sharing.policies.map(({ id }) => id))('workers that join and leave, with the policy %s', (dispatchPolicy) => {
     const parameters = { ...defaultsOf(distribution), dispatchPolicy, arrivalRatePerSecond: 5, clientTimeoutMs: 4_000 };
     const script = [
-      ...setting(5_000, { workers: 2, openJobsLimit: 12 }),
-      ...setting(10_000, { workers: 6, whenFull: 'wait', linkMs: 20, brokenWorkers: [3] }),
-      ...setting(20_000, { workers: 1, arrivalRatePerSecond: 0, dispatchPolicy: 'workStealing' }),
+      ...setParametersAt(5_000, { workers: 2, openJobsLimit: 12 }),
+      ...setParametersAt(10_000, { workers: 6, whenFull: 'wait', linkMs: 20, brokenWorkers: [3] }),
+      ...setParametersAt(20_000, { workers: 1, arrivalRatePerSecond: 0, dispatchPolicy: 'workStealing' }),
     ];
     compare(distribution.kernel, parameters, 7, script, 60_000);
   });
 
-  it('workers that are tested, checked and ordered, for clients that try again', () => {
+  it('circuit breakers, health checks and autoscaling, with client retries', () => {
     const parameters = {
       ...defaultsOf(distribution),
       ...{ arrivalRatePerSecond: 5, clientTimeoutMs: 2_000, maxAttempts: 3, retryBudget: 0.5, brokenWorkers: [3] },
       ...{ breakerFailures: 2, healthCheckMs: 1_000, healthTimeoutMs: 500, scaleEveryMs: 2_000, workerStartMs: 3_000 },
     };
-    compare(distribution.kernel, parameters, 7, setting(20_000, { arrivalRatePerSecond: 0.5 }), 60_000);
+    compare(distribution.kernel, parameters, 7, setParametersAt(20_000, { arrivalRatePerSecond: 0.5 }), 60_000);
   });
 
-  it('has been seen in every state of every machine in which it can rest', () => {
+  it('has covered every stable state of every machine', () => {
     const missed = MACHINES.flatMap((machine) =>
-      leavesOf(machine.root)
+      getLeafStates(machine.root)
         .filter(({ always }) => always?.at(-1) === undefined || always.at(-1)!.guard !== undefined)
         .map((leaf) => leaf.path.join('.'))
         .filter((name) => name !== 'off' && !seen.get(machine)!.has(name))
@@ -140,15 +141,15 @@ describe('in whole runs every machine does at every step what XState does', () =
   });
 });
 
-/** Parameters that are set at one moment. */
-function setting(atMs: number, values: Parameters): readonly ScriptEntry[] {
+/** Script entries that set these parameters at one time. */
+function setParametersAt(atMs: number, values: Parameters): readonly ScriptEntry[] {
   return Object.entries(values).map(([parameter, value]) => ({
     atMicros: microsOfMs(atMs),
     command: { do: 'set', parameter, value },
   }));
 }
 
-function leavesOf(node: AnyStateNode): readonly AnyStateNode[] {
+function getLeafStates(node: AnyStateNode): readonly AnyStateNode[] {
   const children = Object.values(node.states) as AnyStateNode[];
-  return children.length === 0 ? [node] : children.flatMap(leavesOf);
+  return children.length === 0 ? [node] : children.flatMap(getLeafStates);
 }

@@ -65,7 +65,7 @@ const press = { type: 'message', from: 'someone', message: { kind: 'press' } } a
 describe('a machine as a process', () => {
   const process = machineProcess<Counter>({ machine: lamp }) as unknown as Process;
 
-  it('boots from its inert state with the effects of the boot', () => {
+  it('boots from its inert state and returns the boot effects', () => {
     const { state, effects } = booted(process);
     expect(process.stateName(state)).toBe('dark');
     expect(effects).toEqual([send('hello')]);
@@ -88,7 +88,7 @@ describe('a machine as a process', () => {
     expect(dark.effects).toContainEqual(send('dark at 12507'));
   });
 
-  it('gives effects back in the order of exit, transition, entry, and stores none of them', () => {
+  it('returns effects in exit, transition, entry order, and does not store them', () => {
     let outcome = booted(process);
     outcome = process.handle(outcome.state, press, env());
     outcome = process.handle(outcome.state, press, env());
@@ -103,20 +103,20 @@ describe('a machine as a process', () => {
     expect(process.stateName(outcome.state)).toBe('lit.blinking');
   });
 
-  it('leaves an earlier state as it was: states are values', () => {
+  it('does not mutate earlier states', () => {
     const first = process.handle(booted(process).state, press, env());
     process.handle(first.state, press, env());
     expect(process.dataOf(first.state)).toMatchObject({ count: 1 });
   });
 
-  it('ignores what it does not know', () => {
+  it('ignores unknown events', () => {
     const { state } = booted(process);
     const same = process.handle(state as never, { type: 'message', from: 'x', message: { kind: 'unheard' } }, env());
     expect(same.effects).toEqual([]);
     expect(process.stateName(same.state)).toBe('dark');
   });
 
-  it('tells a message by its kind and its true sender, whatever fields it has', () => {
+  it('takes the event type and sender from the envelope, whatever fields the message has', () => {
     const tell = (_: unknown, { type, from, env, message }: MachineEvent) => ({
       effects: [send(`${type} ${from} ${env.nowMicros} ${(message as { term: number }).term}`)],
     });
@@ -135,13 +135,13 @@ describe('a machine as a process', () => {
     expect(effects).toEqual([send('hello someone 7 3')]);
   });
 
-  it('keeps the very state where nothing has changed', () => {
+  it('returns the same state object if nothing changes', () => {
     const ignored = { type: 'message', from: 'x', message: { kind: 'unheard' } } as const;
     const { state } = process.handle(booted(process).state, ignored, env());
     expect(process.handle(state, ignored, env()).state).toBe(state);
   });
 
-  it('fails, and does not hang, where one `always` follows another for ever', () => {
+  it('throws instead of hanging on an endless loop of `always` transitions', () => {
     const circle = createMachine({
       id: 'circle',
       context: { outbox: [] },
@@ -151,12 +151,12 @@ describe('a machine as a process', () => {
     expect(() => booted(machineProcess({ machine: circle }) as unknown as Process)).toThrow(/circle .* never rests/);
   });
 
-  it('shows the sentences that define the states', () => {
+  it('exposes the state descriptions', () => {
     expect(describeStates(lamp).get('lit.blinking')).toBe('Pressed too often.');
   });
 });
 
-describe('what is refused when a machine is adapted', () => {
+describe('unsupported machine features are rejected', () => {
   const nothing = act(() => ({}));
   const machine = (states: Record<string, unknown>, rest: Record<string, unknown> = {}) =>
     createMachine({

@@ -14,12 +14,12 @@ export function cureTest(question: Question, failing: LostRun): (fix: Row) => bo
   const { parameters, seed } = failing.scenario;
   const hasRandomFaults = (question.world.randomFaults?.(parameters, seed) ?? []).length > 0;
   return (fix) => {
-    const { change, isDear } = fix;
+    const { change, isCostly } = fix;
     const changed = (scenario: Scenario) => playedWith(fix, scenario);
     // Other seeds put random faults at other times, so a timed action doesn't carry over.
     if (change.kind === 'setting' || !hasRandomFaults) {
       similarRuns ??= runsAlike(question, failing);
-      if (!helpsOthers(question, similarRuns, changed, isDear)) return false;
+      if (!helpsOthers(question, similarRuns, changed, isCostly)) return false;
     }
     // An action on a specific fault or its target is meaningless once that fault is moved.
     if (change.kind === 'action' && change.commands.some(({ target, id }) => (target ?? id) !== undefined)) return true;

@@ -72,11 +72,11 @@ function findRepairFixes(search: Search): readonly Row[] {
 }
 
 /** Selects the fixes to report from the parts finished so far, and says whether the result is final. */
-export function rowsThatCount<R extends Pick<Row, 'isDear'>>(
+export function rowsThatCount<R extends Pick<Row, 'isCostly'>>(
   parts: readonly Part<R>[],
   count: number,
 ): { readonly rows: readonly R[]; readonly isOver: boolean } {
-  const isGood = ({ isDear }: R) => !isDear;
+  const isGood = ({ isCostly }: R) => !isCostly;
   // If a missing protocol rule is the cause, report only that: other changes would help merely through timing.
   const rule = parts.findIndex(({ isRule, rows }) => isRule && rows.some(isGood));
   if (rule >= 0) return { rows: parts.slice(0, rule + 1).flatMap(({ rows }) => rows.filter(isGood)), isOver: true };

@@ -10,6 +10,6 @@ export function rowOfRepair({ branch, isCure }: Search, { change, fromMicros, to
   const moments = spread(fromMicros, toMicros);
   const untilMicros = helps(moments[0]!) ? latest(moments, helps) : undefined;
   if (untilMicros === undefined) return undefined;
-  const fix = { change, fromMicros, untilMicros, isDear: false };
+  const fix = { change, fromMicros, untilMicros, isCostly: false };
   return isCure(fix) ? fix : undefined;
 }

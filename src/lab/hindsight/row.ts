@@ -10,7 +10,7 @@ export type Row = {
   /** The last time at which the change works. 0 if it must be in place from the start. */
   readonly untilMicros: Micros;
   /** The change loses up to half of the useful work. Reported only if no other setting helps. */
-  readonly isDear: boolean;
+  readonly isCostly: boolean;
 };
 
 /** When the demonstration run applies an action: a third into its period, to allow for reaction time. */

@@ -18,7 +18,7 @@ export function rowOfSetting(search: Search, lists: Alternatives['lists']): Row 
   const { question, readings, lost } = search;
   const fixes = lists.flatMap((changes) => findFirstFix(search, changes) ?? []);
   const timed = fixes
-    .filter(({ isDear }) => !isDear)
+    .filter(({ isCostly }) => !isCostly)
     .map((fix) => {
       const helps = (atMicros: Micros) => search.branch(fix.change, atMicros) === 'all';
       const moments = momentsOf(question.world, readings, fix.change, lost.breaksMicros);
@@ -42,7 +42,7 @@ function findFirstFix(search: Search, changes: readonly SettingChange[]): Settin
     if (!canTakeEffect(search, change)) continue;
     const outcome = worthOf(question, lost, begin(question, withSettings(lost.scenario, change.set)));
     if (outcome === 'nothing' || (outcome === 'half' && costly !== undefined)) continue;
-    const fix = { change, fromMicros: 0, untilMicros: 0, isDear: outcome === 'half' };
+    const fix = { change, fromMicros: 0, untilMicros: 0, isCostly: outcome === 'half' };
     if (isPostponed(search, change, 0) || !isCure(fix)) continue;
     if (outcome === 'all') return fix;
     costly = fix;

@@ -16,17 +16,17 @@ export type Strip = { readonly address: Address; readonly stretches: readonly We
 /** Groups a process's adjacent intervals that are known or predicted to violate the same invariant. */
 export function weakGroups(intervals: readonly Station[], results: Findings): readonly (readonly Station[])[] {
   const groups: Station[][] = [];
-  let before: { readonly station: Station; readonly promise: string } | undefined;
+  let before: { readonly interval: Station; readonly promise: string } | undefined;
   for (const interval of intervals) {
     const promise = results.likelyAt(interval);
     if (promise === undefined) continue;
     const isAdjacent =
       before?.promise === promise &&
-      before.station.address === interval.address &&
-      before.station.toMicros === interval.fromMicros;
+      before.interval.address === interval.address &&
+      before.interval.toMicros === interval.fromMicros;
     if (isAdjacent) groups.at(-1)!.push(interval);
     else groups.push([interval]);
-    before = { station: interval, promise };
+    before = { interval, promise };
   }
   return groups;
 }
@@ -37,12 +37,12 @@ export function stripsOf(intervals: readonly Station[], results: Findings): read
   for (const group of weakGroups(intervals, results)) {
     const tried = group.filter((interval) => results.has(interval));
     if (tried.length === 0) continue;
-    const station = tried[tried.length >> 1]!;
-    strips.get(station.address)!.push({
-      ...results.harmAt(station)!,
+    const sample = tried[tried.length >> 1]!;
+    strips.get(sample.address)!.push({
+      ...results.harmAt(sample)!,
       fromMicros: group[0]!.fromMicros,
       toMicros: group.at(-1)!.toMicros,
-      triedMicros: middleOf(station),
+      triedMicros: middleOf(sample),
     });
   }
   return [...strips].map(([address, stretches]) => ({ address, stretches }));

@@ -45,7 +45,7 @@ export type Configuration<S, I> = {
   /** Calls that have been invoked but not linearized, in call order. */
   readonly waiting: readonly Call<I>[];
   /** Calls that have been linearized but have not returned yet. */
-  readonly foretold: readonly Prediction<S, I>[];
+  readonly predicted: readonly Prediction<S, I>[];
   /** The outputs that waiting calls could have had as read-only operations. */
   readonly seen: readonly Prediction<S, I>[];
   /** The number of calls added so far. */
@@ -97,13 +97,13 @@ export function withLooks<S, I, O>(
     if (isKnown) {
       const output = outputs.get(index) as O;
       const hasSeen =
-        (answer.onlyLooks && model.step(config.state, input, output).ok) ||
+        (answer.isReadOnly && model.step(config.state, input, output).ok) ||
         seen.some((item) => item.call.index === index && model.step(item.state, input, output).ok);
       if (!hasSeen) waiting.push(call);
       continue;
     }
     waiting.push(call);
-    if (!answer.onlyLooks) continue;
+    if (!answer.isReadOnly) continue;
     if (seen.some((item) => item.call.index === index && item.answerKey === answer.key)) continue;
     seen.push({ call, state: config.state, answerKey: answer.key });
   }
@@ -145,7 +145,7 @@ export function withEffect<S, I, O>(
   const { input } = call.invocation;
   const answer = model.answer?.(config.state, input);
   // Read-only calls are handled by `linearizeReads`.
-  if (answer?.onlyLooks) return undefined;
+  if (answer?.isReadOnly) return undefined;
   const isKnown = events.outputs.has(call.index);
   const output = isKnown ? (events.outputs.get(call.index) as O) : UNKNOWN;
   const { ok, state } = model.step(config.state, input, output);
@@ -159,7 +159,8 @@ export function withEffect<S, I, O>(
   const next = {
     state,
     waiting: config.waiting.filter((other) => other !== call),
-    foretold: isKnown || isAbandoned ? config.foretold : [...config.foretold, { call, state: config.state, answerKey }],
+    predicted:
+      isKnown || isAbandoned ? config.predicted : [...config.predicted, { call, state: config.state, answerKey }],
     seen: config.seen.filter((item) => item.call !== call),
     callsSeen: config.callsSeen,
   };
@@ -196,11 +197,11 @@ export function standingOf<S, I, O>(
   budget: Budget,
 ): 'waits' | 'contradicted' | Configuration<S, I> {
   if (config.waiting.some((other) => other.index === call.index)) return 'waits';
-  const foretold = config.foretold.find((other) => other.call.index === call.index);
-  if (foretold === undefined) return config;
+  const predicted = config.predicted.find((other) => other.call.index === call.index);
+  if (predicted === undefined) return config;
   budget.stepsLeft -= 1;
-  if (!events.model.step(foretold.state, call.invocation.input, output).ok) return 'contradicted';
-  return { ...config, foretold: config.foretold.filter((other) => other !== foretold) };
+  if (!events.model.step(predicted.state, call.invocation.input, output).ok) return 'contradicted';
+  return { ...config, predicted: config.predicted.filter((other) => other !== predicted) };
 }
 
 /**
@@ -222,10 +223,10 @@ export class Places<S, I, O> {
     let key = `${config.callsSeen}`;
     for (const call of config.waiting) if (!this.isFree(call)) key += ` ${call.index}`;
     // Sort by call index, so that the linearization order doesn't affect the key.
-    const foretold = config.foretold
+    const predicted = config.predicted
       .filter(({ call }) => !this.isFree(call))
       .sort((a, b) => a.call.index - b.call.index);
-    for (const { call, answerKey } of foretold) key += `|${call.index} ${answerKey}`;
+    for (const { call, answerKey } of predicted) key += `|${call.index} ${answerKey}`;
     return `${key}/${this.model.stateKey(config.state)}`;
   }
 

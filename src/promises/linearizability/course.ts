@@ -11,7 +11,7 @@ import type { Model } from './model.ts';
 import { extendWitness, type Witness, witnessAt } from './witness.ts';
 
 /** All configurations that are possible after the first `stage` returns. */
-export type Checkpoint<S, I> = { readonly stage: number; readonly places: readonly Configuration<S, I>[] };
+export type Checkpoint<S, I> = { readonly stage: number; readonly configurations: readonly Configuration<S, I>[] };
 
 export type Course<S, I, O> = {
   readonly events: Events<S, I, O>;
@@ -21,7 +21,7 @@ export type Course<S, I, O> = {
   readonly openCount: number;
   /** The last checkpoint attempt was too expensive, so the next waits until this many returns in total. */
   readonly checkpointFromStage: number;
-  readonly standing:
+  readonly status:
     | { readonly kind: 'kept'; readonly witness: Witness<S, I> }
     /** Not linearizable: no order allows the last return. */
     | { readonly kind: 'broken' }
@@ -40,13 +40,13 @@ const MAX_FRONTIER_SIZE = 1_024;
 const RETAINED_RETURNS = 16;
 
 export function startCourse<S, I, O>(model: Model<S, I, O>): Course<S, I, O> {
-  const places = [{ state: model.initial, waiting: [], foretold: [], seen: [], callsSeen: 0 }];
+  const configurations = [{ state: model.initial, waiting: [], predicted: [], seen: [], callsSeen: 0 }];
   return {
     events: { model, calls: emptyVector(), returns: emptyVector(), outputs: emptyMap(), abandoned: emptyMap() },
-    checkpoints: [{ stage: 0, places }],
+    checkpoints: [{ stage: 0, configurations }],
     openCount: 0,
     checkpointFromStage: 0,
-    standing: { kind: 'kept', witness: witnessAt(places, 0, 0) },
+    status: { kind: 'kept', witness: witnessAt(configurations, 0, 0) },
   };
 }
 
@@ -75,7 +75,7 @@ export function withReturns<S, I, O>(
   newReturns: readonly Omit<Return<I, O>, 'callsBefore'>[],
   stepLimit: number,
 ): Course<S, I, O> {
-  if (check.standing.kind === 'broken' || newReturns.length === 0) return check;
+  if (check.status.kind === 'broken' || newReturns.length === 0) return check;
   let { returns, outputs } = check.events;
   for (const item of newReturns) {
     returns = returns.append({ ...item, callsBefore: check.events.calls.endIndex });
@@ -86,42 +86,45 @@ export function withReturns<S, I, O>(
 }
 
 function search<S, I, O>(check: Course<S, I, O>, stepLimit: number): Course<S, I, O> {
-  const { events, standing } = check;
+  const { events, status } = check;
   const end = events.returns.endIndex;
-  if (standing.kind === 'unknown' && end < standing.againAtStage) return check;
-  const { stage, places } = baseOf(check);
-  const from = standing.kind === 'kept' ? standing.witness : witnessAt(places, 0, stage);
-  const witness = extendWitness(events, places, stage, from, { stepsLeft: stepLimit });
-  if (witness === 'none') return { ...check, standing: { kind: 'broken' } };
-  if (witness !== 'outOfSteps') return { ...check, standing: { kind: 'kept', witness } };
-  const after = frontierAfter(events, places, stage, MAX_FRONTIER_SIZE, { stepsLeft: stepLimit });
+  if (status.kind === 'unknown' && end < status.againAtStage) return check;
+  const { stage, configurations } = baseOf(check);
+  const from = status.kind === 'kept' ? status.witness : witnessAt(configurations, 0, stage);
+  const witness = extendWitness(events, configurations, stage, from, { stepsLeft: stepLimit });
+  if (witness === 'none') return { ...check, status: { kind: 'broken' } };
+  if (witness !== 'outOfSteps') return { ...check, status: { kind: 'kept', witness } };
+  const after = frontierAfter(events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft: stepLimit });
   if (after === undefined) {
     // Exponential backoff: all attempts together cost at most twice the last one.
     const againAtStage = end + Math.max(RETURNS_PER_CHECKPOINT, end - stage);
-    return { ...check, standing: { kind: 'unknown', againAtStage } };
+    return { ...check, status: { kind: 'unknown', againAtStage } };
   }
-  return after.length === 0 ? { ...check, standing: { kind: 'broken' } } : addCheckpoint(check, after);
+  return after.length === 0 ? { ...check, status: { kind: 'broken' } } : addCheckpoint(check, after);
 }
 
 /** Takes a checkpoint when that is cheap: if no call is open, or else periodically. */
 function maybeCheckpoint<S, I, O>(check: Course<S, I, O>): Course<S, I, O> {
-  if (check.standing.kind !== 'kept') return check;
+  if (check.status.kind !== 'kept') return check;
   const end = check.events.returns.endIndex;
-  const { stage, places } = baseOf(check);
+  const { stage, configurations } = baseOf(check);
   const isDue = check.openCount === 0 || end - stage >= RETURNS_PER_CHECKPOINT;
   if (!isDue || end === stage || end < check.checkpointFromStage) return check;
   const stepsLeft = CHECKPOINT_STEPS_PER_RETURN * Math.max(RETURNS_PER_CHECKPOINT, end - stage);
-  const after = frontierAfter(check.events, places, stage, MAX_FRONTIER_SIZE, { stepsLeft });
+  const after = frontierAfter(check.events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft });
   if (after !== undefined && after.length <= MAX_CHECKPOINT_CONFIGURATIONS) return addCheckpoint(check, after);
   return { ...check, checkpointFromStage: end + Math.max(RETURNS_PER_CHECKPOINT, end - stage) };
 }
 
-function addCheckpoint<S, I, O>(check: Course<S, I, O>, places: readonly Configuration<S, I>[]): Course<S, I, O> {
-  invariant(places.length > 0, 'a linearizable course has at least one possible state');
+function addCheckpoint<S, I, O>(
+  check: Course<S, I, O>,
+  configurations: readonly Configuration<S, I>[],
+): Course<S, I, O> {
+  invariant(configurations.length > 0, 'a linearizable course has at least one possible state');
   const { events } = check;
   const stage = events.returns.endIndex;
   const firstRetained = check.checkpoints.findLastIndex((item) => stage - item.stage >= RETAINED_RETURNS);
-  const checkpoints = [...check.checkpoints.slice(Math.max(0, firstRetained)), { stage, places }];
+  const checkpoints = [...check.checkpoints.slice(Math.max(0, firstRetained)), { stage, configurations }];
   const first = checkpoints[0]!;
   return {
     ...check,
@@ -133,10 +136,10 @@ function addCheckpoint<S, I, O>(check: Course<S, I, O>, places: readonly Configu
     },
     checkpoints,
     checkpointFromStage: stage,
-    standing: { kind: 'kept', witness: witnessAt(places, 0, stage) },
+    status: { kind: 'kept', witness: witnessAt(configurations, 0, stage) },
   };
 }
 
 function callsSeenBy<S, I>(checkpoint: Checkpoint<S, I>): number {
-  return checkpoint.places[0]?.callsSeen ?? 0;
+  return checkpoint.configurations[0]?.callsSeen ?? 0;
 }

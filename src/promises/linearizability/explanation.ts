@@ -88,7 +88,7 @@ function isImpossible<S, I, O>(
   };
   const granted = Math.min(MAX_STEPS_PER_CHECK, total.stepsLeft);
   const budget: Budget = { stepsLeft: granted };
-  const after = frontierAfter(relaxed, from.places, 0, MAX_FRONTIER_SIZE, budget);
+  const after = frontierAfter(relaxed, from.configurations, 0, MAX_FRONTIER_SIZE, budget);
   // Charge one extra step, so that checks which take no steps still exhaust the budget.
   total.stepsLeft -= granted - budget.stepsLeft + 1;
   return after !== undefined && after.length === 0;
@@ -96,7 +96,7 @@ function isImpossible<S, I, O>(
 
 /** "At first, x was 1. Then ", where there are few enough states to name. */
 function describeInitialState<S, I, O>({ model }: Events<S, I, O>, from: Checkpoint<S, I>, key: string): string {
-  const clauses = [...new Set(from.places.map((at) => model.describeState(at.state, key)))];
+  const clauses = [...new Set(from.configurations.map((at) => model.describeState(at.state, key)))];
   if (clauses.length > MAX_NAMED_STATES) return '';
   return `At first, ${clauses.join(', or ')}. Then `;
 }

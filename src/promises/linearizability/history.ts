@@ -159,7 +159,7 @@ function computeVerdict<S, I, O>(
   current: Course<S, I, O>,
   before: KeyHistory<S, I, O> | undefined,
 ): HistoryVerdict<I, O> {
-  switch (current.standing.kind) {
+  switch (current.status.kind) {
     case 'kept':
       return { kind: 'kept' };
     case 'broken':

@@ -35,7 +35,7 @@ export type Answer = {
   /** Must be equal exactly for equal outputs. */
   readonly key: string;
   /** Whether an operation with this output leaves every state unchanged, such as a read or a refusal. */
-  readonly onlyLooks: boolean;
+  readonly isReadOnly: boolean;
 };
 
 /** The start of an operation. */

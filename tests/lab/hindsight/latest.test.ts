@@ -3,7 +3,7 @@ import { latest } from '../../../src/lab/hindsight/latest.ts';
 
 const moments = Array.from({ length: 100 }, (_, place) => 10 * place);
 
-test('finds the last moment at which something helps, in few tries', () => {
+test('finds the latest helpful time in few evaluations', () => {
   for (const last of [0, 10, 490, 980, 990]) {
     let tries = 0;
     const found = latest(moments, (atMicros) => {
@@ -17,7 +17,7 @@ test('finds the last moment at which something helps, in few tries', () => {
   expect(latest([], () => true)).toBeUndefined();
 });
 
-test('where something helps now and then, the first stretch counts', () => {
+test('uses the first helpful range if there are several', () => {
   const helps = (atMicros: number) => atMicros <= 170 || (atMicros > 300 && atMicros <= 800);
   expect(latest(moments, helps)).toBe(170);
 });

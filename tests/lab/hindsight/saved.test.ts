@@ -16,7 +16,7 @@ import { catalogue } from '../../../src/worlds/released.ts';
 
 type Case = readonly [id: string, side: SideName, promise: string];
 
-/** One for each kind of row. With LAWS_RUNS in the environment, the whole library is tried: that takes a minute or two. */
+/** One case for each kind of fix. With LAWS_RUNS set, the whole library is tested, which takes a minute or two. */
 const CHOSEN: readonly Case[] = [
   ['retry-at-once', 'first', 'noJobLost'],
   ['two-grab-one', 'first', 'eachJobTakesEffectOnce'],
@@ -32,29 +32,29 @@ const CHOSEN: readonly Case[] = [
   ['membership', 'first', 'leaderCompleteness'],
 ];
 
-const scenarioOf = (id: string, side: SideName): Scenario =>
+const getScenario = (id: string, side: SideName): Scenario =>
   sideOf(catalogue.presets.find(({ preset }) => preset === id)!, side);
 const play = (scenario: Scenario): RunResult => runScenario(scenario, worldOf(scenario.world)!);
-const brokenIn = ({ promises }: RunResult): readonly string[] =>
+const getViolatedIds = ({ promises }: RunResult): readonly string[] =>
   promises.flatMap(({ id, kept }) => (kept === false ? [id] : []));
 
 const everyCase = (): readonly Case[] =>
   catalogue.presets.flatMap(({ preset, compare }) =>
     (compare ? SIDES : SIDES.slice(0, 1)).flatMap((side) =>
-      brokenIn(play(scenarioOf(preset!, side))).map((promise): Case => [preset!, side, promise]),
+      getViolatedIds(play(getScenario(preset!, side))).map((promise): Case => [preset!, side, promise]),
     ),
   );
 
-/** The figure that says the same as the useful work of each world. */
-const WORK: { readonly [world: string]: string } = {
+/** The metric that corresponds to each world's useful work. */
+const WORK_METRICS: { readonly [world: string]: string } = {
   'work-queue': 'completions',
   distribution: 'inTime',
   'leader-election': 'completions',
   'replicated-queue': 'operationsOk',
 };
-const workIn = ({ scenario, measures }: RunResult): number => measures[WORK[scenario.world]!] as number;
+const getUsefulWork = ({ scenario, measures }: RunResult): number => measures[WORK_METRICS[scenario.world]!] as number;
 
-/** Rows that are over, although a hundredth of the time later still saves the run. */
+/** Fixes that still appear to work 1% of the time to the violation after their deadline. */
 const STILL_HELPS_LATER: readonly string[] = [
   // The servers then elect a leader in time, but lose it again after the end of the run.
   'too-tight leaderWithin electionTimeoutMinMs',
@@ -63,90 +63,92 @@ const STILL_HELPS_LATER: readonly string[] = [
 /** Here the work itself takes longer than the clients wait. */
 const NOTHING_HELPS: readonly string[] = ['slow-spell first', 'storm-cures second'];
 
-const nameOf = ({ change }: Row): string => (change.kind === 'action' ? change.words : Object.keys(change.set)[0]!);
+const getFixName = ({ change }: Row): string => (change.kind === 'action' ? change.words : Object.keys(change.set)[0]!);
 
-/** In a whole new run, as a link plays it. */
-const madeAt = (scenario: Scenario, change: Change, atMicros: number): Scenario =>
+/** Applies the change in a fresh scenario, as a shared link would. */
+const applyChange = (scenario: Scenario, change: Change, atMicros: number): Scenario =>
   atMicros === 0 && change.kind === 'setting' ? withSettings(scenario, change.set) : doneAt(scenario, change, atMicros);
 
 const cases = process.env.LAWS_RUNS === undefined ? CHOSEN : everyCase();
 
-/** What was found before: several tests ask about the same runs. */
-const known = new Map<string, readonly Row[]>();
-function savedIn(scenario: Scenario, promise: string): readonly Row[] {
+/** Several tests search the same runs, so the results are cached. */
+const fixCache = new Map<string, readonly Row[]>();
+function getFixes(scenario: Scenario, promise: string): readonly Row[] {
   const key = JSON.stringify([scenario, promise]);
-  const rows = known.get(key) ?? [...saved(scenario, worldOf(scenario.world)!, promise)];
-  known.set(key, rows);
-  return rows;
+  const fixes = fixCache.get(key) ?? [...saved(scenario, worldOf(scenario.world)!, promise)];
+  fixCache.set(key, fixes);
+  return fixes;
 }
 
-test.each(cases)('%s, %s side, %s: a row is true to its last moment', (id, side, promise) => {
-  const scenario = scenarioOf(id, side);
+test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side, promise) => {
+  const scenario = getScenario(id, side);
   const world = worldOf(scenario.world)!;
   const lost = play(scenario);
   const breaksMicros = lost.promises.find((one) => one.id === promise)!.brokenAtMs! * 1_000;
-  const isSaved = ({ change, isDear }: Row, atMicros: number): boolean => {
-    const run = play(madeAt(scenario, change, atMicros));
+  const isSaved = ({ change, isCostly }: Row, atMicros: number): boolean => {
+    const run = play(applyChange(scenario, change, atMicros));
     return (
       run.promises.find((one) => one.id === promise)!.kept === true &&
-      brokenIn(run).every((one) => brokenIn(lost).includes(one)) &&
-      workIn(run) >= Math.min((isDear ? 0.5 : 0.9) * workIn(lost), workIn(lost) - 1)
+      getViolatedIds(run).every((one) => getViolatedIds(lost).includes(one)) &&
+      getUsefulWork(run) >= Math.min((isCostly ? 0.5 : 0.9) * getUsefulWork(lost), getUsefulWork(lost) - 1)
     );
   };
   const question = { world, hindsight: hindsightOf[world.id]!, promise };
   const whole = loseRun(question, scenario, 1)!;
   const branch = branchesOf(question, whole);
 
-  const rows = savedIn(scenario, promise);
-  expect(rows.length > 0).toBe(!NOTHING_HELPS.includes(`${id} ${side}`));
-  for (const row of rows) {
-    const name = `${id} ${promise} ${nameOf(row)}`;
-    expect([name, isSaved(row, row.untilMicros)]).toEqual([name, true]);
-    // A hundredth of the time later is too late.
-    const lateMicros = row.untilMicros + Math.ceil(breaksMicros / 100);
-    if (row.untilMicros > 0 && lateMicros < breaksMicros)
-      expect([name, isSaved(row, lateMicros)]).toEqual([name, STILL_HELPS_LATER.includes(name)]);
-    // The branches from which this is known give what the run from the start gives, in any order.
+  const fixes = getFixes(scenario, promise);
+  expect(fixes.length > 0).toBe(!NOTHING_HELPS.includes(`${id} ${side}`));
+  for (const fix of fixes) {
+    const name = `${id} ${promise} ${getFixName(fix)}`;
+    expect([name, isSaved(fix, fix.untilMicros)]).toEqual([name, true]);
+    // 1% later is too late.
+    const lateMicros = fix.untilMicros + Math.ceil(breaksMicros / 100);
+    if (fix.untilMicros > 0 && lateMicros < breaksMicros)
+      expect([name, isSaved(fix, lateMicros)]).toEqual([name, STILL_HELPS_LATER.includes(name)]);
+    // Branching from snapshots gives the same result as running from the start, in any order.
     for (const part of [0.93, 0.01, 0.5]) {
       const atMicros = Math.round(part * breaksMicros);
-      const fromStart = worthOf(question, whole, begin(question, doneAt(scenario, row.change, atMicros)));
-      expect(branch(row.change, atMicros)).toBe(fromStart);
+      const fromStart = worthOf(question, whole, begin(question, doneAt(scenario, fix.change, atMicros)));
+      expect(branch(fix.change, atMicros)).toBe(fromStart);
     }
   }
 });
 
-/** How many times a promise is broken, as the figures say. */
-const breaksIn = ({ scenario, measures }: RunResult, promise: string): number =>
+/** The number of violations of an invariant, according to the metrics. */
+const countViolations = ({ scenario, measures }: RunResult, promise: string): number =>
   measures[hindsightOf[scenario.world]!.breakCounts[promise]!] as number;
 const isCounted = ([id, side, promise]: Case): boolean =>
-  hindsightOf[scenarioOf(id, side).world]!.breakCounts[promise] !== undefined;
+  hindsightOf[getScenario(id, side).world]!.breakCounts[promise] !== undefined;
 
-test.each(cases.filter(isCounted))('%s, %s side, %s: a late change saves what is said', (id, side, promise) => {
-  const scenario = scenarioOf(id, side);
-  const lost = breaksIn(play(scenario), promise);
+test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the reported benefit', (id, side, promise) => {
+  const scenario = getScenario(id, side);
+  const lost = countViolations(play(scenario), promise);
   expect(lost).toBeGreaterThan(0);
   const lateOf = lateChangesIn(scenario, worldOf(scenario.world)!, promise);
-  for (const row of savedIn(scenario, promise)) {
-    const changes = lateOf(row)?.changes ?? [];
-    if (row.change.kind === 'action' || row.untilMicros === 0) {
+  for (const fix of getFixes(scenario, promise)) {
+    const changes = lateOf(fix)?.changes ?? [];
+    if (fix.change.kind === 'action' || fix.untilMicros === 0) {
       expect(changes).toEqual([]);
       continue;
     }
-    const breaksAt = (atMicros: number) => breaksIn(play(doneAt(scenario, row.change, Math.round(atMicros))), promise);
+    const breaksAt = (atMicros: number) =>
+      countViolations(play(doneAt(scenario, fix.change, Math.round(atMicros))), promise);
     for (const { atMicros, breaks } of changes) {
-      expect(atMicros).toBeGreaterThan(row.untilMicros);
+      expect(atMicros).toBeGreaterThan(fix.untilMicros);
       expect(breaks).toBeLessThan(lost);
-      expect([nameOf(row), breaksAt(atMicros)]).toEqual([nameOf(row), breaks]);
+      expect([getFixName(fix), breaksAt(atMicros)]).toEqual([getFixName(fix), breaks]);
     }
-    // From a hundredth of the time later on, nothing is saved.
+    // From 1% of the run after the last late change, there is no benefit.
     const endMicros = 1_000 * scenario.untilMs;
-    const laterMicros = (changes.at(-1)?.atMicros ?? row.untilMicros) + endMicros / 100;
+    const laterMicros = (changes.at(-1)?.atMicros ?? fix.untilMicros) + endMicros / 100;
     const after = [0, 0.2, 0.5, 0.8].map((part) => breaksAt(laterMicros + part * (endMicros - laterMicros)));
-    expect([nameOf(row), after.filter((breaks) => breaks < lost)]).toEqual([nameOf(row), []]);
+    expect([getFixName(fix), after.filter((breaks) => breaks < lost)]).toEqual([getFixName(fix), []]);
   }
 });
 
-const rowsOf = (scenario: Scenario, promise: string): readonly string[] => savedIn(scenario, promise).map(nameOf);
+const getFixNames = (scenario: Scenario, promise: string): readonly string[] =>
+  getFixes(scenario, promise).map(getFixName);
 
 test.each([
   ['stale-read', 'linearizable', 'readMode'],
@@ -156,11 +158,14 @@ test.each([
   ['naive-heartbeat', 'atMostOneLeader', 'strategy'],
   ['timeout-too-short', 'atMostOneLeader', 'failureTimeoutMs'],
   ['more-than-they-can-do', 'answeredInTime', 'openJobsLimit'],
-])('in %s, %s is kept by what its own text calls the cure', (id, promise, setting) => {
-  expect(rowsOf(scenarioOf(id, 'first'), promise)).toContain(setting);
+])('in %s, the fixes for %s include the one that the preset teaches', (id, promise, setting) => {
+  expect(getFixNames(getScenario(id, 'first'), promise)).toContain(setting);
 });
 
-/** Each rule of Raft, a run in which it is off, and the promise that breaks there (`src/worlds/replicated-queue/README.md`). */
+/**
+ * For each Raft rule: a run without it, and the invariant that is then violated
+ * (`src/worlds/replicated-queue/README.md`).
+ */
 const CHAOS = { id: 'chaos-raft', untilMs: 3_500 };
 test.each<{ rule: string; promise: string; id: string; untilMs?: number; seed?: number; mix?: Parameters }>([
   { rule: 'commitsOwnTermOnly', promise: 'committedNeverRewritten', id: 'figure-8' },
@@ -173,16 +178,16 @@ test.each<{ rule: string; promise: string; id: string; untilMs?: number; seed?: 
     ...{ rule: 'voteSurvivesRestart', promise: 'oneVotePerTerm', ...CHAOS, seed: 1 },
     mix: { preVote: false, leaderStickiness: false, faultIntervalMs: 60 },
   },
-])('without $rule, that rule alone would have saved it', ({ rule, promise, id, mix, ...change }) => {
-  const preset = scenarioOf(id, 'first');
+])('without $rule, that rule is the only fix', ({ rule, promise, id, mix, ...change }) => {
+  const preset = getScenario(id, 'first');
   const scenario = { ...preset, ...change, parameters: { ...preset.parameters, ...mix, [rule]: false } };
-  expect(rowsOf(scenario, promise)).toEqual([rule]);
+  expect(getFixNames(scenario, promise)).toEqual([rule]);
 });
 
-describe('no row', () => {
-  test('for what only postpones the break', () => {
+describe('no fix is reported', () => {
+  test('for a change that only postpones the violation', () => {
     // The jobs of a crashed queue come back after the visibility timeout. A longer one brings them back after the end of the run.
-    expect(rowsOf(scenarioOf('broker-dies', 'first'), 'eachJobTakesEffectOnce')).toEqual([
+    expect(getFixNames(getScenario('broker-dies', 'first'), 'eachJobTakesEffectOnce')).toEqual([
       'idempotent',
       'Restart the queue',
     ]);
@@ -191,14 +196,14 @@ describe('no row', () => {
     const file = { format: 1, world: 'work-queue', seed: 3, untilMs: 26_000, script: [crash] };
     const checked = checkScenario({ ...file, parameters: { itemCount: 24, storeLinkMs: 50 } }, catalogue);
     if (!checked.ok) throw new Error(checked.problem.sentence);
-    expect(rowsOf(checked.value, 'eachJobTakesEffectOnce')).toEqual(['idempotent']);
+    expect(getFixNames(checked.value, 'eachJobTakesEffectOnce')).toEqual(['idempotent']);
   });
 
-  test('for luck', () => {
+  test('for a change that works only with this seed', () => {
     // Here storage refuses the late write if it compares revisions, but with four of ten other seeds it doesn't.
-    const rows = rowsOf(scenarioOf('two-leaders', 'first'), 'eachJobTakesEffectOnce');
-    expect(rows).toContain('leaderStopsAtDeadline');
-    expect(rows).not.toContain('storageComparesRevision');
+    const fixes = getFixNames(getScenario('two-leaders', 'first'), 'eachJobTakesEffectOnce');
+    expect(fixes).toContain('leaderStopsAtDeadline');
+    expect(fixes).not.toContain('storageComparesRevision');
   });
 
   test.each([
@@ -235,28 +240,28 @@ describe('no row', () => {
       [{ atMs: 2_500, do: 'drop', from: 'worker-4', to: 'results' }],
       [],
     ],
-  ] as const)('for what only lets the fault miss %s', (_, [id, promise], fault, rows) => {
-    const calm = scenarioOf(id, 'first');
-    expect(rowsOf({ ...calm, script: mergeScripts(calm.script, fault) }, promise)).toEqual(rows);
+  ] as const)('for a change that only makes the fault miss %s', (_, [id, promise], fault, fixes) => {
+    const calm = getScenario(id, 'first');
+    expect(getFixNames({ ...calm, script: mergeScripts(calm.script, fault) }, promise)).toEqual(fixes);
   });
 
-  test('beside a rule of the protocol that was off', () => {
-    expect(rowsOf(scenarioOf('membership', 'first'), 'leaderCompleteness')).toEqual(['changesAfterOwnCommit']);
+  test('other than a disabled protocol rule, if there is one', () => {
+    expect(getFixNames(getScenario('membership', 'first'), 'leaderCompleteness')).toEqual(['changesAfterOwnCommit']);
   });
 
-  test('that costs much of the work, unless no other setting helps', () => {
-    const scenario = scenarioOf('paused-zombie', 'first');
-    const dear = (promise: string) =>
-      savedIn(scenario, promise)
-        .filter(({ isDear }) => isDear)
-        .map(nameOf);
-    expect(dear('atMostOneLeader')).toEqual(['leaseDurationMs']);
-    expect(dear('noStaleWriteAccepted')).toEqual([]);
+  test('that loses much of the work, unless no other setting helps', () => {
+    const scenario = getScenario('paused-zombie', 'first');
+    const costlyFixes = (promise: string) =>
+      getFixes(scenario, promise)
+        .filter(({ isCostly }) => isCostly)
+        .map(getFixName);
+    expect(costlyFixes('atMostOneLeader')).toEqual(['leaseDurationMs']);
+    expect(costlyFixes('noStaleWriteAccepted')).toEqual([]);
   });
 });
 
-test('a run that keeps the promise, or follows a recorded rule, has no rows', () => {
-  const scenario = scenarioOf('naive', 'first');
-  expect(rowsOf(scenario, 'queueBounded')).toEqual([]);
-  expect(rowsOf({ ...scenario, rule: { name: 'afterFailure', decisions: [] } }, 'noJobLost')).toEqual([]);
+test('a run that keeps the invariant, or follows a recorded rule, has no fixes', () => {
+  const scenario = getScenario('naive', 'first');
+  expect(getFixNames(scenario, 'queueBounded')).toEqual([]);
+  expect(getFixNames({ ...scenario, rule: { name: 'afterFailure', decisions: [] } }, 'noJobLost')).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Histories as lists of events: played from an object that really does one thing after another, fed to a checker. */
+/** Helpers to generate histories from a sequential object, and to feed them to the checker. */
 import {
   abandon,
   complete,
@@ -19,13 +19,13 @@ export type HistoryEvent<I, O> =
   | { readonly kind: 'returned'; readonly id: string; readonly output: O; readonly atMicros: number }
   | { readonly kind: 'abandoned'; readonly id: string; readonly atMicros: number };
 
-/** An object that does one thing after another and really answers. */
+/** A sequential implementation of an object. */
 export type Program<S, I, O> = {
   readonly initial: S;
   readonly apply: (state: S, input: I) => readonly [O, S];
 };
 
-/** What an event does to a history; its place in the list is the entry's number. */
+/** Applies one event to a history. */
 export function heard<S, I, O>(
   history: History<S, I, O>,
   event: HistoryEvent<I, O>,
@@ -46,7 +46,7 @@ export function historyOf<S, I, O>(
   return events.reduce((history, event, i) => heard(history, event, i + 1), startHistory(model, options));
 }
 
-/** Draws from [0, count), the same for the same seed (mulberry32). */
+/** A seeded generator of integers in [0, count) (mulberry32). */
 export function drawsOf(seed: number): (count: number) => number {
   let a = seed | 0;
   return (count) => {
@@ -61,39 +61,39 @@ export type Play<I> = {
   readonly operations: number;
   readonly clients: number;
   readonly input: (draw: (count: number) => number, client: string, number: number) => I;
-  /** How often of 100 a client gives up before the answer comes. */
+  /** The percentage of operations that the client abandons. */
   readonly abandonedOf100?: number;
   /** The longest time between a client's answer and its next call; 0 makes it call at once. */
   readonly thinkMaxMicros?: number;
 };
 
 /**
- * Clients at work, one operation at a time each, on objects that apply each at one moment between its call and its
- * return; what is abandoned is applied some time later or never. So the history is linearizable.
+ * Simulates clients that each run one operation at a time. An operation takes effect at one instant between its call
+ * and return or, if abandoned, later or never. The history is therefore linearizable.
  */
 export function playedHistory<S, I, O>(
   program: Program<S, I, O>,
   keyOf: (input: I) => string,
-  play: Play<I>,
+  workload: Play<I>,
   draw: (count: number) => number,
 ): HistoryEvent<I, O>[] {
   const events: HistoryEvent<I, O>[] = [];
   const states = new Map<string, S>();
-  type Due = { readonly atMicros: number; readonly seq: number; readonly act: () => void };
-  const agenda: Due[] = [];
+  type ScheduledAction = { readonly atMicros: number; readonly seq: number; readonly act: () => void };
+  const queue: ScheduledAction[] = [];
   let seq = 0;
   let begun = 0;
   const at = (atMicros: number, act: () => void) => {
-    agenda.push({ atMicros, seq: seq++, act });
+    queue.push({ atMicros, seq: seq++, act });
   };
   const call = (client: string, atMicros: number) => {
-    if (begun >= play.operations) return;
+    if (begun >= workload.operations) return;
     const id = `${begun++}`;
-    const input = play.input(draw, client, begun);
+    const input = workload.input(draw, client, begun);
     events.push({ kind: 'invoked', id, client, input, atMicros });
     const effectAt = atMicros + draw(5);
-    const next = (from: number) => at(from + draw((play.thinkMaxMicros ?? 4) + 1), () => call(client, nowMicros));
-    if (draw(100) < (play.abandonedOf100 ?? 0)) {
+    const next = (from: number) => at(from + draw((workload.thinkMaxMicros ?? 4) + 1), () => call(client, nowMicros));
+    if (draw(100) < (workload.abandonedOf100 ?? 0)) {
       const gaveUpAt = atMicros + draw(6);
       if (draw(3) > 0) at(effectAt + draw(30), () => void effect(input));
       at(gaveUpAt, () => {
@@ -118,14 +118,14 @@ export function playedHistory<S, I, O>(
     return output;
   };
   let nowMicros = 0;
-  for (let i = 0; i < play.clients; i += 1) at(draw(4), () => call(`client ${i}`, nowMicros));
-  while (agenda.length > 0) {
+  for (let i = 0; i < workload.clients; i += 1) at(draw(4), () => call(`client ${i}`, nowMicros));
+  while (queue.length > 0) {
     let first = 0;
-    for (let i = 1; i < agenda.length; i += 1) {
-      const [a, b] = [agenda[i]!, agenda[first]!];
+    for (let i = 1; i < queue.length; i += 1) {
+      const [a, b] = [queue[i]!, queue[first]!];
       if (a.atMicros < b.atMicros || (a.atMicros === b.atMicros && a.seq < b.seq)) first = i;
     }
-    const [due] = agenda.splice(first, 1);
+    const [due] = queue.splice(first, 1);
     nowMicros = due!.atMicros;
     due!.act();
   }

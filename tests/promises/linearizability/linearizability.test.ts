@@ -21,8 +21,8 @@ import {
 import { drawsOf, type HistoryEvent, heard, historyOf, playedHistory } from './histories.ts';
 import { askLists, askRegisters, lists, registers } from './programs.ts';
 
-/** Events by hand: each operation has a call, and a return where it has one. */
-function eventsOf<I, O>(
+/** Builds the call and return events of hand-written operations. */
+function toEvents<I, O>(
   operations: readonly (readonly [
     id: string,
     client: string,
@@ -54,9 +54,9 @@ const registerVerdict = (events: readonly HistoryEvent<KeyValueInput, KeyValueOu
   verdictOf(historyOf(keyValueModel, events));
 
 describe('a register', () => {
-  test('a stale read breaks it; the window is the write that was confirmed and the read', () => {
+  test('a stale read is a violation, explained by the confirmed write and the read', () => {
     const verdict = registerVerdict(
-      eventsOf([
+      toEvents([
         ['1', 'client A', 0, 10, write('1'), WRITTEN],
         ['2', 'client A', 20, 30, read(), saw('1')],
         ['3', 'client B', 40, 50, write('2'), WRITTEN],
@@ -74,9 +74,9 @@ describe('a register', () => {
     });
   });
 
-  test('a lost write breaks it', () => {
+  test('a lost write is a violation', () => {
     const verdict = registerVerdict(
-      eventsOf([
+      toEvents([
         ['1', 'A', 0, 10, write('1'), WRITTEN],
         ['2', 'B', 20, 30, read(), saw(null)],
       ]),
@@ -87,7 +87,7 @@ describe('a register', () => {
   test('two reads during one write may see it or not, but not see it first and then not', () => {
     const during = (first: string | null, second: string | null) =>
       registerVerdict(
-        eventsOf([
+        toEvents([
           ['1', 'A', 0, 100, write('1'), WRITTEN],
           ['2', 'B', 10, 20, read(), saw(first)],
           ['3', 'C', 30, 40, read(), saw(second)],
@@ -101,14 +101,14 @@ describe('a register', () => {
 
   test('a write whose answer was lost may take effect long after, or never, but not be undone', () => {
     const start = historyOf(keyValueModel, [
-      ...eventsOf<KeyValueInput, KeyValueOutput>([
+      ...toEvents<KeyValueInput, KeyValueOutput>([
         ['1', 'A', 0, 10, write('1'), WRITTEN],
         ['2', 'B', 20, undefined, write('2')],
       ]),
       { kind: 'abandoned', id: '2', atMicros: 30 },
     ]);
     const reads = (...values: string[]) => {
-      const events = eventsOf<KeyValueInput, KeyValueOutput>(
+      const events = toEvents<KeyValueInput, KeyValueOutput>(
         values.map((value, i) => [`r${i}`, 'A', 1_000 * (i + 1), 1_000 * (i + 1) + 5, read(), saw(value)] as const),
       );
       return verdictOf(events.reduce((history, event, i) => heard(history, event, 100 + i), start)).kind;
@@ -118,10 +118,10 @@ describe('a register', () => {
     expect(reads('1', '2', '1')).toBe('broken');
   });
 
-  test('of two clients that set the same value from the same, only one can have been told yes', () => {
+  test('only one of two compare-and-sets from the same value can succeed', () => {
     const both = (second: KeyValueOutput) =>
       registerVerdict(
-        eventsOf([
+        toEvents([
           ['1', 'A', 0, 20, swap(null, 'a'), WRITTEN],
           ['2', 'B', 5, 25, swap(null, 'b'), second],
         ]),
@@ -130,9 +130,9 @@ describe('a register', () => {
     expect(both({ kind: 'notEqual' })).toBe('kept');
   });
 
-  test('a read that returns after a lost write of an earlier value takes its place in the past', () => {
+  test('a slow read may return a value that was overwritten while it ran', () => {
     const verdict = registerVerdict(
-      eventsOf([
+      toEvents([
         ['1', 'A', 0, 100, read(), saw('1')],
         ['2', 'B', 10, 20, write('1'), WRITTEN],
         ['3', 'B', 30, 40, write('2'), WRITTEN],
@@ -142,7 +142,7 @@ describe('a register', () => {
     expect(verdict).toEqual({ kind: 'kept' });
   });
 
-  test('at the same microsecond a call counts as before the answers of others, not as before its own client’s', () => {
+  test('within a microsecond, a call precedes the returns of other clients, but follows those of its own', () => {
     const at10 = (reader: string) => {
       let history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
         { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 0 },
@@ -155,9 +155,9 @@ describe('a register', () => {
     expect(at10('A')).toBe('broken');
   });
 
-  test('each key stands for itself, and the first that broke is told', () => {
+  test('keys are checked separately, and the first violation is reported', () => {
     const verdict = registerVerdict(
-      eventsOf([
+      toEvents([
         ['1', 'A', 0, 10, write('1', 'x'), WRITTEN],
         ['2', 'A', 20, 30, write('1', 'y'), WRITTEN],
         ['3', 'B', 40, 50, read('y'), saw(null)],
@@ -171,7 +171,7 @@ describe('a register', () => {
 test('a list shows an append that took effect twice', () => {
   const append = (value: string): ListAppendInput => ({ kind: 'append', key: 'log', value });
   const events = (seen: ListAppendOutput) =>
-    eventsOf<ListAppendInput, ListAppendOutput>([
+    toEvents<ListAppendInput, ListAppendOutput>([
       ['1', 'A', 0, 10, append('a'), null],
       ['2', 'B', 0, 15, append('b'), null],
       ['3', 'A', 20, 30, { kind: 'read', key: 'log' }, seen],
@@ -188,8 +188,8 @@ describe('a job queue', () => {
   const receive: JobQueueInput = { kind: 'receive', queue: 'q' };
   const job = (idempotencyKey: string): JobQueueOutput => ({ kind: 'job', idempotencyKey });
   const ACCEPTED: JobQueueOutput = { kind: 'accepted' };
-  const verdict = (operations: Parameters<typeof eventsOf<JobQueueInput, JobQueueOutput>>[0]) =>
-    verdictOf(historyOf(jobQueueModel, eventsOf(operations)));
+  const verdict = (operations: Parameters<typeof toEvents<JobQueueInput, JobQueueOutput>>[0]) =>
+    verdictOf(historyOf(jobQueueModel, toEvents(operations)));
 
   test('jobs come out in the order in which they were put in', () => {
     const bySubmissions = (from: number, to: number) =>
@@ -220,7 +220,7 @@ describe('a job queue', () => {
 test('a lock has one holder', () => {
   const ask = (kind: MutexInput['kind'], holder: string): MutexInput => ({ kind, lock: 'l', holder });
   const events = (second: boolean) =>
-    eventsOf<MutexInput, boolean>([
+    toEvents<MutexInput, boolean>([
       ['1', 'A', 0, 10, ask('acquire', 'A'), true],
       ['2', 'B', 20, 30, ask('acquire', 'B'), second],
     ]);
@@ -231,20 +231,20 @@ test('a lock has one holder', () => {
 });
 
 describe('a history', () => {
-  test('grows without changing what it was', () => {
+  test('is persistent', () => {
     const start = startHistory(keyValueModel);
-    const events = eventsOf<KeyValueInput, KeyValueOutput>([
+    const events = toEvents<KeyValueInput, KeyValueOutput>([
       ['1', 'A', 0, 10, write('1'), WRITTEN],
       ['2', 'B', 20, 30, read(), saw(null)],
     ]);
     const all = [start];
     for (const [i, event] of events.entries()) all.push(heard(all[i]!, event, i + 1));
     expect(all.map((one) => verdictOf(one).kind)).toEqual(['kept', 'kept', 'kept', 'kept', 'broken']);
-    // From the same moment, it can go another way.
+    // An earlier version can be continued differently.
     expect(verdictOf(complete(all[3]!, '2', saw('1'), 30, 4)).kind).toBe('kept');
   });
 
-  test('knows what is open', () => {
+  test('lists its open operations', () => {
     let history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
       { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 0 },
       { kind: 'invoked', id: '2', client: 'B', input: write('2'), atMicros: 5 },
@@ -254,7 +254,7 @@ describe('a history', () => {
     expect(openOperations(history)).toMatchObject([{ id: '1', client: 'A', key: 'x', outcome: { kind: 'open' } }]);
   });
 
-  test('refuses what cannot be', () => {
+  test('rejects unknown ids, duplicate ids and times in the past', () => {
     const history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
       { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 5 },
     ]);
@@ -263,10 +263,10 @@ describe('a history', () => {
     expect(() => heard(history, { kind: 'invoked', id: '1', client: 'A', input: read(), atMicros: 6 }, 2)).toThrow();
   });
 
-  test('that is too hard is unknown, never kept, and costs no more than its steps', () => {
+  test('that exceeds the step budget is unknown, and stays within the budget', () => {
     // Twelve appends at once, then a read in an order that none of the first guesses gives.
     const values = [...'abcdefghijkl'];
-    const events = eventsOf<ListAppendInput, ListAppendOutput>([
+    const events = toEvents<ListAppendInput, ListAppendOutput>([
       ...values.map((value) => [value, value, 0, 10, { kind: 'append', key: 'l', value }, null] as const),
       ['read', 'R', 20, 30, { kind: 'read', key: 'l' }, [...'badcfehgjilx']],
     ]);
@@ -281,7 +281,7 @@ describe('a history', () => {
     };
     const verdict = verdictOf(historyOf(counted, events, { stepLimit: 2_000 }));
     expect(verdict.kind).toBe('unknown');
-    // The read's two searches, the appends, and the tries at a checkpoint when all was quiet.
+    // The read's two searches, the appends, and the checkpoint attempts while no call was open.
     expect(steps).toBeLessThan(2_000 * 2 + 16 * 100 * 2 + 1_000);
   });
 
@@ -307,7 +307,7 @@ describe('a history', () => {
     expect(stepsAt[3]!).toBeLessThan(1.5 * stepsAt[0]!);
   });
 
-  test('apart by keys is cheaper than as one object', () => {
+  test('is cheaper to check when partitioned by key', () => {
     const cost = (partition: typeof listAppendModel.partition, keys: number) => {
       let steps = 0;
       const counted = {

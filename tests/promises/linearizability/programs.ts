@@ -1,4 +1,4 @@
-/** The objects of the models as programs that really answer, written apart from the models, and what to ask of them. */
+/** Sequential implementations of the models' objects, written independently of them, and input generators. */
 import type {
   JobQueueInput,
   JobQueueOutput,

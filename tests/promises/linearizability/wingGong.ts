@@ -1,28 +1,28 @@
 /**
- * Two checkers of whole histories, written apart from the one under test: all orders, and the walk of Wing & Gong with
- * Lowe's memory over a list of calls and returns, as Porcupine does it. They see one key.
+ * Two independent reference checkers for single-key histories: brute force over all orders, and Wing & Gong's algorithm
+ * with Lowe's memoisation, as in Porcupine.
  */
 import { type Model, UNKNOWN, type Unknown } from '../../../src/promises/linearizability/index.ts';
 import type { HistoryEvent } from './histories.ts';
 
-type Piece<I, O> = {
+type ReferenceOperation<I, O> = {
   readonly input: I;
   readonly output: O | Unknown;
   readonly client: string;
   readonly calledAt: number;
-  /** Infinity: never. */
+  /** Infinity if the operation never returned. */
   returnedAt: number;
   readonly calledAtPlace: number;
   readonly returnedAtPlace: number;
 };
 
-function piecesOf<I, O>(events: readonly HistoryEvent<I, O>[]): Piece<I, O>[] {
+function toOperations<I, O>(events: readonly HistoryEvent<I, O>[]): ReferenceOperation<I, O>[] {
   return events.flatMap((event, place) => {
     if (event.kind !== 'invoked') return [];
     const end = events.findIndex((other) => other.kind === 'returned' && other.id === event.id);
     const returned = events[end];
     const isReturned = returned?.kind === 'returned';
-    const piece: Piece<I, O> = {
+    const piece: ReferenceOperation<I, O> = {
       input: event.input,
       output: isReturned ? returned.output : UNKNOWN,
       client: event.client,
@@ -35,8 +35,8 @@ function piecesOf<I, O>(events: readonly HistoryEvent<I, O>[]): Piece<I, O>[] {
   });
 }
 
-/** Whether `a` ended before `b` began. At the same instant it did not, unless it is the same client's. */
-function precedes<I, O>(a: Piece<I, O>, b: Piece<I, O>): boolean {
+/** Whether `a` ended before `b` began. Within an instant, only a client's own operations are ordered. */
+function precedes<I, O>(a: ReferenceOperation<I, O>, b: ReferenceOperation<I, O>): boolean {
   if (a.returnedAt === b.calledAt) return a.client === b.client && a.returnedAtPlace < b.calledAtPlace;
   return a.returnedAt < b.calledAt;
 }
@@ -46,7 +46,7 @@ export function isLinearizableByAllOrders<S, I, O>(
   model: Model<S, I, O>,
   events: readonly HistoryEvent<I, O>[],
 ): boolean {
-  const visit = (state: S, left: readonly Piece<I, O>[]): boolean =>
+  const visit = (state: S, left: readonly ReferenceOperation<I, O>[]): boolean =>
     left.every((one) => one.output === UNKNOWN) ||
     left.some((one) => {
       if (left.some((other) => other !== one && precedes(other, one))) return false;
@@ -59,14 +59,14 @@ export function isLinearizableByAllOrders<S, I, O>(
         )
       );
     });
-  return visit(model.initial, piecesOf(events));
+  return visit(model.initial, toOperations(events));
 }
 
-/** The walk over a doubly linked list. It counts no steps: for histories that are known to be easy. */
+/** Wing & Gong's algorithm over a doubly linked list. It has no step limit, so use it only on easy histories. */
 export function isLinearizableByWalk<S, I, O>(model: Model<S, I, O>, events: readonly HistoryEvent<I, O>[]): boolean {
-  const pieces = piecesOf(events);
+  const operations = toOperations(events);
   type Entry = { readonly piece: number; readonly isCall: boolean; before: Entry; next: Entry | undefined };
-  const order = pieces.flatMap((piece, i) => [
+  const order = operations.flatMap((piece, i) => [
     { piece: i, isCall: true, atMicros: piece.calledAt, place: piece.calledAtPlace },
     { piece: i, isCall: false, atMicros: piece.returnedAt, place: piece.returnedAtPlace },
   ]);
@@ -100,9 +100,9 @@ export function isLinearizableByWalk<S, I, O>(model: Model<S, I, O>, events: rea
   let state = model.initial;
   let entry = head.next;
   while (entry !== undefined) {
-    const piece = pieces[entry.piece]!;
+    const piece = operations[entry.piece]!;
     if (entry.isCall) {
-      const isBlocked = pieces.some((other, i) => !done.has(i) && other !== piece && precedes(other, piece));
+      const isBlocked = operations.some((other, i) => !done.has(i) && other !== piece && precedes(other, piece));
       const step = model.step(state, piece.input, piece.output);
       const key = `${[...done, entry.piece].sort((a, b) => a - b)}/${model.stateKey(step.state)}`;
       if (!isBlocked && step.ok && !seen.has(key)) {
@@ -115,7 +115,7 @@ export function isLinearizableByWalk<S, I, O>(model: Model<S, I, O>, events: rea
         entry = head.next;
       } else entry = entry.next;
     } else {
-      // At the returns that never come, all that had to take effect has.
+      // Only operations that never return are left, and they need not take effect.
       if (piece.returnedAt === Number.POSITIVE_INFINITY) return true;
       const top = stack.pop();
       if (top === undefined) return false;

@@ -57,12 +57,12 @@ export const jobQueueModel: Model<JobQueueState, JobQueueInput, JobQueueOutput> 
   answer(state, input) {
     switch (input.kind) {
       case 'submit':
-        return { key: 'accepted', onlyLooks: false };
+        return { key: 'accepted', isReadOnly: false };
       case 'receive':
-        return { key: `job ${state.waiting[0]}`, onlyLooks: state.waiting.length === 0 };
+        return { key: `job ${state.waiting[0]}`, isReadOnly: state.waiting.length === 0 };
       case 'complete': {
         const isInWork = state.inWork.includes(input.idempotencyKey);
-        return { key: isInWork ? 'completed' : 'notInWork', onlyLooks: !isInWork };
+        return { key: isInWork ? 'completed' : 'notInWork', isReadOnly: !isInWork };
       }
     }
   },

@@ -32,9 +32,9 @@ export const keyValueModel: Model<string | null, KeyValueInput, KeyValueOutput> 
     }
   },
   answer(state, input) {
-    if (input.kind === 'read') return { key: `value ${state}`, onlyLooks: true };
+    if (input.kind === 'read') return { key: `value ${state}`, isReadOnly: true };
     const isWritten = input.kind === 'write' || state === input.expected;
-    return isWritten ? { key: 'written', onlyLooks: false } : { key: 'notEqual', onlyLooks: true };
+    return isWritten ? { key: 'written', isReadOnly: false } : { key: 'notEqual', isReadOnly: true };
   },
   stateKey: (state) => (state === null ? '' : `=${state}`),
   describe(input, output) {

@@ -17,7 +17,7 @@ export const listAppendModel: Model<readonly string[], ListAppendInput, ListAppe
     return { ok: output === UNKNOWN || (output !== null && isSameList(output, state)), state };
   },
   answer: (state, input) =>
-    input.kind === 'append' ? { key: 'appended', onlyLooks: false } : { key: JSON.stringify(state), onlyLooks: true },
+    input.kind === 'append' ? { key: 'appended', isReadOnly: false } : { key: JSON.stringify(state), isReadOnly: true },
   canStillAnswer: (state, input, output) =>
     input.kind === 'append' || (output !== null && state.every((value, i) => value === output[i])),
   stateKey: (state) => JSON.stringify(state),

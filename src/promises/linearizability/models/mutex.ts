@@ -22,7 +22,7 @@ export const mutexModel: Model<string | null, MutexInput, MutexOutput> = {
   },
   answer(state, input) {
     const succeeds = input.kind === 'acquire' ? state === null : state === input.holder;
-    return { key: `${succeeds}`, onlyLooks: !succeeds };
+    return { key: `${succeeds}`, isReadOnly: !succeeds };
   },
   stateKey: (state) => (state === null ? '' : `=${state}`),
   describe(input, output) {

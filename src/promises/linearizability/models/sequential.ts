@@ -8,7 +8,7 @@ export type SequentialObject<S, I, O> = {
   readonly stateKey: (state: S) => string;
   readonly outputKey: (output: O) => string;
   /** Whether an operation with this output is read-only. Defaults to false. */
-  readonly onlyLooks?: (input: I, output: O) => boolean;
+  readonly isReadOnly?: (input: I, output: O) => boolean;
   readonly describeInput: (input: I) => string;
 };
 
@@ -25,7 +25,7 @@ export function sequentialModel<S, I, O>(object: SequentialObject<S, I, O>): Mod
     },
     answer(state, input) {
       const { output } = object.apply(state, input);
-      return { key: outputKey(output), onlyLooks: object.onlyLooks?.(input, output) ?? false };
+      return { key: outputKey(output), isReadOnly: object.isReadOnly?.(input, output) ?? false };
     },
     describe: (input, output) =>
       output === UNKNOWN

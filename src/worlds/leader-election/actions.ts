@@ -13,7 +13,7 @@ const findLeader = (view: View): Address | undefined => resolveRoleOfLeaderElect
 const getCoordinatorAddresses = (view: View): readonly Address[] =>
   getProcesses(view, 'coordinator').map(({ address }) => address);
 
-/** How long a leader must be silent before another one leads, about. */
+/** Roughly how long a leader must be silent before another coordinator takes over. */
 function estimateFailoverMs(parameters: Params): number {
   switch (parameters.strategy) {
     case 'bully':
@@ -27,10 +27,10 @@ function estimateFailoverMs(parameters: Params): number {
   }
 }
 
-/** Twice that time, so that another one leads when the paused leader continues. */
+/** Twice the failover time, so that a new leader is in place when the paused one resumes. */
 const getPauseMs = (parameters: Params): number => 2 * estimateFailoverMs(parameters);
 
-/** What you can do on the stage of the election. */
+/** The user actions offered on this world's stage. */
 export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
   {
     id: 'kill-leader',

@@ -6,7 +6,7 @@ const coordinator: FieldDescription = {
   sentence: 'Which coordinator: an address such as coordinator-2, or a role that is looked up when it happens.',
 };
 
-/** The commands of this world, in addition to those of every world. */
+/** This world's own commands, in addition to the common ones. */
 export const leaderElectionCommands: readonly CommandDescription[] = [
   {
     do: 'stop',

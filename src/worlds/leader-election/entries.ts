@@ -1,6 +1,6 @@
 import type { Entry } from './types.ts';
 
-/** An entry about one job. The shared producer and result store call its number `itemId`. */
+/** A trace entry about one job. The shared producer and result store call the job id `itemId`. */
 export type JobEntry = Entry<
   | 'jobAdded'
   | 'jobAssigned'

@@ -3,7 +3,7 @@ import type { LeaderElection } from './types.ts';
 
 const price = 'a crashed leader is replaced later';
 
-/** What could have saved a run with an elected leader. */
+/** The parameter changes that the hindsight analysis tries in order to save a failed run. */
 export const hindsight: Hindsight<LeaderElection> = {
   choices: [
     { setting: 'strategy', values: ['lease', 'session', 'lockDelay'] },

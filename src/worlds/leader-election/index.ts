@@ -18,7 +18,10 @@ import { leaderElectionRoles } from './roles.ts';
 import { tellLeaderElection } from './sentences.ts';
 import type { LeaderElection } from './types.ts';
 
-/** Coordinators that elect a leader, a lock service, a storage that can refuse late writes, and the jobs. */
+/**
+ * Coordinators elect a leader, usually through a lock service. The leader assigns jobs through a storage that can
+ * refuse stale writes.
+ */
 export const world: World<LeaderElection> = {
   id: 'leader-election',
   title: 'Leader election',

@@ -9,15 +9,17 @@ import { LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import { resolveRoleOfLeaderElection } from './roles.ts';
 import type { LeaderElection } from './types.ts';
 
-const hearers = new Map(leaderElectionParameters.map(({ name, hearers: told }) => [name, told ?? []]));
+const listenersByParameter = new Map(
+  leaderElectionParameters.map(({ name, hearers: listeners }) => [name, listeners ?? []]),
+);
 
-/** What the kernel needs to know about the leader-election world. */
+/** The kernel's configuration for the leader-election world. */
 export const leaderElectionKernelWorld: KernelWorld<LeaderElection> = {
   id: 'leader-election',
   cast: membersUnder(cast),
   link,
   diskSyncMicros,
-  parameterHearers: (name) => hearers.get(name) ?? [],
+  parameterHearers: (name) => listenersByParameter.get(name) ?? [],
   resolveRole: resolveRoleOfLeaderElection,
   perform: performInLeaderElection,
 };
@@ -35,7 +37,7 @@ function link(_: Address, __: Address, parameters: Params): LinkConditions {
   };
 }
 
-/** Only the disks of the lock service and of storage take time. */
+/** Only the lock service and storage have disk latency. */
 function diskSyncMicros(address: Address, parameters: Params): number {
   if (address === LOCK_SERVICE) return microsOfMs(parameters.lockServiceDiskSyncMs);
   return address === STORAGE ? microsOfMs(parameters.storageDiskSyncMs) : 0;

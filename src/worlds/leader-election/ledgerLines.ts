@@ -2,10 +2,13 @@ import { isStale, NO_FENCE, passFence } from './protocol/fence.ts';
 import type { Token } from './protocol/messages.ts';
 import type { LedgerLine } from './protocol/types.ts';
 
-/** `stale`: accepted although a newer leader's write stood there before. `highest`: the highest token accepted before it. */
+/**
+ * A ledger line with its display status. `stale`: accepted after a newer leader's write. `highest`: the highest token
+ * accepted before this line.
+ */
 export type LookedLine = LedgerLine & { readonly look: 'accepted' | 'refused' | 'stale'; readonly highest: Token };
 
-/** The lines of a ledger with how they look. */
+/** Classifies each ledger line as accepted, refused or stale. */
 export function lookedLines(ledger: readonly LedgerLine[]): readonly LookedLine[] {
   let fence = NO_FENCE;
   return ledger.map((line) => {

@@ -2,26 +2,32 @@ import type { MayBreak } from '../../scenarios/mayBreak.ts';
 import type { LeaderElection } from './types.ts';
 
 /**
- * Storage sends an assignment again until the worker has reported it, and to another worker if the first one has left. So a job
- * may be done twice if answers are late or lost, unless the result store recognises it.
+ * Storage resends an assignment until the worker reports back, and reassigns it if the worker has left. So late or lost
+ * replies can make a job run twice, unless the result store deduplicates it.
  */
-const TWICE = ['eachJobTakesEffectOnce'];
-/** Two coordinators act at once: their late writes reach storage, and both assign the same jobs. */
-const TWO_LEADERS = ['atMostOneLeader', 'leaderKnowsItLeads', 'noStaleWriteAccepted', ...TWICE, 'noJobLost'];
+const DUPLICATE_EFFECTS = ['eachJobTakesEffectOnce'];
+/** Split brain: stale writes reach storage, and both leaders assign the same jobs. */
+const SPLIT_BRAIN = [
+  'atMostOneLeader',
+  'leaderKnowsItLeads',
+  'noStaleWriteAccepted',
+  ...DUPLICATE_EFFECTS,
+  'noJobLost',
+];
 
-/** Which promises a parameter of this world may break. All others hold at every value. */
+/** The invariants that each parameter may violate. All other invariants hold for every value. */
 export const MAY_BREAK: MayBreak<LeaderElection> = {
-  strategy: [...TWO_LEADERS, 'someoneLeadsEventually'],
-  leaderStopsAtDeadline: TWO_LEADERS,
-  storageChecksTokens: ['noStaleWriteAccepted', ...TWICE],
-  storageRemembersToken: ['noStaleWriteAccepted', ...TWICE],
-  tokenRisesAtGrant: ['noStaleWriteAccepted', ...TWICE],
+  strategy: [...SPLIT_BRAIN, 'someoneLeadsEventually'],
+  leaderStopsAtDeadline: SPLIT_BRAIN,
+  storageChecksTokens: ['noStaleWriteAccepted', ...DUPLICATE_EFFECTS],
+  storageRemembersToken: ['noStaleWriteAccepted', ...DUPLICATE_EFFECTS],
+  tokenRisesAtGrant: ['noStaleWriteAccepted', ...DUPLICATE_EFFECTS],
   someoneLeadsWithinMs: ['someoneLeadsEventually'],
-  workers: TWICE,
-  processingMs: TWICE,
-  storageDiskSyncMs: TWICE,
-  linkMs: TWICE,
-  linkJitterMs: TWICE,
-  messageLossProbability: TWICE,
-  faultIntervalMs: TWICE,
+  workers: DUPLICATE_EFFECTS,
+  processingMs: DUPLICATE_EFFECTS,
+  storageDiskSyncMs: DUPLICATE_EFFECTS,
+  linkMs: DUPLICATE_EFFECTS,
+  linkJitterMs: DUPLICATE_EFFECTS,
+  messageLossProbability: DUPLICATE_EFFECTS,
+  faultIntervalMs: DUPLICATE_EFFECTS,
 };

@@ -232,7 +232,7 @@ const definitions = [
   }),
 ];
 
-/** The leader-election world's parameters, in the order of the page. */
+/** The leader-election world's parameters, in display order. */
 export const leaderElectionParameters: readonly ParameterDescription[] = definitions;
 
 /** The parameters' values, as the processes see them. */

@@ -6,7 +6,7 @@ import type { CoordinatorCommand } from './protocol/messages.ts';
 import { resolveRoleOfLeaderElection } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';
 
-/** Carries out a command of this world: which process gets it, or why it has no effect. */
+/** Resolves one of this world's commands to the process that receives it, or to the reason why it has no effect. */
 export function performInLeaderElection(
   command: CommandOf<LeaderElection>,
   view: View,

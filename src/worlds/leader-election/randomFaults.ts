@@ -8,9 +8,9 @@ import { getCoordinators, hasLockService, LOCK_SERVICE, STORAGE } from './protoc
 import type { LeaderElection } from './types.ts';
 
 /**
- * Random faults as a script, after Jepsen's nemeses: crash, pause, wrong clock, partition, one-way link failure, slow disk. They
- * depend only on the seed and on two parameters: `faultIntervalMs` (mean time between faults; 0: none) and `faultsUntilMs` (all
- * faults end then).
+ * Generates a script of random faults, modelled on Jepsen's nemeses: crash, pause, clock skew, partition, one-way link
+ * failure, slow disk. The seed determines the script. `faultIntervalMs` is the mean time between faults (0: none), and
+ * all faults end at `faultsUntilMs`.
  */
 export function randomFaultsOfLeaderElection(
   parameters: Params,
@@ -21,23 +21,23 @@ export function randomFaultsOfLeaderElection(
   if (meanMs === 0) return [];
   let counter = 0;
   let faults = 0;
-  const chance = (): number => draw(seed, 'unrest', counter++);
+  const random = (): number => draw(seed, 'unrest', counter++);
   const coordinators = parameters.coordinators;
   const service = hasLockService(parameters.strategy) ? [LOCK_SERVICE] : [];
-  const anyCoordinator = (): string => addressOf('coordinator', 1 + Math.floor(chance() * coordinators));
-  const victim = (): string => (chance() < 0.6 ? 'leader' : anyCoordinator());
+  const anyCoordinator = (): string => addressOf('coordinator', 1 + Math.floor(random() * coordinators));
+  const victim = (): string => (random() < 0.6 ? 'leader' : anyCoordinator());
   const servers = [...service, STORAGE];
-  const anyServer = (): string => servers[Math.floor(chance() * servers.length)]!;
+  const anyServer = (): string => servers[Math.floor(random() * servers.length)]!;
   const entries: ScenarioEntry<LeaderElection>[] = [];
   const add = (atMs: number, command: CommandOf<LeaderElection>): void => {
     if (atMs < untilMs) entries.push({ ...command, atMs });
   };
-  for (const atMs of faultTimes(meanMs, FIRST_FAULT_MS, untilMs, chance)) {
-    const durationMs = Math.round(MIN_DURATION_MS + chance() * (MAX_DURATION_MS - MIN_DURATION_MS));
+  for (const atMs of faultTimes(meanMs, FIRST_FAULT_MS, untilMs, random)) {
+    const durationMs = Math.round(MIN_DURATION_MS + random() * (MAX_DURATION_MS - MIN_DURATION_MS));
     const id = `unrest-${++faults}`;
-    const kind = chance();
+    const kind = random();
     if (kind < 0.14) {
-      // By the restart a role may mean another process, so the target is an address.
+      // Target an address: by the time of the restart, a role could resolve to another process.
       const target = anyCoordinator();
       add(atMs, { do: 'crash', target });
       add(atMs + durationMs, { do: 'restart', target });
@@ -46,17 +46,17 @@ export function randomFaultsOfLeaderElection(
     else if (kind < 0.33) add(atMs, { do: 'stop', target: victim() });
     else if (kind < 0.51) add(atMs, { do: 'pause', target: victim(), forMs: durationMs });
     else if (kind < 0.63) {
-      const ratePpm = Math.round(MIN_RATE_PPM + chance() * (MAX_RATE_PPM - MIN_RATE_PPM));
-      add(atMs, { do: 'skew', target: victim(), ratePpm, offsetMs: Math.round((chance() - 0.5) * OFFSET_RANGE_MS) });
+      const ratePpm = Math.round(MIN_RATE_PPM + random() * (MAX_RATE_PPM - MIN_RATE_PPM));
+      add(atMs, { do: 'skew', target: victim(), ratePpm, offsetMs: Math.round((random() - 0.5) * OFFSET_RANGE_MS) });
     } else if (kind < 0.71) {
       add(atMs, { do: 'partition', id, sides: [[anyCoordinator()], ['rest']] });
       add(atMs + durationMs, { do: 'heal', id });
     } else if (kind < 0.87) {
       const one = anyCoordinator();
-      const other = chance() < 0.7 ? anyServer() : anyCoordinator();
+      const other = random() < 0.7 ? anyServer() : anyCoordinator();
       if (one === other) continue;
-      const [from, to] = chance() < 0.5 ? [one, other] : [other, one];
-      const bothWays = chance() < 0.4;
+      const [from, to] = random() < 0.5 ? [one, other] : [other, one];
+      const bothWays = random() < 0.4;
       add(atMs, { do: 'cut', from, to, bothWays });
       add(atMs + durationMs, { do: 'mend', from, to, bothWays });
     } else if (kind < 0.92) {
@@ -67,7 +67,7 @@ export function randomFaultsOfLeaderElection(
       add(atMs, {
         do: 'slow',
         target: anyServer(),
-        factor: 1 + Math.round(chance() * MAX_SLOWDOWN),
+        factor: 1 + Math.round(random() * MAX_SLOWDOWN),
         forMs: durationMs,
       });
     } else add(atMs, { do: 'elect', target: anyCoordinator() });
@@ -78,13 +78,13 @@ export function randomFaultsOfLeaderElection(
 const FIRST_FAULT_MS = 1_500;
 const MIN_DURATION_MS = 300;
 const MAX_DURATION_MS = 14_000;
-/** Clocks between 0.4 and 1.8 times as fast as they should be: more than a lease tolerates. */
+/** Clock rates from 0.4 to 1.8 times real time: more drift than a lease tolerates. */
 const MIN_RATE_PPM = 400_000;
 const MAX_RATE_PPM = 1_800_000;
 const OFFSET_RANGE_MS = 60_000;
 const MAX_SLOWDOWN = 100;
 
-/** Equal times keep their order. */
+/** A stable sort. */
 function sortByTime(entries: readonly ScenarioEntry<LeaderElection>[]): readonly ScenarioEntry<LeaderElection>[] {
   return entries
     .map((entry, k) => ({ entry, k }))

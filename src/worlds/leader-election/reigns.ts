@@ -2,18 +2,18 @@ import type { Address, Micros } from '../../kernel/types.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Entry, Run } from './types.ts';
 
-/** A time without a leader. */
+/** A period without a leader. */
 export type Gap = {
-  /** The last leader crashed, was paused or stepped down; undefined before the first leader. */
+  /** The entry at which the previous leader crashed, was paused or stepped down; undefined before the first leader. */
   readonly began: Entry<LeadershipChange> | undefined;
-  /** The next one leads, or the last one continues; undefined while it lasts. */
+  /** The entry at which the next leader started or the previous one resumed; undefined while the gap is ongoing. */
   readonly ended: Entry<LeadershipChange> | undefined;
 };
 
 const LEADERSHIP_CHANGES = ['leadershipBegan', 'leadershipEnded', 'crashed', 'paused', 'resumed'] as const;
 type LeadershipChange = (typeof LEADERSHIP_CHANGES)[number];
 
-/** Whether this coordinator thinks that it leads, paused or not: then the entry with which it began. */
+/** The entry at which this coordinator became leader, if it still believes that it leads (even while paused). */
 export function reignOf(
   who: Address,
   run: Run,
@@ -24,13 +24,16 @@ export function reignOf(
   return last?.kind === 'leadershipBegan' ? last : undefined;
 }
 
-/** All that think that they lead, paused or not, in the order in which they began. */
+/** The `leadershipBegan` entries of all coordinators that believe that they lead (even while paused), oldest first. */
 export function reignsAt(run: Run, beforeId = Number.POSITIVE_INFINITY): readonly Entry<'leadershipBegan'>[] {
   const all = new Set(run.all('leadershipBegan', ({ id }) => id < beforeId).map(({ address }) => address));
   return [...all].flatMap((who) => reignOf(who, run, beforeId) ?? []).sort((one, other) => one.id - other.id);
 }
 
-/** All times without a leader. One that is paused does not lead; one that only continues to step down at once has not led. */
+/**
+ * All periods without a leader. A paused leader doesn't count, nor does one that resumes and steps down in the same
+ * instant.
+ */
 export function gapsOf(run: Run): readonly Gap[] {
   const gaps: Gap[] = [{ began: undefined, ended: undefined }];
   const leading = new Set<Address>();
@@ -41,11 +44,11 @@ export function gapsOf(run: Run): readonly Gap[] {
     if (kind === 'leadershipEnded' || kind === 'crashed') leading.delete(address);
     if (kind === 'paused') paused.add(address);
     if (kind === 'resumed' || kind === 'crashed') paused.delete(address);
-    const isLed = [...leading].some((one) => !paused.has(one));
+    const hasLeader = [...leading].some((one) => !paused.has(one));
     const last = gaps.at(-1)!;
     const isOpen = last.ended === undefined;
-    if (isLed && isOpen) gaps[gaps.length - 1] = { ...last, ended: entry };
-    else if (!isLed && !isOpen) {
+    if (hasLeader && isOpen) gaps[gaps.length - 1] = { ...last, ended: entry };
+    else if (!hasLeader && !isOpen) {
       if (last.ended!.atMicros === entry.atMicros) gaps[gaps.length - 1] = { ...last, ended: undefined };
       else gaps.push({ began: entry, ended: undefined });
     }

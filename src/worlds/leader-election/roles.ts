@@ -23,7 +23,7 @@ type CoordinatorProcess = ProcessOf<LeaderElection, 'coordinator'>;
 
 const isLeading = ({ data }: CoordinatorProcess): boolean => data?.isLeading === true;
 
-/** The address that a role means now. If several fit equally, it is the first in natural order. */
+/** Resolves a role to an address. Ties go to the first address in natural order. */
 export function resolveRoleOfLeaderElection(role: string, view: View, random: () => number): Address | undefined {
   const up = view
     .addresses()
@@ -41,7 +41,7 @@ export function resolveRoleOfLeaderElection(role: string, view: View, random: ()
   return candidates.length === 0 ? undefined : candidates[Math.floor(random() * candidates.length)]!.address;
 }
 
-/** Of the coordinators that think that they lead, the one with the highest token. */
+/** The coordinator with the highest token among those that believe that they lead. */
 function findLeader(coordinators: readonly CoordinatorProcess[]): CoordinatorProcess | undefined {
   let leader: CoordinatorProcess | undefined;
   for (const process of coordinators) {
@@ -51,7 +51,7 @@ function findLeader(coordinators: readonly CoordinatorProcess[]): CoordinatorPro
   return leader;
 }
 
-/** A coordinator that still leads with an older token; without one, the coordinator that led last. */
+/** A coordinator that still leads with an older token, or else the previous leader. */
 function findOldLeader(coordinators: readonly CoordinatorProcess[]): CoordinatorProcess | undefined {
   const leader = findLeader(coordinators);
   let old: CoordinatorProcess | undefined;

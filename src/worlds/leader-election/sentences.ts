@@ -9,10 +9,14 @@ import type { ElectionMessage } from './protocol/messages.ts';
 import type { EndOfLeadership } from './protocol/types.ts';
 import type { Entry, LeaderElection } from './types.ts';
 
-const kernelSentence = kernelSentences<LeaderElection>({ cast, parameters: leaderElectionParameters, ofMessage });
+const describeKernelEntry = kernelSentences<LeaderElection>({
+  cast,
+  parameters: leaderElectionParameters,
+  ofMessage: describeDroppedMessage,
+});
 
-/** The names of the messages in the log. */
-const MESSAGE_WORDS: { readonly [kind in ElectionMessage['kind']]?: string } = {
+/** How the event log names each message kind. */
+const MESSAGE_NAMES: { readonly [kind in ElectionMessage['kind']]?: string } = {
   submit: 'a new job',
   submitted: 'confirmation of a job',
   jobAdded: 'notice of a new job',
@@ -53,10 +57,10 @@ const MESSAGE_WORDS: { readonly [kind in ElectionMessage['kind']]?: string } = {
 };
 
 /**
- * Losing one of these is worth a warning, and so is every message that you removed by hand. Elections send many messages, and
- * losing one of them rarely matters.
+ * Dropping one of these is logged as a warning, as is any message that the user drops. Elections send many other
+ * messages, and losing one of those rarely matters.
  */
-const WORTH_A_WARNING: readonly ElectionMessage['kind'][] = [
+const IMPORTANT_MESSAGE_KINDS: readonly ElectionMessage['kind'][] = [
   'submit',
   'write',
   'assignment',
@@ -71,34 +75,34 @@ function getJobId(message: ElectionMessage): number | undefined {
   return 'itemId' in message ? message.itemId : undefined;
 }
 
-function ofMessage(message: ElectionMessage, reason: DropReason): DroppedMessage {
+function describeDroppedMessage(message: ElectionMessage, reason: DropReason): DroppedMessage {
   const { kind } = message;
   const id = getJobId(message);
-  const level = reason === 'byHand' || WORTH_A_WARNING.includes(kind) ? 'trouble' : 'detail';
+  const level = reason === 'byHand' || IMPORTANT_MESSAGE_KINDS.includes(kind) ? 'trouble' : 'detail';
   return {
     level,
-    words: MESSAGE_WORDS[kind] ?? kind,
+    words: MESSAGE_NAMES[kind] ?? kind,
     about: id === undefined ? '' : ` about job ${id}`,
     itemId: id,
   };
 }
 
 /** The name of a process in a sentence: "coordinator 1", "the lock service". */
-function name(address: Address): string {
+function getDisplayName(address: Address): string {
   return spoken({ cast }, address);
 }
 
-/** An entry of this world as a plain sentence; undefined if it is not worth a row in the log. */
+/** Describes a trace entry for the event log; undefined if it gets no row. */
 export function tellLeaderElection(entry: Entry): Sentence | undefined {
-  return ofLeadership(entry) ?? ofJob(entry) ?? kernelSentence(entry);
+  return describeLeadershipEntry(entry) ?? describeJobEntry(entry) ?? describeKernelEntry(entry);
 }
 
-function ofLeadership(entry: Entry): Sentence | undefined {
-  const who = name(entry.address);
+function describeLeadershipEntry(entry: Entry): Sentence | undefined {
+  const who = getDisplayName(entry.address);
   const { kind, data } = entry;
   switch (kind) {
     case 'crashed':
-      // A coordinator may have been shut down cleanly, and this entry cannot tell.
+      // This entry doesn't distinguish a coordinator's crash from a clean shutdown.
       return entry.address.startsWith('coordinator') ? say('trouble', `${who} goes down`) : undefined;
     case 'campaigned':
       return say('detail', `${who} tries to become the leader`);
@@ -107,36 +111,36 @@ function ofLeadership(entry: Entry): Sentence | undefined {
     case 'leadershipEnded':
       return say(
         data.because === 'released' ? 'milestone' : 'trouble',
-        `${who} no longer leads (token ${data.token}): ${REASONS[data.because]}`,
+        `${who} no longer leads (token ${data.token}): ${STEP_DOWN_REASONS[data.because]}`,
       );
     case 'leaderSuspected': {
       const phi = data.phi === undefined ? '' : ` (suspicion φ ${data.phi})`;
-      return say('trouble', `${who} thinks that ${name(data.who)} has crashed${phi}`);
+      return say('trouble', `${who} thinks that ${getDisplayName(data.who)} has crashed${phi}`);
     }
     case 'suspicionWrong':
-      return say('milestone', `${who} was wrong: ${name(data.who)} has not crashed`);
+      return say('milestone', `${who} was wrong: ${getDisplayName(data.who)} has not crashed`);
     case 'leaseGranted':
-      return say('milestone', `${who} grants the lease to ${name(data.holder)}, with token ${data.token}`);
+      return say('milestone', `${who} grants the lease to ${getDisplayName(data.holder)}, with token ${data.token}`);
     case 'leaseRenewed':
-      return say('detail', `${who} renews the lease of ${name(data.holder)}`);
+      return say('detail', `${who} renews the lease of ${getDisplayName(data.holder)}`);
     case 'leaseReleased':
-      return say('milestone', `${name(data.holder)} has released its lease`);
+      return say('milestone', `${getDisplayName(data.holder)} has released its lease`);
     case 'leaseExpired':
       return data.judgedBy === 'service'
-        ? say('trouble', `${who} ends the lease of ${name(data.holder)}: it was not renewed in time`)
-        : say('detail', `by the clock of ${who}, the lease of ${name(data.holder)} has run out`);
+        ? say('trouble', `${who} ends the lease of ${getDisplayName(data.holder)}: it was not renewed in time`)
+        : say('detail', `by the clock of ${who}, the lease of ${getDisplayName(data.holder)} has run out`);
     case 'lockDelayBegan':
       return say('trouble', `${who} grants nothing for ${seconds(data.forMs)}: the lock delay has begun`);
     case 'lockDelayEnded':
       return say('milestone', `the lock delay is over: ${who} grants the lock again`);
     case 'watchFired':
-      return say('detail', `${who} tells ${name(data.to)} that the coordinator it watched is gone`);
+      return say('detail', `${who} tells ${getDisplayName(data.to)} that the coordinator it watched is gone`);
     default:
       return undefined;
   }
 }
 
-const REASONS: { readonly [because in EndOfLeadership]: string } = {
+const STEP_DOWN_REASONS: { readonly [because in EndOfLeadership]: string } = {
   deadline: 'its renewals were not answered in time',
   rule: 'the rule says that it may no longer act',
   lost: 'it has heard that it no longer holds the lease',
@@ -145,8 +149,8 @@ const REASONS: { readonly [because in EndOfLeadership]: string } = {
   learned: 'it has heard of another leader',
 };
 
-function ofJob(entry: Entry): Sentence | undefined {
-  const who = name(entry.address);
+function describeJobEntry(entry: Entry): Sentence | undefined {
+  const who = getDisplayName(entry.address);
   const { kind, data } = entry;
   switch (kind) {
     case 'itemCreated':
@@ -162,7 +166,7 @@ function ofJob(entry: Entry): Sentence | undefined {
     case 'writeAccepted':
       return say(
         'detail',
-        `${who} accepts job ${data.jobId} from ${name(data.from)} with token ${data.token}, for ${name(data.worker)}`,
+        `${who} accepts job ${data.jobId} from ${getDisplayName(data.from)} with token ${data.token}, for ${getDisplayName(data.worker)}`,
         data.jobId,
       );
     case 'writeRefused': {
@@ -173,7 +177,7 @@ function ofJob(entry: Entry): Sentence | undefined {
           : 'it was not made under the latest grant';
       return say(
         'trouble',
-        `${who} refuses job ${data.jobId} from ${name(data.from)} with token ${data.token}: ${why}`,
+        `${who} refuses job ${data.jobId} from ${getDisplayName(data.from)} with token ${data.token}: ${why}`,
         data.jobId,
       );
     }
@@ -183,7 +187,7 @@ function ofJob(entry: Entry): Sentence | undefined {
       return say('detail', `${who} has finished job ${data.jobId}`, data.jobId);
     case 'effectApplied':
       return data.times > 1
-        ? say('trouble', `job ${data.itemId} is done again, this time by ${name(data.by)}`, data.itemId)
+        ? say('trouble', `job ${data.itemId} is done again, this time by ${getDisplayName(data.by)}`, data.itemId)
         : say('milestone', `job ${data.itemId} is done: its result is stored`, data.itemId);
     case 'duplicateRecognised':
       return say(

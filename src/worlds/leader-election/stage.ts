@@ -27,7 +27,7 @@ import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';
 import { isJudgedByService } from './protocol/timing.ts';
 import type { LeaderElection, View } from './types.ts';
 
-/** The stage of the leader election: a leader assigns jobs by writing to storage, which can compare tokens. */
+/** The leader-election scene: the leader assigns jobs by writing to storage, which can check fencing tokens. */
 export const stage: StageWorld<LeaderElection> = {
   id: 'leader-election',
   lostMicros: 400_000,
@@ -35,42 +35,44 @@ export const stage: StageWorld<LeaderElection> = {
   bands({ view }) {
     const coordinators = membersOf(view, 'coordinator');
     return [
-      { goes: 2, groups: [group(board, [BROKER], (_, { view }) => boardLooks(view))] },
+      { goes: 2, groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))] },
       {
         groups: [
-          group(disc, coordinators, (address, { view }) => discLooks(getProcess(view, 'coordinator', address)!, view)),
+          group(disc, coordinators, (address, { view }) =>
+            getCoordinatorProps(getProcess(view, 'coordinator', address)!, view),
+          ),
         ],
       },
       {
         groups: [
           ...(hasLockService(view.parameters.strategy)
-            ? [group<LockLooks, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => lockLooks(view))]
+            ? [group<LockLooks, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => getLockProps(view))]
             : []),
-          group(ledger, [STORAGE], (_, { view }) => ledgerLooks(view)),
+          group(ledger, [STORAGE], (_, { view }) => getLedgerProps(view)),
         ],
       },
       {
         groups: [
           group(worker, membersOf(view, 'worker'), (address, { view }) =>
-            workerLooks(getProcess(view, 'worker', address)!),
+            getWorkerProps(getProcess(view, 'worker', address)!),
           ),
         ],
       },
-      { goes: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => albumLooks(view))] },
+      { goes: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => getAlbumProps(view))] },
     ];
   },
 
   links({ view }) {
     return [
-      ...membersOf(view, 'coordinator').flatMap((one) => [[BROKER, one] as const, [one, STORAGE] as const]),
-      ...membersOf(view, 'worker').flatMap((one) => [[STORAGE, one] as const, [one, RESULT_STORE] as const]),
+      ...membersOf(view, 'coordinator').flatMap((member) => [[BROKER, member] as const, [member, STORAGE] as const]),
+      ...membersOf(view, 'worker').flatMap((member) => [[STORAGE, member] as const, [member, RESULT_STORE] as const]),
     ];
   },
 
   alsoTalk(view) {
     const coordinators = membersOf(view, 'coordinator');
-    if (hasLockService(view.parameters.strategy)) return coordinators.map((one) => [one, LOCK_SERVICE]);
-    return coordinators.flatMap((one, k) => coordinators.slice(k + 1).map((other) => [one, other] as const));
+    if (hasLockService(view.parameters.strategy)) return coordinators.map((member) => [member, LOCK_SERVICE]);
+    return coordinators.flatMap((member, k) => coordinators.slice(k + 1).map((other) => [member, other] as const));
   },
 
   watches({ view }) {
@@ -89,7 +91,7 @@ export const stage: StageWorld<LeaderElection> = {
       case 'write':
         return { form: 'card', job: { id: message.jobId }, label: String(message.token), hue };
       case 'written':
-        // An accepted write is in the ledger. A refused one flies back as a card.
+        // An accepted write shows up in the ledger. A refused one travels back as a card.
         return message.accepted
           ? { form: 'dot', hue, isHollow: true, isCourtesy: true }
           : { form: 'card', job: { id: message.jobId }, label: String(message.token), hue, isRefused: true };
@@ -110,7 +112,7 @@ export const stage: StageWorld<LeaderElection> = {
   spoken(address, { view }) {
     const process = view.process(address)!;
     const { state, ...more } = describeProcess(process, view);
-    // One that was shut down has not crashed.
+    // A coordinator that is down may have been shut down cleanly, so don't call it crashed.
     const isDown = process.kind === 'coordinator' && process.status === 'crashed';
     return { name: NAMES[address] ?? nameOf(address), state: isDown ? state : bodyWords(process, state), ...more };
   },
@@ -120,13 +122,13 @@ const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assi
 
 const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
 
-function boardLooks(view: View): ShelfLooks {
+function getBoardProps(view: View): ShelfLooks {
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const jobs = waiting.slice(0, SHOWN_MOST).map((id) => ({ id }));
   return { title: 'to assign', jobs, count: waiting.length, emptyWords: 'none' };
 }
 
-function albumLooks(view: View): ShelfLooks {
+function getAlbumProps(view: View): ShelfLooks {
   const jobs = [...(getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.values() ?? [])]
     .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
     .toSorted((a, b) => a.id - b.id);
@@ -140,31 +142,31 @@ const ROLE_LABELS = {
   steppedDown: ['stepped down', 'standby'],
 } as const;
 
-/** The newest token that a leader has, or that storage has seen. */
+/** The highest token that a leader holds or storage has seen. */
 const getNewestToken = (view: View): number =>
   Math.max(
     getDataOrDisk(getProcess(view, STORAGE))?.highestToken ?? 0,
     ...getProcesses(view, 'coordinator').map((process) => getLeaderData(process)?.token ?? 0),
   );
 
-function discLooks(process: ProcessOf<LeaderElection, 'coordinator'>, view: View): DiscLooks {
-  const { address, status, data: own, timers } = process;
-  const isLeader = own?.role === 'leading';
-  const isOld = isLeader && (own.token ?? 0) < getNewestToken(view);
-  const lease = timers.find(({ name }) => name === `deadline:${own?.renewedBy}`);
+function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, view: View): DiscLooks {
+  const { address, status, data, timers } = process;
+  const isLeader = data?.role === 'leading';
+  const isStaleLeader = isLeader && (data.token ?? 0) < getNewestToken(view);
+  const lease = timers.find(({ name }) => name === `deadline:${data?.renewedBy}`);
   const standbyWait = timers.find(({ name }) => name === 'observed');
-  const ring = own && runningOf(process, isLeader ? lease : standbyWait);
-  const token = own?.role === 'leading' || own?.role === 'steppedDown' ? own.token : undefined;
+  const ring = data && runningOf(process, isLeader ? lease : standbyWait);
+  const token = data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
   // A coordinator that led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
   const says =
     status === 'crashed' && !isCrashed
       ? ['down']
-      : own === undefined || status !== 'up'
+      : data === undefined || status !== 'up'
         ? [status]
-        : isOld
+        : isStaleLeader
           ? ['thinks it leads', 'leads?']
-          : ROLE_LABELS[own.role];
+          : ROLE_LABELS[data.role];
   return {
     name: getShortName(address),
     isLeader,
@@ -174,20 +176,20 @@ function discLooks(process: ProcessOf<LeaderElection, 'coordinator'>, view: View
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },
     says,
-    saysTone: isCrashed || isOld ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
+    saysTone: isCrashed || isStaleLeader ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
     number: token === undefined ? '' : `token ${token}`,
     numberHue: token === undefined ? undefined : hueOfTerm(token),
   };
 }
 
-function lockLooks(view: View): LockLooks {
+function getLockProps(view: View): LockLooks {
   const title = 'lock service';
   const { status, clock } = view.process(LOCK_SERVICE)!;
   if (status !== 'up') return { title, says: [status], isDead: status === 'crashed' };
   const grant = getDataOrDisk(getProcess(view, LOCK_SERVICE))?.grant;
   if (grant === undefined) return { title, says: ['nobody holds it'], isDead: false };
   const { token, holder, renewedMicros, expiryMicros } = grant;
-  // If each standby counts by its own clock, the ring that runs down is drawn at the standby.
+  // If standbys judge expiry by their own clocks, the countdown ring is drawn at each standby instead.
   const lease = isJudgedByService(view.parameters)
     ? { startMicros: instantOf(clock, renewedMicros), endMicros: instantOf(clock, expiryMicros) }
     : undefined;
@@ -199,14 +201,14 @@ const LEDGER_LABELS: {
 } = {
   accepted: (_token, _highest, worker) => [`→ worker ${worker}`, `→ W${worker}`],
   refused: (token, highest) => {
-    // Storage may have another reason than the token.
+    // Storage can refuse a write for other reasons than a low token.
     const why = token < highest ? `${token} < ${highest}` : String(token);
     return [`refused: ${why}`, `✕ ${why}`];
   },
   stale: (token, _, worker) => [`too late: ${token} → W${worker}`, `late: ${token}`],
 };
 
-function ledgerLooks(view: View): LedgerLooks {
+function getLedgerProps(view: View): LedgerLooks {
   const { highestToken = 0, ledger: lines = [] } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
   return {
     title: 'storage',
@@ -226,16 +228,16 @@ function ledgerLooks(view: View): LedgerLooks {
 
 const WORKER_LABELS: { readonly [state: string]: string } = { idle: 'idle', processing: 'works', storing: 'saves' };
 
-function workerLooks(process: ProcessOf<LeaderElection, 'worker'>): WorkerLooks {
-  const { address, status, state, data: own, timers } = process;
+function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerLooks {
+  const { address, status, state, data, timers } = process;
   const work = timers.find((timer) => timer.work);
   return {
     name: `worker ${parseAddress(address).number}`,
     says: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
-    tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : own?.task ? 'working' : 'soft',
-    job: own?.task && { id: own.task.jobId },
-    work: own?.task && runningOf(process, work),
-    inLine: own?.line.length ?? 0,
+    tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : data?.task ? 'working' : 'soft',
+    job: data?.task && { id: data.task.jobId },
+    work: data?.task && runningOf(process, work),
+    inLine: data?.line.length ?? 0,
     isDead: status === 'crashed',
   };
 }
@@ -244,20 +246,20 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
   const { address } = process;
   switch (process.kind) {
     case 'coordinator': {
-      const { says, number } = discLooks(process, view);
+      const { says, number } = getCoordinatorProps(process, view);
       const state = number ? `${says[0]}, ${number}` : says[0]!;
       return { state, role: state, holds: '' };
     }
     case 'lock-service':
-      return { state: lockLooks(view).says[0]!, holds: '' };
+      return { state: getLockProps(view).says[0]!, holds: '' };
     case 'storage':
-      return { state: `highest token ${ledgerLooks(view).highest}`, holds: '' };
+      return { state: `highest token ${getLedgerProps(view).highest}`, holds: '' };
     case 'worker': {
-      const { says, job } = workerLooks(process);
+      const { says, job } = getWorkerProps(process);
       return job === undefined ? { state: says, holds: '' } : { state: says, holds: `job ${job.id}`, jobId: job.id };
     }
     default: {
-      const { jobs, count = 0 } = address === BROKER ? boardLooks(view) : albumLooks(view);
+      const { jobs, count = 0 } = address === BROKER ? getBoardProps(view) : getAlbumProps(view);
       const ids = jobs.map(({ id }) => id);
       return { state: address === BROKER ? `${count} to assign` : `${count} done`, holds: jobsHeld(ids, count) };
     }

@@ -27,7 +27,7 @@ export type LeaderElection = DefineWorld<{
 /** The kinds of this world's trace entries. */
 export type Kind = EntryKind<LeaderElection>;
 
-/** A trace entry of this world, of any kind or of the given ones. */
+/** A trace entry of this world, optionally narrowed to the given kinds. */
 export type Entry<K extends Kind = Kind> = EntryOf<LeaderElection, K>;
 
 export type View = WorldView<LeaderElection>;

@@ -7,23 +7,27 @@ import type { StageAction } from '../../scenarios/types.ts';
 import { resolveRoleOfReplicatedQueue } from './roles.ts';
 import type { RaftView, ReplicatedQueue } from './types.ts';
 
-const leaderOf = (view: RaftView): Address | undefined => resolveRoleOfReplicatedQueue('leader', view, () => 0);
+const findLeaderAddress = (view: RaftView): Address | undefined =>
+  resolveRoleOfReplicatedQueue('leader', view, () => 0);
 
-const serversOf = (view: RaftView): readonly Address[] => getProcesses(view, 'server').map(({ address }) => address);
+const getServerAddresses = (view: RaftView): readonly Address[] =>
+  getProcesses(view, 'server').map(({ address }) => address);
 
 const KEY = 'x';
 
-/** Higher than any value that a server has or a client wants to write, so that a read shows which write it saw. */
+/**
+ * A value higher than any that a server has or a client is writing, so that a read identifies the write that it saw.
+ */
 function nextValue(view: RaftView): number {
   const written = getProcesses(view, 'server').map(({ data }) => data?.machine.values.get(KEY) ?? 0);
-  const wanted = getProcesses(view, 'client').flatMap(({ data }) => {
+  const pending = getProcesses(view, 'client').flatMap(({ data }) => {
     const open = data?.asker.open.map(({ operation }) => operation) ?? [];
     return open.map((operation) => (operation.op === 'write' && operation.key === KEY ? operation.value : 0));
   });
-  return Math.max(0, ...written, ...wanted) + 1;
+  return Math.max(0, ...written, ...pending) + 1;
 }
 
-/** What you can do on the stage of the cluster. */
+/** The user actions offered on this world's stage. */
 export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   {
     id: 'kill-leader',
@@ -34,7 +38,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     sentence: 'The leader crashes. It can’t tell anyone.',
     key: 'K',
     isMain: true,
-    command: (view) => (leaderOf(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
+    command: (view) => (findLeaderAddress(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {
     id: 'cut-off',
@@ -43,9 +47,9 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     icon: 'cut',
     sentence:
       'No message gets from these servers to the others, or back. The leader comes first, then its neighbours. Client 1 is on their side.',
-    range: (view) => cutOffRange(serversOf(view), view),
+    range: (view) => cutOffRange(getServerAddresses(view), view),
     sides(view, count) {
-      const servers = cutOffInTurn(serversOf(view), view, leaderOf(view)).slice(0, count);
+      const servers = cutOffInTurn(getServerAddresses(view), view, findLeaderAddress(view)).slice(0, count);
       return [[...servers, ...(view.process('client-1') === undefined ? [] : ['client-1'])], ['rest']];
     },
   },

@@ -2,7 +2,7 @@ import type { CastDescription } from '../../scenarios/types.ts';
 import { client, raftWorker, server } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';
 
-/** Clients and workers, and the servers between them. Spare servers are up and belong to no cluster until added. */
+/** Clients, servers and workers. Spare servers are running, but belong to no cluster until they are added. */
 export const cast: readonly CastDescription<ReplicatedQueue>[] = [
   { kind: 'client', label: 'client', countParameter: 'clients', process: client },
   {

@@ -2,5 +2,5 @@ import { makeCatalogue } from '../../scenarios/catalogue.ts';
 import { world } from './index.ts';
 import { library } from './library/index.ts';
 
-/** The replicated queue and its library: what the page loads as one part. */
+/** The world and its scenarios. The page loads them together. */
 export const catalogue = makeCatalogue([world], library);

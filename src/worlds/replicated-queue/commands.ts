@@ -10,7 +10,7 @@ const client: FieldDescription = { name: 'client', kind: 'target', sentence: 'Th
 
 const key: FieldDescription = { name: 'key', kind: 'text', sentence: 'The name of the value.' };
 
-/** The commands of this world, in addition to those that every world understands. */
+/** This world's own commands, in addition to the common ones. */
 export const replicatedQueueCommands: readonly CommandDescription[] = [
   {
     do: 'transfer',

@@ -4,28 +4,31 @@ import type { Params } from './parameters.ts';
 
 type Continent = 'europe' | 'america' | 'asia';
 
-/** Servers 1 and 2, servers 3 and 4, server 5. With more servers it starts again in Europe. */
-const OF_SERVERS: readonly Continent[] = ['europe', 'europe', 'america', 'america', 'asia'];
-const OF_OTHERS: readonly Continent[] = ['europe', 'america', 'asia'];
+/** By server number. With more than five servers the list repeats. */
+const SERVER_CONTINENTS: readonly Continent[] = ['europe', 'europe', 'america', 'america', 'asia'];
+const CLIENT_AND_WORKER_CONTINENTS: readonly Continent[] = ['europe', 'america', 'asia'];
 
-/** One way, in milliseconds: about half of what the large clouds measure between these regions and back. */
-const APART_MS: { readonly [pair: string]: number } = {
+/**
+ * One-way latency in milliseconds: about half the round-trip time that the large cloud providers measure between these
+ * regions.
+ */
+const INTERCONTINENTAL_LATENCY_MS: { readonly [pair: string]: number } = {
   'america europe': 40,
   'america asia': 80,
   'asia europe': 110,
 };
 
-/** The continent of a process when the cluster spans three. */
+/** A process's continent in the `threeContinents` geography. */
 export function continentOf(address: Address): Continent {
   const { kind, number = 1 } = parseAddress(address);
-  const places = kind === 'server' ? OF_SERVERS : OF_OTHERS;
-  return places[(number - 1) % places.length]!;
+  const continents = kind === 'server' ? SERVER_CONTINENTS : CLIENT_AND_WORKER_CONTINENTS;
+  return continents[(number - 1) % continents.length]!;
 }
 
-/** The shortest time that a message takes from one process to the other, in milliseconds. */
+/** The minimum one-way latency between two processes. */
 export function distanceMs(from: Address, to: Address, parameters: Params): number {
-  const here = continentOf(from);
-  const there = continentOf(to);
-  if (parameters.geography !== 'threeContinents' || here === there) return parameters.linkMs;
-  return APART_MS[here < there ? `${here} ${there}` : `${there} ${here}`]!;
+  const source = continentOf(from);
+  const destination = continentOf(to);
+  if (parameters.geography !== 'threeContinents' || source === destination) return parameters.linkMs;
+  return INTERCONTINENTAL_LATENCY_MS[source < destination ? `${source} ${destination}` : `${destination} ${source}`]!;
 }

@@ -5,7 +5,7 @@ import type { ReplicatedQueue } from './types.ts';
 
 const rules = ruleParameters.map(({ name }) => name);
 
-/** What could have saved a run of the replicated queue. */
+/** The parameter changes that the hindsight analysis tries in order to save a failed run. */
 export const hindsight: Hindsight<ReplicatedQueue> = {
   rules,
   choices: [

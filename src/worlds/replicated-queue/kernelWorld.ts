@@ -10,16 +10,18 @@ import { resolveRoleOfReplicatedQueue } from './roles.ts';
 import { startDisksOfReplicatedQueue } from './start.ts';
 import type { ReplicatedQueue } from './types.ts';
 
-const hearers = new Map(replicatedQueueParameters.map(({ name, hearers: told }) => [name, told ?? []]));
+const listenersByParameter = new Map(
+  replicatedQueueParameters.map(({ name, hearers: listeners }) => [name, listeners ?? []]),
+);
 
-/** What the kernel needs to know of the replicated-queue world. */
+/** The kernel's configuration for the replicated-queue world. */
 export const replicatedQueueKernelWorld: KernelWorld<ReplicatedQueue> = {
   id: 'replicated-queue',
   cast: membersUnder(cast),
   link,
   diskSyncMicros,
   startDisks: startDisksOfReplicatedQueue,
-  parameterHearers: (name) => hearers.get(name) ?? [],
+  parameterHearers: (name) => listenersByParameter.get(name) ?? [],
   resolveRole: resolveRoleOfReplicatedQueue,
   perform: performInReplicatedQueue,
 };
@@ -37,7 +39,7 @@ function link(from: Address, to: Address, parameters: Params): LinkConditions {
   };
 }
 
-/** Only the servers' disks take time. Clients and workers write at once, because this world is not about their disks. */
+/** Only servers have disk latency. Clients and workers write instantly, because this world is not about their disks. */
 function diskSyncMicros(address: Address, parameters: Params, random: () => number): number {
   if (!address.startsWith('server')) return 0;
   const jitterMs = parameters.diskSyncJitterMs;

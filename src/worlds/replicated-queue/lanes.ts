@@ -3,7 +3,7 @@ import { hueOfTerm } from '../../stage/parts/hue.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { ReplicatedQueue } from './types.ts';
 
-/** What stands on the lanes, where all messages are drawn. */
+/** Labels and legend for the lanes view (the space-time diagram of all messages). */
 export const lanes: LaneDescription<ReplicatedQueue> = {
   shortName: (address) => initialOf('server', address) ?? shortName(address),
   standing({ kind, state, data }) {

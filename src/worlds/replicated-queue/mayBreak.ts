@@ -1,14 +1,20 @@
 import type { MayBreak } from '../../scenarios/mayBreak.ts';
 import type { ReplicatedQueue } from './types.ts';
 
-/** If the others don't hear from a leader in time, they replace it, again and again (Raft paper, 5.6: broadcast time ≪ election timeout). */
-const TOO_TIGHT = ['leaderWithin', 'leaderUndisturbed'];
+/**
+ * Followers that don't hear from the leader in time keep replacing it (Raft paper, 5.6: broadcast time ≪ election
+ * timeout).
+ */
+const TIMING_INVARIANTS = ['leaderWithin', 'leaderUndisturbed'];
 
-/** With either of them, nobody is elected while a majority hears a leader. Lease reads rely on that (DISS 4.2.3, 6.4.1, 9.6). */
-const DURING_A_REIGN = ['leaderUndisturbed', 'linearizable'];
+/**
+ * With pre-vote or leader stickiness, nobody is elected while a majority hears from a leader. Lease reads rely on that
+ * (DISS 4.2.3, 6.4.1, 9.6).
+ */
+const STABLE_LEADER_INVARIANTS = ['leaderUndisturbed', 'linearizable'];
 
-/** Once two servers have committed different entries, nearly every promise of Raft can break. */
-const TWO_TRUTHS = [
+/** Once two servers have committed different entries, nearly every Raft invariant can be violated. */
+const SAFETY_INVARIANTS = [
   ...['electionSafety', 'leaderCompleteness', 'stateMachineSafety', 'committedNeverRewritten', 'logMatching'],
   ...['termsInLogRise', 'appliedInOrder'],
   ...['leaderAppendOnly', 'leaderOwnsItsTerm', 'leaderCommitsOwnTermOnly', 'committedIsOnAQuorum', 'oneVotePerTerm'],
@@ -16,29 +22,29 @@ const TWO_TRUTHS = [
   ...['noAcknowledgedJobLost', 'eachJobTakesEffectOnce', 'exactlyOnceInSession', 'linearizable'],
 ];
 
-/** The promises that a parameter of this world can break. All others hold at any value. */
+/** The invariants that each parameter may violate. All other invariants hold for every value. */
 export const MAY_BREAK: MayBreak<ReplicatedQueue> = {
-  // A lease lasts as long as the timeout that holds now. The votes may have been given under a shorter one.
-  electionTimeoutMinMs: [...TOO_TIGHT, 'linearizable'],
-  electionTimeoutMaxMs: TOO_TIGHT,
-  heartbeatIntervalMs: TOO_TIGHT,
-  linkMs: TOO_TIGHT,
-  linkJitterMs: TOO_TIGHT,
-  geography: TOO_TIGHT,
-  diskSyncMs: TOO_TIGHT,
-  diskSyncJitterMs: TOO_TIGHT,
+  // A lease's length follows the current timeout, but the votes may have been granted under a shorter one.
+  electionTimeoutMinMs: [...TIMING_INVARIANTS, 'linearizable'],
+  electionTimeoutMaxMs: TIMING_INVARIANTS,
+  heartbeatIntervalMs: TIMING_INVARIANTS,
+  linkMs: TIMING_INVARIANTS,
+  linkJitterMs: TIMING_INVARIANTS,
+  geography: TIMING_INVARIANTS,
+  diskSyncMs: TIMING_INVARIANTS,
+  diskSyncJitterMs: TIMING_INVARIANTS,
   checkQuorum: ['leaderWithin'],
-  preVote: DURING_A_REIGN,
-  leaderStickiness: DURING_A_REIGN,
+  preVote: STABLE_LEADER_INVARIANTS,
+  leaderStickiness: STABLE_LEADER_INVARIANTS,
   randomisesTimeout: ['leaderWithin'],
   delivery: ['exactlyOnceInSession', 'eachJobTakesEffectOnce'],
   replicatesSessions: ['exactlyOnceInSession', 'eachJobTakesEffectOnce', 'linearizable'],
   readMode: ['linearizable'],
   clockDriftBound: ['linearizable'],
-  commitsOwnTermOnly: TWO_TRUTHS,
-  voteSurvivesRestart: TWO_TRUTHS,
-  answersAfterSync: TWO_TRUTHS,
-  checksLogUpToDate: TWO_TRUTHS,
-  refusesStaleTerm: TWO_TRUTHS,
-  changesAfterOwnCommit: TWO_TRUTHS,
+  commitsOwnTermOnly: SAFETY_INVARIANTS,
+  voteSurvivesRestart: SAFETY_INVARIANTS,
+  answersAfterSync: SAFETY_INVARIANTS,
+  checksLogUpToDate: SAFETY_INVARIANTS,
+  refusesStaleTerm: SAFETY_INVARIANTS,
+  changesAfterOwnCommit: SAFETY_INVARIANTS,
 };

@@ -1,7 +1,7 @@
 import type { ClientReply, RaftMessage } from './protocol/index.ts';
 import { inWords, resultInWords } from './words.ts';
 
-/** A message of a cluster in a few words: "Entries 4 to 6, in term 3". */
+/** A short title for a Raft message, such as "Entries 4 to 6, in term 3". */
 export function titleOfRaftMessage(message: RaftMessage): string {
   switch (message.kind) {
     case 'preVote':
@@ -34,13 +34,13 @@ export function titleOfRaftMessage(message: RaftMessage): string {
     case 'request':
       return `Request ${message.number}: ${inWords(message.operation)}`;
     case 'reply':
-      return `Reply to request ${message.number}: ${REPLIES[message.status]}${
+      return `Reply to request ${message.number}: ${REPLY_TEXTS[message.status]}${
         message.status === 'ok' ? resultInWords(message.result) : ''
       }`;
   }
 }
 
-const REPLIES: Readonly<Record<ClientReply['status'], string>> = {
+const REPLY_TEXTS: Readonly<Record<ClientReply['status'], string>> = {
   ok: 'done',
   refused: 'I am not the leader',
   unknown: 'I am no longer the leader, and the outcome is unknown',

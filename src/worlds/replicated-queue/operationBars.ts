@@ -1,10 +1,10 @@
 import type { Address, Micros } from '../../kernel/types.ts';
 import type { OperationSeen } from './measures/operations.ts';
 
-/** A stretch of simulated time that is drawn. */
+/** The visible range of simulated time. */
 export type TimeWindow = { readonly fromMicros: Micros; readonly toMicros: Micros };
 
-/** What is known of an operation at the moment that is looked at. */
+/** An operation's status at the viewed time. */
 export type OperationLook = 'ok' | 'refused' | 'unknown' | 'open';
 
 /** An operation as a bar, in pixels from the window's left edge. */
@@ -13,20 +13,20 @@ export type OperationBar = {
   readonly look: OperationLook;
   readonly x: number;
   readonly width: number;
-  /** Line in the client's lane, from 0: operations that are open at once lie below one another. */
+  /** The row within the client's lane, from 0. Concurrent operations are stacked. */
   readonly line: number;
-  /** Where it was asked again. */
+  /** The x positions of retries. */
   readonly ticks: readonly number[];
-  /** Where its mark stands: at its end. Undefined where another mark stands too close, or its end lies outside. */
+  /** The x position of the end marker. Undefined if another marker is too close, or the end is outside the window. */
   readonly markX: number | undefined;
 };
 
-/** A time in which a client waited in vain. */
+/** A period in which a client got no reply. */
 export type Gap = {
   readonly x: number;
   readonly width: number;
   readonly micros: Micros;
-  /** It goes on at the moment that is looked at. */
+  /** Whether the gap is still ongoing at the viewed time. */
   readonly isOpen: boolean;
 };
 
@@ -41,18 +41,16 @@ export type LanesOptions = {
   readonly window: TimeWindow;
   readonly widthPx: number;
   readonly viewMicros: Micros;
-  /** A silence is a gap if it lasts longer than a client waits for one answer. */
+  /** A wait counts as a gap if it is longer than this client timeout. */
   readonly timeoutMicros: Micros;
 };
 
-/** Narrower, a bar could not be seen. */
-const BAR_LEAST_PX = 3;
-/** Two marks on one line keep so far apart. */
-const MARK_PX = 11;
+const MIN_BAR_WIDTH_PX = 3;
+const MIN_MARKER_SPACING_PX = 11;
 
 /**
- * The stretch of time around a moment. It stands still while the moment goes through its second half, and then moves on
- * by half its length; so the bars keep their places and the cursor moves.
+ * The time window around the viewed time. It stays fixed while the cursor crosses its second half, and then advances by
+ * half its length, so that the cursor moves rather than the bars.
  */
 export function windowAround(viewMicros: Micros, spanMicros: Micros): TimeWindow {
   const half = spanMicros / 2;
@@ -60,47 +58,46 @@ export function windowAround(viewMicros: Micros, spanMicros: Micros): TimeWindow
   return { fromMicros, toMicros: fromMicros + spanMicros };
 }
 
-/** Where an instant lies, in pixels. */
 export function placeOf(micros: Micros, { fromMicros, toMicros }: TimeWindow, widthPx: number): number {
   return ((micros - fromMicros) / (toMicros - fromMicros)) * widthPx;
 }
 
-/** Instants for the axis, at round times and at least 70 px apart. */
+/** Axis ticks at round times, at least 70 px apart. */
 export function axisTicks({ fromMicros, toMicros }: TimeWindow, widthPx: number): readonly Micros[] {
-  const least = ((toMicros - fromMicros) * 70) / Math.max(70, widthPx);
+  const minStepMicros = ((toMicros - fromMicros) * 70) / Math.max(70, widthPx);
   let step = 1_000;
-  for (let k = 0; step < least; k++) step *= k % 3 === 1 ? 2.5 : 2;
+  for (let k = 0; step < minStepMicros; k++) step *= k % 3 === 1 ? 2.5 : 2;
   const ticks: Micros[] = [];
   for (let at = Math.ceil(fromMicros / step) * step; at < toMicros; at += step) ticks.push(at);
   return ticks;
 }
 
-/** One lane a client, in the order of `clients`; what happened after the moment that is looked at is not there. */
+/** One lane per client, in the order of `clients`. Omits everything after the viewed time. */
 export function operationLanes(
   operations: readonly OperationSeen[],
   clients: readonly Address[],
   options: LanesOptions,
 ): readonly ClientLane[] {
   return clients.map((client) => {
-    const own = operations.filter((one) => one.client === client && one.invokedMicros <= options.viewMicros);
-    const { bars, lines } = barsOf(own, options);
-    return { client, lines, bars, gaps: gapsOf(own, options) };
+    const own = operations.filter((item) => item.client === client && item.invokedMicros <= options.viewMicros);
+    const { bars, lines } = layOutBars(own, options);
+    return { client, lines, bars, gaps: findGaps(own, options) };
   });
 }
 
-function lookOf({ end }: OperationSeen, viewMicros: Micros): OperationLook {
+function getStatus({ end }: OperationSeen, viewMicros: Micros): OperationLook {
   return end === undefined || end.atMicros > viewMicros ? 'open' : end.kind;
 }
 
-function barsOf(
+function layOutBars(
   operations: readonly OperationSeen[],
   { window, widthPx, viewMicros }: LanesOptions,
 ): { readonly bars: readonly OperationBar[]; readonly lines: number } {
   const bars: OperationBar[] = [];
-  /** When each line is free again, and where its last mark stands. */
+  /** For each row: when it is free again, and the position of its last marker. */
   const lines: { freeMicros: Micros; markX: number }[] = [];
   for (const operation of operations) {
-    const look = lookOf(operation, viewMicros);
+    const look = getStatus(operation, viewMicros);
     const endMicros = look === 'open' ? viewMicros : operation.end!.atMicros;
     let line = lines.findIndex(({ freeMicros }) => freeMicros <= operation.invokedMicros);
     if (line < 0) line = lines.push({ freeMicros: 0, markX: Number.NEGATIVE_INFINITY }) - 1;
@@ -109,33 +106,33 @@ function barsOf(
     if (endMicros < window.fromMicros || operation.invokedMicros > window.toMicros) continue;
     const from = Math.max(0, placeOf(operation.invokedMicros, window, widthPx));
     const to = Math.min(widthPx, placeOf(endMicros, window, widthPx));
-    const hasMark = endMicros <= window.toMicros && to - own.markX >= MARK_PX;
+    const hasMark = endMicros <= window.toMicros && to - own.markX >= MIN_MARKER_SPACING_PX;
     if (hasMark) own.markX = to;
     const ticks = operation.retries
       .filter(({ atMicros }) => atMicros >= window.fromMicros && atMicros <= Math.min(endMicros, window.toMicros))
       .map(({ atMicros }) => placeOf(atMicros, window, widthPx));
     const markX = hasMark ? to : undefined;
-    bars.push({ operation, look, x: from, width: Math.max(BAR_LEAST_PX, to - from), line, ticks, markX });
+    bars.push({ operation, look, x: from, width: Math.max(MIN_BAR_WIDTH_PX, to - from), line, ticks, markX });
   }
   return { bars, lines: Math.max(1, lines.length) };
 }
 
 /**
- * As the ledger counts them (`measures/replicatedQueue/requests.ts`), sessions left out: a silence begins with the first
- * operation after the last answer and ends with the next answer. While nothing is open it ends where the last operation
- * was given up.
+ * Follows the definition in `requests.ts` of the metrics, and ignores session registration: a wait starts with the
+ * first operation after the last reply, and ends with the next reply. With nothing pending, it ends when the last
+ * operation was abandoned.
  */
-function gapsOf(operations: readonly OperationSeen[], options: LanesOptions): readonly Gap[] {
+function findGaps(operations: readonly OperationSeen[], options: LanesOptions): readonly Gap[] {
   const { window, widthPx, viewMicros, timeoutMicros } = options;
   type Event = { readonly atMicros: Micros; readonly what: 'call' | 'answer' | 'gaveUp' };
-  const events = operations.flatMap((one): Event[] => {
-    if (one.operation.op === 'register') return [];
-    const call: Event = { atMicros: one.invokedMicros, what: 'call' };
-    const look = lookOf(one, viewMicros);
+  const events = operations.flatMap((item): Event[] => {
+    if (item.operation.op === 'register') return [];
+    const call: Event = { atMicros: item.invokedMicros, what: 'call' };
+    const look = getStatus(item, viewMicros);
     if (look === 'open') return [call];
-    return [call, { atMicros: one.end!.atMicros, what: look === 'ok' ? 'answer' : 'gaveUp' }];
+    return [call, { atMicros: item.end!.atMicros, what: look === 'ok' ? 'answer' : 'gaveUp' }];
   });
-  // At one instant, what ends comes before what begins.
+  // At equal times, ends sort before calls.
   const isCall = ({ what }: Event) => (what === 'call' ? 1 : 0);
   events.sort((a, b) => a.atMicros - b.atMicros || isCall(a) - isCall(b));
   const gaps: Gap[] = [];

@@ -12,7 +12,7 @@ import {
 } from '../../scenarios/parameterBuilder.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
 
-/** The rules that make Raft safe. Without each of them, some promise breaks. */
+/** The rules that make Raft safe. Switching any of them off lets some invariant be violated. */
 export const ruleParameters = group('Rules of Raft', {
   commitsOwnTermOnly: on(
     'Count copies only for entries of the current term',
@@ -285,7 +285,7 @@ const definitions = [
   }),
 ];
 
-/** The replicated queue's parameters, in the order of the page. */
+/** The replicated queue's parameters, in display order. */
 export const replicatedQueueParameters: readonly ParameterDescription[] = definitions;
 
 export type Params = ParamsOf<typeof definitions>;

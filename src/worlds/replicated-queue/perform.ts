@@ -76,7 +76,7 @@ function routeToDisk(
   return deliver(address, command);
 }
 
-/** Why there is no need to ask the leader; undefined if the leader has to decide. */
+/** Why the command has no effect; undefined if it should go to the leader. */
 function getMissedReason(verb: LeaderVerb, address: Address, leader: RaftProcess<'server'>): string | undefined {
   const { voters, learners } = leader.data!.configuration;
   const isMember = voters.includes(address) || learners.includes(address);

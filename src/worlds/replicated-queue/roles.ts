@@ -1,7 +1,7 @@
 import type { Address } from '../../kernel/types.ts';
 import type { RaftProcess, RaftView } from './types.ts';
 
-/** The roles of the replicated queue. */
+/** The roles that a command can name as its target. */
 export const replicatedQueueRoles = [
   { name: 'leader', sentence: 'The leader with the highest term.' },
   {
@@ -15,9 +15,9 @@ export const replicatedQueueRoles = [
   { name: 'any-worker', sentence: 'A random worker that is up.' },
 ] as const;
 
-const ANY = 'any-';
+const ANY_PREFIX = 'any-';
 
-/** The address that a role means now. If several fit equally well, the first in natural order. */
+/** Resolves a role to an address. Ties go to the first address in natural order. */
 export function resolveRoleOfReplicatedQueue(role: string, view: RaftView, random: () => number): Address | undefined {
   const up = view
     .addresses()
@@ -27,53 +27,53 @@ export function resolveRoleOfReplicatedQueue(role: string, view: RaftView, rando
     case 'leader':
       return leaderOf(up)?.address;
     case 'old-leader':
-      return oldLeaderOf(up)?.address;
+      return findOldLeader(up)?.address;
     case 'candidate':
       return up.find((process) => process.state === 'candidate' || process.state === 'preCandidate')?.address;
     case 'any-follower':
-      return anyOf(
+      return pickRandom(
         up.filter((process) => process.state === 'follower' && process.kind === 'server'),
         random,
       );
     default:
-      if (!role.startsWith(ANY)) return undefined;
-      return anyOf(
-        up.filter((process) => process.address.startsWith(`${role.slice(ANY.length)}-`)),
+      if (!role.startsWith(ANY_PREFIX)) return undefined;
+      return pickRandom(
+        up.filter((process) => process.address.startsWith(`${role.slice(ANY_PREFIX.length)}-`)),
         random,
       );
   }
 }
 
-function anyOf(candidates: readonly RaftProcess[], random: () => number): Address | undefined {
+function pickRandom(candidates: readonly RaftProcess[], random: () => number): Address | undefined {
   return candidates.length === 0 ? undefined : candidates[Math.floor(random() * candidates.length)]!.address;
 }
 
 type ServerProcess = RaftProcess<'server'>;
 
-const termOf = ({ data }: ServerProcess): number => data?.disk.currentTerm ?? 0;
+const getTerm = ({ data }: ServerProcess): number => data?.disk.currentTerm ?? 0;
 
-/** Of all servers that believe they lead, the one in the highest term. */
+/** The server with the highest term among those that believe that they lead. */
 export function leaderOf(up: readonly RaftProcess[]): ServerProcess | undefined {
   let leader: ServerProcess | undefined;
   for (const process of up) {
     if (process.kind !== 'server' || process.state !== 'leader') continue;
-    if (leader === undefined || termOf(process) > termOf(leader)) leader = process;
+    if (leader === undefined || getTerm(process) > getTerm(leader)) leader = process;
   }
   return leader;
 }
 
-function oldLeaderOf(up: readonly RaftProcess[]): ServerProcess | undefined {
+function findOldLeader(up: readonly RaftProcess[]): ServerProcess | undefined {
   const leader = leaderOf(up);
   let old: ServerProcess | undefined;
   for (const process of up) {
     if (process.kind !== 'server' || process === leader || (process.data?.lastLedTerm ?? 0) === 0) continue;
-    if (old === undefined || isOlderLeader(process, old)) old = process;
+    if (old === undefined || ledMoreRecently(process, old)) old = process;
   }
   return old;
 }
 
-/** A server that still leads comes before one that used to lead. Then the later term comes first. */
-function isOlderLeader(process: ServerProcess, other: ServerProcess): boolean {
+/** A server that still leads ranks above a former leader. Otherwise the later term wins. */
+function ledMoreRecently(process: ServerProcess, other: ServerProcess): boolean {
   const leads = process.state === 'leader';
   if (leads !== (other.state === 'leader')) return leads;
   return process.data!.lastLedTerm > other.data!.lastLedTerm;

@@ -18,32 +18,32 @@ import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';
 type Moment = StageMoment<ReplicatedQueue>;
 type ServerProcess = RaftProcess<'server'>;
 
-/** A cluster: its servers in a ring, and their logs beside it. */
+/** The Raft scene: the servers in a ring, with their logs beside it. */
 export const stage: StageWorld<ReplicatedQueue> = {
   id: 'replicated-queue',
   lostMicros: 30_000,
 
   bands({ view }) {
-    const servers = serversOf(view);
-    // A single client only keeps the cluster busy. Two clients can see different values.
+    const servers = getServerAddresses(view);
+    // A single client only generates load, so it is not drawn. Two or more are, because they can see different values.
     const users = [...membersOf(view, 'client'), ...membersOf(view, 'worker')];
     return [
       {
         groups: [
           {
-            ...group(disc, servers, discLooks, 'ring'),
-            ...(users.length > 1 && { guests: group(client, users, clientLooks) }),
+            ...group(disc, servers, getServerProps, 'ring'),
+            ...(users.length > 1 && { guests: group(client, users, getClientProps) }),
           },
         ],
       },
-      { goes: 1, groups: [group(logs, servers, (_, { view }: Moment) => logsLooks(view), 'one')] },
+      { goes: 1, groups: [group(logs, servers, (_, { view }: Moment) => getLogsProps(view), 'one')] },
     ];
   },
 
   links: () => [],
 
   alsoTalk: (view) =>
-    serversOf(view).flatMap((server) =>
+    getServerAddresses(view).flatMap((server) =>
       ['client', 'worker'].flatMap((kind) => membersOf(view, kind).map((one) => [one, server] as const)),
     ),
 
@@ -79,21 +79,21 @@ export const stage: StageWorld<ReplicatedQueue> = {
 
   sideWords(members, moment) {
     const { view } = moment;
-    const { voters } = configurationOf(moment);
-    const all = voters.length === 0 ? serversOf(view) : voters;
+    const { voters } = getConfiguration(moment);
+    const all = voters.length === 0 ? getServerAddresses(view) : voters;
     const here = all.filter((server) => members.includes(server));
     const up = here.filter((server) => view.process(server)?.status === 'up');
-    // During a change of members, some may still go by the old ones.
-    const isAble = serversOf(view).some((server) => members.includes(server) && canDecide(server, view));
+    // During a membership change, some servers may still use the old configuration.
+    const isAble = getServerAddresses(view).some((server) => members.includes(server) && canDecide(server, view));
     return sideInWords({ all: all.length, here: here.length, up: up.length, isAble }, 'member', 'decide');
   },
 
   spoken(address, moment) {
     const process = moment.view.process(address)!;
     if (process.kind !== 'server') return { name: nameOf(address), ...describeRequests(process) };
-    const term = diskOf(process).currentTerm;
-    const says = wordsOf(process, moment);
-    const { log } = diskOf(process);
+    const term = getDisk(process).currentTerm;
+    const says = getStatusLabel(process, moment);
+    const { log } = getDisk(process);
     return {
       name: nameOf(address),
       state: `${bodyWords(process, typeof says === 'string' ? says : says[0]!)}, term ${term}`,
@@ -103,38 +103,39 @@ export const stage: StageWorld<ReplicatedQueue> = {
   },
 };
 
-/** The open requests of a client or a worker. */
+/** Describes the pending requests of a client or worker. */
 function describeRequests(process: RaftProcess<'client' | 'worker'>): Omit<Spoken, 'name'> {
   const open = process.status === 'crashed' ? [] : (process.data?.asker.open ?? []);
   const state = open.length === 0 ? 'idle' : `waits for ${spokenAddress(open[0]!.to)}`;
   return { state: bodyWords(process, state), holds: open.map(({ number }) => `request ${number}`).join(', ') };
 }
 
-const serversOf = (view: RaftView): Address[] => membersOf(view, 'server');
+const getServerAddresses = (view: RaftView): Address[] => membersOf(view, 'server');
 const getServer = (view: RaftView, address: Address): ServerProcess => getProcess(view, 'server', address)!;
-const clientLooks = (address: Address, { view }: Moment): ChevronLooks => ({
+const getClientProps = (address: Address, { view }: Moment): ChevronLooks => ({
   name: spokenAddress(address),
   isDead: view.process(address)?.status === 'crashed',
 });
 
 const getShortName = (address: Address): string => `S${parseAddress(address).number}`;
 
-function sidesOf(view: RaftView): Address[][] {
-  const servers = serversOf(view);
+function getPartitionSides(view: RaftView): Address[][] {
+  const servers = getServerAddresses(view);
   const rule = view.rules().find((one) => one.kind === 'partition');
   return rule === undefined ? [servers] : rule.sides.map((side) => servers.filter((one) => side.includes(one)));
 }
 
 /** A server that crashed before it wrote anything has no disk. */
-function diskOf({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 'log'> {
+function getDisk({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 'log'> {
   return data?.disk ?? disk ?? { currentTerm: 0, log: EMPTY_LOG };
 }
 
-/** The stage shows at most this many entries of a log. */
 const MAX_ENTRIES_SHOWN = 14;
 
-function logsLooks(view: RaftView): LogsLooks {
-  const lastIndex = Math.max(...serversOf(view).map((address) => diskOf(getServer(view, address)).log.lastIndex));
+function getLogsProps(view: RaftView): LogsLooks {
+  const lastIndex = Math.max(
+    ...getServerAddresses(view).map((address) => getDisk(getServer(view, address)).log.lastIndex),
+  );
   const firstIndex = Math.max(1, lastIndex - MAX_ENTRIES_SHOWN + 1);
   return {
     title: 'The log of each server',
@@ -142,14 +143,16 @@ function logsLooks(view: RaftView): LogsLooks {
     legend: ['Filled: this server knows that it is committed.', 'Filled: known to be committed.', 'Filled: committed.'],
     firstIndex,
     lastIndex,
-    sides: sidesOf(view).map((side) => side.map((address) => rowOf(getServer(view, address), firstIndex))),
+    sides: getPartitionSides(view).map((side) =>
+      side.map((address) => getLogRow(getServer(view, address), firstIndex)),
+    ),
   };
 }
 
-function rowOf(process: ServerProcess, firstIndex: number): LogRow {
-  const { log } = diskOf(process);
+function getLogRow(process: ServerProcess, firstIndex: number): LogRow {
+  const { log } = getDisk(process);
   const isDead = process.status === 'crashed';
-  // The log no longer has the entries that its snapshot replaces.
+  // The log no longer has the entries that were compacted into its snapshot.
   const from = Math.max(firstIndex, log.shift + 1);
   return {
     name: getShortName(process.address),
@@ -160,35 +163,38 @@ function rowOf(process: ServerProcess, firstIndex: number): LogRow {
   };
 }
 
-/** The newest term that has a leader. A higher term alone replaces no leader: a server that is cut off can count up for ever. */
+/**
+ * The newest term that has a leader. A higher term alone doesn't depose a leader: an isolated server can raise its term
+ * for ever.
+ */
 const getNewestLedTerm = (view: RaftView): number =>
   Math.max(
-    ...serversOf(view)
+    ...getServerAddresses(view)
       .map((address) => getServer(view, address))
       .filter(({ status, state }) => status !== 'crashed' && state === 'leader')
-      .map((process) => diskOf(process).currentTerm),
+      .map((process) => getDisk(process).currentTerm),
   );
 
-const NEW_CLUSTER: Configuration = { voters: [], learners: [], outgoing: undefined };
-const configurations = new WeakMap<Moment, Configuration>();
+const EMPTY_CONFIGURATION: Configuration = { voters: [], learners: [], outgoing: undefined };
+const configurationCache = new WeakMap<Moment, Configuration>();
 
-/** The configuration, as the server in the highest term knows it. Each server of a picture asks for it. */
-function configurationOf(moment: Moment): Configuration {
-  const found = configurations.get(moment);
+/** The configuration of the server with the highest term. Cached per frame, because every server's shape needs it. */
+function getConfiguration(moment: Moment): Configuration {
+  const found = configurationCache.get(moment);
   if (found !== undefined) return found;
-  const known = serversOf(moment.view)
+  const known = getServerAddresses(moment.view)
     .map((address) => getServer(moment.view, address))
     .filter(({ status, data }) => status !== 'crashed' && data?.configuration.voters.length)
     .map(({ data }) => data!);
   const rank = ({ disk, leadership }: Server): number => disk.currentTerm + (leadership === undefined ? 0 : 0.5);
-  const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? NEW_CLUSTER;
-  configurations.set(moment, configuration);
+  const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? EMPTY_CONFIGURATION;
+  configurationCache.set(moment, configuration);
   return configuration;
 }
 
-/** The place of a server in the cluster, if it is not simply a member. */
-function membershipOf(address: Address, moment: Moment): string | readonly string[] | undefined {
-  const { voters, learners, outgoing } = configurationOf(moment);
+/** A server's membership label; undefined for an ordinary voter. */
+function getMembershipLabel(address: Address, moment: Moment): string | readonly string[] | undefined {
+  const { voters, learners, outgoing } = getConfiguration(moment);
   if (voters.length === 0) return undefined;
   if (learners.includes(address)) return 'catching up';
   const isIn = voters.includes(address);
@@ -198,7 +204,7 @@ function membershipOf(address: Address, moment: Moment): string | readonly strin
 }
 
 /** The votes that a candidate has, and how many make a majority. */
-function votesOf({ status, state, data }: ServerProcess): DiscLooks['votes'] {
+function getVotes({ status, state, data }: ServerProcess): DiscLooks['votes'] {
   const { candidacy, configuration } = data ?? {};
   if (status === 'crashed' || state !== 'candidate' || candidacy === undefined) return undefined;
   return { has: candidacy.granted.length, needs: majorityOf(configuration!.voters.length) };
@@ -206,37 +212,37 @@ function votesOf({ status, state, data }: ServerProcess): DiscLooks['votes'] {
 
 const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;
 
-function wordsOf(process: ServerProcess, moment: Moment): string | readonly string[] {
+function getStatusLabel(process: ServerProcess, moment: Moment): string | readonly string[] {
   const { view } = moment;
   const { status, state, data } = process;
   if (status === 'crashed') return state === 'leader' ? 'was leader' : 'crashed';
   if (status === 'paused') return 'paused';
   if (diskHangs(process)) return 'disk hangs';
   if (state === 'leader')
-    return diskOf(process).currentTerm < getNewestLedTerm(view) ? ['thinks it leads', 'leads?'] : 'leads';
+    return getDisk(process).currentTerm < getNewestLedTerm(view) ? ['thinks it leads', 'leads?'] : 'leads';
   if (state === 'candidate') {
-    const { has, needs } = votesOf(process) ?? { has: 1, needs: 1 };
+    const { has, needs } = getVotes(process) ?? { has: 1, needs: 1 };
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
   }
   if (state === 'preCandidate') return 'pre-vote';
-  const guest = membershipOf(process.address, moment);
-  if (guest !== undefined) return guest;
+  const membership = getMembershipLabel(process.address, moment);
+  if (membership !== undefined) return membership;
   const { leaderId } = data ?? {};
   const leader = leaderId === undefined ? undefined : view.process(leaderId);
-  // It may still believe in a leader that has crashed or stepped down. That can even be itself.
+  // A follower may still believe in a leader that has crashed or stepped down, which can even be itself.
   return leader?.state === 'leader' && leader.status !== 'crashed'
     ? `follows ${getShortName(leader.address)}`
     : 'waits';
 }
 
-function discLooks(address: Address, moment: Moment): DiscLooks {
+function getServerProps(address: Address, moment: Moment): DiscLooks {
   const { view } = moment;
   const process = getServer(view, address);
   const { status, state, timers } = process;
-  const term = diskOf(process).currentTerm;
+  const term = getDisk(process).currentTerm;
   const isDead = status === 'crashed';
   const isLeader = !isDead && state === 'leader';
-  const isAsking = !isDead && (state === 'candidate' || state === 'preCandidate');
+  const isCampaigning = !isDead && (state === 'candidate' || state === 'preCandidate');
   const timer = isDead ? undefined : timers.find(({ name }) => name === 'election');
   const longest = microsOfMs(view.parameters.electionTimeoutMaxMs);
   return {
@@ -244,18 +250,18 @@ function discLooks(address: Address, moment: Moment): DiscLooks {
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',
-    isGuest: membershipOf(address, moment) !== undefined,
+    isGuest: getMembershipLabel(address, moment) !== undefined,
     hue: isLeader ? hueOfTerm(term) : undefined,
-    tone: isAsking || status === 'paused' ? 'suspect' : undefined,
-    // All rings have the same scale, so the shortest arc is the timer that ends first.
+    tone: isCampaigning || status === 'paused' ? 'suspect' : undefined,
+    // All rings use the same scale, so the shortest arc is the timer that fires first.
     ring: timer && {
       startMicros: Math.min(timer.startedMicros, timer.dueMicros - longest),
       endMicros: timer.dueMicros,
       tone: 'suspect',
     },
-    votes: votesOf(process),
-    says: wordsOf(process, moment),
-    saysTone: isDead ? 'failed' : isAsking || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
+    votes: getVotes(process),
+    says: getStatusLabel(process, moment),
+    saysTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: `term ${term}`,
     numberHue: hueOfTerm(term),
   };

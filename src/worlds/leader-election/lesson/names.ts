@@ -1,6 +1,6 @@
 import type { NamePair } from '../../../lessons/lesson.ts';
 
-/** The words on this page, beside those of Kubernetes, etcd, Consul, ZooKeeper, Chubby and Raft. */
+/** Maps our terms to those of Kubernetes, etcd, Consul, ZooKeeper, Chubby and Raft. */
 export const names: readonly NamePair[] = [
   {
     ours: 'Coordinator',

@@ -9,8 +9,8 @@ const linkMs = 5;
 const ids = ['defaults-kubernetes', 'defaults-consul', 'defaults-etcd', 'defaults-zookeeper'];
 
 /**
- * The shortest and longest time without a leader, in whole seconds, whenever the leader crashes. `outcomes.test.ts` holds them to many
- * runs.
+ * The minimum and maximum leaderless time in whole seconds, over all crash times. `outcomes.test.ts` checks them
+ * against many runs.
  */
 export const gaps = {
   ZooKeeper: [7, 10],
@@ -21,19 +21,22 @@ export const gaps = {
 
 type Service = keyof typeof gaps;
 
-type Lane = {
+type ServiceDefaults = {
   readonly service: Service;
-  /** What the question calls the settings. */
+  /** How the question refers to the settings. */
   readonly settings: string;
   readonly title: string;
   readonly parameters: Partial<Params>;
   readonly rule: string;
-  /** The services whose gaps are offered as answers, in this order. They must not overlap. */
+  /** The services whose ranges are offered as answers, in this order. The ranges must not overlap. */
   readonly offers: readonly Service[];
 };
 
-function lane(id: string, { service, settings, title, parameters, rule, offers }: Lane): Scenario {
-  const [least, most] = gaps[service];
+function createDefaultsScenario(
+  id: string,
+  { service, settings, title, parameters, rule, offers }: ServiceDefaults,
+): Scenario {
+  const [min, max] = gaps[service];
   return leaderElectionScenario(id, {
     title,
     watch: 'Watch how long nobody leads.',
@@ -51,7 +54,7 @@ function lane(id: string, { service, settings, title, parameters, rule, offers }
       ...(other === service && { right: true as const, because: rule }),
     })),
     expects: [
-      { figure: 'leaderlessLastMs', atMs: 70_000, min: (least - 0.5) * 1_000, max: (most + 0.5) * 1_000 },
+      { figure: 'leaderlessLastMs', atMs: 70_000, min: (min - 0.5) * 1_000, max: (max + 0.5) * 1_000 },
       { figure: 'leader', atMs: 70_000, min: 2 },
       { promise: 'atMostOneLeader', is: 'kept' },
       { promise: 'noJobLost', is: 'kept' },
@@ -67,7 +70,7 @@ const kubernetes = {
 } satisfies Partial<Params>;
 const longestRetryMs = kubernetes.retryPeriodMs * (1 + kubernetes.retryJitterFactor);
 
-export const defaultsKubernetes = lane('defaults-kubernetes', {
+export const defaultsKubernetes = createDefaultsScenario('defaults-kubernetes', {
   service: 'Kubernetes',
   title: 'Defaults of Kubernetes',
   settings: 'the defaults of Kubernetes',
@@ -76,10 +79,10 @@ export const defaultsKubernetes = lane('defaults-kubernetes', {
   offers: ['ZooKeeper', 'Kubernetes', 'etcd'],
 });
 
-/** The defaults of Consul's API for locks. Its server ends a session after twice the TTL (`SessionTTLMultiplier`). */
+/** The defaults of Consul's lock API. The server expires a session after twice the TTL (`SessionTTLMultiplier`). */
 const consul = { sessionTimeoutMs: 15_000, sessionGraceFactor: 2, lockDelayMs: 15_000 } satisfies Partial<Params>;
 
-export const defaultsConsul = lane('defaults-consul', {
+export const defaultsConsul = createDefaultsScenario('defaults-consul', {
   service: 'Consul',
   title: 'Defaults of Consul',
   settings: 'the defaults of Consul',
@@ -91,7 +94,7 @@ export const defaultsConsul = lane('defaults-consul', {
 
 const etcd = { sessionTimeoutMs: 60_000 } satisfies Partial<Params>;
 
-export const defaultsEtcd = lane('defaults-etcd', {
+export const defaultsEtcd = createDefaultsScenario('defaults-etcd', {
   service: 'etcd',
   title: 'Default session of etcd',
   settings: 'the default session of etcd',
@@ -100,10 +103,10 @@ export const defaultsEtcd = lane('defaults-etcd', {
   offers: ['etcd', 'Kubernetes', 'ZooKeeper'],
 });
 
-/** ZooKeeper has no default session: the client asks for a time, and the server allows 2 to 20 of its ticks. */
+/** ZooKeeper has no default session timeout: the client requests one, and the server allows 2 to 20 ticks. */
 const zooKeeper = { sessionTimeoutMs: 10_000 } satisfies Partial<Params>;
 
-export const defaultsZooKeeper = lane('defaults-zookeeper', {
+export const defaultsZooKeeper = createDefaultsScenario('defaults-zookeeper', {
   service: 'ZooKeeper',
   title: 'A session of ZooKeeper',
   settings: `a ${zooKeeper.sessionTimeoutMs / 1_000}-second session of ZooKeeper`,

@@ -1,15 +1,15 @@
 import { leaderElectionScenario } from './define.ts';
 
-const laterMs = 700;
+const extraDelayMs = 700;
 
 export const differentViews = leaderElectionScenario('different-views', {
   title: 'Two coordinators, two lists',
   watch: 'Watch both lists.',
-  // The two can't reach each other, so both lead, and storage accepts the writes of both.
+  // The coordinators can't reach each other, so both lead, and storage accepts writes from both.
   parameters: { strategy: 'heartbeat', coordinators: 2, storageChecksTokens: false },
   script: [
     { atMs: 0, do: 'cut', from: 'coordinator-1', to: 'coordinator-2' },
-    { atMs: 0, do: 'slowLink', from: 'broker', to: 'coordinator-2', byMs: laterMs, bothWays: false },
+    { atMs: 0, do: 'slowLink', from: 'broker', to: 'coordinator-2', byMs: extraDelayMs, bothWays: false },
   ],
   opensAtMs: 4_000,
   untilMs: 16_000,

@@ -12,13 +12,13 @@ const safePpm = 800_000;
 const hourMs = 3_600_000;
 
 const cut: ScenarioEntry<LeaderElection> = { atMs: cutAtMs, do: 'cut', from: 'coordinator-1', to: 'lock-service' };
-const skew = (changed: {
+const skew = (clock: {
   readonly ratePpm?: number;
   readonly offsetMs?: number;
-}): readonly ScenarioEntry<LeaderElection>[] => [{ atMs: 0, do: 'skew', target: 'coordinator-1', ...changed }, cut];
+}): readonly ScenarioEntry<LeaderElection>[] => [{ atMs: 0, do: 'skew', target: 'coordinator-1', ...clock }, cut];
 
 const shared: Pick<Preset<LeaderElection>, 'parameters' | 'stops' | 'headline' | 'panels' | 'untilMs'> = {
-  // What a leader writes too late is another question.
+  // Stale writes are the subject of other scenarios.
   parameters: { leaseDurationMs, renewDeadlineMs, storageChecksTokens: false },
   stops: [
     { when: { atMs: cutAtMs + 2_000 }, why: 'Coordinator 1 can’t renew its lease any more. Will it stop in time?' },

@@ -11,7 +11,7 @@ const secondAtMs = 11_000;
 const settledAtMs = secondAtMs - 1_000;
 const untilMs = 17_000;
 
-const line = { strategy: 'session', coordinators, sessionTimeoutMs } satisfies Partial<Params>;
+const sessionParameters = { strategy: 'session', coordinators, sessionTimeoutMs } satisfies Partial<Params>;
 
 const shared: Pick<Preset<LeaderElection>, 'script' | 'headline' | 'panels' | 'untilMs'> = {
   script: [
@@ -26,7 +26,7 @@ const shared: Pick<Preset<LeaderElection>, 'script' | 'headline' | 'panels' | 'u
 export const herdOfWatchers = leaderElectionScenario('herd-of-watchers', {
   ...shared,
   title: 'Everyone watches the leader',
-  parameters: { ...line, watchesPredecessorOnly: false },
+  parameters: { ...sessionParameters, watchesPredecessorOnly: false },
   pair: ['herd-cured'],
   shownWhen: { figure: 'watchesFired', min: 8 },
   question: `${capital(inWords(coordinators - 1))} coordinators watch the leader. It crashes. How many of them need to know?`,
@@ -51,7 +51,7 @@ export const herdOfWatchers = leaderElectionScenario('herd-of-watchers', {
 export const herdCured = leaderElectionScenario('herd-cured', {
   ...shared,
   title: 'Each watches its predecessor',
-  parameters: { ...line, watchesPredecessorOnly: true },
+  parameters: { ...sessionParameters, watchesPredecessorOnly: true },
   pair: ['herd-of-watchers'],
   shownWhen: { after: 'crash', figure: 'failovers', min: 1 },
   question: 'Each coordinator watches only the one before it. The leader crashes. How many are told?',

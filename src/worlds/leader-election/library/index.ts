@@ -17,7 +17,7 @@ import { checkBeforeWrite, fenceForgotten, fenceRemembered, pausedZombie, paused
 import { timeoutTooLong, timeoutTooShort } from './timeouts.ts';
 import { twoLeaders } from './twoLeaders.ts';
 
-/** The scenarios of the leader election, in the order of the front page. */
+/** The leader-election scenarios, in front-page order. */
 export const library: readonly Scenario[] = [
   killTheCoordinator,
   noStandby,

@@ -1,7 +1,7 @@
 import { momentOf } from '../../../scenarios/scenario.ts';
 import { crashLeader, FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';
 
-/** Checked for a crash at any moment, with one seed (`leaderElectionLibrary.test.ts`). */
+/** Tests check the right answer for a range of crash times. */
 const answers = [
   { text: 'Less than a second.' },
   {
@@ -19,7 +19,7 @@ const shared = {
   shownWhen: { after: 'crash', figure: 'leadersNow', min: 1 },
 } as const;
 
-/** A coordinator leads, and the viewer kills it. */
+/** The interactive version: the user kills the leader. */
 export const killTheCoordinator = leaderElectionScenario('kill-the-coordinator', {
   ...shared,
   title: 'A leader with a lease',
@@ -39,7 +39,7 @@ const restartAtMs = 14_000;
 const script = crashLeader(restartAtMs);
 const crashAtMs = momentOf(script, 'crash');
 
-/** The same with a crash at a fixed moment, for lessons, the terminal and tests. */
+/** The scripted version, with a crash at a fixed time, for lessons, the CLI and tests. */
 export const killTheCoordinatorScripted = leaderElectionScenario('kill-the-coordinator-scripted', {
   ...shared,
   title: 'The leading coordinator crashes',

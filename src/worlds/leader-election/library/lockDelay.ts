@@ -5,8 +5,8 @@ import { leaderElectionScenario } from './define.ts';
 const endAtMs = 2_000;
 const sessionTimeoutMs = 3_000;
 const lockDelayMs = 5_000;
-/** A clean stop takes less than this. */
-const cleanMostMs = 2_000;
+/** Upper bound on the failover time after a clean shutdown. */
+const maxCleanFailoverMs = 2_000;
 
 const shared: Pick<Preset<LeaderElection>, 'parameters' | 'panels' | 'untilMs'> = {
   parameters: { strategy: 'lockDelay', sessionTimeoutMs, lockDelayMs },
@@ -59,7 +59,7 @@ export const lockDelayCleanStop = leaderElectionScenario('lock-delay-clean-stop'
     { text: 'After the session timeout and the delay.' },
   ],
   expects: [
-    { figure: 'leaderlessLastMs', atMs: 8_000, max: cleanMostMs },
+    { figure: 'leaderlessLastMs', atMs: 8_000, max: maxCleanFailoverMs },
     { figure: 'leader', atMs: 8_000, min: 2 },
     { promise: 'atMostOneLeader', is: 'kept' },
   ],

@@ -3,7 +3,7 @@ import type { LeaderElection } from '../types.ts';
 import { FAULT_AT_MS, leaderElectionScenario } from './define.ts';
 
 const mendAtMs = 16_000;
-/** The time limit for a new leader in the second run, which it misses. */
+/** The time limit for a new leader, which `one-way-cut-back` exceeds. */
 const someoneLeadsWithinMs = 8_000;
 
 const shared: Pick<Preset<LeaderElection>, 'panels'> = { panels: ['leadership', 'promises', 'jobs', 'log'] };

@@ -4,7 +4,10 @@ import type { Params } from '../parameters.ts';
 import type { LeaderElection } from '../types.ts';
 import { FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';
 
-/** A round begins at 4.0 s, and writes at 4.7 s. If the leader asks the lock service first, it prepares from 4.4 s and writes at 5.1 s. */
+/**
+ * A round starts at 4.0 s and writes at 4.7 s. If the leader checks with the lock service first, it prepares from 4.4 s
+ * and writes at 5.1 s.
+ */
 const pauseAtMs = 4_600;
 const resumeAtMs = 13_600;
 
@@ -92,7 +95,10 @@ export const checkBeforeWrite = leaderElectionScenario('check-before-write', {
   expects: [newLeader, { promise: 'noStaleWriteAccepted', is: 'broken', byMs: resumeAtMs + 1_200 }],
 });
 
-/** Between the new leader's last write before coordinator 1 continues (seen at 12.9 s) and its next one (at 13.9 s). */
+/**
+ * Storage restarts between two writes of the new leader: the last one before coordinator 1 resumes (at 12.9 s), and the
+ * next (at 13.9 s).
+ */
 const storageDownAtMs = 13_000;
 const storageUpAtMs = 13_400;
 

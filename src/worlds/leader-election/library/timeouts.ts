@@ -4,11 +4,15 @@ import type { ElectionMessage } from '../protocol/messages.ts';
 import type { LeaderElection } from '../types.ts';
 import { crashLeader, leaderElectionScenario } from './define.ts';
 
-const pairOfThem = { strategy: 'heartbeat', coordinators: 2, heartbeatIntervalMs: 1_000 } satisfies Partial<Params>;
+const twoCoordinators = {
+  strategy: 'heartbeat',
+  coordinators: 2,
+  heartbeatIntervalMs: 1_000,
+} satisfies Partial<Params>;
 const shortMs = 1_300;
 const longMs = 9_000;
 const delayedAtMs = [4_000, 8_000, 12_000];
-const late = 1_200;
+const delayMs = 1_200;
 
 const delays = delayedAtMs.map(
   (atMs): ScenarioEntry<LeaderElection> => ({
@@ -16,14 +20,14 @@ const delays = delayedAtMs.map(
     do: 'delay',
     kind: 'heartbeat' satisfies ElectionMessage['kind'],
     from: 'leader',
-    byMs: late,
+    byMs: delayMs,
   }),
 );
 
 export const timeoutTooShort = leaderElectionScenario('timeout-too-short', {
   title: 'A short timeout',
   watch: 'Watch the late heartbeats.',
-  parameters: { ...pairOfThem, failureTimeoutMs: shortMs },
+  parameters: { ...twoCoordinators, failureTimeoutMs: shortMs },
   script: delays,
   headline: 'suspicions',
   panels: ['leadership', 'charts', 'promises', 'log'],
@@ -49,7 +53,7 @@ export const timeoutTooShort = leaderElectionScenario('timeout-too-short', {
 export const timeoutTooLong = leaderElectionScenario('timeout-too-long', {
   title: 'A long timeout',
   watch: 'Watch the job list.',
-  parameters: { ...pairOfThem, failureTimeoutMs: longMs },
+  parameters: { ...twoCoordinators, failureTimeoutMs: longMs },
   script: crashLeader(),
   panels: ['leadership', 'charts', 'log'],
   shownWhen: { after: 'crash', figure: 'leadersNow', min: 1 },

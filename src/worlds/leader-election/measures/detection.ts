@@ -3,13 +3,13 @@ import { addDuration, type Durations, noDurations, slide } from '../../../measur
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind } from '../types.ts';
 
-/** How soon the others notice that a leader is gone, and how many times they are wrong. */
+/** Failure detection statistics: time to detect a failed leader, and false positives. */
 export type Detection = {
-  /** Leaders that crashed or were paused while they acted, and that nobody suspects yet. */
+  /** Acting leaders that crashed or were paused, and that nobody suspects yet. */
   readonly unnoticed: readonly { readonly who: Address; readonly sinceMicros: Micros }[];
   readonly timeToDetect: Durations;
   readonly lastMicros: Micros | undefined;
-  /** Suspicions of a coordinator that was acting as leader at that instant. Each observer counts. */
+  /** Suspicions of a coordinator that was acting as leader at the time, counted once per observer. */
   readonly falseSuspicions: number;
 };
 
@@ -26,7 +26,7 @@ export const DETECTION_KINDS: readonly Kind[] = [
   'leaseExpired',
 ];
 
-/** After an entry; `acting` has the leaders before it. */
+/** Applies a trace entry. `acting` lists the leaders before that entry. */
 export function followDetection(before: Detection, entry: Entry, acting: readonly ActingLeader[]): Detection {
   const { kind, address, atMicros, data } = entry;
   switch (kind) {
@@ -38,27 +38,32 @@ export function followDetection(before: Detection, entry: Entry, acting: readonl
     }
     case 'restarted':
     case 'resumed':
-      return without(before, address);
+      return removeUndetected(before, address);
     case 'leaderSuspected':
-      return noticed(before, data.who, entry, acting);
+      return recordSuspicion(before, data.who, entry, acting);
     case 'leaseExpired':
-      // A standby that ends a lease by its own clock has already reported its suspicion.
-      return data.judgedBy === 'service' ? noticed(before, data.holder, entry, acting) : before;
+      // A standby that expires a lease by its own clock has already reported `leaderSuspected`.
+      return data.judgedBy === 'service' ? recordSuspicion(before, data.holder, entry, acting) : before;
     default:
       return before;
   }
 }
 
-function without(detection: Detection, who: Address): Detection {
-  const unnoticed = detection.unnoticed.filter((one) => one.who !== who);
+function removeUndetected(detection: Detection, who: Address): Detection {
+  const unnoticed = detection.unnoticed.filter((leader) => leader.who !== who);
   return unnoticed.length === detection.unnoticed.length ? detection : { ...detection, unnoticed };
 }
 
-function noticed(before: Detection, who: Address, { atMicros }: Entry, acting: readonly ActingLeader[]): Detection {
-  if (acting.some((one) => one.who === who)) return { ...before, falseSuspicions: before.falseSuspicions + 1 };
-  const gone = before.unnoticed.find((one) => one.who === who);
-  if (gone === undefined) return before;
-  const lastMicros = atMicros - gone.sinceMicros;
+function recordSuspicion(
+  before: Detection,
+  who: Address,
+  { atMicros }: Entry,
+  acting: readonly ActingLeader[],
+): Detection {
+  if (acting.some((leader) => leader.who === who)) return { ...before, falseSuspicions: before.falseSuspicions + 1 };
+  const failed = before.unnoticed.find((leader) => leader.who === who);
+  if (failed === undefined) return before;
+  const lastMicros = atMicros - failed.sinceMicros;
   const timeToDetect = addDuration(slide(before.timeToDetect, atMicros), atMicros, lastMicros);
-  return { ...without(before, who), lastMicros, timeToDetect };
+  return { ...removeUndetected(before, who), lastMicros, timeToDetect };
 }

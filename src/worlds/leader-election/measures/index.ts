@@ -33,25 +33,31 @@ const LABELS: { readonly [name in keyof Totals]: string } = {
   workMessages: 'Messages about jobs',
 };
 
-type Add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window?: Figure['window']) => void;
+type AddMetric = (
+  id: string,
+  label: string,
+  unit: FigureUnit,
+  value: number | undefined,
+  window?: Figure['window'],
+) => void;
 
-/** Every figure and chart of the leader-election world. */
+/** All metric values and charts of the leader-election world. */
 export const leaderElectionMeasure: Measure<LeaderElectionLedger, LeaderElection> = {
   ...leaderElectionLedger,
-  figures,
+  figures: getMetricValues,
   series: (ledger) => seriesOfLeaderElection(ledger.buckets),
   jobPlaces: jobPlacesOfLeaderElection,
 };
 
-function figures(before: LeaderElectionLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): readonly Figure[] {
   const ledger = { ...before, books: { ...before.books, work: letJobsAge(before.books.work, nowMicros) } };
   const list: Figure[] = [];
-  const add: Add = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
+  const add: AddMetric = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
   addCounts(add, ledger, nowMicros);
-  addReign(add, ledger, nowMicros);
+  addLeadership(add, ledger, nowMicros);
   const { detection, work, writes } = ledger.books;
-  add('timeToDetectMs', 'Time to notice a crashed leader', 'ms', ms(detection.timeToDetect.run.mean));
-  add('timeToDetectLastMs', 'Time to notice a crashed leader, the last one', 'ms', ms(detection.lastMicros));
+  add('timeToDetectMs', 'Time to notice a crashed leader', 'ms', toMs(detection.timeToDetect.run.mean));
+  add('timeToDetectLastMs', 'Time to notice a crashed leader, the last one', 'ms', toMs(detection.lastMicros));
   addDurations(add, 'timeToDetect', 'Time to notice a crashed leader', detection.timeToDetect, nowMicros);
   addDurations(add, 'timeToAssign', 'Time until a job is assigned', work.timeToAssign, nowMicros);
   add('jobsWaiting', 'Jobs on the job list', 'count', work.waiting, 'now');
@@ -59,12 +65,12 @@ function figures(before: LeaderElectionLedger, nowMicros: Micros): readonly Figu
   return list;
 }
 
-function addCounts(add: Add, { books, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
+function addCounts(add: AddMetric, { books, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
   const totals = totalsOf(books, messages);
-  const ended = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
-  // Buckets close with the next entry. If there is none, nothing has happened since.
-  const earlier = ended <= 0 ? undefined : (buckets.get(ended - 1)?.totals ?? totals);
-  const windowSeconds = (nowMicros - Math.max(0, ended) * BUCKET_MICROS) / MICROS_PER_SECOND;
+  const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
+  // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
+  const earlier = bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1)?.totals ?? totals);
+  const windowSeconds = (nowMicros - Math.max(0, bucketsBeforeWindow) * BUCKET_MICROS) / MICROS_PER_SECOND;
   let name: keyof Totals;
   for (name in LABELS) {
     add(name, LABELS[name], 'count', totals[name]);
@@ -73,18 +79,18 @@ function addCounts(add: Add, { books, messages, buckets }: LeaderElectionLedger,
   }
 }
 
-function addReign(add: Add, { books }: LeaderElectionLedger, nowMicros: Micros): void {
+function addLeadership(add: AddMetric, { books }: LeaderElectionLedger, nowMicros: Micros): void {
   const { acting, leaderless, split } = books.reign;
   const leader = acting.reduce<(typeof acting)[number] | undefined>(
-    (most, one) => (most === undefined || one.token > most.token ? one : most),
+    (highest, candidate) => (highest === undefined || candidate.token > highest.token ? candidate : highest),
     undefined,
   );
   const number = leader === undefined ? 0 : (parseAddress(leader.who).number ?? 0);
   add('leader', 'Number of the leader (0: none)', 'count', number, 'now');
   add('token', 'Token of the leader (0: none)', 'count', leader?.token ?? 0, 'now');
   add('leadersNow', 'Coordinators that act as leaders', 'count', acting.length, 'now');
-  addSpells(add, 'leaderless', 'Without a leader', leaderless, nowMicros);
-  addSpells(add, 'splitBrain', 'With two or more leaders', split, nowMicros);
+  addPeriods(add, 'leaderless', 'Without a leader', leaderless, nowMicros);
+  addPeriods(add, 'splitBrain', 'With two or more leaders', split, nowMicros);
   add(
     'splitBrains',
     'How many times there were two or more leaders',
@@ -93,25 +99,25 @@ function addReign(add: Add, { books }: LeaderElectionLedger, nowMicros: Micros):
   );
 }
 
-function addSpells(add: Add, id: string, label: string, spells: Spells, nowMicros: Micros): void {
-  const now = presentMicros(spells, nowMicros);
-  add(`${id}Ms`, `${label}, in total`, 'ms', msOfMicros(spells.totalMicros + now));
+function addPeriods(add: AddMetric, id: string, label: string, periods: Spells, nowMicros: Micros): void {
+  const now = presentMicros(periods, nowMicros);
+  add(`${id}Ms`, `${label}, in total`, 'ms', msOfMicros(periods.totalMicros + now));
   add(`${id}NowMs`, `${label} for`, 'ms', msOfMicros(now), 'now');
-  add(`${id}LastMs`, `${label}, the last time`, 'ms', ms(spells.lastMicros));
-  add(`${id}LongestMs`, `${label}, the longest time`, 'ms', msOfMicros(spells.longestMicros));
+  add(`${id}LastMs`, `${label}, the last time`, 'ms', toMs(periods.lastMicros));
+  add(`${id}LongestMs`, `${label}, the longest time`, 'ms', msOfMicros(periods.longestMicros));
 }
 
-function addDurations(add: Add, id: string, label: string, durations: Durations, nowMicros: Micros): void {
-  const slid = slide(durations, nowMicros);
+function addDurations(add: AddMetric, id: string, label: string, durations: Durations, nowMicros: Micros): void {
+  const current = slide(durations, nowMicros);
   for (const window of ['run', 'sliding'] as const) {
-    const histogram = slid[window];
+    const histogram = current[window];
     const suffix = window === 'run' ? '' : 'Sliding';
-    add(`${id}MeanMs${suffix}`, `${label}, mean`, 'ms', ms(histogram.mean), window);
-    add(`${id}P50Ms${suffix}`, `${label}, half are below`, 'ms', ms(histogram.quantile(0.5)), window);
-    add(`${id}P95Ms${suffix}`, `${label}, 95 of 100 are below`, 'ms', ms(histogram.quantile(0.95)), window);
+    add(`${id}MeanMs${suffix}`, `${label}, mean`, 'ms', toMs(histogram.mean), window);
+    add(`${id}P50Ms${suffix}`, `${label}, half are below`, 'ms', toMs(histogram.quantile(0.5)), window);
+    add(`${id}P95Ms${suffix}`, `${label}, 95 of 100 are below`, 'ms', toMs(histogram.quantile(0.95)), window);
   }
 }
 
-function ms(micros: Micros | undefined): number | undefined {
+function toMs(micros: Micros | undefined): number | undefined {
   return micros === undefined ? undefined : msOfMicros(micros);
 }

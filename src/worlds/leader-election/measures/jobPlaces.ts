@@ -6,15 +6,15 @@ import { STORAGE } from '../protocol/addresses.ts';
 import type { View } from '../types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';
 
-/** Where the jobs are: waiting, assigned, lost or done. */
+/** Groups the jobs by location: in flight, waiting, assigned, lost or done. */
 export function jobPlacesOfLeaderElection(view: View, { books }: LeaderElectionLedger): readonly JobPlace[] {
   const { lost, losses } = books.work.book;
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const assigned = (getDataOrDisk(getProcess(view, STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
   const open = [...books.work.book.open.keys()].sort((a, b) => a - b);
   const places = [
-    { title: 'On the way', rank: 0, jobs: open.map(named), isRare: true },
-    { title: 'Waiting to be assigned', rank: 2, jobs: waiting.map(named) },
+    { title: 'On the way', rank: 0, jobs: open.map(toJob), isRare: true },
+    { title: 'Waiting to be assigned', rank: 2, jobs: waiting.map(toJob) },
     { title: 'Assigned', rank: 3, jobs: assigned.map(({ jobId, worker }) => ({ id: jobId, who: worker })) },
     lostJobs(
       lost,
@@ -24,4 +24,4 @@ export function jobPlacesOfLeaderElection(view: View, { books }: LeaderElectionL
   return [...inOnePlace(places, hasResult(view)), doneJobs(view)];
 }
 
-const named = (id: number): JobThere => ({ id });
+const toJob = (id: number): JobThere => ({ id });

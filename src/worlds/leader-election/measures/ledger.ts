@@ -11,7 +11,7 @@ import { followReign, NO_REIGN, type Reign } from './reign.ts';
 import { followWork, letJobsAge, noWork, WORK_KINDS, type Work } from './work.ts';
 import { countWrite, NO_WRITES, WRITE_KINDS, type Writes } from './writes.ts';
 
-/** Counts since the start of the run. */
+/** Cumulative counts since the start of the run. */
 export type Totals = {
   readonly completions: number;
   readonly jobsSubmitted: number;
@@ -32,7 +32,7 @@ export type Totals = {
   readonly workMessages: number;
 };
 
-/** The part of the state that most messages don't change. */
+/** The statistics other than message counts, kept apart because most messages don't change them. */
 export type Books = {
   readonly reign: Reign;
   readonly detection: Detection;
@@ -40,12 +40,12 @@ export type Books = {
   readonly work: Work;
   readonly observers: Observers;
   readonly watchesFired: number;
-  /** How many times a coordinator began to lead that was not the last leader. The first leader does not count. */
+  /** How often a coordinator other than the previous leader took over. The first leader does not count. */
   readonly failovers: number;
   readonly lastLeader: Address | undefined;
 };
 
-/** One sample of the charts, taken at the end of its bucket. */
+/** One chart sample, taken at the end of its time bucket. */
 export type Bucket = {
   readonly totals: Totals;
   readonly leaders: number;
@@ -55,14 +55,13 @@ export type Bucket = {
   readonly phi: Phi;
 };
 
-/** The state from which all figures and charts of this world are made. */
+/** The fold state from which all of this world's metric values and charts are derived. */
 export type LeaderElectionLedger = {
   readonly messages: Messages;
   readonly buckets: ChunkedVector<Bucket>;
   readonly books: Books;
 };
 
-/** Width of a chart's bucket. */
 export const BUCKET_MICROS: Micros = 100_000;
 
 const KINDS: readonly Kind[] = [
@@ -100,17 +99,17 @@ function step(before: LeaderElectionLedger, entry: Entry, view: View): LeaderEle
   const ledger = closeBuckets(before, entry.atMicros, view.parameters);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
-  const books = keepBooks(ledger.books, entry, view);
+  const books = updateStats(ledger.books, entry, view);
   return books === ledger.books ? ledger : { messages, buckets, books };
 }
 
-/** Closes every bucket that ended at or before this instant, with the values that held until now. */
+/** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters: Params): LeaderElectionLedger {
   let { buckets, books } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
     const aged = letJobsAge(books.work, end);
-    books = changed(books, { work: { ...aged, timeToAssign: slide(aged.timeToAssign, end) } });
+    books = mergeStats(books, { work: { ...aged, timeToAssign: slide(aged.timeToAssign, end) } });
     const { sliding } = books.work.timeToAssign;
     buckets = buckets.append({
       totals: totalsOf(books, messages),
@@ -124,7 +123,6 @@ function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters
   return buckets === ledger.buckets ? ledger : { messages, buckets, books };
 }
 
-/** All counts, from the books. */
 export function totalsOf({ work, writes, detection, failovers, watchesFired }: Books, messages: Messages): Totals {
   return {
     completions: work.completions,
@@ -147,7 +145,7 @@ export function totalsOf({ work, writes, detection, failovers, watchesFired }: B
   };
 }
 
-function changed(books: Books, change: Partial<Books>): Books {
+function mergeStats(books: Books, change: Partial<Books>): Books {
   const next: Books = {
     reign: books.reign,
     detection: books.detection,
@@ -161,15 +159,15 @@ function changed(books: Books, change: Partial<Books>): Books {
   return Object.assign(next, change);
 }
 
-const WORK = new Set(WORK_KINDS);
+const WORK_KIND_SET = new Set(WORK_KINDS);
 
-function keepBooks(before: Books, entry: Entry, view: View): Books {
+function updateStats(before: Books, entry: Entry, view: View): Books {
   const { kind, address } = entry;
-  if (kind === 'watchFired') return changed(before, { watchesFired: before.watchesFired + 1 });
+  if (kind === 'watchFired') return mergeStats(before, { watchesFired: before.watchesFired + 1 });
   if (kind === 'leadershipBegan') {
     const { lastLeader, failovers } = before;
     const isAnother = lastLeader !== undefined && lastLeader !== address;
-    return changed(before, { lastLeader: address, failovers: failovers + (isAnother ? 1 : 0) });
+    return mergeStats(before, { lastLeader: address, failovers: failovers + (isAnother ? 1 : 0) });
   }
   const detection = DETECTION_KINDS.includes(kind)
     ? followDetection(before.detection, entry, before.reign.acting)
@@ -178,12 +176,12 @@ function keepBooks(before: Books, entry: Entry, view: View): Books {
   const observers = followObservers(before.observers, entry, view);
   const writes =
     entry.kind === 'writeAccepted' || entry.kind === 'writeRefused' ? countWrite(before.writes, entry) : before.writes;
-  const work = WORK.has(kind) ? followWork(before.work, entry, view) : before.work;
+  const work = WORK_KIND_SET.has(kind) ? followWork(before.work, entry, view) : before.work;
   const isSame =
     detection === before.detection &&
     reign === before.reign &&
     observers === before.observers &&
     writes === before.writes &&
     work === before.work;
-  return isSame ? before : changed(before, { detection, reign, observers, writes, work });
+  return isSame ? before : mergeStats(before, { detection, reign, observers, writes, work });
 }

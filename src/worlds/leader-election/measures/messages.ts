@@ -1,19 +1,19 @@
 import type { ElectionMessage } from '../protocol/messages.ts';
 import type { Entry } from '../types.ts';
 
-/** How many messages were sent, by purpose. */
+/** Counts of sent messages, by purpose. */
 export type Messages = {
-  /** To get or release the lease: requests and answers, notices of a watch, elections of the bully algorithm. */
+  /** Acquiring or releasing leadership: requests and replies, watch notifications, bully elections. */
   readonly election: number;
-  /** To keep the lease and to see who holds it: renewals, pings, heartbeats, questions about the record, and answers. */
+  /** Keeping the lease and finding its holder: renewals, pings, heartbeats, lease record reads, and their replies. */
   readonly upkeep: number;
-  /** Jobs: submissions, lists, writes, assignments, results, and answers. */
+  /** Jobs: submissions, lists, writes, assignments, results, and their replies. */
   readonly work: number;
 };
 
 export const NO_MESSAGES: Messages = { election: 0, upkeep: 0, work: 0 };
 
-const PURPOSES: { readonly [purpose in 'election' | 'upkeep']: readonly ElectionMessage['kind'][] } = {
+const KINDS_BY_PURPOSE: { readonly [purpose in 'election' | 'upkeep']: readonly ElectionMessage['kind'][] } = {
   election: [
     'acquire',
     'granted',
@@ -43,10 +43,13 @@ const PURPOSES: { readonly [purpose in 'election' | 'upkeep']: readonly Election
   ],
 };
 
-/** Counts one more message under its purpose. */
 export function countMessage(messages: Messages, { data }: Entry<'messageSent'>): Messages {
   const { kind } = data.message;
-  const purpose = PURPOSES.election.includes(kind) ? 'election' : PURPOSES.upkeep.includes(kind) ? 'upkeep' : 'work';
+  const purpose = KINDS_BY_PURPOSE.election.includes(kind)
+    ? 'election'
+    : KINDS_BY_PURPOSE.upkeep.includes(kind)
+      ? 'upkeep'
+      : 'work';
   const { election, upkeep, work } = messages;
   const next = { election, upkeep, work };
   next[purpose] += 1;

@@ -7,23 +7,23 @@ import { getPhi } from '../protocol/detector.ts';
 import type { Coordinator, Detector } from '../protocol/types.ts';
 import type { Entry, Kind, View } from '../types.ts';
 
-/** Coordinators that are listening for a leader's heartbeats, each with its failure detector and its own clock. */
+/** The coordinators that monitor a leader's heartbeats, each with its failure detector and local clock. */
 export type Observers = { readonly [observer: Address]: { readonly detector: Detector; readonly clock: Clock } };
 
 /** The suspicion level φ by observer. */
 export type Phi = { readonly [observer: Address]: number };
 
-/** Entries after which a coordinator may have heard a heartbeat, or may have stopped listening. */
+/** Entry kinds after which a coordinator may have received a heartbeat, or stopped monitoring. */
 export const OBSERVER_KINDS: readonly Kind[] = [...ACTING_KINDS, 'skewed'];
 
-/** After an entry. Only the coordinator that the entry is about can have changed. */
+/** Applies a trace entry. Only the coordinator at the entry's address can have changed. */
 export function followObservers(before: Observers, entry: Entry, view: View): Observers {
   const { address } = entry;
   if (!isCoordinator(address)) return before;
   const process = getProcess(view, 'coordinator', address);
   const data = process?.status === 'up' ? process.data : undefined;
   const known = before[address];
-  if (process === undefined || data === undefined || !isListening(data)) {
+  if (process === undefined || data === undefined || !isMonitoring(data)) {
     if (known === undefined) return before;
     const { [address]: _, ...others } = before;
     return others;
@@ -34,12 +34,12 @@ export function followObservers(before: Observers, entry: Entry, view: View): Ob
   return { ...before, [address]: { detector, clock } };
 }
 
-/** A leader doesn't listen for heartbeats. With a lock service, nobody does. */
-function isListening({ role, detector }: Coordinator): boolean {
+/** A leader doesn't monitor heartbeats. With a lock service, nobody does. */
+function isMonitoring({ role, detector }: Coordinator): boolean {
   return role !== 'leading' && detector.watched !== undefined && detector.lastHeardMicros !== undefined;
 }
 
-/** φ of every observer at a true instant. */
+/** Every observer's φ at the given true simulated time. */
 export function phiAtMicros(observers: Observers, atMicros: Micros, parameters: Params): Phi {
   const phi: { [observer: Address]: number } = {};
   for (const observer of Object.keys(observers)) {

@@ -2,19 +2,22 @@ import type { Micros } from '../../../kernel/types.ts';
 import { type ActingLeader, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import type { Entry, View } from '../types.ts';
 
-/** How long a state lasted, in spells: the finished ones, and the present one. */
+/** Statistics on the periods during which a condition held: the finished ones and the current one. */
 export type Spells = {
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
   readonly longestMicros: Micros;
-  /** The latest finished spell. */
+  /** The duration of the latest finished period. */
   readonly lastMicros: Micros | undefined;
   readonly count: number;
-  /** What they were before the latest one ended, and when: it goes on if the state begins again in the same instant. */
+  /**
+   * When the latest period ended, and the statistics before that. They are restored if the condition holds again in the
+   * same instant.
+   */
   readonly ended: { readonly atMicros: Micros; readonly before: Spells } | undefined;
 };
 
-const NO_SPELLS: Spells = {
+const EMPTY_PERIOD_STATS: Spells = {
   sinceMicros: undefined,
   totalMicros: 0,
   longestMicros: 0,
@@ -23,18 +26,22 @@ const NO_SPELLS: Spells = {
   ended: undefined,
 };
 
-/** Which coordinators act as leader, by true simulated time. */
+/** Which coordinators act as leader, in true simulated time. */
 export type Reign = {
   readonly acting: readonly ActingLeader[];
-  /** Spells without a leader. The first one begins with the run; it counts only in the total. */
+  /** Periods without a leader. The first one starts with the run, and counts only towards the total. */
   readonly leaderless: Spells;
-  /** Spells with two or more leaders. */
+  /** Split-brain periods, with two or more leaders. */
   readonly split: Spells;
 };
 
-export const NO_REIGN: Reign = { acting: [], leaderless: { ...NO_SPELLS, sinceMicros: 0 }, split: NO_SPELLS };
+export const NO_REIGN: Reign = {
+  acting: [],
+  leaderless: { ...EMPTY_PERIOD_STATS, sinceMicros: 0 },
+  split: EMPTY_PERIOD_STATS,
+};
 
-/** After an entry at a coordinator. */
+/** Applies a trace entry. */
 export function followReign(before: Reign, entry: Entry, view: View): Reign {
   const acting = updateActingLeaders(before.acting, entry, view);
   if (acting === before.acting) return before;
@@ -43,31 +50,31 @@ export function followReign(before: Reign, entry: Entry, view: View): Reign {
   return {
     acting,
     leaderless: isFirst
-      ? { ...NO_SPELLS, totalMicros: atMicros }
-      : followSpell(before.leaderless, acting.length === 0, atMicros),
-    split: followSpell(before.split, acting.length > 1, atMicros),
+      ? { ...EMPTY_PERIOD_STATS, totalMicros: atMicros }
+      : updatePeriods(before.leaderless, acting.length === 0, atMicros),
+    split: updatePeriods(before.split, acting.length > 1, atMicros),
   };
 }
 
-/** The state begins or ends now. A spell without duration does not count, and neither does an interruption without one. */
-function followSpell(spells: Spells, isSo: boolean, atMicros: Micros): Spells {
-  const { sinceMicros, ended } = spells;
-  if (isSo === (sinceMicros !== undefined)) return spells;
+/** Starts or ends a period. Zero-length periods and zero-length interruptions are ignored. */
+function updatePeriods(periods: Spells, isActive: boolean, atMicros: Micros): Spells {
+  const { sinceMicros, ended } = periods;
+  if (isActive === (sinceMicros !== undefined)) return periods;
   if (sinceMicros === undefined)
-    return ended?.atMicros === atMicros ? ended.before : { ...spells, sinceMicros: atMicros };
+    return ended?.atMicros === atMicros ? ended.before : { ...periods, sinceMicros: atMicros };
   const micros = atMicros - sinceMicros;
-  if (micros === 0) return { ...spells, sinceMicros: undefined };
+  if (micros === 0) return { ...periods, sinceMicros: undefined };
   return {
     sinceMicros: undefined,
-    totalMicros: spells.totalMicros + micros,
-    longestMicros: Math.max(spells.longestMicros, micros),
+    totalMicros: periods.totalMicros + micros,
+    longestMicros: Math.max(periods.longestMicros, micros),
     lastMicros: micros,
-    count: spells.count + 1,
-    ended: { atMicros, before: { ...spells, ended: undefined } },
+    count: periods.count + 1,
+    ended: { atMicros, before: { ...periods, ended: undefined } },
   };
 }
 
-/** How long the present spell has lasted; 0 if there is none. */
+/** The duration of the current period so far, or 0 if there is none. */
 export function presentMicros({ sinceMicros }: Spells, nowMicros: Micros): Micros {
   return sinceMicros === undefined ? 0 : nowMicros - sinceMicros;
 }

@@ -76,14 +76,14 @@ const CHARTS: readonly Chart<Bucket>[] = [
   },
 ];
 
-/** The lines of the charts. Rates are taken over one second. */
+/** The chart series. Rates are averaged over one second. */
 export const seriesOfLeaderElection = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 10 }, (buckets) => {
-  const suspicion = suspicionOf(buckets);
+  const suspicion = createSuspicionChart(buckets);
   return suspicion.lines.length > 0 ? [...CHARTS, suspicion] : CHARTS;
 });
 
-/** One line for each coordinator that has ever listened for heartbeats. */
-function suspicionOf(buckets: readonly Bucket[]): Chart<Bucket> {
+/** One line for each coordinator that has ever monitored heartbeats. */
+function createSuspicionChart(buckets: readonly Bucket[]): Chart<Bucket> {
   const observers = [...new Set(buckets.flatMap(({ phi }) => Object.keys(phi)))].sort(compareAddresses);
   return {
     title: 'How strongly do the others suspect the leader (φ)?',

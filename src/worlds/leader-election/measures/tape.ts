@@ -2,7 +2,7 @@ import type { Measure } from '../../../measures/measure.ts';
 import { addMoment, EMPTY_TAPE, type MomentKind, type Tape } from '../../../measures/tape.ts';
 import type { Kind, LeaderElection } from '../types.ts';
 
-const MOMENTS = new Map<Kind, MomentKind>([
+const MARKER_KINDS = new Map<Kind, MomentKind>([
   ['campaigned', 'election'],
   ['leaderSuspected', 'election'],
   ['leadershipBegan', 'leader'],
@@ -16,11 +16,11 @@ const MOMENTS = new Map<Kind, MomentKind>([
   ['healed', 'fault'],
 ]);
 
-/** The moments that the timeline marks. */
+/** Collects the timeline's event markers. */
 export const electionTape: Measure<Tape, LeaderElection> = {
   id: 'termTape',
-  hears: [...MOMENTS.keys()],
+  hears: [...MARKER_KINDS.keys()],
   start: EMPTY_TAPE,
-  step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MOMENTS.get(kind)! }),
+  step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MARKER_KINDS.get(kind)! }),
   figures: () => [],
 };

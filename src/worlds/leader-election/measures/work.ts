@@ -11,19 +11,19 @@ import type { Entry, Kind, View } from '../types.ts';
 /** A job that was not assigned in time. */
 export type LateJob = { readonly jobId: number; readonly addedMicros: Micros };
 
-/** What happened to the jobs. */
+/** Job statistics. */
 export type Work = {
   readonly book: JobTracker;
-  /** Jobs that may still become late, the oldest first. Some of them are already assigned. */
+  /** Jobs that have not reached the lateness threshold yet, oldest first. Some are already assigned. */
   readonly young: PersistentDeque<LateJob>;
-  /** A job is late when it has waited longer than this to be assigned (see `lateAfterMicros`). */
+  /** A job is late when it has waited longer than this for its assignment (see `getLateAfterMicros`). */
   readonly lateAfterMicros: Micros;
   readonly late: number;
-  /** The last 32 late jobs. */
+  /** The last `MAX_RECENT_LATE` late jobs. */
   readonly recentLate: readonly LateJob[];
-  /** Jobs on the job board now. */
+  /** The number of jobs currently on the job board. */
   readonly waiting: number;
-  /** From the arrival on the job board until storage accepted the first assignment. */
+  /** From arrival on the job board until storage accepts the first assignment. */
   readonly timeToAssign: Durations;
   readonly assignedTwice: number;
   readonly completions: number;
@@ -45,20 +45,22 @@ export function noWork(): Work {
   };
 }
 
-const RECENT_LATE = 32;
+const MAX_RECENT_LATE = 32;
 
 export const WORK_KINDS: readonly Kind[] = [...JOB_KINDS, 'started', 'restarted', 'parameterChanged'];
 
 /**
- * How long a job may wait before it is late. While a coordinator leads, it hears of the job (a link), looks at its list (an
- * interval), prepares the write and sends it (a link, a disk). One more interval is allowed on top.
+ * The lateness threshold. With a leader in place, a job takes one link delay to reach it, one assignment interval, the
+ * preparation time, another link delay and a disk write. One more interval is added as slack.
  */
-function lateAfterMicros(parameters: Params): Micros {
-  const ways = 2 * (parameters.linkMs + parameters.linkJitterMs);
-  return microsOfMs(ways + 2 * parameters.assignIntervalMs + parameters.prepareMs + parameters.storageDiskSyncMs);
+function getLateAfterMicros(parameters: Params): Micros {
+  const roundTripMs = 2 * (parameters.linkMs + parameters.linkJitterMs);
+  return microsOfMs(
+    roundTripMs + 2 * parameters.assignIntervalMs + parameters.prepareMs + parameters.storageDiskSyncMs,
+  );
 }
 
-/** Time has passed: jobs that have waited too long are late now. */
+/** Counts the unassigned jobs that have passed the lateness threshold by `nowMicros`. */
 export function letJobsAge(before: Work, nowMicros: Micros): Work {
   let { young, late, recentLate } = before;
   for (;;) {
@@ -68,37 +70,37 @@ export function letJobsAge(before: Work, nowMicros: Micros): Work {
     const job = before.book.open.get(oldest.jobId);
     if (job === undefined || job.isAssigned) continue;
     late++;
-    recentLate = [...recentLate, oldest].slice(-RECENT_LATE);
+    recentLate = [...recentLate, oldest].slice(-MAX_RECENT_LATE);
   }
   return young === before.young ? before : { ...before, young, late, recentLate };
 }
 
-/** After an entry. */
+/** Applies a trace entry. */
 export function followWork(before: Work, entry: Entry, view: View): Work {
   const { kind, atMicros, address } = entry;
   if (kind === 'parameterChanged') return withLateAfter(before, view);
   let work = kind === 'started' ? withLateAfter(before, view) : before;
-  if (JOB_KINDS.includes(kind)) work = followJob(letJobsAge(work, atMicros), entry, view);
+  if (JOB_KINDS.includes(kind)) work = applyJobEntry(letJobsAge(work, atMicros), entry, view);
   return address === BROKER ? withWaiting(work, view) : work;
 }
 
 function withLateAfter(work: Work, { parameters }: View): Work {
-  const micros = lateAfterMicros(parameters);
+  const micros = getLateAfterMicros(parameters);
   return micros === work.lateAfterMicros ? work : { ...work, lateAfterMicros: micros };
 }
 
-function followJob(before: Work, entry: Entry, view: View): Work {
+function applyJobEntry(before: Work, entry: Entry, view: View): Work {
   const { kind, atMicros, data } = entry;
-  const book = jobTrackerFold.step(before.book, entry, view);
-  const work = book === before.book ? before : { ...before, book };
+  const tracker = jobTrackerFold.step(before.book, entry, view);
+  const work = tracker === before.book ? before : { ...before, book: tracker };
   switch (kind) {
     case 'jobAdded': {
-      if (book.submitted === before.book.submitted) return work;
+      if (tracker.submitted === before.book.submitted) return work;
       return { ...work, young: work.young.pushBack({ jobId: data.jobId, addedMicros: atMicros }) };
     }
     case 'writeAccepted': {
       const job = before.book.open.get(data.jobId);
-      // A job that is no longer in the book was assigned before, and is done.
+      // A job that is no longer tracked is done, so it was assigned before.
       if (job === undefined || job.isAssigned) return { ...work, assignedTwice: work.assignedTwice + 1 };
       const timeToAssign = addDuration(slide(work.timeToAssign, atMicros), atMicros, atMicros - job.addedMicros);
       return { ...work, timeToAssign };

@@ -14,7 +14,6 @@ export const NO_WRITES: Writes = { fence: NO_FENCE, accepted: 0, refused: 0, sta
 
 export const WRITE_KINDS: readonly Kind[] = ['writeAccepted', 'writeRefused'];
 
-/** One more write that was accepted or refused. */
 export function countWrite(before: Writes, { kind, data }: Entry<'writeAccepted' | 'writeRefused'>): Writes {
   const { token, from } = data;
   const stale = isStale(before.fence, token, from) ? 1 : 0;

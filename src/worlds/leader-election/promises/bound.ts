@@ -4,44 +4,49 @@ import { hasLockService } from '../protocol/addresses.ts';
 import { getMaxSilenceMs } from '../protocol/detector.ts';
 import { getLeaseTiming, getMaxRetryMs, getRoundTripMs, isJudgedByService } from '../protocol/timing.ts';
 
-/*
- * The time limit for a new leader. The README of this world has the reasons.
- */
+/* The time limit for electing a new leader. This world's README has the derivation. */
 
-/** The time limit that was set. If messages get lost at random, it is at least as long as such losses can prevent a leader. */
+/**
+ * The configured time limit. With random message loss, it is raised to the longest time for which losses can plausibly
+ * prevent an election.
+ */
 export function leadsWithinMs(parameters: Params): number {
-  const setMs = parameters.someoneLeadsWithinMs;
+  const configuredMs = parameters.someoneLeadsWithinMs;
   const loss = parameters.messageLossProbability;
-  if (loss === 0) return setMs;
-  return Math.max(setMs, Math.ceil(getMaxFailovers(loss, parameters) * getMaxFailoverMs(loss, parameters)));
+  if (loss === 0) return configuredMs;
+  return Math.max(configuredMs, Math.ceil(getMaxFailovers(loss, parameters) * getMaxFailoverMs(loss, parameters)));
 }
 
 /**
- * How many failovers in a row may fail. With a lock service each failover has time for one question that gets no answer, so it
- * fails only if two do. Without a lock service no lost message keeps a coordinator from leading.
+ * How many consecutive failovers may fail. With a lock service, each failover has time for one unanswered request, so
+ * it fails only if two go unanswered. Without a lock service, message loss never keeps a coordinator from leading.
  */
 function getMaxFailovers(loss: number, { strategy }: Params): number {
   if (!hasLockService(strategy)) return 1;
-  const failing = 1 - (1 - loss) * (1 - loss);
-  return mostInARow(failing * failing);
+  const roundTripLoss = 1 - (1 - loss) * (1 - loss);
+  return mostInARow(roundTripLoss * roundTripLoss);
 }
 
-/** The longest failover, from the last action of one leader to the next leader, with one question that gets no answer. */
+/**
+ * The longest failover, from one leader's last action until the next leader starts, allowing for one unanswered
+ * request.
+ */
 function getMaxFailoverMs(loss: number, parameters: Params): number {
   const latencyMs = parameters.linkMs + parameters.linkJitterMs;
   const roundTripMs = getRoundTripMs(parameters.lockServiceDiskSyncMs, parameters);
-  const tryMs = roundTripMs + getMaxRetryMs(parameters);
+  const attemptMs = roundTripMs + getMaxRetryMs(parameters);
   const { durationMs, renewEveryMs } = getLeaseTiming(parameters);
   switch (parameters.strategy) {
     case 'lockDelay':
-      return latencyMs + durationMs + parameters.lockServiceDiskSyncMs + parameters.lockDelayMs + 2 * tryMs;
+      return latencyMs + durationMs + parameters.lockServiceDiskSyncMs + parameters.lockDelayMs + 2 * attemptMs;
     case 'session':
       return latencyMs + durationMs + 2 * renewEveryMs + roundTripMs;
     case 'bully':
-      // A higher number may have answered and then crashed: two answer timeouts for its victory, and one for another election.
+      // A higher-numbered coordinator may have answered and then crashed: two answer timeouts to wait for its victory
+      // message, and one for another election.
       return latencyMs + getMaxWaitMs(loss, parameters) + 3 * parameters.answerTimeoutMs;
     case 'heartbeat':
-      // The standbys take over one after another, half a heartbeat apart.
+      // The standbys' timeouts are staggered by half a heartbeat interval.
       return (
         latencyMs +
         getMaxWaitMs(loss, parameters) +
@@ -50,12 +55,13 @@ function getMaxFailoverMs(loss: number, parameters: Params): number {
     case 'static':
       return 0;
     default:
-      // A standby that uses its own clock has to see the record, see it again after a whole lease, and ask for the lease.
-      return latencyMs + durationMs + (isJudgedByService(parameters) ? 2 : 4) * tryMs;
+      // A standby that uses its own clock has to read the lease record, read it again a whole lease later, and then
+      // acquire the lease.
+      return latencyMs + durationMs + (isJudgedByService(parameters) ? 2 : 4) * attemptMs;
   }
 }
 
-/** How long a standby waits in silence. It waits longer if it may have missed heartbeats before. */
+/** The longest silence that a standby tolerates. It is longer if the standby may have missed earlier heartbeats. */
 function getMaxWaitMs(loss: number, parameters: Params): number {
   const { heartbeatIntervalMs, linkJitterMs } = parameters;
   const longestMs = heartbeatIntervalMs * (1 + mostInARow(loss)) + linkJitterMs;

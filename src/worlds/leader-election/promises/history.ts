@@ -3,64 +3,64 @@ import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import { type Fence, NO_FENCE } from '../protocol/fence.ts';
 import type { Entry } from '../types.ts';
 
-/** How a promise was broken first. */
+/** The first violation of an invariant. */
 export type Broken = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 
 /**
- * A state that a promise forbids. The promise breaks as soon as time passes in this state, or when one of the coordinators in `by`
- * writes to storage. A leader that steps down in the same instant has done no harm.
+ * A state that an invariant forbids. It becomes a violation as soon as time passes in this state, or when a coordinator
+ * in `by` writes to storage. A leader that steps down in the same instant has done no harm.
  */
 export type Fault = {
   readonly atMicros: Micros;
   readonly entryId: number;
   readonly because: string;
-  /** If one of these writes to storage, the promise breaks at once. */
+  /** A write to storage by one of these coordinators violates the invariant immediately. */
   readonly by: readonly Address[];
 };
 
-/** The state of the promises about leaders and their writes. They share one fold (`watch.ts`). */
+/** The state of the fold that the leader and write invariants share (`checkElection.ts`). */
 export type ElectionHistory = {
   readonly acting: readonly ActingLeader[];
-  /** The present faults, by promise. */
-  readonly faults: { readonly [promise: string]: Fault };
+  /** The pending violations, by invariant id. */
+  readonly faults: { readonly [invariantId: string]: Fault };
   readonly fence: Fence;
-  /** The number of the last write on storage's disk that was checked. */
+  /** The sequence number of the last checked write on storage's disk. */
   readonly written: number;
-  readonly broken: { readonly [promise: string]: Broken };
+  readonly broken: { readonly [invariantId: string]: Broken };
 };
 
 export const NO_HISTORY: ElectionHistory = { acting: [], faults: {}, fence: NO_FENCE, written: 0, broken: {} };
 
-/** Remembers that a promise was broken, if it is the first time. */
-export function breaks(history: ElectionHistory, promise: string, broken: Broken): ElectionHistory {
-  if (history.broken[promise] !== undefined) return history;
+/** Records a violation, unless the invariant already has one. */
+export function breaks(history: ElectionHistory, invariantId: string, broken: Broken): ElectionHistory {
+  if (history.broken[invariantId] !== undefined) return history;
   const { atMicros, entryId, because } = broken;
-  return { ...history, broken: { ...history.broken, [promise]: { atMicros, entryId, because } } };
+  return { ...history, broken: { ...history.broken, [invariantId]: { atMicros, entryId, because } } };
 }
 
-/** A fault begins with this entry, or continues. `undefined` ends it. */
+/** Starts or continues a pending violation at this entry. `undefined` clears it. */
 export function setFault(
   history: ElectionHistory,
-  promise: string,
-  fault: Omit<Fault, 'atMicros' | 'entryId'> | undefined,
+  invariantId: string,
+  pending: Omit<Fault, 'atMicros' | 'entryId'> | undefined,
   { atMicros, id }: Entry,
 ): ElectionHistory {
-  const known = history.faults[promise];
-  if (fault === undefined) {
+  const known = history.faults[invariantId];
+  if (pending === undefined) {
     if (known === undefined) return history;
-    const { [promise]: _, ...faults } = history.faults;
+    const { [invariantId]: _, ...faults } = history.faults;
     return { ...history, faults };
   }
-  if (known?.because === fault.because) return history;
-  return { ...history, faults: { ...history.faults, [promise]: { ...fault, atMicros, entryId: id } } };
+  if (known?.because === pending.because) return history;
+  return { ...history, faults: { ...history.faults, [invariantId]: { ...pending, atMicros, entryId: id } } };
 }
 
-/** Time has passed up to this instant, so faults that began earlier have lasted and break their promises. */
+/** Turns the pending violations that started before `nowMicros` into violations. */
 export function letTimePass(history: ElectionHistory, nowMicros: Micros): ElectionHistory {
   let after = history;
-  for (const promise of Object.keys(history.faults)) {
-    const fault = history.faults[promise]!;
-    if (fault.atMicros < nowMicros) after = breaks(after, promise, fault);
+  for (const invariantId of Object.keys(history.faults)) {
+    const pending = history.faults[invariantId]!;
+    if (pending.atMicros < nowMicros) after = breaks(after, invariantId, pending);
   }
   return after;
 }

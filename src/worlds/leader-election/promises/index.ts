@@ -8,8 +8,8 @@ import { HEARD, watchElection } from './watch.ts';
 
 export type { ElectionHistory } from './history.ts';
 
-/** A promise about leaders and their writes. All of them share one fold, so each event is looked at once. */
-function promise(id: string, title: string, sentence: string): Watcher<ElectionHistory, LeaderElection> {
+/** Creates a checker for a leader or write invariant. They all share one fold, so each entry is processed once. */
+function createChecker(id: string, title: string, sentence: string): Watcher<ElectionHistory, LeaderElection> {
   return {
     id,
     title,
@@ -24,15 +24,15 @@ function promise(id: string, title: string, sentence: string): Watcher<ElectionH
   };
 }
 
-/** What must never happen around a leader, and what must happen in time. */
+/** The safety and liveness checkers of this world. */
 export const electionWatchers: readonly Watcher[] = [
-  promise('atMostOneLeader', 'At most one leader', 'At every moment, at most one coordinator acts as leader.'),
-  promise(
+  createChecker('atMostOneLeader', 'At most one leader', 'At every moment, at most one coordinator acts as leader.'),
+  createChecker(
     'leaderKnowsItLeads',
     'Only the rightful leader acts',
     'A coordinator stops acting as leader before another one is put in charge.',
   ),
-  promise(
+  createChecker(
     'noStaleWriteAccepted',
     'No late write is accepted',
     'Storage never accepts a write whose token is lower than one that it has already accepted.',

@@ -7,62 +7,64 @@ import { isJudgedByService } from '../protocol/timing.ts';
 import type { Entry, View } from '../types.ts';
 import { breaks, type ElectionHistory, setFault } from './history.ts';
 
-/** By true simulated time, at most one coordinator acts as leader. */
+/** At any true simulated time, at most one coordinator acts as leader. */
 export function checkOne(history: ElectionHistory, entry: Entry): ElectionHistory {
   const { acting } = history;
   if (acting.length < 2) return setFault(history, 'atMostOneLeader', undefined, entry);
   const names = acting.map(({ who, token }) => `${spokenAddress(who)} (token ${token})`);
-  const because = `${sentence(names.join(' and '))} act as leaders at the same time.`;
+  const because = `${capitalize(names.join(' and '))} act as leaders at the same time.`;
   return setFault(history, 'atMostOneLeader', { because, by: acting.map(({ who }) => who) }, entry);
 }
 
 /**
- * A coordinator stops acting before another one is put in charge. With a lock service that is the moment at which the service's
- * disk has the new grant: before, a crash could still lose it. Without a lock service a standby takes over by itself, so it is the
- * moment at which it begins to act.
+ * A coordinator must stop acting before its successor is appointed. With a lock service, that is when the new grant
+ * reaches the service's disk: until then a crash could still lose it. Without a lock service, it is when a standby
+ * starts to act.
  */
 export function checkKnows(history: ElectionHistory, entry: Entry, view: View): ElectionHistory {
   const { acting } = history;
-  const because = hasLockService(view.parameters.strategy) ? givenByService(acting, view) : takenByAnother(acting);
+  const because = hasLockService(view.parameters.strategy)
+    ? findReplacedByGrant(acting, view)
+    : findReplacedByTakeover(acting);
   return setFault(history, 'leaderKnowsItLeads', because, entry);
 }
 
-type Ignorance = { readonly because: string; readonly by: readonly Address[] } | undefined;
+type StaleLeaders = { readonly because: string; readonly by: readonly Address[] } | undefined;
 
-function givenByService(acting: readonly ActingLeader[], view: View): Ignorance {
+function findReplacedByGrant(acting: readonly ActingLeader[], view: View): StaleLeaders {
   if (acting.length === 0) return undefined;
   const grant = getProcess(view, LOCK_SERVICE)?.disk?.grant;
   if (grant === undefined) return undefined;
-  const ignorant = acting.filter(({ who }) => who !== grant.holder);
-  const [first] = ignorant;
+  const staleLeaders = acting.filter(({ who }) => who !== grant.holder);
+  const [first] = staleLeaders;
   if (first === undefined) return undefined;
   const clock = isJudgedByService(view.parameters) ? 'the lock service' : spokenAddress(grant.holder);
-  const old = `${sentence(spokenAddress(first.who))} still acts as leader with token ${first.token}`;
+  const old = `${capitalize(spokenAddress(first.who))} still acts as leader with token ${first.token}`;
   const because = `${old}, but the lock service has granted the lease to ${spokenAddress(grant.holder)} with token ${grant.token}. By the clock of ${clock}, the old lease had run out.`;
-  return { because, by: ignorant.map(({ who }) => who) };
+  return { because, by: staleLeaders.map(({ who }) => who) };
 }
 
-function takenByAnother(acting: readonly ActingLeader[]): Ignorance {
-  const ignorant = acting.slice(0, -1);
-  const [first] = ignorant;
+function findReplacedByTakeover(acting: readonly ActingLeader[]): StaleLeaders {
+  const staleLeaders = acting.slice(0, -1);
+  const [first] = staleLeaders;
   if (first === undefined) return undefined;
-  const by = acting[acting.length - 1]!;
-  const old = `${sentence(spokenAddress(first.who))} still acts as leader with token ${first.token}`;
-  const because = `${old}, but ${spokenAddress(by.who)} thought that it had crashed, and has taken over with token ${by.token}.`;
-  return { because, by: ignorant.map(({ who }) => who) };
+  const successor = acting[acting.length - 1]!;
+  const old = `${capitalize(spokenAddress(first.who))} still acts as leader with token ${first.token}`;
+  const because = `${old}, but ${spokenAddress(successor.who)} thought that it had crashed, and has taken over with token ${successor.token}.`;
+  return { because, by: staleLeaders.map(({ who }) => who) };
 }
 
-/** A coordinator that writes to storage acts as leader, even if it steps down in the same instant. */
+/** A write to storage confirms the writer's pending violations, even if it steps down in the same instant. */
 export function checkWriting(before: ElectionHistory, entry: Entry<'messageSent'>): ElectionHistory {
   if (entry.data.message.kind !== 'write') return before;
   let history = before;
-  for (const promise of Object.keys(before.faults)) {
-    const fault = before.faults[promise]!;
-    if (fault.by.includes(entry.address)) history = breaks(history, promise, fault);
+  for (const invariantId of Object.keys(before.faults)) {
+    const pending = before.faults[invariantId]!;
+    if (pending.by.includes(entry.address)) history = breaks(history, invariantId, pending);
   }
   return history;
 }
 
-function sentence(words: string): string {
-  return words.charAt(0).toUpperCase() + words.slice(1);
+function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }

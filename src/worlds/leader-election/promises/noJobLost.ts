@@ -2,7 +2,7 @@ import type { Watcher } from '../../../promises/promise.ts';
 import { type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { LeaderElection } from '../types.ts';
 
-/** Every job that the job board has confirmed is done in the end, or some process still has it. */
+/** Every job that the job board has acknowledged is either done or still held by some process. */
 export const noJobLost: Watcher<JobTracker, LeaderElection> = {
   id: 'noJobLost',
   title: 'No job is lost',
@@ -14,7 +14,7 @@ export const noJobLost: Watcher<JobTracker, LeaderElection> = {
     const [first] = losses;
     if (first === undefined) return { kind: 'kept' };
     const others = lost === 1 ? '' : ` (the first of ${lost} so far)`;
-    const words = `${first.because.charAt(0).toUpperCase()}${first.because.slice(1)}`;
-    return { kind: 'broken', atMicros: first.atMicros, entryId: first.entryId, because: `${words}${others}.` };
+    const reason = `${first.because.charAt(0).toUpperCase()}${first.because.slice(1)}`;
+    return { kind: 'broken', atMicros: first.atMicros, entryId: first.entryId, because: `${reason}${others}.` };
   },
 };

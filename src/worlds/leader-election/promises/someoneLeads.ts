@@ -10,15 +10,16 @@ import { leadsWithinMs } from './bound.ts';
 import type { Broken } from './history.ts';
 
 /*
- * No protocol can promise a leader under all circumstances (Fischer, Lynch and Paterson, 1985). So the promise has a time limit
- * (`bound.ts`). It starts with the last fault, and counts only while at least one coordinator could lead.
+ * No protocol can guarantee a leader under all circumstances (Fischer, Lynch and Paterson, 1985). So this invariant has
+ * a time limit (`timeLimit.ts`), which starts at the last fault and runs only while at least one coordinator could
+ * lead.
  */
 
-type Waiting = {
+type LivenessState = {
   readonly acting: readonly ActingLeader[];
-  /** Since when nobody acts as leader; undefined while a coordinator does. */
+  /** When the last leader stopped acting; undefined while there is a leader. */
   readonly leaderlessSinceMicros: Micros | undefined;
-  /** The last fault, repair, command or change of a parameter. */
+  /** The time of the last fault, repair, command or parameter change. */
   readonly quietSinceMicros: Micros;
   /** The time limit from then on; undefined while faults keep every coordinator from leading. */
   readonly withinMs: number | undefined;
@@ -27,7 +28,7 @@ type Waiting = {
   readonly broken: Broken | undefined;
 };
 
-/** Entries that break or repair the network, or change a parameter. */
+/** Network faults and repairs, and parameter changes. */
 const GLOBAL_DISTURBANCES: readonly Kind[] = [
   'partitioned',
   'healed',
@@ -38,7 +39,7 @@ const GLOBAL_DISTURBANCES: readonly Kind[] = [
   'parameterChanged',
 ];
 
-/** Entries that break, repair or command a coordinator or the lock service. */
+/** Faults, repairs and commands. They count only at a coordinator or the lock service. */
 const PROCESS_DISTURBANCES: readonly Kind[] = [
   'started',
   'crashed',
@@ -53,7 +54,7 @@ const PROCESS_DISTURBANCES: readonly Kind[] = [
 ];
 
 /** Once the faults are over, a new leader is in place within the time limit. */
-export const someoneLeadsEventually: Watcher<Waiting, LeaderElection> = {
+export const someoneLeadsEventually: Watcher<LivenessState, LeaderElection> = {
   id: 'someoneLeadsEventually',
   title: 'A new leader in time',
   sentence: 'Once the faults are over, a new leader is in place within the time limit.',
@@ -70,30 +71,30 @@ export const someoneLeadsEventually: Watcher<Waiting, LeaderElection> = {
   verdict,
 };
 
-function step(state: Waiting, entry: Entry, view: View): Waiting {
+function step(state: LivenessState, entry: Entry, view: View): LivenessState {
   const { atMicros, id } = entry;
   const acting = updateActingLeaders(state.acting, entry, view);
-  const isDisturbed = disturbs(entry);
-  const broken = state.broken ?? overdue(state, atMicros);
+  const isDisturbed = isDisturbance(entry);
+  const broken = state.broken ?? findMissedDeadline(state, atMicros);
   if (acting === state.acting && !isDisturbed && broken === state.broken) return state;
   const sinceMicros = state.leaderlessSinceMicros ?? atMicros;
   return {
     acting,
     leaderlessSinceMicros: acting.length > 0 ? undefined : sinceMicros,
     quietSinceMicros: isDisturbed ? atMicros : state.quietSinceMicros,
-    withinMs: isDisturbed ? dueWithinMs(view) : state.withinMs,
+    withinMs: isDisturbed ? getTimeLimitMs(view) : state.withinMs,
     entryId: id,
     broken,
   };
 }
 
-function disturbs({ kind, address }: Entry): boolean {
+function isDisturbance({ kind, address }: Entry): boolean {
   if (GLOBAL_DISTURBANCES.includes(kind)) return true;
   return (isCoordinator(address) || address === LOCK_SERVICE) && PROCESS_DISTURBANCES.includes(kind);
 }
 
-function verdict(state: Waiting, { atMicros }: Ending): Verdict {
-  const broken = state.broken ?? overdue(state, atMicros);
+function verdict(state: LivenessState, { atMicros }: Ending): Verdict {
+  const broken = state.broken ?? findMissedDeadline(state, atMicros);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
   if (state.withinMs === undefined)
@@ -101,8 +102,8 @@ function verdict(state: Waiting, { atMicros }: Ending): Verdict {
   return { kind: 'pending', because: 'There is no leader, and the time limit has not passed yet.' };
 }
 
-/** Judged by the state before this instant: a repair at this instant doesn't mean that someone could have led earlier. */
-function overdue(state: Waiting, nowMicros: Micros): Broken | undefined {
+/** Uses the state before `nowMicros`: a repair at this instant doesn't mean that someone could have led earlier. */
+function findMissedDeadline(state: LivenessState, nowMicros: Micros): Broken | undefined {
   const { leaderlessSinceMicros, quietSinceMicros, withinMs, entryId } = state;
   if (leaderlessSinceMicros === undefined || withinMs === undefined) return undefined;
   const atMicros = Math.max(leaderlessSinceMicros, quietSinceMicros) + microsOfMs(withinMs);
@@ -111,34 +112,37 @@ function overdue(state: Waiting, nowMicros: Micros): Broken | undefined {
   return { atMicros, entryId, because };
 }
 
-function dueWithinMs(view: View): number | undefined {
+function getTimeLimitMs(view: View): number | undefined {
   return someoneCanLead(view) ? leadsWithinMs(view.parameters) : undefined;
 }
 
 /**
- * Whether at least one coordinator could lead: it is up and its clock is right. If there is a lock service, the same holds for it,
- * and messages between the two can arrive in both directions.
+ * Whether at least one coordinator could lead: it is healthy and, if there is a lock service, the service is healthy
+ * and reachable in both directions.
  */
 function someoneCanLead(view: View): boolean {
   const { strategy, messageLossProbability } = view.parameters;
   const needsService = hasLockService(strategy);
-  if (needsService && (messageLossProbability === 1 || !isSound(LOCK_SERVICE, view))) return false;
+  if (needsService && (messageLossProbability === 1 || !isHealthy(LOCK_SERVICE, view))) return false;
   const all = getCoordinators(view.parameters);
   // Without an election only the configured coordinator can lead.
   const candidates = strategy === 'static' ? all.slice(0, 1) : all;
-  return candidates.some((one) => isSound(one, view) && !(needsService && isHindered(one, view)));
+  return candidates.some(
+    (coordinator) => isHealthy(coordinator, view) && !(needsService && isLinkImpaired(coordinator, view)),
+  );
 }
 
-function isSound(address: Address, view: View): boolean {
+function isHealthy(address: Address, view: View): boolean {
   const process = view.process(address);
   return process?.status === 'up' && process.clock.ratePpm === TRUE_RATE_PPM && process.slowFactor === 1;
 }
 
 /** Whether the network blocks or slows messages between this coordinator and the lock service. */
-function isHindered(one: Address, view: View): boolean {
+function isLinkImpaired(coordinator: Address, view: View): boolean {
   const rules = view.rules();
   const isBlocked =
-    blockedBy(rules, one, LOCK_SERVICE) !== undefined || blockedBy(rules, LOCK_SERVICE, one) !== undefined;
-  const touches = (from: Address, to: Address) => [from, to].includes(one) && [from, to].includes(LOCK_SERVICE);
+    blockedBy(rules, coordinator, LOCK_SERVICE) !== undefined ||
+    blockedBy(rules, LOCK_SERVICE, coordinator) !== undefined;
+  const touches = (from: Address, to: Address) => [from, to].includes(coordinator) && [from, to].includes(LOCK_SERVICE);
   return isBlocked || rules.some((rule) => rule.kind === 'slowLink' && touches(rule.from, rule.to));
 }

@@ -5,10 +5,10 @@ import { type ElectionHistory, letTimePass } from './history.ts';
 import { checkKnows, checkOne, checkWriting } from './leaders.ts';
 import { checkLedger } from './writes.ts';
 
-/** Entries after which a coordinator may have begun or ceased to act as leader, or a disk has changed. */
+/** Entry kinds after which a coordinator may have started or stopped acting as leader, or a disk may have changed. */
 export const HEARD: readonly Kind[] = [...ACTING_KINDS, 'messageSent', 'diskSynced', 'diskWiped', 'parameterChanged'];
 
-/** Checks one event for all promises about leaders and their writes. */
+/** Checks one trace entry against all leader and write invariants. */
 export function watchElection(before: ElectionHistory, entry: Entry, view: View): ElectionHistory {
   const history = letTimePass(before, entry.atMicros);
   const { kind, address } = entry;

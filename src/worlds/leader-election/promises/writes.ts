@@ -7,8 +7,8 @@ import type { Entry, View } from '../types.ts';
 import { breaks, type ElectionHistory } from './history.ts';
 
 /**
- * Storage's disk has changed. Each newly accepted write is compared with all that were accepted before, also before a restart or a
- * wipe. A write that was lost in a crash before it was on disk does not count as accepted.
+ * Runs when storage's disk changes. Compares each newly accepted write with all earlier ones, including those before a
+ * restart or wipe. A write that a crash lost before it reached the disk does not count as accepted.
  */
 export function checkLedger(before: ElectionHistory, entry: Entry, view: View): ElectionHistory {
   const disk = getProcess(view, STORAGE)?.disk;
@@ -17,18 +17,18 @@ export function checkLedger(before: ElectionHistory, entry: Entry, view: View): 
   let history: ElectionHistory = { ...before, written };
   for (const line of linesSince(disk?.ledger ?? [], before.written)) {
     if (!line.accepted) continue;
-    if (isStale(history.fence, line.token, line.from)) history = breakBy(history, line, entry);
+    if (isStale(history.fence, line.token, line.from)) history = recordStaleWrite(history, line, entry);
     history = { ...history, fence: passFence(history.fence, line.token, line.from) };
   }
   return history;
 }
 
-/** A wiped disk counts from 1 again. Then none of its lines has a higher number, and `written` starts again. */
+/** A wiped disk numbers its lines from 1 again. No line is then newer, and the caller resets `written`. */
 function linesSince(ledger: readonly LedgerLine[], written: number): readonly LedgerLine[] {
   return ledger.filter(({ number }) => number > written);
 }
 
-function breakBy(history: ElectionHistory, { jobId, token, from }: LedgerLine, entry: Entry): ElectionHistory {
+function recordStaleWrite(history: ElectionHistory, { jobId, token, from }: LedgerLine, entry: Entry): ElectionHistory {
   const { fence } = history;
   const accepted = `Storage accepted job ${jobId} from ${spokenAddress(from)} with token ${token}`;
   const because =

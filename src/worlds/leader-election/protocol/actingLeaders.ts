@@ -5,10 +5,10 @@ import type { Token } from './messages.ts';
 import type { Coordinator } from './types.ts';
 
 /*
- * Which coordinators act as leader, by true simulated time, for invariants and metrics. No process reads this.
+ * Tracks which coordinators act as leader in true simulated time, for invariants and metrics. No process reads this.
  */
 
-/** A coordinator that acts as leader: since when, with which token, and the entry with which it began. */
+/** A coordinator that acts as leader, with its token, and the time and trace entry at which it started. */
 export type ActingLeader = {
   readonly who: Address;
   readonly token: Token;
@@ -16,7 +16,7 @@ export type ActingLeader = {
   readonly entryId: number;
 };
 
-/** Entries after which a coordinator may have begun or ceased to act as leader. */
+/** Entry kinds after which a coordinator may have started or stopped acting as leader. */
 export const ACTING_KINDS: readonly Kind[] = [
   'started',
   'restarted',
@@ -32,20 +32,19 @@ export const ACTING_KINDS: readonly Kind[] = [
   'stateEntered',
 ];
 
-/** Whether an address is a coordinator's. */
 export function isCoordinator(address: Address): boolean {
   return address.startsWith('coordinator-');
 }
 
-/** A coordinator's data if it thinks that it leads, paused or not. */
+/** A coordinator's data if it believes that it is the leader, even while paused. */
 export function getLeaderData(process: ProcessOf<LeaderElection, 'coordinator'> | undefined): Coordinator | undefined {
   return process?.data?.role === 'leading' ? process.data : undefined;
 }
 
 /**
- * The acting leaders after an entry, in the order in which they began. A coordinator acts as leader if it thinks that it leads and
- * would write if a job came. While it is paused it can do nothing, so it acts again from the instant at which it continues. Only the
- * coordinator of the entry is checked, and the same list is returned if nothing has changed.
+ * The acting leaders after an entry, in the order in which they started. A coordinator acts as leader if it believes
+ * that it leads and would write if a job arrived, so a paused one doesn't act until it resumes. Only the coordinator at
+ * the entry's address is checked. Returns the same array if nothing changed.
  */
 export function updateActingLeaders(
   before: readonly ActingLeader[],
@@ -56,11 +55,11 @@ export function updateActingLeaders(
   if (!isCoordinator(who)) return before;
   const process = getProcess(view, 'coordinator', who);
   const data = process?.status === 'up' ? getLeaderData(process) : undefined;
-  const known = before.find((one) => one.who === who);
+  const known = before.find((leader) => leader.who === who);
   if (known?.token === data?.token && (known === undefined) === (data === undefined)) return before;
-  if (data === undefined) return before.filter((one) => one !== known);
+  if (data === undefined) return before.filter((leader) => leader !== known);
   const token = data.token ?? 0;
-  // A leader that takes a higher token (bully algorithm) keeps its place.
-  if (known !== undefined) return before.map((one) => (one === known ? { ...one, token } : one));
+  // A leader that takes a higher token (bully algorithm) keeps its position in the list.
+  if (known !== undefined) return before.map((leader) => (leader === known ? { ...leader, token } : leader));
   return [...before, { who, token, sinceMicros: entry.atMicros, entryId: entry.id }];
 }

@@ -8,16 +8,15 @@ import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { STORAGE } from './addresses.ts';
 import type { ElectionMessage } from './messages.ts';
 
-/** A job that the job board has confirmed, and whose result is not stored yet. */
+/** A job that the job board has acknowledged, and whose result is not stored yet. */
 export type OpenJob = {
   readonly jobId: number;
-  /** When it was on the disk of the job board. */
+  /** When the job reached the job board's disk. */
   readonly addedMicros: Micros;
-  /** Storage has accepted an assignment of it. */
+  /** Whether storage has accepted an assignment for the job. */
   readonly isAssigned: boolean;
 };
 
-/** A lost job: when, by which entry, and why. */
 export type JobLoss = {
   readonly jobId: number;
   readonly atMicros: Micros;
@@ -26,24 +25,28 @@ export type JobLoss = {
 };
 
 /**
- * Follows all jobs through the trace. No process reads this. Finished jobs are only counted, so its size does not grow with the run.
+ * Tracks all jobs through the trace. No process reads this. Finished jobs are only counted, so the state does not grow
+ * with the run.
  */
 export type JobTracker = {
   readonly submitted: number;
   readonly done: number;
   readonly open: PersistentMap<number, OpenJob>;
-  /** Of those, jobs that are only left in lists of coordinators or in messages to them. A coordinator that gets a new list drops them. */
+  /**
+   * Open jobs that survive only in coordinators' lists or messages. A coordinator drops them when it receives a new
+   * list.
+   */
   readonly strays: readonly number[];
-  /** The first losses, at most 64. */
+  /** The first `MAX_LOSSES` losses. */
   readonly losses: readonly JobLoss[];
   readonly lost: number;
 };
 
 const MAX_LOSSES = 64;
 
-const START: JobTracker = { submitted: 0, done: 0, open: emptyMap(), strays: [], losses: [], lost: 0 };
+const INITIAL_TRACKER: JobTracker = { submitted: 0, done: 0, open: emptyMap(), strays: [], losses: [], lost: 0 };
 
-/** Entries at which a job moves, or at which the last process that has it may be gone. */
+/** Entry kinds at which a job moves, or at which its last holder may disappear. */
 export const JOB_KINDS: readonly Kind[] = [
   'jobAdded',
   'jobAssigned',
@@ -59,15 +62,15 @@ export const JOB_KINDS: readonly Kind[] = [
   'left',
 ];
 
-/** For invariants and metrics. */
+/** Shared by invariants and metrics. */
 export const jobTrackerFold: Fold<JobTracker, LeaderElection> = {
   id: 'jobBook',
   hears: JOB_KINDS,
-  start: START,
+  start: INITIAL_TRACKER,
   step: memoizedStep,
 };
 
-/** The last step and its result. Several folds run the same tracker, so the second one reuses the result. */
+/** Memoizes the last step: several folds run the same tracker on the same entry. */
 let last: { readonly tracker: JobTracker; readonly entry: Entry; readonly after: JobTracker } | undefined;
 
 function memoizedStep(tracker: JobTracker, entry: Entry, view: View): JobTracker {
@@ -107,7 +110,7 @@ function step(tracker: JobTracker, entry: Entry, view: View): JobTracker {
   }
 }
 
-/** In the order of their numbers, because the order of a map is not defined. */
+/** Sorted, because the map's iteration order is undefined. */
 function getOpenJobIds({ open }: JobTracker): readonly number[] {
   return [...open.keys()].sort((a, b) => a - b);
 }
@@ -155,10 +158,12 @@ function withoutJob(tracker: JobTracker, jobId: number): JobTracker {
 function withStray(tracker: JobTracker, jobId: number, isStray: boolean): JobTracker {
   const { strays } = tracker;
   if (strays.includes(jobId) === isStray) return tracker;
-  return { ...tracker, strays: isStray ? [...strays, jobId] : strays.filter((one) => one !== jobId) };
+  return { ...tracker, strays: isStray ? [...strays, jobId] : strays.filter((item) => item !== jobId) };
 }
 
-/** Whether a running coordinator may still assign it: it is on its list, or in a message from or to a coordinator. */
+/**
+ * Whether a running coordinator may still assign the job: it is on its list, or in a message from or to a coordinator.
+ */
 function isListed(jobId: number, view: View): boolean {
   const isInFlight = view.inFlight().some(({ message }) => {
     if (message.kind === 'write' || message.kind === 'jobAdded') return message.jobId === jobId;
@@ -170,7 +175,7 @@ function isListed(jobId: number, view: View): boolean {
       const { kind, status, data } = view.process(address)!;
       if (kind !== 'coordinator' || status === 'crashed' || data === undefined) return false;
       const { jobs, round, writing } = data;
-      return jobs.includes(jobId) || [...(round?.assignments ?? []), ...writing].some((one) => one.jobId === jobId);
+      return jobs.includes(jobId) || [...(round?.assignments ?? []), ...writing].some((item) => item.jobId === jobId);
     })
   );
 }
@@ -179,7 +184,10 @@ function getResults(view: View, where: 'data' | 'disk'): ResultStoreData['ledger
   return getProcess(view, RESULT_STORE)?.[where]?.ledger;
 }
 
-/** Finds out which jobs are still on their way. For one job it stops as soon as it is found; for many it collects all of them once. */
+/**
+ * Returns a predicate for whether a job is still held somewhere. For a single job it searches with an early exit; for
+ * several it builds a set once.
+ */
 function createHeldCheck(view: View, count: number): (jobId: number) => boolean {
   if (count === 1) {
     return (jobId) => {
@@ -192,21 +200,21 @@ function createHeldCheck(view: View, count: number): (jobId: number) => boolean 
 }
 
 /**
- * Jobs on their way; some appear several times. They are in an unfinished assignment of storage (which repeats it until the worker
- * has reported), with a running worker, in a message, with a producer that got no confirmation and submits again, or on the job
- * board. For storage and job board both memory and disk count, because after a crash the disk is what remains. The job board comes
- * last, because it may be long.
+ * Yields the ids of held jobs, possibly with duplicates. A job is held by an unfinished assignment in storage (which
+ * resends it until the worker reports back), a running worker, a message, a producer that will resubmit it, or the job
+ * board. For storage and the job board both memory and disk count, because the disk survives a crash. The job board
+ * comes last, because its list may be long.
  */
 function* listHeldJobs(view: View): Generator<number> {
   const storage = getProcess(view, STORAGE);
-  for (const one of [storage?.data, storage?.disk])
-    for (const { jobId, isFinished } of one?.open ?? []) if (!isFinished) yield jobId;
+  for (const item of [storage?.data, storage?.disk])
+    for (const { jobId, isFinished } of item?.open ?? []) if (!isFinished) yield jobId;
   for (const address of view.addresses()) {
     const { kind, status, data } = view.process(address)!;
     if (status === 'crashed' || data === undefined) continue;
     if (kind === 'worker') {
       const { task, line } = data;
-      for (const one of [task, ...line]) if (one !== undefined) yield one.jobId;
+      for (const item of [task, ...line]) if (item !== undefined) yield item.jobId;
     } else if (kind === 'producer') {
       for (const { item } of data.pending) yield item.id;
     }
@@ -219,7 +227,7 @@ function* listHeldJobs(view: View): Generator<number> {
   for (const list of [board?.data, board?.disk]) yield* list?.waiting ?? [];
 }
 
-/** The job whose assignment or result is in this message; undefined if the message only mentions a job. */
+/** The job whose assignment or result this message carries; undefined if it only mentions a job. */
 function getCarriedJobId(message: ElectionMessage): number | undefined {
   if (message.kind === 'assignment') return message.jobId;
   return message.kind === 'store' ? message.itemId : undefined;

@@ -1,11 +1,11 @@
 import { yesOrNo } from '../../../machines/ruled.ts';
 
 /*
- * What a learner's rule may decide in this world. A question holds the arguments of the learner's function, by name and in
- * order. Times are in milliseconds.
+ * The decisions that a learner's rule can take over in this world. A `…Question` type holds the arguments of the
+ * learner's function, by name and in order. Times are in milliseconds.
  */
 
-// ————— mayStillAct(now, lease): a leader goes on, or steps down —————
+// ————— mayStillAct(now, lease): whether a leader continues or steps down —————
 
 export type Lease = {
   /** When you sent the last renewal that was answered, by your clock. */
@@ -14,33 +14,33 @@ export type Lease = {
   readonly answeredAt: number;
   /** How long a lease lasts. */
   readonly length: number;
-  /** When it ends, by the clock of the lock service. */
+  /** When the lease ends, by the lock service's clock. */
   readonly endsAt: number;
 };
 
-/** `now`: your clock. */
+/** `now` is the time on your clock. */
 export type MayStillActQuestion = { readonly now: number; readonly lease: Lease };
 
 export const MAY_STILL_ACT = yesOrNo('mayStillAct');
 
-// ————— accept(write, seen): storage accepts a write, or refuses it —————
+// ————— accept(write, seen): whether storage accepts a write —————
 
 export type Write = {
-  /** Rises with every new leader. */
+  /** The fencing token. It rises with every new leader. */
   readonly token: number;
-  /** `coordinator-1` */
+  /** The writer's address, such as `coordinator-1`. */
   readonly writer: string;
-  /** By the writer's clock. */
+  /** When the write was sent, by the writer's clock. */
   readonly sentAt: number;
 };
 
 /** What storage remembers of the writes that it accepted. */
 export type Seen = {
-  /** 0 before the first. */
+  /** The highest accepted token; 0 before the first write. */
   readonly highestToken: number;
-  /** The coordinator whose write it accepted last; empty before the first. */
+  /** The coordinator whose write was accepted last; empty before the first write. */
   readonly lastWriter: string;
-  /** When that write was sent, by that coordinator's clock; 0 before the first. */
+  /** When that write was sent, by that coordinator's clock; 0 before the first write. */
   readonly lastSentAt: number;
 };
 

@@ -5,21 +5,21 @@ import { capital } from '../../../telling/wording.ts';
 import type { Exercise } from '../../exercise.ts';
 import type { RaftRun, ReplicatedQueue } from '../types.ts';
 
-/** The first committed entry that a server deleted because a leader did not have it. */
+/** Finds the first committed entry that a server deleted because a leader did not have it. */
 export function committedEntryLost(run: RaftRun): Fault | undefined {
   const broken = run.broken.find(({ id }) => id === 'committedNeverRewritten');
   if (broken === undefined) return undefined;
-  // A server deletes entries only when a leader's message tells it to.
-  const told = all(run, 'messageDelivered').find(({ id }) => id === broken.entryId)!;
-  const deleted = all(run, 'entriesDiscarded').find(({ causeId }) => causeId === told.id)!;
+  // A server deletes entries only in response to a leader's message.
+  const delivery = all(run, 'messageDelivered').find(({ id }) => id === broken.entryId)!;
+  const deleted = all(run, 'entriesDiscarded').find(({ causeId }) => causeId === delivery.id)!;
   const index = deleted.data.from;
   const committed = all(run, 'committed').find(({ data }) => data.to >= index)!;
-  const [leader, server] = [told.data.from, told.address].map(spokenAddress);
+  const [leader, server] = [delivery.data.from, delivery.address].map(spokenAddress);
   const because = `Entry ${index} was committed ${at(committed)}. ${capital(leader!)} was elected without it, and ${server} deleted it ${at(deleted)}.`;
   return { atMicros: broken.atMicros, because };
 }
 
-/** A cluster with a fault every 100 ms, in which committed entries must stay. */
+/** The random-faults test of an exercise: a fault every 100 ms on average, and no committed entry may be lost. */
 export const manyFaults = (judge: (run: RaftRun) => Fault | undefined): Exercise<ReplicatedQueue>['randomFaults'] => ({
   situation: {
     id: 'random-faults',

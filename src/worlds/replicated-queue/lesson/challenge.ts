@@ -1,26 +1,26 @@
 import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
 import type { ReplicatedQueue } from '../types.ts';
 
-/** At most this many terms may begin in a run: the first, one for what happens in it, and one that was split. */
-const termsMost = 3;
-/** How long nobody may lead in total: the first election, the one after the crash, and one split vote. */
-const leaderlessMostMs = 1000;
-/** How many jobs the three runs with lost messages submit. */
-const submitted = 6;
+/** Allows for the first term, one for the scenario's fault, and one split vote. */
+const MAX_TERMS = 3;
+/** Allows for the first election, the one after the crash, and one split vote. */
+const MAX_LEADERLESS_MS = 1000;
+/** How many jobs the scenarios with lost messages submit. */
+const SUBMITTED_JOBS = 6;
 
 const noAcknowledgedJobIsLost: Check = {
   sentence: 'Nothing that a client was told is lost.',
   met: (result) => isKept(result, 'noAcknowledgedJobLost'),
 };
 const fewTerms: Check = {
-  sentence: `At most ${termsMost} terms begin.`,
-  met: (result) => figure(result, 'termsStarted') <= termsMost,
+  sentence: `At most ${MAX_TERMS} terms begin.`,
+  met: (result) => figure(result, 'termsStarted') <= MAX_TERMS,
 };
 
 export const challenge: Challenge = {
   lesson: '04-consensus',
   choices: ['electionTimeoutMinMs', 'electionTimeoutMaxMs', 'heartbeatIntervalMs', 'preVote', 'delivery', 'readMode'],
-  // How someone might start who wants everything to be fast.
+  // A likely first attempt: everything as fast as possible.
   start: {
     electionTimeoutMinMs: 25,
     electionTimeoutMaxMs: 50,
@@ -46,8 +46,8 @@ export const challenge: Challenge = {
       untilMs: 2500,
       checks: [
         {
-          sentence: `In total, nobody leads for at most ${leaderlessMostMs / 1000} s, including the first election.`,
-          met: (result) => figure(result, 'leaderlessMs') <= leaderlessMostMs,
+          sentence: `In total, nobody leads for at most ${MAX_LEADERLESS_MS / 1000} s, including the first election.`,
+          met: (result) => figure(result, 'leaderlessMs') <= MAX_LEADERLESS_MS,
         },
         noAcknowledgedJobIsLost,
       ],
@@ -64,8 +64,8 @@ export const challenge: Challenge = {
       untilMs: 3000,
       checks: [
         {
-          sentence: `All ${submitted} jobs are done.`,
-          met: (result) => figure(result, 'jobsDone') >= submitted,
+          sentence: `All ${SUBMITTED_JOBS} jobs are done.`,
+          met: (result) => figure(result, 'jobsDone') >= SUBMITTED_JOBS,
         },
         {
           sentence: 'None is done twice.',
@@ -77,7 +77,8 @@ export const challenge: Challenge = {
       preset: 'stale-read',
       title: 'The old leader',
       untilMs: 2700,
-      // A client that asks elsewhere in time, and moments far enough apart for an election whose votes were split.
+      // The short timeout lets the client try another server in time, and the steps are far enough apart to allow for a
+      // split vote.
       changes: { clientTimeoutMs: 200 },
       script: [
         { atMs: 20, do: 'elect', target: 'server-1' },
@@ -95,7 +96,7 @@ export const challenge: Challenge = {
       ],
     },
   ],
-  // The network becomes less even and the disks slower.
+  // More network jitter, and slower disks.
   roughConditions: { linkJitterMs: 24, diskSyncMs: 5 },
   runCount: 100,
 } satisfies Challenge<ReplicatedQueue>;

@@ -1,6 +1,6 @@
 import type { NamePair } from '../../../lessons/lesson.ts';
 
-/** The words on this page, beside those of the Raft paper (Ongaro and Ousterhout 2014, Figure 2) and the dissertation. */
+/** Maps our terms to those of the Raft paper (Ongaro and Ousterhout 2014, Figure 2) and the dissertation. */
 export const names: readonly NamePair[] = [
   {
     ours: 'Leader, follower, candidate',

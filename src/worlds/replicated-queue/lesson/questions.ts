@@ -1,6 +1,6 @@
 import type { RoomQuestion } from '../../../lessons/lesson.ts';
 
-/** Questions for the room, in the order of the text. The run sheet asks four of them. */
+/** Discussion questions, in lesson order. The run sheet uses four of them. */
 export const questions: readonly RoomQuestion[] = [
   {
     n: 1,

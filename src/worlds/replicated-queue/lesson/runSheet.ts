@@ -109,7 +109,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
 ];
 
-/** “Kill the leader”, without preparation. */
+/** The run sheet for a 20-minute “Kill the leader” session that needs no preparation. */
 export const shortSheet: readonly RunSheetRow[] = [
   {
     fromMinute: 0,

@@ -13,7 +13,8 @@ export const cloudflare2020 = replicatedQueueScenario('cloudflare-2020', {
     { atMs: cutAtMs, do: 'cut', ...link },
     { atMs: mendAtMs, do: 'mend', ...link },
   ],
-  // In most runs server 2, which reaches both others, soon leads, and all is calm. Not in this one.
+  // With most seeds server 2, which reaches both others, soon becomes leader and the cluster stabilises. With this seed
+  // it doesn't.
   seed: 42,
   untilMs: 4_000,
   headline: 'terms',

@@ -22,7 +22,7 @@ import { tooTight } from './tooTight.ts';
 import { transfer } from './transfer.ts';
 import { twoElections } from './twoElections.ts';
 
-/** The library scenarios of the replicated queue, in the order of the front door. */
+/** The replicated-queue scenarios, in front-page order. */
 export const library: readonly Scenario[] = [
   killTheLeader,
   elect,

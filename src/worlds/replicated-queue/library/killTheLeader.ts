@@ -2,7 +2,7 @@ import { momentOf } from '../../../scenarios/scenario.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
-/** This holds for a crash at any moment, with one seed (`replicatedQueueLibrary.test.ts`). */
+/** Tests check the right answer for a range of crash times. */
 const answers = [
   { text: 'Less than 50 ms.' },
   {
@@ -21,7 +21,7 @@ const shared = {
   shownWhen: { after: 'crash', figure: 'leadersNow', min: 1 },
 } satisfies Partial<RaftPreset>;
 
-/** There is a leader, and the learner crashes it. */
+/** The interactive version: the user kills the leader. */
 export const killTheLeader = replicatedQueueScenario('kill-the-leader', {
   ...shared,
   title: 'Five servers, one leader',
@@ -43,7 +43,7 @@ const script: readonly RaftScriptEntry[] = [
 ];
 const crashAtMs = momentOf(script, 'crash');
 
-/** The same with a crash at a fixed time, for lessons, the terminal and tests. */
+/** The scripted version, with a crash at a fixed time, for lessons, the CLI and tests. */
 export const killTheLeaderScripted = replicatedQueueScenario('kill-the-leader-scripted', {
   ...shared,
   title: 'The leader crashes',

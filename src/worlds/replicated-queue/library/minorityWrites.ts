@@ -7,7 +7,7 @@ const healAtMs = 1_250;
 export const minorityWrites = replicatedQueueScenario('minority-writes', {
   title: 'Writing to the smaller side',
   watch: 'Watch x = 1.',
-  // The client asks only once, so there is no second attempt on the other side.
+  // The client doesn't retry, so the write never reaches the other side.
   parameters: {
     ...FAR_APART,
     clients: 2,

@@ -1,13 +1,19 @@
 import type { Params } from '../parameters.ts';
 import { replicatedQueueScenario } from './define.ts';
 
-/** Two neighbours on the ring and a client. On the other side are three servers and the other client, which asks server 2 first. */
+/**
+ * Two neighbours on the ring, and a client. The other side has three servers and the other client, which tries server 2
+ * first.
+ */
 export const smallSide = ['server-1', 'server-5', 'client-1'] as const;
 
-/** This long after the partition the three servers no longer wait for the old leader, and server 2 starts an election. */
+/**
+ * The delay from the partition until server 2 starts an election. By then the majority side no longer waits for the old
+ * leader.
+ */
 export const STANDS_AFTER_MS = 155;
 
-/** The timeouts are so far apart that another server hardly ever starts an election at the same time, with any seed. */
+/** With such a wide range, another server hardly ever starts an election at the same time, whatever the seed. */
 export const FAR_APART = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 1_500 } satisfies Partial<Params>;
 
 const healAtMs = 1_250;
@@ -15,7 +21,7 @@ const healAtMs = 1_250;
 export const partition32 = replicatedQueueScenario('partition-3-2', {
   title: 'Three servers here, two there',
   watch: 'Watch both sides of the partition.',
-  // The client timeout is long, so each request is in the old leader's log once, and not once for each attempt.
+  // A long client timeout avoids retries, so each request appears in the old leader's log only once.
   parameters: { clients: 2, operationsOpenMost: 3, operationIntervalMs: 100, clientTimeoutMs: 400, checkQuorum: false },
   script: [
     { atMs: 650, do: 'partition', sides: [smallSide, ['rest']] },

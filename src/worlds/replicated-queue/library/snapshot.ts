@@ -1,7 +1,7 @@
 import { replicatedQueueScenario } from './define.ts';
 
 const chunks = 4;
-const every = 20;
+const snapshotEveryEntries = 20;
 const backAtMs = 1_600;
 
 export const snapshot = replicatedQueueScenario('snapshot', {
@@ -10,7 +10,7 @@ export const snapshot = replicatedQueueScenario('snapshot', {
   parameters: {
     operationIntervalMs: 20,
     operationsOpenMost: 4,
-    snapshotEveryEntries: every,
+    snapshotEveryEntries,
     snapshotChunks: chunks,
   },
   script: [

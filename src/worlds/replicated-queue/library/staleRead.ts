@@ -25,7 +25,7 @@ const script: readonly RaftScriptEntry[] = [
   { atMs: readAtMs, do: 'read', client: 'client-1', key: 'x', at: 'old-leader' },
 ];
 
-/** The clock of the old leader is slow: it runs at a tenth of the true speed. */
+/** The old leader's clock runs at a tenth of real time. */
 const slowClock: RaftScriptEntry = { atMs: partitionAtMs, do: 'skew', target: 'server-1', ratePpm: 100_000 };
 
 const shared: Pick<RaftPreset, 'headline' | 'panels' | 'stops' | 'untilMs'> = {

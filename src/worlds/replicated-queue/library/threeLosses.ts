@@ -4,7 +4,7 @@ import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
 const jobs = 6;
-const everyMs = 100;
+const intervalMs = 100;
 const beginsAtMs = 650;
 const untilMs = 1_850;
 
@@ -15,18 +15,18 @@ const lost = lostRequests.length + lostReplies.length;
 
 const script = Array.from({ length: jobs }, (_, k): readonly RaftScriptEntry[] => {
   const item = k + 1;
-  const atMs = beginsAtMs + k * everyMs;
+  const atMs = beginsAtMs + k * intervalMs;
   const entries: RaftScriptEntry[] = [];
   if (lostRequests.includes(item)) entries.push({ atMs, do: 'drop', kind: 'request', from: 'client-1' });
   if (lostReplies.includes(item)) entries.push({ atMs, do: 'drop', kind: 'reply', from: 'leader', to: 'client-1' });
   return [...entries, { atMs, do: 'submit', client: 'client-1', item }];
 }).flat();
 
-/** At most once, the lost requests are lost jobs. At least once, the lost reply is a job that is done twice. */
-const atMost = jobs - lostRequests.length;
-const atLeast = jobs + lostReplies.length;
+/** With at-most-once, each lost request is a lost job. With at-least-once, the lost reply makes a job run twice. */
+const atMostOnceEffects = jobs - lostRequests.length;
+const atLeastOnceEffects = jobs + lostReplies.length;
 
-// The client timeout is not a multiple of the interval, so that no repeated request is sent together with a new one.
+// The client timeout is not a multiple of the interval, so that a retry never coincides with a new request.
 const parameters = {
   workload: 'nothing',
   clientTimeoutMs: 230,
@@ -41,7 +41,7 @@ const shared: Pick<RaftPreset, 'script' | 'untilMs' | 'headline' | 'panels' | 's
   untilMs,
   stops: [
     {
-      when: { atMs: beginsAtMs + 4 * everyMs - 10 },
+      when: { atMs: beginsAtMs + 4 * intervalMs - 10 },
       why: 'One request and one reply are lost. Another request is about to be lost.',
     },
   ],
@@ -60,7 +60,7 @@ export const atMostOnce = replicatedQueueScenario('at-most-once', {
   answers: [
     { text: `${jobs - lost} jobs.` },
     {
-      text: `${atMost} jobs.`,
+      text: `${atMostOnceEffects} jobs.`,
       right: true,
       because:
         'The two jobs whose requests were lost are never done. The job whose reply was lost is done, but the client doesn’t know that: all three look the same to it.',
@@ -68,7 +68,7 @@ export const atMostOnce = replicatedQueueScenario('at-most-once', {
     { text: `${jobs} jobs.` },
   ],
   expects: [
-    { figure: 'effects', atMs: untilMs, min: atMost, max: atMost },
+    { figure: 'effects', atMs: untilMs, min: atMostOnceEffects, max: atMostOnceEffects },
     { figure: 'jobsDoneTwice', atMs: untilMs, max: 0 },
     { figure: 'operationsUnknown', atMs: untilMs, min: lost, max: lost },
     { promise: 'eachJobTakesEffectOnce', is: 'kept' },
@@ -84,17 +84,17 @@ export const atLeastOnce = replicatedQueueScenario('at-least-once', {
   shownWhen: { figure: 'effects', min: 7 },
   question: `${lossesInWords} With retries, how many times is work done?`,
   answers: [
-    { text: `${atMost} times.` },
+    { text: `${atMostOnceEffects} times.` },
     { text: `${jobs} times.` },
     {
-      text: `${atLeast} times.`,
+      text: `${atLeastOnceEffects} times.`,
       right: true,
       because:
         'A retry helps when the request was lost. When only the reply was lost, the job is already in the queue, and the retry adds it a second time.',
     },
   ],
   expects: [
-    { figure: 'effects', atMs: untilMs, min: atLeast, max: atLeast },
+    { figure: 'effects', atMs: untilMs, min: atLeastOnceEffects, max: atLeastOnceEffects },
     { figure: 'jobsDone', atMs: untilMs, min: jobs, max: jobs },
     { figure: 'operationsUnknown', atMs: untilMs, max: 0 },
     { promise: 'eachJobTakesEffectOnce', is: 'broken', byMs: untilMs },
@@ -116,7 +116,7 @@ export const exactlyOnce = replicatedQueueScenario('exactly-once', {
       because:
         'The retries replace the lost requests, and the numbers show which request is a repeat. The price: all servers have to remember something about every client.',
     },
-    { text: `${atLeast} jobs.` },
+    { text: `${atLeastOnceEffects} jobs.` },
     { text: `${jobs + lost} jobs.` },
   ],
   expects: [

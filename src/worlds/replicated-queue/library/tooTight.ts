@@ -1,7 +1,7 @@
 import { replicatedQueueScenario } from './define.ts';
 
 const tightMs = [25, 50] as const;
-const easyMs = [150, 300] as const;
+const relaxedMs = [150, 300] as const;
 const changeAtMs = 1_100;
 
 export const tooTight = replicatedQueueScenario('too-tight', {
@@ -18,8 +18,8 @@ export const tooTight = replicatedQueueScenario('too-tight', {
     checkQuorum: false,
   },
   script: [
-    { atMs: changeAtMs, do: 'set', parameter: 'electionTimeoutMaxMs', value: easyMs[1] },
-    { atMs: changeAtMs, do: 'set', parameter: 'electionTimeoutMinMs', value: easyMs[0] },
+    { atMs: changeAtMs, do: 'set', parameter: 'electionTimeoutMaxMs', value: relaxedMs[1] },
+    { atMs: changeAtMs, do: 'set', parameter: 'electionTimeoutMinMs', value: relaxedMs[0] },
   ],
   stops: [{ when: { atMs: changeAtMs - 10 }, why: 'The election timeouts are about to get longer.' }],
   headline: 'terms',

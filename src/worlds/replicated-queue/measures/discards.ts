@@ -4,13 +4,13 @@ import type { Measure } from '../../../measures/measure.ts';
 import { type Entry, entriesFrom, type LogIndex } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 
-/** The end of a log, after a new leader's entries have overwritten it (DISS 3.5). */
+/** A log suffix that a new leader's entries have overwritten (DISS 3.5). */
 export type Discard = {
   readonly server: Address;
   readonly atMicros: Micros;
   readonly from: LogIndex;
   readonly to: LogIndex;
-  /** The deleted entries, as far as they were on the disk. */
+  /** Those of the deleted entries that were on disk. */
   readonly entries: readonly Entry[];
 };
 
@@ -18,8 +18,8 @@ const MAX_DISCARDS = 32;
 const MAX_ENTRIES = 64;
 
 /**
- * The last 32 times that a server deleted entries, oldest first, so that the page can show them. When the server reports it,
- * the entries are gone from its memory, but not yet from its disk.
+ * The last `MAX_DISCARDS` log truncations, oldest first, for the log grid. When a server reports one, the entries are
+ * gone from its memory, but still on its disk.
  */
 export const recentDiscards: Measure<readonly Discard[], ReplicatedQueue, 'entriesDiscarded'> = {
   id: 'recentDiscards',

@@ -41,32 +41,38 @@ const MESSAGE_LABELS: readonly (readonly [keyof Messages, string])[] = [
   ['requests', 'Messages to and from clients'],
 ];
 
-type Add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window?: Figure['window']) => void;
+type AddMetric = (
+  id: string,
+  label: string,
+  unit: FigureUnit,
+  value: number | undefined,
+  window?: Figure['window'],
+) => void;
 
 /** All metrics and charts of the replicated queue. */
 export const replicatedQueueMeasure: Measure<ReplicatedQueueLedger, ReplicatedQueue> = {
   ...replicatedQueueLedger,
-  figures,
+  figures: getMetricValues,
   series: (ledger) => seriesOfReplicatedQueue(ledger.buckets),
   jobPlaces: jobPlacesOfReplicatedQueue,
 };
 
-function figures(ledger: ReplicatedQueueLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(ledger: ReplicatedQueueLedger, nowMicros: Micros): readonly Figure[] {
   const list: Figure[] = [];
-  const add: Add = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
+  const add: AddMetric = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
   addCounts(add, ledger, nowMicros);
-  addReign(add, ledger, nowMicros);
+  addLeadership(add, ledger, nowMicros);
   addRequests(add, ledger, nowMicros);
   addJobs(add, ledger);
   return list;
 }
 
-function addCounts(add: Add, { books, messages, buckets }: ReplicatedQueueLedger, nowMicros: Micros): void {
-  const ended = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
-  // A bucket closes with the next entry. If there has been no entry since, nothing has changed.
+function addCounts(add: AddMetric, { books, messages, buckets }: ReplicatedQueueLedger, nowMicros: Micros): void {
+  const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
+  // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
   const earlier: Pick<Bucket, 'totals' | 'messages'> | undefined =
-    ended <= 0 ? undefined : (buckets.get(ended - 1) ?? { totals: books.totals, messages });
-  const windowSeconds = (nowMicros - Math.max(0, ended) * BUCKET_MICROS) / MICROS_PER_SECOND;
+    bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1) ?? { totals: books.totals, messages });
+  const windowSeconds = (nowMicros - Math.max(0, bucketsBeforeWindow) * BUCKET_MICROS) / MICROS_PER_SECOND;
   const rate = (now: number, before: number) => (windowSeconds > 0 ? (now - before) / windowSeconds : undefined);
   for (const [name, label] of LABELS) {
     add(name, label, 'count', books.totals[name]);
@@ -83,7 +89,7 @@ function addCounts(add: Add, { books, messages, buckets }: ReplicatedQueueLedger
   }
 }
 
-function addReign(add: Add, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
+function addLeadership(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
   const { reign, elections } = books;
   const { leaderless, transferGapMicros } = elections;
   const { sinceMicros } = leaderless;
@@ -97,15 +103,15 @@ function addReign(add: Add, { books }: ReplicatedQueueLedger, nowMicros: Micros)
   add('logsDiffering', 'Logs that differ from the leader’s', 'count', reign.logsDiffering, 'now');
   add('leaderlessNowMs', 'Time without a leader, now', 'ms', msOfMicros(now), 'now');
   add('leaderlessMs', 'Time without a leader, in total', 'ms', msOfMicros(leaderless.totalMicros + now));
-  add('leaderlessLastMs', 'Time without a leader, most recent', 'ms', ms(leaderless.lastMicros));
+  add('leaderlessLastMs', 'Time without a leader, most recent', 'ms', toMs(leaderless.lastMicros));
   add('leaderlessLongestMs', 'Time without a leader, longest', 'ms', msOfMicros(leaderless.longestMicros));
   add('sinceCommitMs', 'Time since the last commit', 'ms', msOfMicros(nowMicros - books.lastCommitMicros), 'now');
-  const asked = msOfMicros(nowMicros - books.lastElectionMicros);
-  add('sinceElectionMs', 'Time since the last election started', 'ms', asked, 'now');
-  add('transferGapMs', 'Duration of the handover', 'ms', ms(transferGapMicros));
+  const sinceElectionMs = msOfMicros(nowMicros - books.lastElectionMicros);
+  add('sinceElectionMs', 'Time since the last election started', 'ms', sinceElectionMs, 'now');
+  add('transferGapMs', 'Duration of the handover', 'ms', toMs(transferGapMicros));
 }
 
-function addRequests(add: Add, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
+function addRequests(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
   const { requests, sides, timeoutMicros } = books;
   add('operationsOk', 'Requests answered', 'count', requests.ok);
   add('operationsFailed', 'Requests refused', 'count', requests.failed);
@@ -115,9 +121,9 @@ function addRequests(add: Add, { books }: ReplicatedQueueLedger, nowMicros: Micr
   add('lastRead', 'Last value read', 'count', requests.lastRead, 'now');
   add('lastWrite', 'Last value confirmed', 'count', requests.lastWrite, 'now');
   addDurations(add, 'commitLatency', 'Time to commit', books.commitLatency, nowMicros);
-  add('commitLatencyLastMs', 'Time to commit, most recent', 'ms', ms(books.commitLatencyLastMicros), 'now');
+  add('commitLatencyLastMs', 'Time to commit, most recent', 'ms', toMs(books.commitLatencyLastMicros), 'now');
   addDurations(add, 'operationLatency', 'Time to answer', requests.latency, nowMicros);
-  add('operationLatencyLastMs', 'Time to answer, most recent', 'ms', ms(requests.lastMicros), 'now');
+  add('operationLatencyLastMs', 'Time to answer, most recent', 'ms', toMs(requests.lastMicros), 'now');
   const longest: { [side in Side]: number } = { big: 0, small: 0 };
   for (const [client, waiting] of [...requests.waiting.entries()].sort(([a], [b]) => compareAddresses(a, b))) {
     const { totalMicros, longestMicros } = unavailability(waiting, nowMicros, timeoutMicros);
@@ -136,7 +142,7 @@ function addRequests(add: Add, { books }: ReplicatedQueueLedger, nowMicros: Micr
   );
 }
 
-function addJobs(add: Add, { books }: ReplicatedQueueLedger): void {
+function addJobs(add: AddMetric, { books }: ReplicatedQueueLedger): void {
   const { jobs, requests } = books;
   add('jobsSubmitted', 'Jobs submitted', 'count', requests.jobsSubmitted);
   add('jobsQueued', 'Jobs added to the queue', 'count', jobs.queued);
@@ -147,17 +153,17 @@ function addJobs(add: Add, { books }: ReplicatedQueueLedger): void {
   add('acknowledgedLost', 'Confirmed jobs lost', 'count', jobs.lost.size);
 }
 
-function addDurations(add: Add, id: string, label: string, durations: Durations, nowMicros: Micros): void {
-  const slid = slide(durations, nowMicros);
+function addDurations(add: AddMetric, id: string, label: string, durations: Durations, nowMicros: Micros): void {
+  const current = slide(durations, nowMicros);
   for (const window of ['run', 'sliding'] as const) {
-    const histogram = slid[window];
+    const histogram = current[window];
     const suffix = window === 'run' ? '' : 'Sliding';
-    add(`${id}MeanMs${suffix}`, `${label}, mean`, 'ms', ms(histogram.mean), window);
-    add(`${id}P50Ms${suffix}`, `${label}, median`, 'ms', ms(histogram.quantile(0.5)), window);
-    add(`${id}P95Ms${suffix}`, `${label}, 95th percentile`, 'ms', ms(histogram.quantile(0.95)), window);
+    add(`${id}MeanMs${suffix}`, `${label}, mean`, 'ms', toMs(histogram.mean), window);
+    add(`${id}P50Ms${suffix}`, `${label}, median`, 'ms', toMs(histogram.quantile(0.5)), window);
+    add(`${id}P95Ms${suffix}`, `${label}, 95th percentile`, 'ms', toMs(histogram.quantile(0.95)), window);
   }
 }
 
-function ms(micros: Micros | undefined): number | undefined {
+function toMs(micros: Micros | undefined): number | undefined {
   return micros === undefined ? undefined : msOfMicros(micros);
 }

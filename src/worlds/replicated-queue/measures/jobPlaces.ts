@@ -3,7 +3,7 @@ import { inOnePlace, JOBS_LISTED, type JobPlace, times } from '../../../measures
 import type { Server } from '../protocol/index.ts';
 import type { RaftView } from '../types.ts';
 
-/** Where the jobs are, according to the server that has applied most of the log. */
+/** Groups the jobs by location, according to the server that has applied the most entries. */
 export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] {
   const servers = getProcesses(view, 'server').flatMap(({ data }) => data ?? []);
   const furthest = servers.reduce<Server | undefined>(
@@ -16,7 +16,7 @@ export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] 
   const results = new Map<number, { readonly who: string; readonly count: number }>();
   for (const { jobId, by } of done.slice(0)) {
     const count = (results.get(jobId)?.count ?? 0) + 1;
-    // The latest result stands last.
+    // Delete before setting, so that the map is ordered by latest result.
     results.delete(jobId);
     results.set(jobId, { who: by, count });
   }

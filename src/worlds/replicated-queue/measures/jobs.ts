@@ -3,7 +3,7 @@ import { getProcess } from '../../../kernel/processLookup.ts';
 import { entryAt, queueCounts, type Server } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 
-/** What the replicated queue has done, according to the server that has applied most of the log. */
+/** Job statistics, according to the server that has applied the most entries. */
 export type Jobs = {
   readonly appliedIndex: number;
   /** How many jobs were completed, including duplicates. */
@@ -14,7 +14,7 @@ export type Jobs = {
   /** How many jobs were ever added to the queue. */
   readonly queued: number;
   readonly deadLetters: number;
-  /** The places in the log at which a confirmed job was overwritten. */
+  /** The log indexes at which an acknowledged job was overwritten. */
   readonly lost: PersistentMap<number, true>;
 };
 
@@ -28,7 +28,7 @@ export const NO_JOBS: Jobs = {
   lost: emptyMap(),
 };
 
-/** After `committed` at a server. */
+/** Applies a server's `committed` entry. */
 export function followJobs(
   before: Jobs,
   entry: RaftTraceEntry<'committed'>,
@@ -37,7 +37,7 @@ export function followJobs(
 ): Jobs {
   const server = getProcess(view, 'server', entry.address)?.data;
   if (server === undefined) return before;
-  const checked = acknowledged.size === 0 ? before : withLost(before, entry, server, acknowledged);
+  const checked = acknowledged.size === 0 ? before : recordLostJobs(before, entry, server, acknowledged);
   if (server.lastApplied <= checked.appliedIndex) return checked;
   const { done } = server.machine.queue;
   const { waiting, inFlight, done: doneCount, deadLetters } = queueCounts(server.machine);
@@ -59,8 +59,11 @@ export function followJobs(
   };
 }
 
-/** Checks whether another entry was committed at the place of a confirmed job. It does not look into snapshots. */
-function withLost(
+/**
+ * Records indexes at which a different entry was committed in place of an acknowledged job. Ignores entries in
+ * snapshots.
+ */
+function recordLostJobs(
   before: Jobs,
   { data }: RaftTraceEntry<'committed'>,
   server: Server,

@@ -11,13 +11,13 @@ import { countDiffering, mayEndReign, NO_REIGN, REIGN_KINDS, type Reign, reignOf
 import { followRequests, NO_REQUESTS, REQUEST_KINDS, type Requests, unavailability } from './requests.ts';
 import { type SidesOfClients, sidesOf } from './sides.ts';
 
-/** The counts so far. */
+/** Cumulative counts since the start of the run. */
 export type Totals = {
-  /** Entries that are committed: the highest commit index that any server has known. */
+  /** Committed entries: the highest commit index that any server has reached. */
   readonly commits: number;
   /** Terms that a server started by asking for votes. */
   readonly termsStarted: number;
-  /** The terms among them in which a server was elected. */
+  /** Those terms in which a leader was elected. */
   readonly termsLed: number;
   /** How many times a server asked for votes. Pre-votes don't count. */
   readonly elections: number;
@@ -31,28 +31,28 @@ export type Totals = {
   readonly memberChanges: number;
 };
 
-/** The periods without a leader (see `reignOf`). The first one begins with the run. */
+/** Statistics on the periods without a leader (see `getLeaderStatus`). The first period starts with the run. */
 export type Leaderless = {
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
-  /** The longest and the latest period that is over, without the one before the first leader. */
+  /** The longest and the latest finished period, excluding the one before the first leader. */
   readonly longestMicros: Micros;
   readonly lastMicros: Micros | undefined;
 };
 
-/** An entry that waits to be committed: when a leader first added it, in which term, and whether it came from a client. */
-type Pending = { readonly term: Term; readonly atMicros: Micros; readonly isCommand: boolean };
+/** An uncommitted entry: when a leader first appended it, in which term, and whether it came from a client. */
+type PendingEntry = { readonly term: Term; readonly atMicros: Micros; readonly isCommand: boolean };
 
 export type Elections = {
   readonly highestTerm: Term;
   readonly lastLeader: Address | undefined;
   readonly leaderless: Leaderless;
   readonly transfer: { readonly to: Address; readonly startedMicros: Micros } | undefined;
-  /** From the start of the last transfer that succeeded until the new leader was elected. */
+  /** From the start of the last successful leadership transfer until the new leader was elected. */
   readonly transferGapMicros: Micros | undefined;
 };
 
-/** One sample of the charts, taken at the end of its bucket. */
+/** One chart sample, taken at the end of its time bucket. */
 export type Bucket = {
   readonly totals: Totals;
   readonly messages: Messages;
@@ -64,19 +64,19 @@ export type Bucket = {
   readonly effects: number;
 };
 
-/** The collected numbers of the replicated queue. All metrics and charts are made from them. */
+/** The fold state from which this world's metric values and charts are derived. */
 export type ReplicatedQueueLedger = {
   readonly messages: Messages;
   readonly buckets: ChunkedVector<Bucket>;
   readonly books: Books;
 };
 
-/** The part that changes less often than messages are sent. */
+/** The statistics other than message counts, kept apart because they change less often. */
 export type Books = {
   readonly totals: Totals;
   readonly elections: Elections;
   readonly reign: Reign;
-  readonly pending: PersistentMap<LogIndex, Pending>;
+  readonly pending: PersistentMap<LogIndex, PendingEntry>;
   readonly commitLatency: Durations;
   readonly commitLatencyLastMicros: Micros | undefined;
   readonly lastCommitMicros: Micros;
@@ -85,14 +85,14 @@ export type Books = {
   readonly requests: Requests;
   readonly jobs: Jobs;
   readonly sides: SidesOfClients;
-  /** How long a client waits for an answer, by the current value of the parameter. */
+  /** The current value of the client timeout parameter. */
   readonly timeoutMicros: Micros;
 };
 
-/** The width of a bucket in the charts. Raft runs are shown in slow motion, so this takes a second on the page. */
+/** Raft runs play in slow motion, so one bucket takes a second on the page. */
 export const BUCKET_MICROS: Micros = 50_000;
 
-const NO_TOTALS: Totals = {
+const EMPTY_TOTALS: Totals = {
   commits: 0,
   termsStarted: 0,
   termsLed: 0,
@@ -106,8 +106,8 @@ const NO_TOTALS: Totals = {
   memberChanges: 0,
 };
 
-const NO_BOOKS: Books = {
-  totals: NO_TOTALS,
+const INITIAL_STATS: Books = {
+  totals: EMPTY_TOTALS,
   elections: {
     highestTerm: 0,
     lastLeader: undefined,
@@ -127,7 +127,7 @@ const NO_BOOKS: Books = {
   timeoutMicros: 0,
 };
 
-/** These can change whose log differs from the leader's. */
+/** Entry kinds that can change which logs differ from the leader's. */
 const LOG_KINDS: readonly RaftEntryKind[] = ['stateEntered', 'committed', 'entriesDiscarded', 'snapshotInstalled'];
 
 const OTHER_KINDS: readonly RaftEntryKind[] = [
@@ -141,7 +141,7 @@ const OTHER_KINDS: readonly RaftEntryKind[] = [
 export const replicatedQueueLedger: Fold<ReplicatedQueueLedger, ReplicatedQueue> = {
   id: 'replicatedQueueLedger',
   hears: [...MESSAGE_KINDS, ...REQUEST_KINDS, ...REIGN_KINDS, ...LOG_KINDS, ...OTHER_KINDS],
-  start: { messages: NO_MESSAGES, buckets: emptyVector(), books: NO_BOOKS },
+  start: { messages: NO_MESSAGES, buckets: emptyVector(), books: INITIAL_STATS },
   step,
 };
 
@@ -149,11 +149,11 @@ function step(before: ReplicatedQueueLedger, entry: RaftTraceEntry, view: RaftVi
   const ledger = closeBuckets(before, entry.atMicros);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
-  const books = updateBooks(ledger.books, entry, view);
+  const books = updateStats(ledger.books, entry, view);
   return books === ledger.books ? ledger : { messages, buckets, books };
 }
 
-/** Closes every bucket that ended at or before this moment, with the values up to now. */
+/** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: ReplicatedQueueLedger, atMicros: Micros): ReplicatedQueueLedger {
   let { buckets, books } = ledger;
   const { messages } = ledger;
@@ -195,7 +195,7 @@ function withChanges(books: Books, change: Partial<Books>): Books {
   return Object.assign(next, change);
 }
 
-function updateBooks(before: Books, entry: RaftTraceEntry, view: RaftView): Books {
+function updateStats(before: Books, entry: RaftTraceEntry, view: RaftView): Books {
   const { kind, atMicros } = entry;
   let books = before;
   switch (entry.kind) {
@@ -226,10 +226,10 @@ function updateBooks(before: Books, entry: RaftTraceEntry, view: RaftView): Book
       books = countEntry(books, entry);
   }
   if (mayEndReign(entry, books.reign.leaders > 0) || kind === 'stateEntered')
-    return withReign(books, reignOf(view), atMicros);
+    return withLeaderStatus(books, reignOf(view), atMicros);
   if (!LOG_KINDS.includes(kind)) return books;
   const { reign } = books;
-  return withReign(books, { ...reign, logsDiffering: countDiffering(reign.leader, view) }, atMicros);
+  return withLeaderStatus(books, { ...reign, logsDiffering: countDiffering(reign.leader, view) }, atMicros);
 }
 
 function unavailableUntil({ requests, timeoutMicros }: Books, atMicros: Micros) {
@@ -301,7 +301,7 @@ function withElected(before: Books, { address, atMicros }: RaftTraceEntry): Book
   });
 }
 
-/** A leader that was replaced without knowing it may still add entries. They must not hide those of the newer leader. */
+/** A deposed leader may still append entries. They must not replace those of the newer leader. */
 function withPending(books: Books, { data, atMicros }: RaftTraceEntry<'entryAppended'>): Books {
   const { index, term } = data;
   if ((books.pending.get(index)?.term ?? 0) > term) return books;
@@ -320,18 +320,18 @@ function withCommitted(before: Books, entry: RaftTraceEntry<'committed'>, view: 
   let { pending, commitLatencyLastMicros } = books;
   let commitLatency = slide(books.commitLatency, atMicros);
   for (let index = commits + 1; index <= to; index++) {
-    const taken = pending.get(index);
-    if (taken === undefined) continue;
+    const appended = pending.get(index);
+    if (appended === undefined) continue;
     pending = pending.delete(index);
-    if (!taken.isCommand) continue;
-    commitLatencyLastMicros = atMicros - taken.atMicros;
+    if (!appended.isCommand) continue;
+    commitLatencyLastMicros = atMicros - appended.atMicros;
     commitLatency = addDuration(commitLatency, atMicros, commitLatencyLastMicros);
   }
   books = withChanges(books, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
   return increment(books, 'commits', to - commits);
 }
 
-function withReign(before: Books, reign: Reign, atMicros: Micros): Books {
+function withLeaderStatus(before: Books, reign: Reign, atMicros: Micros): Books {
   const known = before.reign;
   const isSame =
     known.leader === reign.leader &&
@@ -349,7 +349,7 @@ function withReign(before: Books, reign: Reign, atMicros: Micros): Books {
   return withElections(books, { leaderless: endLeaderlessPeriod(leaderless, sinceMicros, atMicros) });
 }
 
-/** The time before the first leader counts only in the total, not as a period of its own. */
+/** The time before the first leader counts only towards the total, not as a period of its own. */
 function endLeaderlessPeriod(leaderless: Leaderless, sinceMicros: Micros, atMicros: Micros): Leaderless {
   const periodMicros = atMicros - sinceMicros;
   const isFirst = sinceMicros === 0 && leaderless.totalMicros === 0;

@@ -1,13 +1,13 @@
 import type { RaftEntryKind, RaftTraceEntry } from '../types.ts';
 
-/** How many messages were sent, by purpose. */
+/** Counts of sent messages, by purpose. */
 export type Messages = {
-  /** Votes and pre-votes, with the requests for them, and the order to take over. */
+  /** RequestVote, PreVote, their replies, and TimeoutNow. */
   readonly elections: number;
-  /** Entries and heartbeats, and their confirmations. */
+  /** AppendEntries (including heartbeats) and their replies. */
   readonly log: number;
   readonly snapshots: number;
-  /** Requests of clients and workers, and replies. */
+  /** Requests from clients and workers, and their replies. */
   readonly requests: number;
 };
 
@@ -15,7 +15,6 @@ export const NO_MESSAGES: Messages = { elections: 0, log: 0, snapshots: 0, reque
 
 export const MESSAGE_KINDS: readonly RaftEntryKind[] = ['messageSent'];
 
-/** Counts one more message under the purpose of its kind. */
 export function countMessage(messages: Messages, { data }: RaftTraceEntry<'messageSent'>): Messages {
   const { elections, log, snapshots, requests } = messages;
   switch (data.message.kind) {

@@ -4,7 +4,7 @@ import type { Measure } from '../../../measures/measure.ts';
 import type { Operation, RequestFact, Result, UnknownReason } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 
-/** How an operation ended for its client. `unknown`: it will never hear whether it took effect. */
+/** How an operation ended for its client. `unknown`: the client will never learn whether it took effect. */
 export type OperationEnd = {
   readonly kind: 'ok' | 'refused' | 'unknown';
   readonly atMicros: Micros;
@@ -14,39 +14,39 @@ export type OperationEnd = {
   readonly because: UnknownReason | 'clientCrashed' | undefined;
 };
 
-/** One operation as its client saw it, from the call to the end. */
+/** One operation from its client's point of view, from invocation to end. */
 export type OperationSeen = {
-  /** The number of the call, counted over all clients from 0. */
+  /** The invocation's sequence number across all clients, from 0. */
   readonly serial: number;
   readonly client: Address;
-  /** The client's own number for it. */
+  /** The client's own request number. */
   readonly number: number;
-  /** The trace entry of the call. */
+  /** The trace entry of the invocation. */
   readonly entryId: number;
   readonly operation: Operation;
   readonly invokedMicros: Micros;
-  /** When the client asked again, and which server. */
+  /** When the client retried, and at which server. */
   readonly retries: readonly { readonly atMicros: Micros; readonly to: Address }[];
-  /** Undefined while it is open. */
+  /** Undefined while the operation is pending. */
   readonly end: OperationEnd | undefined;
 };
 
-/** The latest operations of the clients, by serial. */
+/** The clients' most recent operations, by serial. */
 export type OperationsSeen = {
   readonly nextSerial: number;
   readonly bySerial: PersistentMap<number, OperationSeen>;
-  /** The serials of the open operations, by client and number. */
+  /** The serials of the pending operations, keyed by client and request number. */
   readonly open: PersistentMap<string, number>;
 };
 
 type Kind = RequestFact['kind'] | 'crashed' | 'left';
 
-/** Keyframes have a copy of them, so their number is limited. */
+/** Operations are stored in keyframes, so their number is capped. */
 export const OPERATIONS_KEPT = 200;
 
 /**
- * The last 200 operations of the clients, with their answers. Workers are left out, because they ask for work all the time.
- * It has no metrics; those are in the ledger.
+ * Records the clients' last `MAX_RECENT_OPERATIONS` operations with their results. Workers are left out, because they
+ * poll constantly. It reports no metric values; those come from the ledger.
  */
 export const operationsSeen: Measure<OperationsSeen, ReplicatedQueue, Kind> = {
   id: 'operationsSeen',
@@ -56,34 +56,34 @@ export const operationsSeen: Measure<OperationsSeen, ReplicatedQueue, Kind> = {
   figures: () => [],
 };
 
-/** In the order of their calls. */
+/** In invocation order. */
 export function operationsInOrder({ bySerial }: OperationsSeen): readonly OperationSeen[] {
   return [...bySerial.values()].sort((a, b) => a.serial - b.serial);
 }
 
-function step(seen: OperationsSeen, entry: RaftTraceEntry<Kind>): OperationsSeen {
+function step(state: OperationsSeen, entry: RaftTraceEntry<Kind>): OperationsSeen {
   const { address, atMicros } = entry;
-  if (!address.startsWith('client')) return seen;
+  if (!address.startsWith('client')) return state;
   if (entry.kind === 'crashed' || entry.kind === 'left') {
-    // A client that crashes or leaves never gets the answers to its open requests.
+    // A client that crashes or leaves never gets replies to its pending requests.
     const lost: OperationEnd = { kind: 'unknown', atMicros, result: undefined, because: 'clientCrashed' };
-    const keys = [...seen.open.keys()].filter((one) => one.startsWith(`${address}:`));
-    return keys.reduce((rest, one) => end(rest, one, lost), seen);
+    const keys = [...state.open.keys()].filter((item) => item.startsWith(`${address}:`));
+    return keys.reduce((rest, item) => end(rest, item, lost), state);
   }
   const key = toKey(address, entry.data.number);
   switch (entry.kind) {
     case 'operationInvoked':
-      return begin(seen, entry);
+      return addOperation(state, entry);
     case 'operationRetried': {
       const retry = { atMicros, to: entry.data.to };
-      return change(seen, key, (one) => ({ ...one, retries: [...one.retries, retry] }));
+      return updateOperation(state, key, (item) => ({ ...item, retries: [...item.retries, retry] }));
     }
     case 'operationReturned': {
       const { status, result } = entry.data;
-      return end(seen, key, { kind: status, atMicros, result, because: undefined });
+      return end(state, key, { kind: status, atMicros, result, because: undefined });
     }
     case 'operationUnknown':
-      return end(seen, key, { kind: 'unknown', atMicros, result: undefined, because: entry.data.because });
+      return end(state, key, { kind: 'unknown', atMicros, result: undefined, because: entry.data.because });
   }
 }
 
@@ -91,36 +91,40 @@ function toKey(client: Address, number: number): string {
   return `${client}:${number}`;
 }
 
-function begin(
-  seen: OperationsSeen,
+function addOperation(
+  state: OperationsSeen,
   { id, address, atMicros, data }: RaftTraceEntry<'operationInvoked'>,
 ): OperationsSeen {
-  const serial = seen.nextSerial;
+  const serial = state.nextSerial;
   const { number, operation } = data;
-  const begun: OperationSeen = {
+  const added: OperationSeen = {
     ...{ serial, client: address, number, entryId: id, operation },
     ...{ invokedMicros: atMicros, retries: [], end: undefined },
   };
-  const open = seen.open.set(toKey(address, number), serial);
-  return withoutOldest({ nextSerial: serial + 1, bySerial: seen.bySerial.set(serial, begun), open });
+  const open = state.open.set(toKey(address, number), serial);
+  return withoutOldest({ nextSerial: serial + 1, bySerial: state.bySerial.set(serial, added), open });
 }
 
-function withoutOldest(seen: OperationsSeen): OperationsSeen {
-  const serial = seen.nextSerial - 1 - OPERATIONS_KEPT;
-  const oldest = seen.bySerial.get(serial);
-  if (oldest === undefined) return seen;
+function withoutOldest(state: OperationsSeen): OperationsSeen {
+  const serial = state.nextSerial - 1 - OPERATIONS_KEPT;
+  const oldest = state.bySerial.get(serial);
+  if (oldest === undefined) return state;
   const key = toKey(oldest.client, oldest.number);
-  const open = seen.open.get(key) === serial ? seen.open.delete(key) : seen.open;
-  return { ...seen, bySerial: seen.bySerial.delete(serial), open };
+  const open = state.open.get(key) === serial ? state.open.delete(key) : state.open;
+  return { ...state, bySerial: state.bySerial.delete(serial), open };
 }
 
-function change(seen: OperationsSeen, key: string, how: (one: OperationSeen) => OperationSeen): OperationsSeen {
-  const serial = seen.open.get(key);
-  const known = serial === undefined ? undefined : seen.bySerial.get(serial);
-  return known === undefined ? seen : { ...seen, bySerial: seen.bySerial.set(known.serial, how(known)) };
+function updateOperation(
+  state: OperationsSeen,
+  key: string,
+  how: (item: OperationSeen) => OperationSeen,
+): OperationsSeen {
+  const serial = state.open.get(key);
+  const known = serial === undefined ? undefined : state.bySerial.get(serial);
+  return known === undefined ? state : { ...state, bySerial: state.bySerial.set(known.serial, how(known)) };
 }
 
-function end(seen: OperationsSeen, key: string, how: OperationEnd): OperationsSeen {
-  const ended = change(seen, key, (one) => ({ ...one, end: how }));
-  return ended === seen ? seen : { ...ended, open: ended.open.delete(key) };
+function end(state: OperationsSeen, key: string, how: OperationEnd): OperationsSeen {
+  const ended = updateOperation(state, key, (item) => ({ ...item, end: how }));
+  return ended === state ? state : { ...ended, open: ended.open.delete(key) };
 }

@@ -2,23 +2,25 @@ import type { Address } from '../../../kernel/types.ts';
 import { isFollowed, leadersOf, serversOf, serverUp, type Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 
-/** The leader at one moment. */
+/** The cluster's leadership at one instant. */
 export type Reign = {
   /** The leader that a majority can follow; undefined if there is none. */
   readonly leader: Address | undefined;
   /** The term of that leader; 0 if there is none. */
   readonly term: Term;
-  /** How many servers that are up believe that they lead, whatever their terms. */
+  /** How many running servers believe that they lead, in any term. */
   readonly leaders: number;
-  /** A term in which two servers lead, against the rule of Raft; 0 if there is none. */
+  /** A term with two leaders, which violates Election Safety; 0 if there is none. */
   readonly disputedTerm: Term;
-  /** How many servers that are up have a log that ends differently from the leader's (all of them, without one). */
+  /**
+   * How many running servers have a log that ends differently from the leader's (all of them if there is no leader).
+   */
   readonly logsDiffering: number;
 };
 
 export const NO_REIGN: Reign = { leader: undefined, term: 0, leaders: 0, disputedTerm: 0, logsDiffering: 0 };
 
-/** The kinds of entry that can change which leader a majority can follow. */
+/** Entry kinds that can change which leader a majority can follow. */
 export const REIGN_KINDS: readonly RaftEntryKind[] = [
   'started',
   'restarted',
@@ -41,42 +43,43 @@ export const REIGN_KINDS: readonly RaftEntryKind[] = [
 const kinds = new Set(REIGN_KINDS);
 
 /**
- * Whether an entry can do so. A server that refuses its vote has heard of the newer term all the same; but where nobody leads,
- * a request for a vote changes nothing, and a large cluster sends thousands.
+ * Whether this entry can change the effective leader. A server that refuses its vote still learns of the newer term.
+ * But without a leader a vote request changes nothing, and a large cluster sends thousands of them.
  */
 export const mayEndReign = ({ kind, data }: RaftTraceEntry, hasLeader: boolean): boolean =>
   kind === 'messageDelivered' ? hasLeader && data.message.kind === 'requestVote' : kinds.has(kind);
 
 /**
- * The current leader. A leader counts if it is up, and if a quorum of its configuration (including itself, if it has a vote)
- * is up, can be reached in both directions, and knows no newer term. So a leader no longer counts when it is cut off from the
- * majority or has been replaced, even if it does not know that yet. From that moment on, the cluster has no leader.
+ * Finds the effective leader. A leader counts if it is up, and if a quorum of its configuration (including itself, if
+ * it is a voter) is up, is reachable in both directions, and knows no newer term. So a leader stops counting as soon as
+ * it is cut off from the majority or replaced, even if it does not know that yet.
  */
 export function reignOf(view: RaftView): Reign {
   const leaders = leadersOf(view);
-  const termOf = (server: Address): Term => serverUp(server, view)!.disk.currentTerm;
-  const followed = leaders.filter((one) => isFollowed(view, one));
+  const getTerm = (server: Address): Term => serverUp(server, view)!.disk.currentTerm;
+  const followed = leaders.filter((candidate) => isFollowed(view, candidate));
   const leader = followed.reduce<Address | undefined>(
-    (newest, one) => (newest === undefined || termOf(one) > termOf(newest) ? one : newest),
+    (newest, candidate) => (newest === undefined || getTerm(candidate) > getTerm(newest) ? candidate : newest),
     undefined,
   );
-  const terms = leaders.map(termOf);
+  const terms = leaders.map(getTerm);
   return {
     leader,
-    term: leader === undefined ? 0 : termOf(leader),
+    term: leader === undefined ? 0 : getTerm(leader),
     leaders: leaders.length,
-    disputedTerm: terms.find((term, place) => terms.indexOf(term) !== place) ?? 0,
+    disputedTerm: terms.find((term, index) => terms.indexOf(term) !== index) ?? 0,
     logsDiffering: countDiffering(leader, view),
   };
 }
 
-/** By Log Matching, two logs that end with the same index and term are the same. */
+/** By Log Matching, two logs that end with the same index and term are identical. */
 export function countDiffering(leader: Address | undefined, view: RaftView): number {
-  const end = leader === undefined ? undefined : serverUp(leader, view)!.disk.log;
+  const leaderLog = leader === undefined ? undefined : serverUp(leader, view)!.disk.log;
   let differing = 0;
   for (const server of serversOf(view)) {
     const log = serverUp(server, view)?.disk.log;
-    if (log !== undefined && (log.lastIndex !== end?.lastIndex || log.lastTerm !== end.lastTerm)) differing++;
+    if (log !== undefined && (log.lastIndex !== leaderLog?.lastIndex || log.lastTerm !== leaderLog.lastTerm))
+      differing++;
   }
   return differing;
 }

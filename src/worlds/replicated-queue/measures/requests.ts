@@ -4,38 +4,37 @@ import { addDuration, type Durations, noDurations, slide } from '../../../measur
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftEntryKind, RequestTraceEntry } from '../types.ts';
 
-/** A request that nobody has answered yet. */
 type OpenRequest = { readonly operation: Operation; readonly invokedMicros: Micros };
 
 /**
- * How long a client was without an answer. Such a period begins with the first request after the last answer, and ends with
- * the next answer. If the client has no open request, it ends when the client gave up its last one.
+ * How long a client went without a reply. Such a period starts with the first request after the last reply, and ends
+ * with the next reply. If the client has no pending request, it ends when the client gave up on its last one.
  */
 export type Waiting = {
   readonly open: number;
   readonly sinceMicros: Micros | undefined;
-  /** When the last request of the period was given up or refused. */
+  /** When the period's last request was abandoned or refused. */
   readonly endedMicros: Micros;
   readonly totalMicros: Micros;
   readonly longestMicros: Micros;
 };
 
-/** The requests of the clients, and how they ended. Opening a session does not count. */
+/** Statistics on client requests and their outcomes. Session registration does not count. */
 export type Requests = {
   readonly ok: number;
-  /** Refused: they were not carried out. */
+  /** Refused, and so not executed. */
   readonly failed: number;
-  /** Given up: the client does not know whether they were carried out. */
+  /** Abandoned: the client does not know whether they were executed. */
   readonly unknown: number;
-  /** Repeated attempts, without the first one of each request. */
+  /** Retries, not counting each request's first attempt. */
   readonly retried: number;
   readonly jobsSubmitted: number;
   readonly open: PersistentMap<string, OpenRequest>;
   readonly latency: Durations;
-  /** How long the last answer took. */
+  /** The latency of the latest successful request. */
   readonly lastMicros: Micros | undefined;
   readonly waiting: PersistentMap<Address, Waiting>;
-  /** The confirmed jobs, by their place in the log. */
+  /** The ids of acknowledged jobs, by log index. */
   readonly acknowledged: PersistentMap<number, number>;
   readonly lastRead: number | undefined;
   readonly lastWrite: number | undefined;
@@ -56,7 +55,7 @@ export const NO_REQUESTS: Requests = {
   lastWrite: undefined,
 };
 
-const NEVER_ASKED: Waiting = { open: 0, sinceMicros: undefined, endedMicros: 0, totalMicros: 0, longestMicros: 0 };
+const EMPTY_WAIT_STATS: Waiting = { open: 0, sinceMicros: undefined, endedMicros: 0, totalMicros: 0, longestMicros: 0 };
 
 export const REQUEST_KINDS: readonly RaftEntryKind[] = [
   'operationInvoked',
@@ -65,7 +64,10 @@ export const REQUEST_KINDS: readonly RaftEntryKind[] = [
   'operationRetried',
 ];
 
-/** Follows the entries of clients and ignores all others. `timeoutMicros`: a period without an answer counts if it is longer. */
+/**
+ * Applies a client's trace entry, and ignores all others. A period without a reply counts as unavailability if it is
+ * longer than `timeoutMicros`.
+ */
 export function followRequests(before: Requests, entry: RequestTraceEntry, timeoutMicros: Micros): Requests {
   const { address, atMicros, data } = entry;
   if (!address.startsWith('client')) return before;
@@ -77,7 +79,7 @@ export function followRequests(before: Requests, entry: RequestTraceEntry, timeo
       ...before,
       jobsSubmitted: before.jobsSubmitted + (operation.op === 'submit' ? 1 : 0),
       open: before.open.set(id, { operation, invokedMicros: atMicros }),
-      waiting: begin(before.waiting, address, atMicros),
+      waiting: startWaiting(before.waiting, address, atMicros),
     };
   }
   const request = before.open.get(id);
@@ -87,17 +89,17 @@ export function followRequests(before: Requests, entry: RequestTraceEntry, timeo
   const after: Requests = {
     ...before,
     open: before.open.delete(id),
-    waiting: end(before.waiting, address, atMicros, isOk, timeoutMicros),
+    waiting: stopWaiting(before.waiting, address, atMicros, isOk, timeoutMicros),
   };
   if (!isOk) {
     return entry.kind === 'operationUnknown'
       ? { ...after, unknown: before.unknown + 1 }
       : { ...after, failed: before.failed + 1 };
   }
-  return answered(after, request, entry.data.result!, atMicros);
+  return recordSuccess(after, request, entry.data.result!, atMicros);
 }
 
-function answered(before: Requests, request: OpenRequest, result: Result, atMicros: Micros): Requests {
+function recordSuccess(before: Requests, request: OpenRequest, result: Result, atMicros: Micros): Requests {
   const { operation, invokedMicros } = request;
   const lastMicros = atMicros - invokedMicros;
   const latency = addDuration(slide(before.latency, atMicros), atMicros, lastMicros);
@@ -116,19 +118,19 @@ function answered(before: Requests, request: OpenRequest, result: Result, atMicr
   }
 }
 
-function begin(waiting: Requests['waiting'], client: Address, atMicros: Micros): Requests['waiting'] {
-  const known = waiting.get(client) ?? NEVER_ASKED;
+function startWaiting(waiting: Requests['waiting'], client: Address, atMicros: Micros): Requests['waiting'] {
+  const known = waiting.get(client) ?? EMPTY_WAIT_STATS;
   return waiting.set(client, { ...known, open: known.open + 1, sinceMicros: known.sinceMicros ?? atMicros });
 }
 
-function end(
+function stopWaiting(
   waiting: Requests['waiting'],
   client: Address,
   atMicros: Micros,
   isOk: boolean,
   timeoutMicros: Micros,
 ): Requests['waiting'] {
-  const known = waiting.get(client) ?? NEVER_ASKED;
+  const known = waiting.get(client) ?? EMPTY_WAIT_STATS;
   const open = Math.max(0, known.open - 1);
   if (!isOk) return waiting.set(client, { ...known, open, endedMicros: atMicros });
   const periodMicros = atMicros - (known.sinceMicros ?? atMicros);
@@ -142,7 +144,7 @@ function end(
   });
 }
 
-/** How long a client has been without an answer up to a moment: in total, and the longest period. */
+/** How long a client has gone without replies up to `nowMicros`: in total, and the longest period. */
 export function unavailability(
   waiting: Waiting,
   nowMicros: Micros,

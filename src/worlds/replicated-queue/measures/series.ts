@@ -1,7 +1,7 @@
 import { chartsOver, inMs } from '../../../measures/series.ts';
 import { BUCKET_MICROS, type Bucket } from './ledger.ts';
 
-/** The lines of the charts. Rates are taken over a fifth of a second. */
+/** The chart series. Rates are averaged over 200 ms. */
 export const seriesOfReplicatedQueue = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 4 }, () => [
   {
     title: 'How many servers believe that they lead?',

@@ -4,12 +4,12 @@ import type { Address, Micros } from '../../../kernel/types.ts';
 export type Side = 'big' | 'small';
 
 /**
- * The clients by their side of the last partition, and how long they had been without answers before it. This stays after the
- * partition ends, so that you can compare the sides.
+ * Each client's side of the last partition, and its unavailability before that partition. Kept after the partition
+ * heals, so that the sides can be compared.
  */
 export type SidesOfClients = ReadonlyMap<Address, { readonly side: Side; readonly beforeMicros: Micros }>;
 
-/** The sides of the clients. If two sides have equally many servers, the first one is the big one. */
+/** If two sides have equally many servers, the first one is `big`. */
 export function sidesOf(
   sides: readonly (readonly Address[])[],
   unavailableMicros: (client: Address) => Micros,

@@ -5,7 +5,7 @@ import { addMoment, EMPTY_TAPE, type MomentKind, type Spell, type Tape } from '.
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { mayEndReign, REIGN_KINDS, reignOf } from './reign.ts';
 
-const MOMENTS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
+const MARKER_KINDS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
   electionStarted: 'election',
   leaderElected: 'leader',
   steppedDown: 'stepDown',
@@ -16,7 +16,7 @@ const MOMENTS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
   healed: 'fault',
 };
 
-/** What the timeline shows: the terms and leaders over time, and the marked moments. */
+/** Collects the timeline's data: terms and leaders over time, and event markers. */
 export const termTape: Measure<Tape, ReplicatedQueue> = {
   id: 'termTape',
   hears: [...REIGN_KINDS, 'messageDropped', 'committed'],
@@ -37,19 +37,19 @@ export const termTape: Measure<Tape, ReplicatedQueue> = {
 };
 
 function step(before: Tape, entry: RaftTraceEntry, view: RaftView): Tape {
-  const tape = withMoment(before, entry);
+  const tape = withMarker(before, entry);
   const last = tape.spells.last;
   if (!mayEndReign(entry, last?.leader !== undefined)) return tape;
   const { leader, term } = reignOf(view);
   if (last !== undefined && last.leader === leader && last.term === term) return tape;
-  const because = leader === undefined ? endOf(last?.leader, entry) : BEGINNINGS[entry.kind];
-  const spell: Spell = { fromMicros: entry.atMicros, leader, term, because };
-  // Leave out a period that lasted no time at all.
-  const isAtOnce = last?.fromMicros === entry.atMicros;
-  return { ...tape, spells: isAtOnce ? tape.spells.setLast(spell) : tape.spells.append(spell) };
+  const because = leader === undefined ? getEndReason(last?.leader, entry) : START_REASONS[entry.kind];
+  const period: Spell = { fromMicros: entry.atMicros, leader, term, because };
+  // Replace the previous period if it has zero length.
+  const isSameInstant = last?.fromMicros === entry.atMicros;
+  return { ...tape, spells: isSameInstant ? tape.spells.setLast(period) : tape.spells.append(period) };
 }
 
-const BEGINNINGS: { readonly [Kind in RaftEntryKind]?: string } = {
+const START_REASONS: { readonly [Kind in RaftEntryKind]?: string } = {
   leaderElected: 'a majority voted for it',
   healed: 'it reaches a majority again',
   linkMended: 'it reaches a majority again',
@@ -57,8 +57,8 @@ const BEGINNINGS: { readonly [Kind in RaftEntryKind]?: string } = {
   resumed: 'it reaches a majority again',
 };
 
-/** Why a majority can no longer follow this leader. */
-function endOf(leader: Address | undefined, { kind, address }: RaftTraceEntry): string | undefined {
+/** Explains why a majority can no longer follow this leader. */
+function getEndReason(leader: Address | undefined, { kind, address }: RaftTraceEntry): string | undefined {
   if (leader === undefined) return 'nobody has been elected yet';
   switch (kind) {
     case 'crashed':
@@ -80,13 +80,13 @@ function endOf(leader: Address | undefined, { kind, address }: RaftTraceEntry): 
   }
 }
 
-function withMoment(tape: Tape, { kind, atMicros, data }: RaftTraceEntry): Tape {
+function withMarker(tape: Tape, { kind, atMicros, data }: RaftTraceEntry): Tape {
   if (kind === 'committed') {
-    // Every server learns of a commit. Only the first report is marked.
+    // Every server reports each commit. Only the first report gets a marker.
     const { to } = data;
     if (to <= tape.commitIndex) return tape;
     return addMoment({ ...tape, commitIndex: to }, { atMicros, kind: 'commit' });
   }
-  const moment = MOMENTS[kind];
-  return moment === undefined ? tape : addMoment(tape, { atMicros, kind: moment });
+  const markerKind = MARKER_KINDS[kind];
+  return markerKind === undefined ? tape : addMoment(tape, { atMicros, kind: markerKind });
 }

@@ -12,9 +12,9 @@ import {
   withField,
 } from './history.ts';
 
-const NOTHING: Acknowledged = { term: 0, vote: undefined, index: 0, indexTerm: 0 };
+const NOTHING_ACKNOWLEDGED: Acknowledged = { term: 0, vote: undefined, index: 0, indexTerm: 0 };
 
-/** A server has sent a message. What the message says must agree with the server's term, its votes and its disk. */
+/** Checks that a message that a server sent is consistent with its term, its votes and its disk. */
 export function checkSent(before: RaftHistory, entry: RaftTraceEntry<'messageSent'>, view: RaftView): RaftHistory {
   const self = entry.address;
   const message = entry.data.message;
@@ -27,7 +27,7 @@ export function checkSent(before: RaftHistory, entry: RaftTraceEntry<'messageSen
     }
     case 'appendEntriesReply':
       if (!message.success) return before;
-      return checkWritten(before, entry, view, message.term, message.matchIndex);
+      return checkAckIsPersisted(before, entry, view, message.term, message.matchIndex);
     case 'appendEntries':
     case 'installSnapshot':
     case 'timeoutNow':
@@ -44,7 +44,10 @@ function checkOwnTerm(history: RaftHistory, entry: RaftTraceEntry, view: RaftVie
   return recordViolation(history, 'messagesCarryOwnTerm', entry, because);
 }
 
-/** One vote in a term, even after a crash (DISS Figure 3.1: RequestVote, rule 2), and it is on the disk. */
+/**
+ * A server votes once per term, even across a crash (DISS Figure 3.1: RequestVote, rule 2), and persists the vote
+ * before sending it.
+ */
 function checkVote(
   before: RaftHistory,
   entry: RaftTraceEntry,
@@ -62,20 +65,20 @@ function checkVote(
     history = recordViolation(history, 'oneVotePerTerm', entry, because);
   }
   const disk = getProcess(view, 'server', self)?.disk;
-  const isWritten =
+  const isPersisted =
     disk !== undefined && (disk.currentTerm > term || (disk.currentTerm === term && disk.votedFor === candidate));
-  if (!isWritten) {
+  if (!isPersisted) {
     const because = `${sentence(self)} has sent its vote in term ${term} before the vote was on its disk.`;
     history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
-  const old = history.acknowledged.get(self) ?? NOTHING;
+  const old = history.acknowledged.get(self) ?? NOTHING_ACKNOWLEDGED;
   if (old.term > term || (old.term === term && old.vote === candidate)) return history;
   const next: Acknowledged = { term, vote: candidate, index: old.index, indexTerm: old.indexTerm };
   return withField(history, 'acknowledged', history.acknowledged.set(self, next));
 }
 
-/** A follower says how much of the leader's log it has. That much must be on its disk. */
-function checkWritten(
+/** The entries that a follower acknowledges must be on its disk. */
+function checkAckIsPersisted(
   before: RaftHistory,
   entry: RaftTraceEntry,
   view: RaftView,
@@ -83,26 +86,28 @@ function checkWritten(
   index: number,
 ): RaftHistory {
   const self = entry.address;
-  const old = before.acknowledged.get(self) ?? NOTHING;
-  // The answer to a heartbeat confirms nothing new.
+  const old = before.acknowledged.get(self) ?? NOTHING_ACKNOWLEDGED;
+  // A heartbeat reply acknowledges nothing new.
   if (old.term >= term && old.index >= index) return before;
   const process = getProcess(view, 'server', self);
   const disk = process?.disk;
   const server = process?.data;
   if (server === undefined) return before;
-  const own = termAt(server.disk.log, index);
-  // The entry was overwritten in the meantime: the answer was written before that, and is sent only now.
-  if (own === undefined) return before;
-  const written = disk === undefined ? undefined : termAt(disk.log, index);
-  // The same, with a new entry at this place: the confirmed one is on the disk, and the new one is being written.
-  if (server.disk.currentTerm > term && written !== undefined && written !== own && written <= term) return before;
+  const termInMemory = termAt(server.disk.log, index);
+  // The entry has been overwritten since: the reply was created earlier, and is only sent now.
+  if (termInMemory === undefined) return before;
+  const termOnDisk = disk === undefined ? undefined : termAt(disk.log, index);
+  // Likewise, but with a new entry at this index: the acknowledged one is on disk, and the new one is still being
+  // written.
+  if (server.disk.currentTerm > term && termOnDisk !== undefined && termOnDisk !== termInMemory && termOnDisk <= term)
+    return before;
   let history = before;
-  const isWritten =
+  const isPersisted =
     index === 0 ||
     (disk !== undefined &&
       disk.currentTerm >= term &&
-      (index <= disk.log.snapshotIndex || matches(disk.log, index, own)));
-  if (!isWritten) {
+      (index <= disk.log.snapshotIndex || matches(disk.log, index, termInMemory)));
+  if (!isPersisted) {
     const because = `${sentence(self)} has confirmed entry ${index} before the entry was on its disk.`;
     history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
@@ -111,23 +116,23 @@ function checkWritten(
     term: Math.max(old.term, term),
     vote: term > old.term ? undefined : old.vote,
     index: isLonger ? index : old.index,
-    indexTerm: isLonger ? own : old.indexTerm,
+    indexTerm: isLonger ? termInMemory : old.indexTerm,
   };
   return withField(history, 'acknowledged', history.acknowledged.set(self, next));
 }
 
-/** A server has restarted. It must still know everything that it had confirmed (DISS 3.8). */
+/** After a restart, a server must still have everything that it acknowledged (DISS 3.8). */
 export function checkBooted(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
-  const said = before.acknowledged.get(self);
-  if (said === undefined) return before;
+  const acknowledged = before.acknowledged.get(self);
+  if (acknowledged === undefined) return before;
   const { currentTerm, votedFor, log } = server.disk;
   let lost: string | undefined;
-  if (currentTerm < said.term) lost = `that it was in term ${said.term}`;
-  else if (currentTerm === said.term && said.vote !== undefined && votedFor !== said.vote) {
-    lost = `its vote for ${said.vote.replace('-', ' ')} in term ${said.term}`;
-  } else if (said.index > log.snapshotIndex && !matches(log, said.index, said.indexTerm)) {
-    lost = `entry ${said.index}, which it had confirmed`;
+  if (currentTerm < acknowledged.term) lost = `that it was in term ${acknowledged.term}`;
+  else if (currentTerm === acknowledged.term && acknowledged.vote !== undefined && votedFor !== acknowledged.vote) {
+    lost = `its vote for ${acknowledged.vote.replace('-', ' ')} in term ${acknowledged.term}`;
+  } else if (acknowledged.index > log.snapshotIndex && !matches(log, acknowledged.index, acknowledged.indexTerm)) {
+    lost = `entry ${acknowledged.index}, which it had confirmed`;
   }
   if (lost === undefined) return before;
   return recordViolation(
@@ -138,7 +143,7 @@ export function checkBooted(before: RaftHistory, observation: Observation): Raft
   );
 }
 
-/** If a server leaves the cluster and joins again, the leader starts from zero with it. */
+/** Forgets the match index of removed servers: if one rejoins, the leader starts from zero with it. */
 export function forgetMatches(before: RaftHistory, { self, server, before: seen }: Observation): RaftHistory {
   const { leadership, configurationIndex } = server;
   if (leadership === undefined || seen === undefined || seen.configurationIndex === configurationIndex) return before;
@@ -150,7 +155,7 @@ export function forgetMatches(before: RaftHistory, { self, server, before: seen 
   return withField(before, 'matched', matched);
 }
 
-/** The leader believes that a follower has its log up to `matchIndex`. That must be true, and never go back (I18, I23). */
+/** The leader's `matchIndex` for a follower must be true, and must never decrease (I18, I23). */
 export function checkMatch(
   before: RaftHistory,
   server: Server,
@@ -178,10 +183,10 @@ export function checkMatch(
     history = withField(history, 'matched', history.matched.set(self, next));
   }
   const process = getProcess(view, 'server', follower);
-  const theirs = process?.status === 'crashed' ? process.disk : process?.data?.disk;
+  const followerDisk = process?.status === 'crashed' ? process.disk : process?.data?.disk;
   const term = termAt(log, matchIndex);
-  if (theirs === undefined || theirs.currentTerm !== currentTerm || term === undefined) return history;
-  if (matchIndex <= theirs.log.snapshotIndex || matches(theirs.log, matchIndex, term)) return history;
+  if (followerDisk === undefined || followerDisk.currentTerm !== currentTerm || term === undefined) return history;
+  if (matchIndex <= followerDisk.log.snapshotIndex || matches(followerDisk.log, matchIndex, term)) return history;
   const because = `${sentence(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}, but that is wrong.`;
   return recordViolation(history, 'matchIndexIsTrue', entry, because);
 }

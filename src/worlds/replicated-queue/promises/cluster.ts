@@ -3,7 +3,7 @@ import type { ReplicatedQueue } from '../types.ts';
 import { NO_HISTORY, type RaftHistory } from './history.ts';
 import { CHECKED_KINDS, watchRaft } from './watch.ts';
 
-/** An invariant of the cluster. All share one fold, which is stepped once for all of them. */
+/** Creates a checker for a cluster invariant. They all share one fold, so each entry is processed once. */
 function createChecker(id: string, title: string, sentence: string): Watcher<RaftHistory, ReplicatedQueue> {
   return {
     id,

@@ -15,7 +15,7 @@ import {
 import { checkDone, checkJobLost, checkSessionless } from './jobs.ts';
 import { isSame } from './logs.ts';
 
-/** A server has learnt of commits, or has applied entries. */
+/** Runs when a server's commit index changes, or it has just started. */
 export function checkCommit(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
   const { commitIndex, lastApplied, disk } = server;
@@ -40,8 +40,8 @@ export function checkCommit(before: RaftHistory, observation: Observation): Raft
   if (commitIndex <= oldIndex) return history;
   if (actedAsLeader(observation)) history = checkLeaderCommits(history, observation);
   for (let index = Math.max(oldIndex, observation.comparedIndex) + 1; index <= commitIndex; index++) {
-    const own = entryAt(disk.log, index) ?? compactedAway(observation, index);
-    if (own !== undefined) history = remember(history, observation, own);
+    const logEntry = entryAt(disk.log, index) ?? getCompactedEntry(observation, index);
+    if (logEntry !== undefined) history = recordCommitted(history, observation, logEntry);
   }
   return checkDone(checkOtherLeaders(history, observation), observation);
 }
@@ -51,27 +51,30 @@ function actedAsLeader({ server, before }: Observation): boolean {
   return before !== undefined && (server.leadership !== undefined || before.ledTerm === server.disk.currentTerm);
 }
 
-/** One event can commit an entry and compact it away. A leader's log had it before; a follower's may have had another. */
-function compactedAway(observation: Observation, index: number): Entry | undefined {
+/**
+ * One event can commit an entry and compact it away. A leader's previous log had that entry; a follower's may have had
+ * a different one.
+ */
+function getCompactedEntry(observation: Observation, index: number): Entry | undefined {
   return actedAsLeader(observation) ? entryAt(observation.before!.disk.log, index) : undefined;
 }
 
 /** State-Machine Safety (Raft paper, figure 3): no server ever applies a different entry at the same index. */
-function remember(before: RaftHistory, observation: Observation, own: Entry): RaftHistory {
-  const committed = committedAt(before, own.index);
+function recordCommitted(before: RaftHistory, observation: Observation, logEntry: Entry): RaftHistory {
+  const committed = committedAt(before, logEntry.index);
   const { currentTerm } = observation.server.disk;
   if (committed !== undefined) {
-    if (isSame(committed.entry, own)) return before;
-    const because = `${sentence(observation.self)} has applied entry ${own.index} of term ${own.term}, but ${committed.by.replace('-', ' ')} has applied an entry of term ${committed.entry.term} there.`;
+    if (isSame(committed.entry, logEntry)) return before;
+    const because = `${sentence(observation.self)} has applied entry ${logEntry.index} of term ${logEntry.term}, but ${committed.by.replace('-', ' ')} has applied an entry of term ${committed.entry.term} there.`;
     return checkJobLost(
       recordViolation(before, 'stateMachineSafety', observation.entry, because),
       observation.entry,
-      own.index,
+      logEntry.index,
     );
   }
-  if (own.index !== before.committed.endIndex + 1) return before;
-  const fresh: Committed = { entry: own, commitTerm: currentTerm, by: observation.self };
-  return checkSessionless(withField(before, 'committed', before.committed.append(fresh)), observation, own);
+  if (logEntry.index !== before.committed.endIndex + 1) return before;
+  const added: Committed = { entry: logEntry, commitTerm: currentTerm, by: observation.self };
+  return checkSessionless(withField(before, 'committed', before.committed.append(added)), observation, logEntry);
 }
 
 /** A leader commits an entry: it must be of the leader's own term (I14), and on the disks of a quorum (I8). */
@@ -86,23 +89,26 @@ function checkLeaderCommits(before: RaftHistory, observation: Observation): Raft
     history = recordViolation(history, 'leaderCommitsOwnTermOnly', entry, because);
   }
   const old = observation.before!;
-  // A change that the same event has appended may have counted already, or not yet.
+  // A configuration appended in this same event may or may not have counted yet.
   const isAppendedNow = server.configurationIndex > commitIndex && server.configurationIndex !== old.configurationIndex;
-  const isHeld = (configuration: Configuration) =>
-    isQuorum(configuration, (voter) => holds(view, voter, commitIndex, term));
-  if (!isHeld(server.configuration) && !(isAppendedNow && isHeld(old.configuration))) {
+  const isOnQuorum = (configuration: Configuration) =>
+    isQuorum(configuration, (voter) => hasOnDisk(view, voter, commitIndex, term));
+  if (!isOnQuorum(server.configuration) && !(isAppendedNow && isOnQuorum(old.configuration))) {
     const because = `${sentence(self)} has committed entry ${commitIndex}, but no majority has it on disk.`;
     history = recordViolation(history, 'committedIsOnAQuorum', entry, because);
   }
   return history;
 }
 
-function holds(view: RaftView, server: Address, index: number, term: number): boolean {
+function hasOnDisk(view: RaftView, server: Address, index: number, term: number): boolean {
   const disk = getProcess(view, 'server', server)?.disk;
   return disk !== undefined && (index <= disk.log.snapshotIndex || matches(disk.log, index, term));
 }
 
-/** All leaders of later terms must have what has just been committed (I7, the other way round). */
+/**
+ * All leaders of later terms must have what has just been committed (I7, checked at commit time instead of at
+ * election).
+ */
 function checkOtherLeaders(before: RaftHistory, observation: Observation): RaftHistory {
   const { currentTerm } = observation.server.disk;
   if (!before.seen.some(({ ledTerm }) => ledTerm > currentTerm)) return before;

@@ -9,7 +9,7 @@ import {
   withField,
 } from './history.ts';
 
-/** A server has just been elected: nobody else ever led this term (I1), and it has every committed entry (I7). */
+/** Checks a newly elected leader: no other server has led this term (I1), and it has every committed entry (I7). */
 export function checkElected(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
   const { currentTerm, log } = server.disk;

@@ -6,12 +6,12 @@ import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Configuration, Entry, LogIndex, RaftDisk, Server, Term } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 
-/** The first time that an invariant was violated. */
+/** The first violation of an invariant. */
 export type Violation = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 
 /** The last known state of a server, as far as the checkers need it. */
 export type Seen = {
-  /** The copy in memory. It already has what is still being written to the disk. */
+  /** The in-memory copy, which includes writes that have not reached the disk yet. */
   readonly disk: RaftDisk;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
@@ -19,58 +19,58 @@ export type Seen = {
   readonly ledTerm: Term;
   readonly configuration: Configuration;
   readonly configurationIndex: LogIndex;
-  /** Up to here its log has been compared with the committed entries. A crash does not change that. */
+  /** The log has been compared with the committed entries up to this index. Survives a crash. */
   readonly comparedIndex: LogIndex;
 };
 
-/** An entry when it was first seen in any log, and the term of the entry before it there. */
+/** An entry as first seen in any log, with the term of its predecessor in that log. */
 export type Known = { readonly entry: Entry; readonly previousTerm: Term };
 
 /**
- * An entry that some server has committed. `commitTerm` is the term in which that happened first, not the entry's own.
- * With the entry's own term, Leader Completeness would be false of correct Raft: a leader of term 2 may be cut off while
- * term 3 commits an entry of term 1.
+ * An entry that some server has committed. `commitTerm` is the term in which it was first committed, not the entry's
+ * own term. With the entry's own term, correct Raft would violate Leader Completeness: a leader of term 2 may be cut
+ * off while term 3 commits an entry of term 1.
  */
 export type Committed = { readonly entry: Entry; readonly commitTerm: Term; readonly by: Address };
 
 export type Matched = SmallMap<{ readonly term: Term; readonly index: LogIndex }>;
 
-/** What a server has confirmed to others. */
+/** What a server has acknowledged to others. */
 export type Acknowledged = {
   readonly term: Term;
-  /** Its vote in `term`, if it gave one. */
+  /** Its vote in `term`, if it cast one. */
   readonly vote: Address | undefined;
   readonly index: LogIndex;
   readonly indexTerm: Term;
 };
 
 /**
- * What the checkers remember of a run. They all share one fold (`watch.ts`): each event is checked once, and only for the
- * server that it happened to.
+ * The state of the fold that the cluster checkers share (`checkRaftEvent.ts`). Each event is checked once, and only for
+ * the server at which it happened.
  */
 export type RaftHistory = {
   readonly seen: SmallMap<Seen>;
   readonly elected: PersistentMap<Term, Address>;
-  /** By `<server>@<term>`: the candidate that it voted for, as it told others. */
+  /** By `<server>@<term>`: the candidate that the server announced its vote for. */
   readonly votes: PersistentMap<string, Address>;
-  /** By index: one for each term that has had an entry there. */
+  /** By log index: one item for each term that has had an entry at that index. */
   readonly known: PersistentMap<LogIndex, readonly Known[]>;
   /** Terms that have had an entry in any log. */
   readonly termsInLogs: PersistentMap<Term, true>;
   /** The entry with index i is at i − 1. */
   readonly committed: ChunkedVector<Committed>;
   readonly acknowledged: SmallMap<Acknowledged>;
-  /** For each leader and, there, each follower: the highest `matchIndex` and the term in which it was so. */
+  /** By leader, then by follower: the latest `matchIndex`, and the term in which it was reached. */
   readonly matched: SmallMap<Matched>;
-  /** Jobs whose submission was confirmed to a client, by their position in the log. */
+  /** The ids of jobs whose submission was acknowledged to a client, by log index. */
   readonly confirmedJobs: PersistentMap<LogIndex, number>;
-  /** How many completed jobs were counted already. The queue keeps them in the order of completion. */
+  /** How many completed jobs have been checked. The queue lists them in completion order. */
   readonly doneSeen: number;
-  /** By job: the position under which it was first completed. */
+  /** By job id: the log position of the submission that was completed first. */
   readonly doneJobs: PersistentMap<number, LogIndex>;
-  /** By `<client>/<number>`: the place in the log of an exactly-once operation that lacks its session. */
+  /** By `<client>/<number>`: the log index of an exactly-once operation that has no session. */
   readonly bareOperations: PersistentMap<string, LogIndex>;
-  readonly broken: { readonly [promise: string]: Violation };
+  readonly broken: { readonly [invariantId: string]: Violation };
 };
 
 export const NO_HISTORY: RaftHistory = {
@@ -89,7 +89,7 @@ export const NO_HISTORY: RaftHistory = {
   broken: {},
 };
 
-/** A history with another value in one field. */
+/** Copies the history with one field replaced. */
 export function withField<F extends keyof RaftHistory>(
   before: RaftHistory,
   field: F,
@@ -122,22 +122,22 @@ export type Observation = {
   readonly server: Server;
   /** Undefined if it has just started. */
   readonly before: Seen | undefined;
-  /** Up to here its log has not changed since the last event, so it need not be checked again. */
+  /** The log is unchanged up to this index since the last event, so that part need not be checked again. */
   readonly agreedIndex: LogIndex;
-  /** Up to here it has been compared with the committed entries. */
+  /** The log has been compared with the committed entries up to this index. */
   readonly comparedIndex: LogIndex;
 };
 
 /** Only the first violation of each invariant is kept. */
 export function recordViolation(
   history: RaftHistory,
-  promise: string,
+  invariantId: string,
   entry: RaftTraceEntry,
   because: string,
 ): RaftHistory {
-  if (history.broken[promise] !== undefined) return history;
+  if (history.broken[invariantId] !== undefined) return history;
   const broken = { atMicros: entry.atMicros, entryId: entry.id, because };
-  return withField(history, 'broken', { ...history.broken, [promise]: broken });
+  return withField(history, 'broken', { ...history.broken, [invariantId]: broken });
 }
 
 /** The committed entry at an index, if it is known. */
@@ -145,13 +145,13 @@ export function committedAt(history: RaftHistory, index: LogIndex): Committed | 
   return history.committed.get(index - 1);
 }
 
-/** An address as people say it: "server 3". */
+/** Formats an address for prose: "server 3". */
 export function inWords(address: Address): string {
   return address.replace('-', ' ');
 }
 
-/** The same at the beginning of a sentence: "Server 3". */
+/** Formats an address for the start of a sentence: "Server 3". */
 export function sentence(address: Address): string {
-  const words = inWords(address);
-  return words.charAt(0).toUpperCase() + words.slice(1);
+  const name = inWords(address);
+  return name.charAt(0).toUpperCase() + name.slice(1);
 }

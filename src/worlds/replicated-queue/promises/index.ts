@@ -6,5 +6,5 @@ import { leaderUndisturbed, leaderWithin } from './liveness.ts';
 export type { RaftHistory } from './history.ts';
 export type { KeyValueHistory, LinearizableState } from './linearizable.ts';
 
-/** The promises of the replicated queue: what must never happen, and what must happen in time. */
+/** The safety and liveness checkers of the replicated queue. */
 export const raftWatchers: readonly Watcher[] = [...clusterWatchers, linearizable, leaderWithin, leaderUndisturbed];

@@ -10,7 +10,7 @@ import {
   withField,
 } from './history.ts';
 
-/** A client is told that its job is in the queue: the job must be committed. */
+/** A job whose submission is acknowledged to a client must be committed. */
 export function checkReturned(before: RaftHistory, entry: RaftTraceEntry<'operationReturned'>): RaftHistory {
   const { result } = entry.data;
   if (entry.data.status !== 'ok' || result === undefined || !('isDuplicate' in result)) return before;
@@ -24,7 +24,9 @@ export function checkReturned(before: RaftHistory, entry: RaftTraceEntry<'operat
   return recordViolation(before, 'noAcknowledgedJobLost', entry, because);
 }
 
-/** A server has applied something else at an index where a client's job was confirmed. */
+/**
+ * Called when a server applies a conflicting entry at `index`. Reports a violation if an acknowledged job was there.
+ */
 export function checkJobLost(before: RaftHistory, entry: RaftTraceEntry, index: number): RaftHistory {
   const jobId = before.confirmedJobs.get(index);
   if (jobId === undefined) return before;
@@ -53,16 +55,16 @@ export function checkDone(before: RaftHistory, observation: Observation): RaftHi
 }
 
 /**
- * Sessions make a repeated request harmless (DISS 6.3), so with exactly-once delivery each request has its session in the
- * log. If it is there twice without one, it is carried out twice.
+ * Sessions deduplicate retries (DISS 6.3), so with exactly-once delivery each request in the log has a session. A
+ * request that appears twice without one is executed twice.
  */
-export function checkSessionless(before: RaftHistory, observation: Observation, own: Entry): RaftHistory {
-  if (own.kind !== 'command' || observation.view.parameters.delivery !== 'exactlyOnce') return before;
-  const { client, number, session, operation } = own.command;
+export function checkSessionless(before: RaftHistory, observation: Observation, logEntry: Entry): RaftHistory {
+  if (logEntry.kind !== 'command' || observation.view.parameters.delivery !== 'exactlyOnce') return before;
+  const { client, number, session, operation } = logEntry.command;
   if (session !== undefined || operation.op === 'register') return before;
   const key = `${client}/${number}`;
   const first = before.bareOperations.get(key);
-  if (first === undefined) return withField(before, 'bareOperations', before.bareOperations.set(key, own.index));
-  const because = `A request of ${inWords(client)} was carried out twice: as entry ${first} and as entry ${own.index}.`;
+  if (first === undefined) return withField(before, 'bareOperations', before.bareOperations.set(key, logEntry.index));
+  const because = `A request of ${inWords(client)} was carried out twice: as entry ${first} and as entry ${logEntry.index}.`;
   return recordViolation(before, 'exactlyOnceInSession', observation.entry, because);
 }

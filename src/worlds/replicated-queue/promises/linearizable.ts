@@ -18,12 +18,12 @@ type Kind = 'operationInvoked' | 'operationReturned' | 'operationUnknown' | 'cra
 
 export type KeyValueHistory = History<string | null, KeyValueInput, KeyValueOutput>;
 
-/** The reads, writes and conditional writes so far, with their answers. */
+/** The reads, writes and compare-and-sets so far, with their results. */
 export type LinearizableState = { readonly history: KeyValueHistory };
 
 /**
- * The clients' history of the key-value store is linearizable (Herlihy & Wing, 1990): every operation seems to happen at
- * one moment between its call and its answer. Checked while the run plays, key by key.
+ * The clients' history of the key-value store is linearizable (Herlihy & Wing, 1990): every operation appears to take
+ * effect at one instant between its invocation and its response. Checked incrementally, key by key.
  */
 export const linearizable: Watcher<LinearizableState, ReplicatedQueue, Kind> = {
   id: 'linearizable',
@@ -45,9 +45,11 @@ function step(state: LinearizableState, entry: RaftTraceEntry<Kind>): Linearizab
   const { kind, address, atMicros, data } = entry;
   const { history } = state;
   if (kind === 'crashed' || kind === 'left') {
-    // A client that crashes or leaves never gets the answers to its open requests.
-    const lost = openOperations(history).filter((one) => one.client === address);
-    return lost.length === 0 ? state : { history: lost.reduce((rest, one) => abandon(rest, one.id), history) };
+    // A client that crashes or leaves never gets replies to its pending requests.
+    const lost = openOperations(history).filter((operation) => operation.client === address);
+    return lost.length === 0
+      ? state
+      : { history: lost.reduce((rest, operation) => abandon(rest, operation.id), history) };
   }
   const id = `${address}/${data.number}`;
   switch (kind) {
@@ -59,7 +61,8 @@ function step(state: LinearizableState, entry: RaftTraceEntry<Kind>): Linearizab
     case 'operationReturned': {
       const open = history.open.get(id);
       if (open === undefined) return state;
-      // Refused means that nothing has happened. But that is only the server's word, so the checker allows for both.
+      // A refusal should mean that nothing happened, but the checker doesn't trust the server, and allows both
+      // outcomes.
       if (data.status !== 'ok') return { history: abandon(history, id) };
       const output = toOutput(open.call.invocation.input, data.result!);
       return { history: complete(history, id, output, atMicros, entry.id) };

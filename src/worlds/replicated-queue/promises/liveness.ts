@@ -11,11 +11,11 @@ import { inWords, sentence, type Violation } from './history.ts';
 import { connectedMajority } from './majorities.ts';
 
 /*
- * Liveness properties. No protocol can keep them in every situation (Fischer, Lynch and Paterson, 1985), so each one has a
- * time limit, and says which faults suspend it.
+ * Liveness properties. No protocol can guarantee them in every situation (Fischer, Lynch and Paterson, 1985), so each
+ * has a time limit, and defines which faults suspend it.
  */
 
-/** Faults and repairs. After each of them the cluster needs time. */
+/** Faults and repairs. Each one restarts the time limit. */
 const DISTURBANCES: readonly RaftEntryKind[] = [
   'started',
   'crashed',
@@ -35,38 +35,41 @@ const DISTURBANCES: readonly RaftEntryKind[] = [
   'commandGiven',
 ];
 
-/** A pause or a slowness can end without a command. Until then, that server could elect nobody. */
-const ENDS_BY_ITSELF: readonly RaftEntryKind[] = ['resumed', 'slowed'];
+/**
+ * A pause or slowdown can end without a command. The server could not vote until then, so the deadline is not checked
+ * at these entries.
+ */
+const AUTOMATIC_RECOVERY_KINDS: readonly RaftEntryKind[] = ['resumed', 'slowed'];
 
-/** Within this many of the longest election timeouts there must be a leader. That leaves room for split votes. */
+/** The time limit for electing a leader, in maximum election timeouts. It leaves room for split votes. */
 const LEADER_WITHIN_TIMEOUTS = 10;
 
-/** How likely it is that an election fails although every message arrives, because candidates split the votes. */
+/** The assumed probability of a split vote when every message arrives. */
 const SPLIT_PROBABILITY = 0.25;
 
-type Waiting = {
+type LeaderWithinState = {
   /** The time of the last fault or repair. */
   readonly quietSinceMicros: Micros;
-  /** The time since which no majority follows a leader; undefined while one does. */
+  /** Since when no leader has had a majority; undefined while one does. */
   readonly leaderlessSinceMicros: Micros | undefined;
-  /** The last entry that changed any of this. */
+  /** The last entry that changed this state. */
   readonly entryId: number;
   readonly broken: Violation | undefined;
 };
 
 /** While a majority is up and connected, and nothing else fails, it must soon have a leader. */
-export const leaderWithin: Watcher<Waiting, ReplicatedQueue> = {
+export const leaderWithin: Watcher<LeaderWithinState, ReplicatedQueue> = {
   id: 'leaderWithin',
   title: 'A new leader in time',
   sentence: `While a majority is up and connected and nothing else fails, a new leader is elected within ${LEADER_WITHIN_TIMEOUTS} election timeouts.`,
   hears: [...DISTURBANCES, 'stateEntered', 'electionStarted', 'configurationChanged'],
   start: { quietSinceMicros: 0, leaderlessSinceMicros: 0, entryId: 0, broken: undefined },
   step: (state, entry, view) => {
-    const isJudged = !ENDS_BY_ITSELF.includes(entry.kind);
-    const broken = state.broken ?? (isJudged ? findOverdue(state, entry.atMicros, entry.id, view) : undefined);
+    const checksDeadline = !AUTOMATIC_RECOVERY_KINDS.includes(entry.kind);
+    const broken = state.broken ?? (checksDeadline ? findOverdue(state, entry.atMicros, entry.id, view) : undefined);
     const isDisturbed = DISTURBANCES.includes(entry.kind);
-    const isLed = leadersOf(view).some((leader) => isFollowed(view, leader));
-    const since = isLed ? undefined : (state.leaderlessSinceMicros ?? entry.atMicros);
+    const hasLeader = leadersOf(view).some((leader) => isFollowed(view, leader));
+    const since = hasLeader ? undefined : (state.leaderlessSinceMicros ?? entry.atMicros);
     if (!isDisturbed && since === state.leaderlessSinceMicros && broken === state.broken) return state;
     return {
       quietSinceMicros: isDisturbed ? entry.atMicros : state.quietSinceMicros,
@@ -78,7 +81,7 @@ export const leaderWithin: Watcher<Waiting, ReplicatedQueue> = {
   verdict: (state, ending) => getVerdict(state, ending),
 };
 
-function getVerdict(state: Waiting, { atMicros, view }: Ending<ReplicatedQueue>): Verdict {
+function getVerdict(state: LeaderWithinState, { atMicros, view }: Ending<ReplicatedQueue>): Verdict {
   const broken = state.broken ?? findOverdue(state, atMicros, state.entryId, view);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
@@ -87,7 +90,12 @@ function getVerdict(state: Waiting, { atMicros, view }: Ending<ReplicatedQueue>)
   return { kind: 'pending', because: 'No majority has a leader yet, but there is still time.' };
 }
 
-function findOverdue(state: Waiting, nowMicros: Micros, entryId: number, view: RaftView): Violation | undefined {
+function findOverdue(
+  state: LeaderWithinState,
+  nowMicros: Micros,
+  entryId: number,
+  view: RaftView,
+): Violation | undefined {
   const { leaderlessSinceMicros, quietSinceMicros } = state;
   if (leaderlessSinceMicros === undefined) return undefined;
   const boundMicros = getDeadlineMicros(view);
@@ -111,7 +119,7 @@ function formatServers(servers: readonly Address[]): string {
 }
 
 /**
- * If messages get lost at random, more elections fail, each after at most one timeout. A candidate needs answers from a
+ * Random message loss makes more elections fail, each after at most one timeout. A candidate needs replies from a
  * majority, and with pre-vote it needs them twice.
  */
 function getDeadlineMicros({ parameters }: RaftView): Micros {
@@ -123,31 +131,36 @@ function getDeadlineMicros({ parameters }: RaftView): Micros {
   return Math.max(LEADER_WITHIN_TIMEOUTS, mostInARow(1 - isElected)) * timeoutMicros;
 }
 
-/** How likely it is that a candidate gets a majority (with its own vote) if each other server answers with this probability. */
-function getMajorityProbability(answer: number, servers: number): number {
+/**
+ * The probability that a candidate gets a majority (including its own vote) if each other server replies with
+ * probability `replyProbability`.
+ */
+function getMajorityProbability(replyProbability: number, servers: number): number {
   const others = servers - 1;
   const needed = majorityOf(servers) - 1;
   let exactly = 1;
-  for (let k = 0; k < others; k++) exactly *= 1 - answer;
+  for (let k = 0; k < others; k++) exactly *= 1 - replyProbability;
   let fewer = 0;
   for (let k = 0; k < needed; k++) {
     fewer += exactly;
-    exactly *= (((others - k) / (k + 1)) * answer) / (1 - answer);
+    exactly *= (((others - k) / (k + 1)) * replyProbability) / (1 - replyProbability);
   }
   return 1 - fewer;
 }
 
-type Undisturbed = {
-  /** The time of the last fault. A repair is no excuse for a new election. */
+type LeaderUndisturbedState = {
+  /** The time of the last fault. Repairs don't count, because they don't justify a new election. */
   readonly brokeMicros: Micros;
   /** The time of the last command from a user or a script. */
   readonly toldMicros: Micros;
   readonly broken: Violation | undefined;
-  /** A server asked for votes although there was a healthy leader, but messages get lost at random in this run. */
+  /**
+   * Whether a server challenged a healthy leader in a run with random message loss, which makes the verdict unknown.
+   */
   readonly isExcused: boolean;
 };
 
-/** Faults after which the others may rightly replace a leader. The end of a pause counts too: the server then acts on old votes. */
+/** Faults that justify replacing a leader. Resuming counts too, because the server then acts on old votes. */
 const FAULT_KINDS: readonly RaftEntryKind[] = [
   'crashed',
   'paused',
@@ -165,7 +178,7 @@ const FAULT_KINDS: readonly RaftEntryKind[] = [
  * While a majority answers the leader, no other server starts an election. With pre-vote, a server that is cut off does not
  * raise its term (DISS 9.6). Without it, the server comes back with a higher term, and the leader has to step down.
  */
-export const leaderUndisturbed: Watcher<Undisturbed, ReplicatedQueue> = {
+export const leaderUndisturbed: Watcher<LeaderUndisturbedState, ReplicatedQueue> = {
   id: 'leaderUndisturbed',
   title: 'A healthy leader stays',
   sentence:
@@ -193,7 +206,7 @@ export const leaderUndisturbed: Watcher<Undisturbed, ReplicatedQueue> = {
 };
 
 function findDisruption(
-  state: Undisturbed,
+  state: LeaderUndisturbedState,
   entry: RaftTraceEntry<'electionStarted'>,
   view: RaftView,
 ): Violation | undefined {
@@ -203,7 +216,7 @@ function findDisruption(
   const leader = leadersOf(view)
     .slice()
     .sort(compareAddresses)
-    .find((address) => isInTouch(view, address, entry.address));
+    .find((address) => hasRecentQuorum(view, address, entry.address));
   if (leader === undefined) return undefined;
   const isMember = isVoter(getProcess(view, 'server', leader)!.data!.configuration, entry.address);
   const who = `${sentence(entry.address)}${isMember ? '' : ', which is no longer a member,'}`;
@@ -211,12 +224,13 @@ function findDisruption(
   return { atMicros: entry.atMicros, entryId: entry.id, because };
 }
 
-/** Whether a quorum has just answered this leader, and will listen to the server that asks for votes. */
-function isInTouch(view: RaftView, leader: Address, challenger: Address): boolean {
+/** Whether a quorum has recently replied to this leader, and would listen to the challenger. */
+function hasRecentQuorum(view: RaftView, leader: Address, challenger: Address): boolean {
   const process = getProcess(view, 'server', leader)!;
   const { leadership, configuration } = process.data!;
   if (leadership === undefined || leadership.transfer !== undefined) return false;
-  // A removed server gets no heartbeats, and can't know better. With leader stickiness, the others ignore it (DISS 4.2.3).
+  // A removed server gets no heartbeats, so its election is expected. With leader stickiness, the others ignore it
+  // (DISS 4.2.3).
   if (!isVoter(configuration, challenger) && view.parameters.leaderStickiness) return false;
   if (process.clock.ratePpm !== TRUE_RATE_PPM) return false;
   const since = quorumValue(configuration, (voter) =>

@@ -10,7 +10,7 @@ import {
   withField,
 } from './history.ts';
 
-/** The first index at which two logs of one server differ. If they don't, the index after the end of the shorter one. */
+/** The first index at which two versions of a server's log differ, or the index after the end of the shorter one. */
 export function firstDifference(before: Log, after: Log): number {
   let index = Math.min(before.lastIndex, after.lastIndex);
   const floor = Math.max(before.snapshotIndex, after.snapshotIndex);
@@ -18,13 +18,13 @@ export function firstDifference(before: Log, after: Log): number {
   return index + 1;
 }
 
-/** A server's log has changed: checks what was deleted and what was added. */
+/** Checks the entries that were deleted from and added to a server's log. */
 export function checkLog(before: RaftHistory, observation: Observation): RaftHistory {
   const { server } = observation;
   const { log, currentTerm } = server.disk;
   const old = observation.before?.disk.log;
   let history = before;
-  // Entries that the same event has written and compacted are gone already.
+  // Entries that were appended and compacted in the same event are already gone.
   const from = Math.max(observation.agreedIndex, log.snapshotIndex) + 1;
   if (old !== undefined && from <= old.lastIndex) history = checkDeleted(history, observation, old, from);
   let previousTerm = termAt(log, from - 1) ?? 0;
@@ -59,13 +59,13 @@ function checkDeleted(before: RaftHistory, observation: Observation, old: Log, f
     history = recordViolation(history, 'committedNeverRewritten', entry, because);
     break;
   }
-  // An entry that was confirmed and then rightly deleted need not be there after a crash.
+  // An acknowledged entry that was then legitimately deleted need not survive a crash.
   const acknowledged = history.acknowledged.get(self);
   if (acknowledged !== undefined && acknowledged.index >= from) {
     const index = from - 1;
     const { term, vote } = acknowledged;
-    const cut: Acknowledged = { term, vote, index, indexTerm: termAt(server.disk.log, index) ?? 0 };
-    history = withField(history, 'acknowledged', history.acknowledged.set(self, cut));
+    const truncated: Acknowledged = { term, vote, index, indexTerm: termAt(server.disk.log, index) ?? 0 };
+    history = withField(history, 'acknowledged', history.acknowledged.set(self, truncated));
   }
   return history;
 }
@@ -74,7 +74,7 @@ function checkDeleted(before: RaftHistory, observation: Observation, old: Log, f
 function checkAdded(before: RaftHistory, observation: Observation, added: Entry, previousTerm: number): RaftHistory {
   const { self, server, entry } = observation;
   const atIndex = before.known.get(added.index) ?? [];
-  const known = ofTerm(atIndex, added.term);
+  const known = findByTerm(atIndex, added.term);
   let history = before;
   if (previousTerm > added.term) {
     const because = `${sentence(self)} has entry ${added.index} of term ${added.term} after an entry of the newer term ${previousTerm}.`;
@@ -86,7 +86,7 @@ function checkAdded(before: RaftHistory, observation: Observation, added: Entry,
       history = withField(history, 'termsInLogs', history.termsInLogs.set(added.term, true));
     }
     const isOwn = server.leadership !== undefined && server.disk.currentTerm === added.term;
-    // If the scenario gave the logs, they have entries from before the run.
+    // Initial logs from the scenario contain entries from before the run.
     if (!isOwn && observation.before !== undefined) {
       const because = `${sentence(self)} has entry ${added.index} of term ${added.term}, but no leader of that term has written it.`;
       history = recordViolation(history, 'leaderOwnsItsTerm', entry, because);
@@ -100,14 +100,17 @@ function checkAdded(before: RaftHistory, observation: Observation, added: Entry,
   return history;
 }
 
-const ofTerm = (known: readonly Known[], term: number) => known.find(({ entry }) => entry.term === term);
+const findByTerm = (known: readonly Known[], term: number) => known.find(({ entry }) => entry.term === term);
 
-/** Servers share entries by reference. Only entries that were read back from a disk have to be compared. */
+/** Servers share entries by reference. Only entries that were read back from a disk need a deep comparison. */
 export function isSame(a: Entry, b: Entry): boolean {
   return a === b || (a.term === b.term && JSON.stringify(a) === JSON.stringify(b));
 }
 
-/** Only one change of members at a time, and none before the leader has committed an entry of its term (DISS 4.1; Ongaro 2015). */
+/**
+ * Only one membership change at a time, and none before the leader has committed an entry of its term (DISS 4.1; Ongaro
+ * 2015).
+ */
 export function checkChange(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
   const { configurationIndex, leadership, commitIndex, disk } = server;

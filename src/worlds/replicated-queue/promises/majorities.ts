@@ -6,21 +6,20 @@ import { isQuorum, serversOf, serverUp } from '../protocol/index.ts';
 import type { RaftProcess, RaftView } from '../types.ts';
 
 /**
- * A majority that can elect a leader: every two of them reach each other, and nothing else is wrong with them. Undefined if
- * there is none.
+ * Finds a majority that can elect a leader: its servers are healthy and pairwise connected. Undefined if there is none.
  */
 export function connectedMajority(view: RaftView): readonly Address[] | undefined {
   const rules = view.rules();
-  // Links that are slow, and messages that someone is waiting for, can upset an election.
+  // Slow links and pending message faults can disrupt an election.
   if (rules.some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return undefined;
   if (view.parameters.messageLossProbability === 1) return undefined;
-  const isMajority = (some: readonly Address[]) =>
-    some.some((address) => {
+  const isMajority = (subset: readonly Address[]) =>
+    subset.some((address) => {
       const configuration = serverUp(address, view)?.configuration;
       if (configuration === undefined || configuration.voters.length === 0) return false;
-      return isQuorum(configuration, (voter) => some.includes(voter));
+      return isQuorum(configuration, (voter) => subset.includes(voter));
     });
-  return connected(
+  return findMajorityClique(
     serversOf(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
     (one, other) => areConnected(rules, one, other),
     isMajority,
@@ -32,22 +31,27 @@ function isHealthy({ status, clock, slowFactor, data }: RaftProcess<'server'>): 
   return status === 'up' && diskWorks && clock.ratePpm === TRUE_RATE_PPM && slowFactor === 1;
 }
 
-type Reach = (one: Address, other: Address) => boolean;
+type Reachability = (one: Address, other: Address) => boolean;
 
-/** Leaves out one of any two that can't reach each other, and first of all those that reach no majority. */
-function connected(
+/**
+ * Searches for a clique that is a majority. First drops the servers that can't reach a majority, then tries dropping
+ * either server of a disconnected pair.
+ */
+function findMajorityClique(
   all: readonly Address[],
-  reaches: Reach,
-  isMajority: (some: readonly Address[]) => boolean,
+  reaches: Reachability,
+  isMajority: (subset: readonly Address[]) => boolean,
 ): readonly Address[] | undefined {
-  const some = all.filter((one) => isMajority(all.filter((other) => one === other || reaches(one, other))));
-  if (some.length < all.length) return connected(some, reaches, isMajority);
-  if (!isMajority(some)) return undefined;
-  for (const one of some) {
-    const other = some.find((another) => another !== one && !reaches(one, another));
+  const subset = all.filter((one) => isMajority(all.filter((other) => one === other || reaches(one, other))));
+  if (subset.length < all.length) return findMajorityClique(subset, reaches, isMajority);
+  if (!isMajority(subset)) return undefined;
+  for (const one of subset) {
+    const other = subset.find((another) => another !== one && !reaches(one, another));
     if (other === undefined) continue;
-    const without = (gone: Address) => some.filter((address) => address !== gone);
-    return connected(without(one), reaches, isMajority) ?? connected(without(other), reaches, isMajority);
+    const without = (removed: Address) => subset.filter((address) => address !== removed);
+    return (
+      findMajorityClique(without(one), reaches, isMajority) ?? findMajorityClique(without(other), reaches, isMajority)
+    );
   }
-  return some;
+  return subset;
 }

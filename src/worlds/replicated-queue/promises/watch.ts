@@ -7,7 +7,7 @@ import { type Observation, type RaftHistory, recordViolation, type Seen, sentenc
 import { checkReturned } from './jobs.ts';
 import { checkChange, checkLog, firstDifference } from './logs.ts';
 
-/** The kinds of trace entry after which a server may have changed or has sent a message. */
+/** Entry kinds after which a server may have changed, or has sent a message. */
 export const CHECKED_KINDS: readonly RaftEntryKind[] = [
   'started',
   'restarted',
@@ -84,10 +84,10 @@ function checkChanged(before: RaftHistory, observation: Observation, isBoot: boo
     history = forgetMatches(checkChange(checkLog(history, observation), observation), observation);
   }
   if (seen === undefined || seen.commitIndex !== commitIndex) history = checkCommit(history, observation);
-  // What was rewritten below the commit index is compared when the server applies it again, after a restart.
+  // Entries rewritten below the commit index are compared when the server applies them again, after a restart.
   const isRewritten = comparedIndex < (seen?.commitIndex ?? 0);
   const compared = isRewritten ? comparedIndex : Math.max(comparedIndex, commitIndex);
-  return withField(history, 'seen', history.seen.set(self, toSeen(server, ledTerm, compared)));
+  return withField(history, 'seen', history.seen.set(self, toLastServerState(server, ledTerm, compared)));
 }
 
 /** The last index up to which a log has not changed. */
@@ -96,7 +96,7 @@ function getUnchangedIndex(last: Seen | undefined, log: RaftDisk['log']): number
   return last.disk.log === log ? log.lastIndex : firstDifference(last.disk.log, log) - 1;
 }
 
-function toSeen(server: Server, ledTerm: number, comparedIndex: number): Seen {
+function toLastServerState(server: Server, ledTerm: number, comparedIndex: number): Seen {
   const { disk, commitIndex, lastApplied, configuration, configurationIndex } = server;
   return { disk, commitIndex, lastApplied, ledTerm, configuration, configurationIndex, comparedIndex };
 }
@@ -107,7 +107,7 @@ function forgetLeadership(history: RaftHistory, self: string): RaftHistory {
   return withField(history, 'seen', history.seen.set(self, { ...seen, ledTerm: 0 }));
 }
 
-/** The roles from which a server can change to each role (DISS Figure 3.3, with the pre-vote of 9.6). */
+/** The allowed role transitions, by target role (DISS Figure 3.3, with the pre-vote of 9.6). */
 const ALLOWED_PREVIOUS_ROLES: { readonly [role: string]: readonly string[] } = {
   follower: ['', 'off', 'preCandidate', 'candidate', 'leader'],
   preCandidate: ['follower', 'candidate'],

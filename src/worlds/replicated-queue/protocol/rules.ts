@@ -2,18 +2,18 @@ import type { Address } from '../../../kernel/types.ts';
 import { type RulePlace, yesOrNo } from '../../../machines/ruled.ts';
 import type { LogIndex, Term } from './entry.ts';
 
-/** A server wants to lead a term, and asks for a vote. A server that asks in an older term is refused before this question. */
+/** A candidate requests your vote for a term. A request from an older term is refused before your rule is asked. */
 export type GrantVoteQuestion = {
   readonly candidate: {
     readonly name: Address;
-    /** Its last entry: the index in the log, and the term in which it was written. */
+    /** The index and term of the candidate's last log entry. */
     readonly lastIndex: LogIndex;
     readonly lastTerm: Term;
   };
   readonly me: {
     /** The server that has your vote in this term, or null. */
     readonly votedFor: Address | null;
-    /** Your own last entry. */
+    /** The index and term of your own last log entry. */
     readonly lastIndex: LogIndex;
     readonly lastTerm: Term;
   };
@@ -21,7 +21,10 @@ export type GrantVoteQuestion = {
 
 export const GRANT_VOTE: RulePlace<boolean> = yesOrNo('grantVote');
 
-/** The same for people, one of whom is this server. It names voter and term, so nobody answers for another server, or for another term. */
+/**
+ * The same question for a person who plays this server. It names the voter and the term, so that an answer can't apply
+ * to another server or term.
+ */
 export type CastVoteQuestion = GrantVoteQuestion & { readonly voter: Address; readonly term: Term };
 
 export const CAST_VOTE: RulePlace<boolean> = yesOrNo('castVote');
@@ -32,13 +35,16 @@ export const CAST_VOTE: RulePlace<boolean> = yesOrNo('castVote');
  */
 export type IsCommittedQuestion = {
   readonly entry: {
-    /** How many servers have it on disk, with yours. */
+    /** How many servers have the entry on disk, including yours. */
     readonly copies: number;
-    /** The term in which it was written. */
+    /** The term in which the entry was written. */
     readonly term: Term;
   };
   readonly cluster: {
-    /** How many servers there are. While the members change, you are asked once for the old ones and once for the new ones. */
+    /**
+     * How many servers there are. During a membership change, you are asked once for the old members and once for the
+     * new ones.
+     */
     readonly servers: number;
     /** The term that you lead. */
     readonly term: Term;

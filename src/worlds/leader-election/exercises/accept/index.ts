@@ -10,16 +10,16 @@ import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 /** "At 13.8 s you accepted job 3 from coordinator 1" */
-const told = (write: Entry<'writeAccepted' | 'writeRefused'>, did: string): string =>
-  `${capital(plainText(moment(write)))} you ${did} job ${write.data.jobId} from ${spokenAddress(write.data.from)}`;
+const describeWrite = (write: Entry<'writeAccepted' | 'writeRefused'>, verb: string): string =>
+  `${capital(plainText(moment(write)))} you ${verb} job ${write.data.jobId} from ${spokenAddress(write.data.from)}`;
 
-function lateWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
+function findStaleWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
   let highest = 0;
   for (const write of entries) {
     if (write.kind !== 'writeAccepted') continue;
     const token = tokenOf(write);
     if (token < highest) {
-      const because = `${told(write, 'accepted')} with token ${token}. You had already accepted token ${highest}.`;
+      const because = `${describeWrite(write, 'accepted')} with token ${token}. You had already accepted token ${highest}.`;
       return { atMicros: write.atMicros, because };
     }
     highest = token;
@@ -27,13 +27,13 @@ function lateWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined 
   return undefined;
 }
 
-/** A write with the token that was granted last comes from the present leader. */
-function refusedLeader({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
+/** Finds a refused write that carries the latest granted token, and so comes from the current leader. */
+function findRefusedLeaderWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
   let newest = 0;
   for (const entry of entries) {
     if (entry.kind === 'leaseGranted') newest = tokenOf(entry);
     if (entry.kind === 'writeRefused' && tokenOf(entry) === newest)
-      return { atMicros: entry.atMicros, because: `${told(entry, 'refused')}, which was the leader.` };
+      return { atMicros: entry.atMicros, because: `${describeWrite(entry, 'refused')}, which was the leader.` };
   }
   return undefined;
 }
@@ -66,8 +66,8 @@ export const accept: Exercise<LeaderElection> = {
     },
   ],
   checks: [
-    { id: 'no-late-write', title: 'No late write gets in', situations: ['paused'], judge: lateWrite },
-    { id: 'leader-can-work', title: 'The leader can work', situations: ['paused'], judge: refusedLeader },
+    { id: 'no-late-write', title: 'No late write gets in', situations: ['paused'], judge: findStaleWrite },
+    { id: 'leader-can-work', title: 'The leader can work', situations: ['paused'], judge: findRefusedLeaderWrite },
   ],
   randomFaults: {
     situation: {
@@ -84,7 +84,7 @@ export const accept: Exercise<LeaderElection> = {
       id: 'random-faults',
       title: 'No late write gets in: random faults',
       situations: ['random-faults'],
-      judge: (run) => lateWrite(run) ?? refusedLeader(run),
+      judge: (run) => findStaleWrite(run) ?? findRefusedLeaderWrite(run),
     },
   },
   hints: [

@@ -11,10 +11,10 @@ import type { LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const BROKEN_FROM_MS = 3_000;
-const LATE_BY_MS = 2_000;
+const LINK_DOWN_AT_MS = 3_000;
+const REPLY_DELAY_MS = 2_000;
 const HOUR_MS = 3_600_000;
-const LEADERLESS_MOST_MS = 6_000;
+const MAX_LEADERLESS_MS = 6_000;
 
 const [leader, service] = ['coordinator-1', 'lock-service'];
 const slowClock: ScenarioEntry<LeaderElection> = {
@@ -24,10 +24,12 @@ const slowClock: ScenarioEntry<LeaderElection> = {
   ratePpm: 800_000,
   offsetMs: -HOUR_MS,
 };
-const linkDown: ScenarioEntry<LeaderElection> = { atMs: BROKEN_FROM_MS, do: 'cut', from: leader, to: service };
+const linkDown: ScenarioEntry<LeaderElection> = { atMs: LINK_DOWN_AT_MS, do: 'cut', from: leader, to: service };
 
-const situation = (own: Omit<Situation<LeaderElection>, 'preset' | 'rough'>): Situation<LeaderElection> => ({
-  ...own,
+const createSituation = (
+  overrides: Omit<Situation<LeaderElection>, 'preset' | 'rough'>,
+): Situation<LeaderElection> => ({
+  ...overrides,
   preset: 'drift',
   parameters: {
     leaseDurationMs: 4_000,
@@ -36,12 +38,12 @@ const situation = (own: Omit<Situation<LeaderElection>, 'preset' | 'rough'>): Si
     expiryJudgedBy: 'service',
     storageChecksTokens: true,
     idempotent: true,
-    ...own.parameters,
+    ...overrides.parameters,
   },
   rough: { linkJitterMs: 60 },
 });
 
-function twoLead({ broken, entries }: RecordedRun<LeaderElection>): Fault | undefined {
+function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): Fault | undefined {
   const fault = broken.find(({ id }) => id === 'atMostOneLeader');
   if (fault === undefined) return undefined;
   const tokens = new Map<Address, number>();
@@ -55,22 +57,22 @@ function twoLead({ broken, entries }: RecordedRun<LeaderElection>): Fault | unde
   return { atMicros: fault.atMicros, because };
 }
 
-const neverTwo = (id: string, what: string): Check<LeaderElection> => ({
+const createSingleLeaderCheck = (id: string, what: string): Check<LeaderElection> => ({
   id,
   title: `Never two leaders: ${what}`,
   situations: [id],
-  judge: twoLead,
+  judge: findSplitBrain,
 });
 
-function leaderless({ bands, entries, scenario }: RecordedRun<LeaderElection>): Fault | undefined {
-  const mostMicros = microsOfMs(LEADERLESS_MOST_MS);
+function findExcessiveDowntime({ bands, entries, scenario }: RecordedRun<LeaderElection>): Fault | undefined {
+  const maxMicros = microsOfMs(MAX_LEADERLESS_MS);
   let sum = 0;
   let atMicros: number | undefined;
   for (const { kind, fromMicros, toMicros = microsOfMs(scenario.untilMs) } of bands) {
     if (kind !== 'nobody') continue;
     const before = sum;
     sum += toMicros - fromMicros;
-    if (sum > mostMicros) atMicros ??= fromMicros + mostMicros - before;
+    if (sum > maxMicros) atMicros ??= fromMicros + maxMicros - before;
   }
   if (atMicros === undefined) return undefined;
   const stops = entries.filter(({ kind, data }) => kind === 'leadershipEnded' && data.because === 'rule').length;
@@ -96,23 +98,23 @@ export const mayStillAct: Exercise<LeaderElection> = {
   ...versionsIn(versions, text, MAY_STILL_ACT.name),
   four: ['other-clock', 'starter', 'solution', 'from-answer'],
   situations: [
-    situation({ id: 'link-down', label: 'The link is down', untilMs: 15_000, script: [linkDown] }),
-    situation({
+    createSituation({ id: 'link-down', label: 'The link is down', untilMs: 15_000, script: [linkDown] }),
+    createSituation({
       id: 'late-answers',
       label: 'Answers come late',
       untilMs: 20_000,
       script: [
-        { atMs: 2_000, do: 'slowLink', from: service, to: leader, byMs: LATE_BY_MS, bothWays: false },
+        { atMs: 2_000, do: 'slowLink', from: service, to: leader, byMs: REPLY_DELAY_MS, bothWays: false },
         { atMs: 7_000, do: 'cut', from: leader, to: service, bothWays: false },
       ],
     }),
-    situation({
+    createSituation({
       id: 'wrong-clock',
       label: 'Your clock is wrong',
       untilMs: 15_000,
       script: [slowClock, linkDown],
     }),
-    situation({
+    createSituation({
       id: 'calm',
       label: 'A few messages get lost',
       untilMs: 30_000,
@@ -121,21 +123,21 @@ export const mayStillAct: Exercise<LeaderElection> = {
     }),
   ],
   checks: [
-    neverTwo('link-down', 'the link is down'),
-    neverTwo('late-answers', 'answers come late'),
-    neverTwo('wrong-clock', 'your clock is wrong'),
-    { id: 'calm', title: 'A few lost messages change nothing', situations: ['calm'], judge: leaderless },
+    createSingleLeaderCheck('link-down', 'the link is down'),
+    createSingleLeaderCheck('late-answers', 'answers come late'),
+    createSingleLeaderCheck('wrong-clock', 'your clock is wrong'),
+    { id: 'calm', title: 'A few lost messages change nothing', situations: ['calm'], judge: findExcessiveDowntime },
   ],
   randomFaults: {
-    situation: situation({
+    situation: createSituation({
       id: 'random-faults',
       label: 'Random faults',
       untilMs: 20_000,
-      // A clock that someone corrects while it counts a lease would break every rule, so this one stays wrong.
+      // The skew is constant: a clock that is corrected in the middle of a lease would break every possible rule.
       script: [slowClock],
       faults: { kinds: ['partition'], everyMs: 3_000, longestMs: 12_000 },
     }),
-    check: neverTwo('random-faults', 'random faults'),
+    check: createSingleLeaderCheck('random-faults', 'random faults'),
   },
   hints: [
     {

@@ -10,20 +10,20 @@ import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-/** Ten elections fit into this time. */
+/** Enough time for ten elections. */
 const MAX_LEADERLESS_MICROS = 1_000_000;
 
-/** Two servers were elected in the same term. */
-function secondLeader(run: RaftRun): Fault | undefined {
-  const firsts = new Map<number, RaftTraceEntry<'leaderElected'>>();
+/** Finds two servers that were elected in the same term. */
+function findSecondLeader(run: RaftRun): Fault | undefined {
+  const firstByTerm = new Map<number, RaftTraceEntry<'leaderElected'>>();
   for (const second of all(run, 'leaderElected')) {
     const { term } = second.data;
-    const first = firsts.get(term);
-    if (first === undefined) firsts.set(term, second);
+    const first = firstByTerm.get(term);
+    if (first === undefined) firstByTerm.set(term, second);
     else if (first.address !== second.address) {
       const [one, other] = [first, second].map(({ address }) => spokenAddress(address));
-      const voters = votersOf(run, first);
-      const both = votersOf(run, second).filter((voter) => voters.includes(voter)).length;
+      const voters = getVoters(run, first);
+      const both = getVoters(run, second).filter((voter) => voters.includes(voter)).length;
       const because = `${capital(one!)} was elected in term ${term} ${at(first)}, and so was ${other}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
       return { atMicros: second.atMicros, because };
     }
@@ -31,8 +31,8 @@ function secondLeader(run: RaftRun): Fault | undefined {
   return undefined;
 }
 
-/** A candidate votes for itself, too. */
-const votersOf = (
+/** Includes the candidate, which votes for itself. */
+const getVoters = (
   run: RaftRun,
   { address: candidate, data: { term } }: RaftTraceEntry<'leaderElected'>,
 ): readonly Address[] => [
@@ -42,12 +42,12 @@ const votersOf = (
     .map(({ address }) => address),
 ];
 
-function nobodyLeads({ bands, scenario }: RaftRun): Fault | undefined {
+function findLongLeaderlessGap({ bands, scenario }: RaftRun): Fault | undefined {
   const endMicros = scenario.untilMs * 1_000;
-  const lengthOf = ({ fromMicros, toMicros = endMicros }: (typeof bands)[number]) => toMicros - fromMicros;
-  const gap = bands.find((band) => band.kind === 'nobody' && lengthOf(band) > MAX_LEADERLESS_MICROS);
+  const getDuration = ({ fromMicros, toMicros = endMicros }: (typeof bands)[number]) => toMicros - fromMicros;
+  const gap = bands.find((band) => band.kind === 'nobody' && getDuration(band) > MAX_LEADERLESS_MICROS);
   if (gap === undefined) return undefined;
-  const because = `Nobody led for ${span(lengthOf(gap) / 1_000)}, because no candidate got a majority.`;
+  const because = `Nobody led for ${span(getDuration(gap) / 1_000)}, because no candidate got a majority.`;
   return { atMicros: gap.fromMicros + MAX_LEADERLESS_MICROS, because };
 }
 
@@ -133,12 +133,12 @@ export const grantVote: Exercise<ReplicatedQueue> = {
     },
   ],
   checks: [
-    { id: 'one-leader', title: 'One leader per term', situations: ['two-candidates'], judge: secondLeader },
+    { id: 'one-leader', title: 'One leader per term', situations: ['two-candidates'], judge: findSecondLeader },
     {
       id: 'survives-a-return',
       title: 'No harm when a server returns',
       situations: ['return'],
-      judge: (run) => committedEntryLost(run) ?? nobodyLeads(run),
+      judge: (run) => committedEntryLost(run) ?? findLongLeaderlessGap(run),
     },
     {
       id: 'survives-a-long-old-log',
@@ -147,7 +147,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
       judge: committedEntryLost,
     },
   ],
-  randomFaults: manyFaults((run) => secondLeader(run) ?? committedEntryLost(run)),
+  randomFaults: manyFaults((run) => findSecondLeader(run) ?? committedEntryLost(run)),
   hints: [
     { about: 'one-leader', says: 'Whom did server 2 vote for in term 1? And whom else?' },
     { about: 'survives-a-return', says: 'Server 5 was down for a while. Which entries does it not have?' },

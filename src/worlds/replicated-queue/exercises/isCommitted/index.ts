@@ -10,20 +10,20 @@ import text from './versions.ts?raw';
 
 const MIN_COMMITS = 5;
 
-/** The first entry that was never committed, although every server that was up had it. */
-function writesStop(run: RaftRun): Fault | undefined {
+/** Finds the first entry that was never committed, although every running server had it. */
+function findStalledWrite(run: RaftRun): Fault | undefined {
   const committed = Math.max(0, ...all(run, 'committed').map(({ data }) => data.to));
   if (committed >= MIN_COMMITS) return undefined;
   const index = committed + 1;
   const copied = new Map<Address, RaftTraceEntry>();
   for (const entry of all(run, 'messageDelivered')) {
     const { from, message: reply } = entry.data;
-    const hasIt = reply.kind === 'appendEntriesReply' && reply.success && reply.matchIndex >= index;
-    if (hasIt && !copied.has(from)) copied.set(from, entry);
+    const hasEntry = reply.kind === 'appendEntriesReply' && reply.success && reply.matchIndex >= index;
+    if (hasEntry && !copied.has(from)) copied.set(from, entry);
   }
   const last = [...copied.values()].at(-1)!;
   const [crash] = all(run, 'crashed');
-  // The leader has it, too.
+  // The + 1 is the leader's own copy.
   const because = `Entry ${index} was on ${copied.size + 1} of ${run.scenario.parameters.servers} servers ${at(last)}, but it was never committed. Server 5 had crashed ${at(crash!)}.`;
   return { atMicros: last.atMicros, because };
 }
@@ -72,7 +72,12 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
       situations: ['crash'],
       judge: committedEntryLost,
     },
-    { id: 'writes-go-on', title: 'Writes go on with one server down', situations: ['one-down'], judge: writesStop },
+    {
+      id: 'writes-go-on',
+      title: 'Writes go on with one server down',
+      situations: ['one-down'],
+      judge: findStalledWrite,
+    },
   ],
   randomFaults: manyFaults(committedEntryLost),
   hints: [

@@ -4,7 +4,7 @@ import { describeState } from '../../src/panels/Inspector/describe.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
-  'a run has the kinds that the cast lists, and a sentence for what each does: %s',
+  'a run has the process kinds in the cast, each with a description: %s',
   (id, world) => {
     const kinds = new Set<string>();
     for (const preset of catalogue.presets.filter((one) => one.world === id)) {

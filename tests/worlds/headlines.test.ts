@@ -3,10 +3,10 @@ import type { Figure } from '../../src/measures/measure.ts';
 import { widthOfWords } from '../../src/stage/parts/text.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-/** What the bar leaves for words of 16 px on a phone of 320 px. The estimate of words is too wide by about a seventh. */
+/** The width available for 16 px text on a 320 px phone. The text width estimate is about a seventh too high. */
 const ROOM_PX = 172 / 0.87;
 
-/** Every figure has this value; times are hundreds of it. */
+/** Gives every metric this value, and durations a multiple of it. */
 const all = (value: number) =>
   ({ get: (id: string) => ({ id, value: id.endsWith('Ms') ? value * 100 : value }) }) as unknown as ReadonlyMap<
     string,
@@ -24,7 +24,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
   },
 );
 
-it('does not say that two led where never two did', () => {
+it('does not report two leaders if there never were two', () => {
   const { headline } = catalogue.worlds.find(({ id }) => id === 'leader-election')!;
   const figures = (values: { readonly [id: string]: number }) =>
     new Map(Object.entries(values).map(([id, value]) => [id, { id, value } as Figure]));

@@ -7,7 +7,7 @@ import { hindsightOf } from '../../src/worlds/hindsight.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-/** Nobody can choose these, or they say what a promise means. */
+/** Parameters that an operator can't choose, or that define an invariant. */
 const GIVEN: { readonly [what: string]: readonly string[] } = {
   load: [
     ...['arrivalRatePerSecond', 'arrivals', 'burstSize', 'itemCount', 'itemSize', 'bigJobEvery', 'bigJobFactor'],
@@ -26,12 +26,12 @@ const GIVEN: { readonly [what: string]: readonly string[] } = {
   promises: ['clientTimeoutMs', 'someoneLeadsWithinMs', 'queueCapacity'],
 };
 
-describe.each(worlds)('what could have saved a run of $id', (world) => {
+describe.each(worlds)('the hindsight configuration of $id', (world) => {
   const { choices, rules = [], prices, replaceable, repairs = [], exposed, breakCounts } = hindsightOf[world.id]!;
   const chosen = choices.flatMap(({ setting, together = [] }) => [setting, ...together]);
   const names = world.parameters.map(({ name }) => name);
 
-  test('names what there is', () => {
+  test('refers only to things that exist', () => {
     expect(names).toEqual(expect.arrayContaining([...chosen, ...rules]));
     expect(world.cast.map(({ kind }) => kind)).toEqual(expect.arrayContaining([...replaceable, ...exposed]));
     const verbs = world.commands.map((one) => one.do);
@@ -43,23 +43,23 @@ describe.each(worlds)('what could have saved a run of $id', (world) => {
     expect(world.watchers.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(breakCounts)));
   });
 
-  test('says how long a fault lasts, whoever is patient', () => {
+  test('defines a fault duration for any timeout settings', () => {
     for (const scenario of catalogue.presets.filter((one) => one.world === world.id))
       expect(faultMs(scenario, hindsightOf[world.id]!)).toBeGreaterThan(0);
   });
 
-  test('offers values that the settings can have', () => {
+  test('offers only valid parameter values', () => {
     for (const { setting, values = [], unlimited } of choices)
       for (const value of unlimited === undefined ? values : [...values, unlimited])
         expect(checkParameter(world.parameters.find(({ name }) => name === setting)!, value).ok).toBe(true);
   });
 
-  test('offers nothing that nobody can choose', () => {
+  test('offers no parameter that an operator can’t choose', () => {
     expect(chosen.filter((name) => Object.values(GIVEN).flat().includes(name))).toEqual([]);
   });
 });
 
-test('what nobody can choose is called as it is called', () => {
+test('the list of excluded parameters uses existing names', () => {
   const names = worlds.flatMap(({ parameters }) => parameters.map(({ name }) => name));
   expect(names).toEqual(expect.arrayContaining(Object.values(GIVEN).flat()));
 });

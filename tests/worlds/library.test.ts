@@ -7,13 +7,13 @@ import { WorkQueueRun } from '../support/workQueue.ts';
 
 testLibrary(workQueueLibrary);
 
-describe('twins', () => {
+describe('paired scenarios', () => {
   const byId = new Map(library.map((scenario) => [scenario.preset!, scenario]));
   const pairs = library.flatMap((scenario) =>
     (scenario.pair ?? []).filter((id) => !id.startsWith('defaults-')).map((id) => [scenario.preset!, id] as const),
   );
 
-  /** What differs: parameters by name, entries of the script as they are; one in the place of another is one difference. */
+  /** Counts the differing parameters and script entries. A replaced entry counts as one difference. */
   function differences(a: Scenario, b: Scenario): number {
     const names = new Set([...Object.keys(a.parameters), ...Object.keys(b.parameters)]);
     const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
@@ -24,7 +24,7 @@ describe('twins', () => {
   }
 
   it.each(pairs)(
-    '%s and %s share their seed, differ in one parameter or one entry, and name each other',
+    '%s and %s share their seed, differ in one parameter or one entry, and link to each other',
     (id, other) => {
       const [a, b] = [byId.get(id)!, byId.get(other)!];
       expect(differences(a, b)).toBe(1);
@@ -39,7 +39,7 @@ describe('twins', () => {
   });
 });
 
-describe('the numbers that the captions speak of', () => {
+describe('the numbers quoted in captions', () => {
   it('the naive scenario loses exactly six of twenty on its seed', () => {
     const naive = library.find((scenario) => scenario.preset === 'naive')!;
     const run = new WorkQueueRun(naive.parameters, naive.script, naive.seed).runUntil(14_000);

@@ -10,7 +10,7 @@ import { catalogue } from '../../src/worlds/released.ts';
 
 const rounds = catalogue.presets.filter(isOnCall);
 
-test('each world has a round', () => {
+test('each world has an on-call round', () => {
   expect(new Set(rounds.map(({ world }) => world)).size).toBe(catalogue.worlds.length);
 });
 
@@ -19,14 +19,14 @@ describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, 
   const { promise } = round.shownWhen as { readonly promise: string };
   const breaksMs = runScenario(round, world).promises.find(({ id }) => id === promise)!.brokenAtMs!;
 
-  test('is lost within 90 seconds, and not at once, if nobody acts', () => {
+  test('is lost within 90 seconds, but not immediately, if the player does nothing', () => {
     const seconds = (breaksMs - (round.opensAtMs ?? 0)) / 1_000 / round.speed;
     expect(seconds).toBeGreaterThan(10);
     expect(seconds).toBeLessThan(90);
     expect(ACTIONS_MOST).toBe(2);
   });
 
-  test('can be won by one of its buttons, after the trouble began', () => {
+  test('can be won with one of its actions after the incident starts', () => {
     const beganMs = Math.min(...round.script.map(({ atMs }) => atMs));
     const simulation = startRun(round, world);
     simulation.runUntil(beganMs * 1_000);

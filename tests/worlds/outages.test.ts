@@ -5,7 +5,7 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { outageOf, outages } from '../../src/worlds/outages.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-test('every scenario that bears the year of an outage says which one it plays', () => {
+test('every scenario named after an outage’s year links to that outage', () => {
   const dated = catalogue.presets.filter(({ title }) => /^\S+ (?:19|20)\d\d:/.test(title));
   expect(outages.map(({ preset }) => preset).sort()).toEqual(dated.map(({ preset }) => preset).sort());
 });
@@ -13,7 +13,7 @@ test('every scenario that bears the year of an outage says which one it plays', 
 describe.each(outages)('$preset', ({ preset, date, report, different }) => {
   const scenario = catalogue.presets.find((one) => one.preset === preset)!;
 
-  test('has a public report, its date, and what was different in at most three sentences', () => {
+  test('has a public report, a date, and at most three sentences on the differences', () => {
     expect(new URL(report.url).protocol).toBe('https:');
     expect(report.title).not.toBe('');
     expect(date).toMatch(/^\d{1,2} [A-Z][a-z]+ \d{4}$/);
@@ -22,7 +22,7 @@ describe.each(outages)('$preset', ({ preset, date, report, different }) => {
     expect(different).toMatch(/^(?:[^.]+\.(?: |$)){1,3}$/);
   });
 
-  test('breaks a promise within a minute of watching, and a single change would have saved it', () => {
+  test('violates an invariant within a minute of playback, and a single change prevents that', () => {
     const world = worldOf(scenario.world)!;
     const broken = runScenario(scenario, world).promises.filter(({ kept }) => kept === false);
     expect(Math.min(...broken.map(({ brokenAtMs }) => brokenAtMs!)) / scenario.speed).toBeLessThan(60_000);
@@ -30,7 +30,7 @@ describe.each(outages)('$preset', ({ preset, date, report, different }) => {
   });
 });
 
-test('other scenarios play none', () => {
+test('other scenarios link to no outage', () => {
   expect(outageOf('naive')).toBeUndefined();
   expect(outageOf(undefined)).toBeUndefined();
 });

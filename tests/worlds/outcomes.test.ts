@@ -7,7 +7,7 @@ import { DistributionRun, set } from '../support/distribution.ts';
 import { WatchedRun } from '../support/watchedRun.ts';
 import { WorkQueueRun } from '../support/workQueue.ts';
 
-describe('outcomes that questions and answers name', () => {
+describe('outcomes quoted in questions and answers', () => {
   const runOf = (id: string) => {
     const scenario = library.find(({ preset }) => preset === id)!;
     return new WorkQueueRun(scenario.parameters, scenario.script, scenario.seed).runUntil(scenario.untilMs);
@@ -25,13 +25,13 @@ describe('outcomes that questions and answers name', () => {
   });
 });
 
-describe('how long nobody leads, whenever the leader crashes', () => {
+describe('leaderless time, over all crash times', () => {
   test.each(Object.entries(gaps))('%s: %j seconds', (service, [least, most]) => {
     const scenario = library.find(({ preset }) => preset === `defaults-${service.toLowerCase()}`)!;
     const [crash] = scenario.script;
-    // One standby: of several, the luckiest leads.
+    // One standby gives the worst case: with several, the fastest wins.
     const parameters = { ...scenario.parameters, coordinators: 2 };
-    // Over more than one interval between two renewals, with other random waits each time.
+    // Spread the crashes over more than one renewal interval, with different random waits each time.
     const seconds = Array.from({ length: 24 }, (_, index) => {
       const script = [{ ...crash!, atMs: 5_000 + 870 * index }];
       return (
@@ -42,25 +42,25 @@ describe('how long nobody leads, whenever the leader crashes', () => {
     const [shortest, longest] = [Math.min(...seconds), Math.max(...seconds)];
     expect(Math.round(shortest)).toBeGreaterThanOrEqual(least);
     expect(Math.round(longest)).toBeLessThanOrEqual(most);
-    // The range is not much wider than what happens. (The longest waits are rare.)
+    // The stated range is not much wider than the observed one. (The longest waits are rare.)
     expect(longest - shortest).toBeGreaterThan((most - least) / 3);
   });
 });
 
-describe('what the lesson says of retries and autoscaling', () => {
+describe('the lesson’s claims about retries and autoscaling', () => {
   const runOf = (id: string, side: SideName, deeds: readonly ScenarioEntry[] = []) => {
     const { parameters, script, seed } = sideOf(library.find(({ preset }) => preset === id)!, side);
     return new DistributionRun(parameters, [...script, ...deeds], seed);
   };
 
-  /** Photos in time during the last of three minutes. */
+  /** Photos served in time during the last of three minutes. */
   const inTimeLater = (deeds: readonly ScenarioEntry[]) => {
     const run = runOf('slow-spell', 'second', deeds);
     const before = run.runUntil(120_000).figure('inTime')!;
     return run.runUntil(180_000).figure('inTime')! - before;
   };
 
-  test('of more jobs than capacity, and of a slow worker, the questions count what happens in 20 seconds', () => {
+  test('the questions on overload and on a slow worker match the counts after 20 seconds', () => {
     const figure = (preset: string, side: SideName, id: string, deeds: readonly ScenarioEntry[] = []) =>
       runOf(preset, side, deeds).runUntil(20_000).figure(id)!;
     const rush = 'more-than-they-can-do';

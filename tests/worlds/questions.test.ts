@@ -9,9 +9,9 @@ const asked = library.flatMap(({ preset, title, question, answers = [] }) =>
     : [{ preset, title, question, answers, right: answers.findIndex((answer) => answer.right === true) }],
 );
 
-test.each(asked)('$preset asks a question that is understood alone', ({ question }) => {
+test.each(asked)('$preset asks a self-contained question', ({ question }) => {
   expect(question.length).toBeLessThanOrEqual(90);
-  // These words lean on a run that one may not have seen.
+  // These words refer to another run, which the reader may not have seen.
   expect(question).not.toMatch(/^(?:The same|And|Now|It|But)\b|\b(?:as before|twin)\b/);
 });
 
@@ -20,7 +20,7 @@ test.each(asked)('$preset can’t be won by choosing the longest answer', ({ ans
   expect(Math.max(...lengths.filter((_, place) => place !== right))).toBeGreaterThanOrEqual(lengths[right]!);
 });
 
-test('the right answer stands first, second and third about equally often', () => {
+test('the right answer is first, second and third about equally often', () => {
   for (const place of [0, 1, 2]) {
     const share = asked.filter(({ right }) => right === place).length / asked.length;
     expect(share, `place ${place + 1}`).toBeGreaterThan(1 / 4);
@@ -28,7 +28,7 @@ test('the right answer stands first, second and third about equally often', () =
   }
 });
 
-test.each(library)('$preset has a short title that names the situation, and not something to press', ({ title }) => {
+test.each(library)('$preset has a short title that names the situation, not an action', ({ title }) => {
   expect(title.split(' ').length).toBeLessThanOrEqual(5);
   expect(title).not.toMatch(/^Kill /);
   expect(labels).not.toContain(title);

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { versionsOf } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 
-/** What is saved on people's devices is compared with them. */
-test('every rule of an exercise is written as it was', () => {
+/** Rules saved on users' devices are compared with these texts. */
+test('the source text of every exercise rule is unchanged', () => {
   const rules = exercises.flatMap((exercise) => versionsOf(exercise).map(({ code }) => code));
   expect(createHash('sha256').update(rules.join('\n')).digest('hex')).toMatchInlineSnapshot(
     `"7d29058ca8b05d7f09fb7bd7993986dee7e21ae6c51748e583ccaf0cd05ab7a8"`,

@@ -18,18 +18,18 @@ describe('before a world is loaded', () => {
     );
   });
 
-  test('a scenario of the library leads to its world', () => {
+  test('a library scenario resolves to its world', () => {
     for (const { preset, world } of catalogue.presets) {
       expect(worldOfPreset(preset)).toBe(world);
       expect(worldNamedBy({ preset })).toEqual({ ok: true, value: world });
     }
   });
 
-  test('a world that is named is found', () => {
+  test('a world is found by its id', () => {
     for (const { id } of catalogue.worlds) expect(worldNamedBy({ world: id })).toEqual({ ok: true, value: id });
   });
 
-  test.each(['naiv', 'NAIVE', '', 7, {}])('%o is refused in the words of the whole catalogue', (name) => {
+  test.each(['naiv', 'NAIVE', '', 7, {}])('%o is rejected with the same error as from the full catalogue', (name) => {
     expect(worldNamedBy({ preset: name })).toEqual(findPreset(catalogue, name));
     expect(worldNamedBy({ world: name })).toEqual(findWorld(catalogue, name));
   });
@@ -45,7 +45,7 @@ test('each world loads on its own, with its library and nothing else', async () 
   }
 });
 
-describe('anything at all', () => {
+describe('arbitrary input', () => {
   test.each([
     7,
     { format: 2, preset: 'naive' },
@@ -55,11 +55,11 @@ describe('anything at all', () => {
     { format: 1, world: 'work-queu', seed: 1, untilMs: 1 },
     { format: 1, world: 'work-queu', seed: 1, untilMs: 1, sript: [] },
     { format: 1, world: 'work-queu', untilMs: 1 },
-  ])('%j is refused in the words of the whole catalogue', (input) => {
+  ])('%j is rejected with the same error as from the full catalogue', (input) => {
     expect(worldOfInput(input)).toEqual(checkScenario(input, catalogue));
   });
 
-  test('a scenario leads to its world, whatever else is wrong with it', () => {
+  test('a scenario resolves to its world even if it is otherwise invalid', () => {
     expect(worldOfInput({ format: 1, preset: 'naive', untilMs: -1 })).toEqual({ ok: true, value: 'work-queue' });
     expect(worldOfInput({ format: 1, world: 'work-queue', seed: 1, untilMs: 1 }).ok).toBe(true);
   });

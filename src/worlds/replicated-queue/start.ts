@@ -6,13 +6,13 @@ import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';
 
 /*
- * A run can begin with given disks, for states that hardly ever come about by waiting (Raft paper, figures 7 and 8).
- * `logs` has the terms of a server's entries, one after another: "1 1 1 4 4". All of them are empty entries.
+ * A scenario can give the servers' initial disks, for states that a run would hardly ever reach by itself (Raft paper,
+ * figures 7 and 8). `logs` lists the terms of a server's entries in order: "1 1 1 4 4". All entries are no-ops.
  */
 
-type Start = {
+type StartState = {
   readonly logs?: { readonly [server: Address]: string };
-  /** One term for all servers, or one for each. A server without one is in the term of its last entry. */
+  /** One term for all servers, or one for each. The default is the term of a server's last entry. */
   readonly terms?: Term | { readonly [server: Address]: Term };
   /** The candidate that a server has voted for in its term. */
   readonly votedFor?: { readonly [server: Address]: Address };
@@ -22,14 +22,14 @@ const KEYS = ['logs', 'terms', 'votedFor'];
 const MAX_TERM = 1_000_000;
 const MAX_ENTRIES = 1_000;
 
-/** The disks of a given state, one for each server that the cluster begins with. */
+/** Creates the initial disk of each server in the initial cluster. */
 export function startDisksOfReplicatedQueue(start: Json, parameters: Params): ReadonlyMap<Address, RaftDisk> {
-  // `checkStartOfReplicatedQueue` has validated it.
-  const given = start as Start;
+  // `validateReplicatedQueueStart` has already checked it.
+  const given = start as StartState;
   return new Map(getServers(parameters).map((server) => [server, createDisk(given, server)]));
 }
 
-function createDisk(start: Start, server: Address): RaftDisk {
+function createDisk(start: StartState, server: Address): RaftDisk {
   const log = parseLog(start.logs?.[server] ?? '');
   const given = typeof start.terms === 'number' ? start.terms : start.terms?.[server];
   return { currentTerm: given ?? log.lastTerm, votedFor: start.votedFor?.[server], log, snapshot: undefined };
@@ -50,7 +50,7 @@ function getServers(parameters: Params): readonly Address[] {
   return Array.from({ length: parameters.servers }, (_, k) => addressOf('server', k + 1));
 }
 
-/** One sentence if this is not a valid start for the replicated queue, undefined if it is one. */
+/** Returns an error message if the start state is invalid, otherwise undefined. */
 export function checkStartOfReplicatedQueue(start: Json, parameters: Params): string | undefined {
   if (!isObject(start)) return `start is ${show(start)}: expected logs, terms or votedFor, each by server`;
   for (const key of Object.keys(start)) {
@@ -58,26 +58,26 @@ export function checkStartOfReplicatedQueue(start: Json, parameters: Params): st
   }
   const servers = getServers(parameters);
   const { logs, terms, votedFor } = start;
-  const ofLogs = checkEach(logs, 'logs', servers, (log, where) =>
+  const logsError = checkEach(logs, 'logs', servers, (log, path) =>
     typeof log === 'string' && isLog(log)
       ? undefined
-      : `${where} is ${show(log)}: expected the terms of its entries, never falling, such as "1 1 4"`,
+      : `${path} is ${show(log)}: expected the terms of its entries, never falling, such as "1 1 4"`,
   );
-  if (ofLogs !== undefined) return ofLogs;
+  if (logsError !== undefined) return logsError;
   const getLastTerm = (server: Address): Term => {
     const log = isObject(logs) ? logs[server] : undefined;
     return typeof log === 'string' ? (parseTerms(log).at(-1) ?? 0) : 0;
   };
   if (typeof terms === 'number') {
-    if (!isTerm(terms, Math.max(0, ...servers.map(getLastTerm)))) return wrongTerm('start.terms', terms);
+    if (!isTerm(terms, Math.max(0, ...servers.map(getLastTerm)))) return formatTermError('start.terms', terms);
   } else {
-    const ofTerms = checkEach(terms, 'terms', servers, (term, where, server) =>
-      isTerm(term, getLastTerm(server)) ? undefined : wrongTerm(where, term),
+    const termsError = checkEach(terms, 'terms', servers, (term, path, server) =>
+      isTerm(term, getLastTerm(server)) ? undefined : formatTermError(path, term),
     );
-    if (ofTerms !== undefined) return ofTerms;
+    if (termsError !== undefined) return termsError;
   }
-  return checkEach(votedFor, 'votedFor', servers, (vote, where) =>
-    servers.some((server) => server === vote) ? undefined : `${where} is ${show(vote)}: expected one of the servers`,
+  return checkEach(votedFor, 'votedFor', servers, (vote, path) =>
+    servers.some((server) => server === vote) ? undefined : `${path} is ${show(vote)}: expected one of the servers`,
   );
 }
 
@@ -85,7 +85,7 @@ function checkEach(
   given: Json | undefined,
   name: string,
   servers: readonly Address[],
-  check: (value: Json | undefined, where: string, server: Address) => string | undefined,
+  check: (value: Json | undefined, path: string, server: Address) => string | undefined,
 ): string | undefined {
   if (given === undefined) return undefined;
   if (!isObject(given)) return `start.${name} is ${show(given)}: expected one for each server, such as "server-1"`;
@@ -93,8 +93,8 @@ function checkEach(
     if (!servers.includes(server)) {
       return `start.${name} names ${show(server)}: expected server-1 to ${servers[servers.length - 1]}`;
     }
-    const sentence = check(value, `start.${name}.${server}`, server);
-    if (sentence !== undefined) return sentence;
+    const error = check(value, `start.${name}.${server}`, server);
+    if (error !== undefined) return error;
   }
   return undefined;
 }
@@ -113,6 +113,6 @@ function isTerm(value: Json | undefined, min: Term): boolean {
   return typeof value === 'number' && Number.isInteger(value) && value >= min && value <= MAX_TERM;
 }
 
-function wrongTerm(where: string, value: Json | undefined): string {
-  return `${where} is ${show(value)}: expected a whole number, at least the last term in the log`;
+function formatTermError(path: string, value: Json | undefined): string {
+  return `${path} is ${show(value)}: expected a whole number, at least the last term in the log`;
 }

@@ -22,7 +22,7 @@ export type ReplicatedQueue = DefineWorld<{
 
 export type RaftEntryKind = EntryKind<ReplicatedQueue>;
 
-/** An entry of the trace, of the given kinds. An entry of a server's log is an `Entry`. */
+/** A trace entry of the given kinds. Not to be confused with `Entry`, an entry in a server's log. */
 export type RaftTraceEntry<Kind extends RaftEntryKind = RaftEntryKind> = EntryOf<ReplicatedQueue, Kind>;
 
 /** The trace entries about one request of a client or worker. */

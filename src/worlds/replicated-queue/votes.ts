@@ -1,8 +1,8 @@
 import type { CastVoteQuestion } from './protocol/rules.ts';
 
 /**
- * What Raft answers for a server that no person answers for: one vote in each term (paper, section 5.2), and only for a candidate whose
- * log is at least as up-to-date as its own (section 5.4.1).
+ * Raft's own vote, for a server that no participant plays: one vote per term (paper, section 5.2), and only for a
+ * candidate whose log is at least as up-to-date as the voter's (section 5.4.1).
  */
 export function voteOfRaft({ candidate, me }: CastVoteQuestion): boolean {
   if (me.votedFor !== null && me.votedFor !== candidate.name) return false;

@@ -1,6 +1,6 @@
 import type { Operation, RaftMessage, Result } from './protocol/index.ts';
 
-/** The request of a client or a worker, in words: "write x = 2". */
+/** Formats a client's or worker's operation: "write x = 2". */
 export function inWords(operation: Operation): string {
   switch (operation.op) {
     case 'register':
@@ -22,7 +22,7 @@ export function inWords(operation: Operation): string {
   }
 }
 
-/** The result, as the end of a sentence; empty if "done" is enough. */
+/** Formats a result as the end of a sentence; empty if "done" is enough. */
 export function resultInWords(result: Result | undefined): string {
   if (result === undefined) return '';
   if ('isSet' in result) return result.isSet ? '' : ', but the old value was a different one';
@@ -34,7 +34,7 @@ export function resultInWords(result: Result | undefined): string {
   return '';
 }
 
-/** What people call the messages. */
+/** The display name of each message kind. */
 export const MESSAGE_WORDS: Readonly<Record<RaftMessage['kind'], string>> = {
   preVote: 'pre-vote request',
   preVoteReply: 'pre-vote',

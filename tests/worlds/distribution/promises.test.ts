@@ -9,7 +9,7 @@ describe('noIdleBesideQueue', () => {
   const unfair = { ...quiet, dispatchPolicy: 'byHand' };
   const twoForOne = [...uploads(2, 1_000), ...[1, 2].map(() => ({ atMs: 1_000, do: 'assign', target: 'worker-1' }))];
 
-  it('is broken once a worker has idled beside a queue for 3 seconds', () => {
+  it('is violated once a worker has been idle for 3 seconds while jobs are queued', () => {
     const run = new DistributionRun(unfair, twoForOne);
     expect(run.runUntil(4_099).verdict('noIdleBesideQueue').kind).toBe('kept');
     expect(run.runUntil(4_100).verdict('noIdleBesideQueue')).toMatchObject({
@@ -23,12 +23,12 @@ describe('noIdleBesideQueue', () => {
     ['is paused', { atMs: 2_000, do: 'pause', target: 'worker-2' }],
     ['has crashed', { atMs: 2_000, do: 'crash', target: 'worker-2' }],
     ['is leaving', set(2_000, 'workers', 1)],
-  ])('expects nothing of a worker that %s', (_, entry) => {
+  ])('ignores a worker that %s', (_, entry) => {
     const run = new DistributionRun(unfair, [...twoForOne, entry]).runUntil(9_000);
     expect(run.verdict('noIdleBesideQueue').kind).toBe('kept');
   });
 
-  it('expects nothing of a worker that is starting, or was taken out', () => {
+  it('ignores a worker that is starting or out of rotation', () => {
     const long = { ...quiet, workers: 1, processingMs: 60_000, minWorkers: 2, workerStartMs: 30_000 };
     const scaled = new DistributionRun({ ...long, scaleEveryMs: 2_000 }, uploads(2, 1_000)).runUntil(20_000);
     expect(scaled.process('worker-2').state).toBe('starting');
@@ -39,7 +39,7 @@ describe('noIdleBesideQueue', () => {
     expect(out.verdict('noIdleBesideQueue').kind).toBe('kept');
   });
 
-  it('knows after each event what a look at every worker would show', () => {
+  it('its incremental state matches a full scan of the workers after each event', () => {
     for (const [n, { id }] of policies.entries()) {
       const chance = (what: string) => draw(n, what, 0);
       const script = [

@@ -24,7 +24,7 @@ const words = (answer: Answer): string => answerInWords(answer).join(' ');
 const remedy = ({ remedy: { set } = { text: '', label: '', set: {} } }: Answer) => set;
 
 describe('one worker is slow', () => {
-  test('a job waits for it, because it was its turn; least busy first would have sent the job elsewhere', () => {
+  test('explains that a job waits because of round robin, and that least busy first would have avoided it', () => {
     const answer = ask('one-slow-worker', job(19), 13_000);
     expect(words(answer)).toMatch(/worker 3 has to do job 15 first.* 4 times as long.* since 3 s/i);
     expect(words(answer)).toMatch(/worker 4 had nothing to do, but it was worker 3’s turn/i);
@@ -34,13 +34,13 @@ describe('one worker is slow', () => {
   test.each([
     ['the promise', promise('noIdleBesideQueue'), {}],
     ['the idle worker', process('worker-2'), { dispatchPolicy: 'leastBusy' }],
-  ])('%s names who idles and who has the queue', (_, about, helps) => {
+  ])('%s names the idle worker and the one with the queue', (_, about, helps) => {
     const answer = ask('one-slow-worker', about, 13_000);
     expect(words(answer)).toMatch(/worker 2 ha\w+ .*nothing to do.* wait(ed)? for worker 3/i);
     expect(remedy(answer)).toEqual(helps);
   });
 
-  test('least busy first has nothing to regret: it says what it saw', () => {
+  test('under least busy first, reports the counts that it saw', () => {
     const answer = ask('one-slow-worker', job(11), 13_000, { side: 'second' });
     expect(words(answer)).toMatch(/worker 4 had no unfinished job/i);
     expect(answer.remedy).toBeUndefined();
@@ -54,12 +54,12 @@ test('a photo behind a video: the dispatcher counts jobs, and one shared queue w
   expect(remedy(answer)).toEqual({ dispatchPolicy: 'sharedQueue' });
 });
 
-test('a job is stolen by one who has nothing to do, from one who is busy with a video', () => {
+test('explains that an idle worker stole a job from one that is busy with a video', () => {
   const answer = ask('every-fourth-a-video', job(8), 6_000, { side: 'second' });
   expect(words(answer)).toMatch(/worker 2 had nothing to do.*worker 4 was busy with job 4, a video/i);
 });
 
-test('a broken worker gets more jobs where the dispatcher looks for the least busy one', () => {
+test('explains that a broken worker attracts jobs under least busy first', () => {
   const fooled = ask('broken-worker', job(16), 20_000, { side: 'second' });
   expect(words(fooled)).toMatch(/worker 2 has been broken since 4 s/i);
   expect(remedy(fooled)).toEqual({ dispatchPolicy: 'roundRobin' });
@@ -84,34 +84,34 @@ test.each([
   expect(remedy(answer)).toEqual(helps);
 });
 
-test('a job waits for one worker, because health checks took out the others, which were only busy', () => {
+test('explains that a job waits because health checks removed workers that were only busy', () => {
   const answer = ask('busy-or-dead', job(18), 16_000);
   expect(words(answer)).toMatch(/had taken workers 1, 2 and 3 out, because a busy worker.*worker 4 has to do jobs 14/i);
   expect(remedy(answer)).toEqual({ unhealthyAfter: 3 });
 });
 
-test('health checks would have saved what was sent to a crashed worker later', () => {
+test('suggests health checks for jobs sent to a worker after its crash', () => {
   expect(remedy(ask('dead-worker', job(26), 20_000))).toEqual({ healthCheckMs: 2_000 });
 });
 
 describe('more jobs than capacity', () => {
-  test('a client gives up: its job came too late to a worker', () => {
+  test('a client times out because its job reached a worker too late', () => {
     const answer = ask('more-than-they-can-do', promise('answeredInTime'), 20_000);
     expect(words(answer)).toMatch(/job 17 had no answer after 5 seconds.*worker 1 had started on it only at 8\.7 s/i);
   });
 
-  test('a job is turned away: the limit, the load, and as many workers as the load needs', () => {
+  test('a rejected job: names the limit, the load, and the number of workers needed', () => {
     const answer = ask('more-than-they-can-do', job(13), 13_000, { side: 'second' });
     expect(words(answer)).toMatch(/8 jobs were unfinished.*the limit is 8.*3 jobs arrive each second.*only 2/);
     expect(remedy(answer)).toEqual({ workers: 6 });
   });
 
-  test('a rush that ends: letting jobs wait is enough', () => {
+  test('a temporary spike: queueing the jobs is enough', () => {
     expect(remedy(ask('full-house', job(9), 6_000))).toEqual({ whenFull: 'wait' });
   });
 });
 
-test('a storm of retries: what comes and what can be done, and a budget would have ended it', () => {
+test('a retry storm: compares load with capacity, and suggests a retry budget', () => {
   const answer = ask('slow-spell', job(20), 20_000, { side: 'second' });
   expect(words(answer)).toMatch(/no answer after 3 attempts.*6 calls arrive each second.*only 4/);
   expect(remedy(answer)).toEqual({ retryBudget: 0.1 });
@@ -122,7 +122,7 @@ describe('a worker crashes', () => {
   const parameters = { ...complete('one-slow-worker').parameters, processingMs: 1_500 };
   const crash = { compare: undefined, script, parameters };
 
-  test('the job in hand is lost, and no policy is praised for it', () => {
+  test('the running job is lost, and no policy is suggested as a remedy', () => {
     const answer = ask('one-slow-worker', job(3), 6_000, crash);
     expect(words(answer)).toMatch(/worker 3 had job 3.*worker 3 crashed at 3 s/i);
     expect(answer.remedy).toBeUndefined();
@@ -135,7 +135,7 @@ describe('a worker crashes', () => {
   });
 });
 
-test('nothing is explained by what comes later', () => {
+test('explanations never use later events', () => {
   const early = ask('one-slow-worker', job(15), 9_500);
   expect(early.question).toBe('Why does job 15 wait?');
 });

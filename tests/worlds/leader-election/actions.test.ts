@@ -5,8 +5,8 @@ import { ElectionRun } from '../../support/electionRun.ts';
 
 const PRESSED_MS = 10_000;
 
-/** The command that the button for a pause gives, in a run with these parameters. */
-function pauseIn(parameters: ConstructorParameters<typeof ElectionRun>[0]) {
+/** The command that the pause button issues in a run with these parameters. */
+function getPauseCommand(parameters: ConstructorParameters<typeof ElectionRun>[0]) {
   const pause = leaderElectionActions.find(({ id }) => id === 'pause-leader');
   if (pause?.kind !== 'press') throw new Error('There is no button for a pause.');
   return pause.command(new ElectionRun(parameters).runUntil(PRESSED_MS).simulation.view as View)!;
@@ -18,8 +18,8 @@ test.each([
   [{ strategy: 'lease', leaseDurationMs: 15_000 }, 30_000],
   [{ strategy: 'session', sessionTimeoutMs: 6_000, sessionGraceFactor: 1.5 }, 18_000],
   [{ strategy: 'lockDelay', sessionTimeoutMs: 10_000, sessionGraceFactor: 2, lockDelayMs: 15_000 }, 70_000],
-])('a leader is paused for twice as long as another one needs to take over: %j, %i ms', (parameters, forMs) => {
-  const pause = pauseIn(parameters);
+])('the leader is paused for twice the failover time: %j, %i ms', (parameters, forMs) => {
+  const pause = getPauseCommand(parameters);
   expect(pause).toEqual({ do: 'pause', target: 'leader', forMs });
   const run = new ElectionRun(parameters, [{ atMs: PRESSED_MS, ...pause }]);
   const leaderBefore = run.runUntil(PRESSED_MS - 1).figure('leader');

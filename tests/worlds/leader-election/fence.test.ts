@@ -5,7 +5,7 @@ import { type Fence, isStale, NO_FENCE, passFence } from '../../../src/worlds/le
 type Write = { readonly token: number; readonly from: string };
 
 /** Which of these writes are stale, if storage accepts them all. */
-function staleOnes(writes: readonly Write[]): readonly boolean[] {
+function flagStaleWrites(writes: readonly Write[]): readonly boolean[] {
   let fence: Fence = NO_FENCE;
   return writes.map(({ token, from }) => {
     const stale = isStale(fence, token, from);
@@ -15,21 +15,21 @@ function staleOnes(writes: readonly Write[]): readonly boolean[] {
 }
 
 describe('a stale write', () => {
-  it('is one with a lower token than any before it, where each token has one holder', () => {
+  it('has a lower token than an earlier write, if each token has one holder', () => {
     assert(
       property(array(integer({ min: 1, max: 6 })), (tokens) => {
         const writes = tokens.map((token) => ({ token, from: `coordinator-${token % 3}` }));
-        const stale = staleOnes(writes);
+        const stale = flagStaleWrites(writes);
         return tokens.every((token, k) => stale[k] === tokens.slice(0, k).some((earlier) => earlier > token));
       }),
     );
   });
 
-  it('is, under a shared token, one of somebody after whom another has written', () => {
+  it('under a shared token, comes from a writer that another has superseded', () => {
     const write = record({ token: integer({ min: 1, max: 2 }), from: integer({ min: 1, max: 3 }).map(String) });
     assert(
       property(array(write), (writes) => {
-        const stale = staleOnes(writes);
+        const stale = flagStaleWrites(writes);
         return writes.every(({ token, from }, k) => {
           const before = writes.slice(0, k).filter((_, j) => stale[j] === false);
           if (before.some((earlier) => earlier.token > token)) return stale[k] === true;

@@ -10,7 +10,7 @@ const lanesOf = (run: ElectionRun) => run.simulation.foldState(leadershipLanes.i
 const tapeOf = (run: ElectionRun) => run.simulation.foldState('termTape') as Tape;
 const at = (run: ElectionRun, kind: string, nth: number) => run.entries(kind)[nth]!.atMicros;
 
-describe('the lanes', () => {
+describe('the leadership lanes', () => {
   const zombie = new ElectionRun({ storageChecksTokens: false }, [
     { atMs: 3_250, do: 'pause', target: 'leader' },
     { atMs: 11_250, do: 'resume', target: 'coordinator-1' },
@@ -18,7 +18,7 @@ describe('the lanes', () => {
   ]).runUntil(15_000);
   const second = zombie.entries('leadershipBegan')[1]!;
 
-  it('say who believed to lead from when to when, that it was paused, and why it ended', () => {
+  it('record each leadership span, its pauses, and why it ended', () => {
     const [old, present] = lanesOf(zombie).beliefs;
     expect(old).toMatchObject({
       who: 'coordinator-1',
@@ -32,12 +32,12 @@ describe('the lanes', () => {
     expect(lanesOf(zombie).overlaps).toEqual([]);
   });
 
-  it('end with a crash', () => {
+  it('end a span at a crash', () => {
     zombie.runUntil(16_500);
     expect(lanesOf(zombie).beliefs[1]).toMatchObject({ toMicros: 16_000_000, because: 'crashed' });
   });
 
-  it('show an overlap while it goes on, with all who took part in it', () => {
+  it('show an ongoing overlap with all its participants', () => {
     const cut = ['coordinator-2', 'coordinator-3'].map((to) => ({
       ...{ atMs: 4_000, do: 'cut', from: 'coordinator-1', to, bothWays: true },
     }));
@@ -47,7 +47,7 @@ describe('the lanes', () => {
     expect(lanesOf(run).overlaps).toEqual([{ fromMicros: second, toMicros: undefined, who }]);
   });
 
-  it('keep a bounded number of beliefs', () => {
+  it('keep a bounded number of spans', () => {
     const script = Array.from({ length: 100 }, (_, k) => [
       { atMs: 5_000 * (k + 1), do: 'crash', target: 'coordinator-1' },
       { atMs: 5_000 * (k + 1) + 1_000, do: 'restart', target: 'coordinator-1' },
@@ -59,10 +59,10 @@ describe('the lanes', () => {
   });
 });
 
-describe('who led when, in words', () => {
+describe('the leadership bands', () => {
   const bandsOf = (run: ElectionRun) => leadershipLanes.bands!(lanesOf(run));
 
-  it('says why each one ceased to lead', () => {
+  it('say why each leader stopped', () => {
     const run = new ElectionRun({}, [{ atMs: 5_000, do: 'crash', target: 'leader' }]).runUntil(15_000);
     const [first, gap, second] = bandsOf(run);
     expect(first).toMatchObject({
@@ -74,7 +74,7 @@ describe('who led when, in words', () => {
     expect(second).toMatchObject({ kind: 'leader', fromMicros: gap!.toMicros, toMicros: undefined });
   });
 
-  it('has no leader while the only one is paused, and blames the one that led last', () => {
+  it('show no leader while the only one is paused, and name it as the cause', () => {
     const run = new ElectionRun({}, [
       { atMs: 5_000, do: 'pause', target: 'leader' },
       { atMs: 13_000, do: 'crash', target: 'leader' },
@@ -88,7 +88,7 @@ describe('who led when, in words', () => {
     ]);
   });
 
-  it('says with which token each one led, also after it took a higher one', () => {
+  it('show each leader’s token, also after it changes', () => {
     const run = new ElectionRun({ strategy: 'bully' }, [
       { atMs: 4_000, do: 'pause', target: 'leader' },
       { atMs: 12_000, do: 'resume', target: 'coordinator-3' },
@@ -97,7 +97,7 @@ describe('who led when, in words', () => {
     expect(own.map(({ term }) => term)).toEqual([33, 35]);
   });
 
-  it('names all who acted at once', () => {
+  it('name all simultaneous leaders', () => {
     const cut = ['coordinator-2', 'coordinator-3'].map((to) => ({
       ...{ atMs: 4_000, do: 'cut', from: 'coordinator-1', to, bothWays: true },
     }));
@@ -114,7 +114,7 @@ describe('the chart of φ', () => {
     return leaderElectionMeasure.series!(ledger).find(({ id }) => id === `phi:${who}`);
   };
 
-  it('rises after the last heartbeat until it crosses the threshold, when the observer suspects', () => {
+  it('rises after the last heartbeat, and crosses the threshold when the observer suspects the leader', () => {
     const crash = { atMs: 10_000, do: 'crash', target: 'leader' };
     const run = new ElectionRun(parameters, [crash]).runUntil(20_000);
     const suspected = run.entries('leaderSuspected').find(({ address }) => address === 'coordinator-2')!;
@@ -123,17 +123,17 @@ describe('the chart of φ', () => {
     const rising = before.slice(-5).map((phi) => phi!);
     expect(rising).toEqual([...rising].sort((a, b) => a - b));
     expect(Math.max(...before.map((phi) => phi ?? 0))).toBeLessThan(8);
-    // It asks for the lead then, and listens no more once it leads.
+    // The observer then campaigns, and stops monitoring once it leads.
     expect(values.at(-1)).toBeUndefined();
   });
 
-  it('is not there where a lock service decides', () => {
+  it('is absent with a lock service', () => {
     expect(phiOf(new ElectionRun({}, []).runUntil(5_000), 'coordinator-2')).toBeUndefined();
   });
 });
 
 describe('the timeline of an election', () => {
-  it('has each trouble from its beginning to its end', () => {
+  it('shows each fault from start to end', () => {
     const run = new ElectionRun({}, [
       { atMs: 2_000, do: 'pause', target: 'coordinator-1' },
       { atMs: 3_000, do: 'cut', from: 'coordinator-2', to: 'lock-service' },
@@ -145,7 +145,7 @@ describe('the timeline of an election', () => {
     ]);
   });
 
-  it('has a moment at each change of leader and each refusal, in order, once an instant', () => {
+  it('has a marker for each leader change and refusal, in order, once per instant', () => {
     const run = new ElectionRun({ prepareMs: 700 }, [
       { atMs: 3_600, do: 'pause', target: 'leader' },
       { atMs: 11_600, do: 'resume', target: 'coordinator-1' },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { lookedLines } from '../../../src/worlds/leader-election/ledgerLines.ts';
 
-it('a refused write stands beside the highest token that was accepted before it, not after it', () => {
+it('a refused write shows the highest token accepted before it, not after it', () => {
   const write = (number: number, token: number, accepted: boolean) => ({
     ...{ number, token, accepted, jobId: number, worker: 'worker-1', from: `coordinator-${token}`, atMicros: number },
   });

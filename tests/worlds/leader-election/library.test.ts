@@ -7,17 +7,17 @@ import { missed, WatchedRun } from '../../support/watchedRun.ts';
 
 const byId = (id: string): Scenario => leaderElectionLibrary.find(({ preset }) => preset === id)!;
 
-// A bad day is one among many: its seed was looked for.
+// This scenario fails only on some seeds; its seed was found by searching.
 testLibrary(leaderElectionLibrary.filter(({ preset }) => preset !== 'fencing-off-chaos'));
 
 describe('fencing-off-chaos', () => {
   const chaos = byId('fencing-off-chaos');
 
-  test('breaks the promise on its own seed', () => {
+  test('violates the invariant on its own seed', () => {
     expect(missed(chaos, chaos.seed)).toEqual([]);
   });
 
-  test('the same day with a fence keeps it', () => {
+  test('holds the invariant on the same seed with fencing', () => {
     const fenced = { ...chaos, parameters: { ...chaos.parameters, storageChecksTokens: true } };
     const run = new WatchedRun(fenced).runUntil(chaos.untilMs);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
@@ -31,8 +31,8 @@ test('kill-the-coordinator: nobody leads for 4 to 7 seconds, whenever it is kill
   expect(Math.max(...gaps)).toBeLessThan(7_000);
 });
 
-test('every run opens with coordinator 1 leading with token 33, or says why not', () => {
-  // By the bully’s rule the highest number leads; where two do not know of one another, both lead.
+test('every scenario opens with coordinator 1 leading with token 33, except for the known cases', () => {
+  // In the bully algorithm the highest number leads; two coordinators that can't reach each other both lead.
   const others = { bully: [5, 33], 'different-views': [2, 34] };
   for (const scenario of leaderElectionLibrary) {
     for (const seed of [scenario.seed, 1, 2, 3]) {
@@ -43,7 +43,7 @@ test('every run opens with coordinator 1 leading with token 33, or says why not'
   }
 });
 
-describe('rules whose breaking the lesson shows', () => {
+describe('the broken rules that the lesson demonstrates', () => {
   const fenced = byId('paused-zombie-fenced');
   const under = (parameters: Scenario['parameters'], script = fenced.script) =>
     new WatchedRun({ ...fenced, script, parameters: { ...fenced.parameters, ...parameters } }).runUntil(fenced.untilMs);
@@ -52,8 +52,8 @@ describe('rules whose breaking the lesson shows', () => {
     expect(under({ tokenRisesAtGrant: false }).verdict('noStaleWriteAccepted').kind).toBe('broken');
   });
 
-  test('storage that forgets takes the stale write only if nobody with the higher token writes before', () => {
-    // The new leader's next write teaches storage the token anew.
+  test('storage that forgets its token accepts a stale write only if the new leader has not written first', () => {
+    // The new leader's next write restores the highest token.
     const early = [
       { atMs: 12_300, do: 'crash', target: 'storage' },
       { atMs: 12_400, do: 'restart', target: 'storage' },
@@ -64,14 +64,14 @@ describe('rules whose breaking the lesson shows', () => {
     expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
   });
 
-  test('to compare the revision of the grant is a fence, too', () => {
+  test('comparing the grant’s revision also fences', () => {
     const run = under({ storageChecksTokens: false, storageComparesRevision: true });
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
     expect(run.figure('staleWritesRefused')).toBeGreaterThan(0);
   });
 });
 
-test('with a fence, two leaders do twice only what was written before it saw the higher token', () => {
+test('with fencing, two leaders duplicate only the writes made before storage saw the higher token', () => {
   const { parameters, ...rest } = byId('two-leaders');
   const under = (storageChecksTokens: boolean) => {
     const scenario = { ...rest, parameters: { ...parameters, storageChecksTokens } };
@@ -82,6 +82,6 @@ test('with a fence, two leaders do twice only what was written before it saw the
   expect(fenced.verdict('atMostOneLeader').kind).toBe('broken');
   expect(fenced.verdict('eachJobTakesEffectOnce').kind).toBe('broken');
   expect(fenced.figure('jobsDoneTwice')).toBeLessThan(unfenced.figure('jobsDoneTwice')! / 2);
-  // Refused, the first one steps down.
+  // The old leader steps down when its write is refused.
   expect(fenced.figure('splitBrainMs')).toBeLessThan(unfenced.figure('splitBrainMs')! / 2);
 });

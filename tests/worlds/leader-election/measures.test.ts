@@ -27,7 +27,7 @@ describe('when the leader crashes', () => {
   run.runUntil(30_000);
   const [first, second] = run.entries('leadershipBegan').map(ms);
 
-  it('counts the time without a leader from the crash on, and the time before the first one apart', () => {
+  it('measures leaderless time from the crash, separately from the time before the first leader', () => {
     expect(leaderlessAt5).toEqual([2_000, 0, 0]);
     expect(run.figure('leaderlessNowMs')).toBe(0);
     expect(run.figure('leaderlessLastMs')).toBeCloseTo(second! - 3_000, 6);
@@ -35,7 +35,7 @@ describe('when the leader crashes', () => {
     expect(run.figure('leaderlessMs')).toBeCloseTo(first! + second! - 3_000, 6);
   });
 
-  it('says when the first stand-by noticed, and who leads now with which token', () => {
+  it('reports the detection time, the new leader and its token', () => {
     const noticed = run.entries('leaderSuspected').map(ms);
     expect(noticed).toHaveLength(2);
     expect(run.figure('timeToDetectLastMs')).toBeCloseTo(noticed[0]! - 3_000, 6);
@@ -46,7 +46,7 @@ describe('when the leader crashes', () => {
     expect(`coordinator-${run.figure('leader')}`).toBe(run.entries('leadershipBegan')[1]!.address);
   });
 
-  it('counts as late what was not assigned within two rounds, and each job once', () => {
+  it('counts each job that was not assigned within two rounds as late, once', () => {
     const assigned = new Map(run.entries('writeAccepted').map((one) => [one.data.jobId, ms(one)]));
     // Two links of 200 ms, two rounds of 1 s, 500 ms to prepare, 5 ms for storage's disk.
     const late = run.entries('jobAdded').filter((one) => (assigned.get(one.data.jobId) ?? 30_000) - ms(one) > 2_905);
@@ -54,7 +54,7 @@ describe('when the leader crashes', () => {
     expect(run.figure('jobsLate')).toBe(late.length);
   });
 
-  it('counts a job as late from the moment on at which it is', () => {
+  it('counts a job as late as soon as it passes the threshold', () => {
     const early = new ElectionRun({}, crash).runUntil(2_900);
     const waiting = early.entries('jobAdded').at(-1)!;
     const lateMs = ms(waiting) + 2_905;
@@ -62,14 +62,14 @@ describe('when the leader crashes', () => {
     expect(early.runUntil(lateMs + 0.001).figure('jobsLate')).toBe(1);
   });
 
-  it('does not count a clean stop as something to detect', () => {
+  it('does not count a clean shutdown as a failure to detect', () => {
     const stopped = new ElectionRun({}, [{ atMs: 3_000, do: 'stop', target: 'leader' }]).runUntil(30_000);
     expect(stopped.figure('failovers')).toBe(1);
     expect(stopped.figure('timeToDetectMs')).toBeUndefined();
     expect(stopped.figure('leaderlessLastMs')).toBeLessThan(2_000);
   });
 
-  it('forgets a leader that is back before anyone noticed', () => {
+  it('ignores a leader that recovers before it is suspected', () => {
     const script = [
       { atMs: 3_000, do: 'pause', target: 'coordinator-1' },
       { atMs: 4_000, do: 'resume', target: 'coordinator-1' },
@@ -87,7 +87,7 @@ describe('with two leaders', () => {
   run.runUntil(30_000);
   const ended = ms(run.entries('leadershipEnded')[0]!);
 
-  it('counts how long both acted, and how often', () => {
+  it('measures the duration and number of overlaps', () => {
     expect(at10[0]).toBeCloseTo(10_000 - second, 6);
     expect(at10.slice(1)).toEqual([2, 1]);
     expect(run.figure('splitBrainMs')).toBeCloseTo(ended - second, 6);
@@ -96,7 +96,7 @@ describe('with two leaders', () => {
     expect(run.figure('leaderlessLastMs')).toBeUndefined();
   });
 
-  it('counts none where a sleeper wakes, writes and steps down in one instant', () => {
+  it('counts no overlap if a paused leader resumes, writes and steps down in one instant', () => {
     const script = [
       { atMs: 3_250, do: 'pause', target: 'leader' },
       { atMs: 11_250, do: 'resume', target: 'coordinator-1' },
@@ -108,12 +108,12 @@ describe('with two leaders', () => {
     expect(zombie.figure('splitBrainMs')).toBe(0);
   });
 
-  it('counts suspicions of a leader that was acting', () => {
+  it('counts false suspicions of an acting leader', () => {
     expect(run.figure('falseSuspicions')).toBe(run.entries('leaderSuspected').length);
     expect(run.figure('timeToDetectMs')).toBeUndefined();
   });
 
-  it('counts the jobs that were assigned and done again', () => {
+  it('counts jobs that were assigned or done twice', () => {
     const ids = run.entries('writeAccepted').map(({ data }) => data.jobId);
     expect(run.figure('jobsAssignedTwice')).toBe(ids.length - new Set(ids).size);
     expect(run.figure('jobsAssignedTwice')).toBeGreaterThan(3);
@@ -122,7 +122,7 @@ describe('with two leaders', () => {
     expect(run.figure('jobsDoneTwice')).toBe(effects.length - new Set(effects).size);
   });
 
-  it('tells stale writes from others: attempted, accepted, refused', () => {
+  it('counts stale writes: attempted, accepted, refused', () => {
     const tokens = run.entries('writeAccepted').map(({ data }) => data.token as number);
     const stale = tokens.filter((token, k) => tokens.slice(0, k).some((earlier) => earlier > token)).length;
     expect(stale).toBeGreaterThan(0);
@@ -136,28 +136,28 @@ describe('with two leaders', () => {
   });
 });
 
-describe('a line of candidates', () => {
+describe('a queue of candidates', () => {
   const nine = { strategy: 'session', coordinators: 9 };
   const herd = new ElectionRun({ ...nine, watchesPredecessorOnly: false }, crash).runUntil(20_000);
   const recipe = new ElectionRun(nine, crash).runUntil(20_000);
 
-  it('counts who is woken by a death', () => {
+  it('counts the watches that a crash fires', () => {
     expect(recipe.figure('watchesFired')).toBe(1);
     expect(herd.figure('watchesFired')).toBe(8);
   });
 
-  it('counts the messages that this costs: a note, a question and an answer for each that is woken too many', () => {
+  it('counts three extra messages for each needless wake-up', () => {
     expect(herd.figure('electionMessages')! - recipe.figure('electionMessages')!).toBe(7 * 3);
   });
 
-  it('takes the service’s word for detection', () => {
+  it('counts the lock service’s expiry as detection', () => {
     const expired = ms(recipe.entries('leaseExpired')[0]!);
     expect(recipe.figure('timeToDetectMs')).toBeCloseTo(expired - 3_000, 6);
   });
 });
 
 describe('messages', () => {
-  it('are each of one purpose', () => {
+  it('are each counted under one purpose', () => {
     for (const strategy of ['lease', 'session', 'lockDelay', 'bully', 'heartbeat', 'static']) {
       const run = new ElectionRun({ strategy }, crash).runUntil(20_000);
       const isWork = ({ address, data }: TraceEntry) =>
@@ -173,7 +173,7 @@ describe('messages', () => {
 describe('rates and charts', () => {
   const run = new ElectionRun({ strategy: 'bully', detector: 'phiAccrual' }, []).runUntil(25_000);
 
-  it('take the sliding window of ten seconds', () => {
+  it('use a sliding window of ten seconds', () => {
     const lately = run.entries('effectApplied').filter(({ atMicros }) => atMicros > 15_000_000).length;
     expect(run.figure('completionsPerSecond')).toBeCloseTo(lately / 10, 6);
     const sent = run.entries('messageSent').filter(({ atMicros }) => atMicros >= 15_000_000).length;
@@ -181,11 +181,11 @@ describe('rates and charts', () => {
     expect(purposes.reduce((sum, one) => sum + one, 0)).toBeCloseTo(sent / 10, 6);
   });
 
-  it('have a sample for each tenth of a second, and φ for each one that listens', () => {
+  it('have a sample every 100 ms, and φ for each observer', () => {
     const ledger = run.simulation.foldState(leaderElectionMeasure.id) as LeaderElectionLedger;
     const lines = leaderElectionMeasure.series!(ledger);
     const ids = lines.map(({ id }) => id).filter((id) => id.startsWith('phi:'));
-    // The highest number leads and listens to nobody.
+    // The highest number leads, and monitors nobody.
     expect(ids).toEqual(['phi:coordinator-1', 'phi:coordinator-2']);
     for (const { values } of lines) expect(values.length).toBeGreaterThanOrEqual(249);
     const completed = lines.find(({ id }) => id === 'completionsPerSecond')!;

@@ -7,7 +7,7 @@ import { ElectionRun } from '../../support/electionRun.ts';
 const BOUND = { someoneLeadsWithinMs: 8_000 };
 const noFencing = { storageChecksTokens: false };
 
-/** The leader is paused in the middle of a round, and wakes when another one leads. */
+/** The leader is paused in the middle of a round, and resumes after another has taken over. */
 const zombie: readonly ScenarioEntry[] = [
   { atMs: 3_250, do: 'pause', target: 'leader' },
   { atMs: 11_250, do: 'resume', target: 'coordinator-1' },
@@ -36,7 +36,7 @@ const began = (run: ElectionRun, nth: number) => run.entries('leadershipBegan')[
 const granted = (run: ElectionRun, nth: number) => run.entries('leaseGranted')[nth]!;
 
 describe('atMostOneLeader', () => {
-  it('is kept when a leader crashes or is cut off and stops in time', () => {
+  it('holds when a leader crashes, or is cut off and steps down in time', () => {
     const script = [{ atMs: 3_000, do: 'crash', target: 'leader' }];
     for (const faults of [script, cutOff]) {
       const run = new ElectionRun({}, faults).runUntil(20_000);
@@ -45,7 +45,7 @@ describe('atMostOneLeader', () => {
     }
   });
 
-  it('is broken by one that does not stop at its deadline, when the next one begins', () => {
+  it('is violated when the next leader starts, if the old one ignores its deadline', () => {
     const run = new ElectionRun({ leaderStopsAtDeadline: false }, cutOff);
     run.runUntil(20_000);
     const second = began(run, 1);
@@ -56,7 +56,7 @@ describe('atMostOneLeader', () => {
     });
   });
 
-  it('is broken by two that could write, though there is nothing to write', () => {
+  it('is violated by two leaders even if there is nothing to write', () => {
     const run = new ElectionRun({ leaderStopsAtDeadline: false, arrivalRatePerSecond: 0 }, cutOff).runUntil(8_000);
     const second = began(run, 1).atMicros;
     expect(run.verdict('atMostOneLeader')).toMatchObject({ kind: 'broken', atMicros: second });
@@ -64,7 +64,7 @@ describe('atMostOneLeader', () => {
     expect(onTheInstant.runUntil(second / 1_000).verdict('atMostOneLeader').kind).toBe('kept');
   });
 
-  it('is broken by a clock that is too slow for the lease', () => {
+  it('is violated by a clock that is too slow for the lease', () => {
     const skewed = (ratePpm: number) =>
       new ElectionRun({}, [
         { atMs: 0, do: 'skew', target: 'coordinator-1', ratePpm },
@@ -74,7 +74,7 @@ describe('atMostOneLeader', () => {
     expect(skewed(800_000).verdict('atMostOneLeader').kind).toBe('kept');
   });
 
-  it('does not count who is paused, until it wakes and writes', () => {
+  it('ignores a paused leader until it resumes and writes', () => {
     const run = new ElectionRun({}, zombie).runUntil(11_249);
     expect(run.entries('leadershipBegan')).toHaveLength(2);
     expect(run.verdict('atMostOneLeader').kind).toBe('kept');
@@ -82,14 +82,14 @@ describe('atMostOneLeader', () => {
     expect(run.verdict('atMostOneLeader')).toMatchObject({ kind: 'broken', atMicros: 11_250_000 });
   });
 
-  it('is kept by one that wakes with nothing to write, and steps down at once', () => {
+  it('holds if a leader resumes with nothing to write and steps down immediately', () => {
     const run = new ElectionRun({ arrivalRatePerSecond: 0 }, zombie).runUntil(20_000);
     expect(run.entries('leadershipEnded').map(({ atMicros }) => atMicros)).toEqual([11_250_000]);
     expect(run.verdict('atMostOneLeader').kind).toBe('kept');
     expect(run.verdict('leaderKnowsItLeads').kind).toBe('kept');
   });
 
-  it('is broken on both sides of a partition where silence is taken for death', () => {
+  it('is violated in a partition if silence is treated as a crash', () => {
     const cut = ['coordinator-2', 'coordinator-3'].map((to) => ({
       ...{ atMs: 4_000, do: 'cut', from: 'coordinator-1', to, bothWays: true },
     }));
@@ -101,7 +101,7 @@ describe('atMostOneLeader', () => {
 });
 
 describe('leaderKnowsItLeads', () => {
-  it('is broken when the lock service has given the lead to another, before that one hears of it', () => {
+  it('is violated once the lock service grants the lease to another, before that one knows', () => {
     const run = new ElectionRun({ leaderStopsAtDeadline: false }, cutOff).runUntil(20_000);
     const grant = granted(run, 1);
     const verdict = run.verdict('leaderKnowsItLeads');
@@ -112,7 +112,7 @@ describe('leaderKnowsItLeads', () => {
     expect(began(run, 1).atMicros).toBeGreaterThan(grant.atMicros);
   });
 
-  it('counts a grant when the disk has it, not when the service means to write it', () => {
+  it('counts a grant only once it is on disk', () => {
     const slowDisk = { leaderStopsAtDeadline: false, lockServiceDiskSyncMs: 80, arrivalRatePerSecond: 0 };
     for (const seed of [1, 2, 3, 4]) {
       const run = new ElectionRun(slowDisk, cutOff, seed).runUntil(16_000);
@@ -120,14 +120,14 @@ describe('leaderKnowsItLeads', () => {
     }
   });
 
-  it('says that the service judged, where it did', () => {
+  it('names the lock service’s clock if the service judged the expiry', () => {
     const run = new ElectionRun({ leaderStopsAtDeadline: false, expiryJudgedBy: 'service' }, cutOff).runUntil(20_000);
     expect(run.verdict('leaderKnowsItLeads')).toMatchObject({
       because: expect.stringContaining('clock of the lock service'),
     });
   });
 
-  it('is kept where a stand-by that is cut off takes the lease for expired and can do nothing about it', () => {
+  it('holds if an isolated standby considers the lease expired but cannot acquire it', () => {
     const cut = ['coordinator-2', 'coordinator-3'].map((to) => ({
       ...{ atMs: 2_000, do: 'cut', from: 'lock-service', to, bothWays: true },
     }));
@@ -138,13 +138,13 @@ describe('leaderKnowsItLeads', () => {
 });
 
 describe('noStaleWriteAccepted', () => {
-  it('is kept with fencing: the zombie’s write comes and is refused', () => {
+  it('holds with fencing: the zombie’s write arrives and is refused', () => {
     const run = new ElectionRun({}, zombie).runUntil(20_000);
     expect(run.entries('writeRefused')).toHaveLength(1);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('kept');
   });
 
-  it('is broken without fencing, and names the job, the writer and both tokens', () => {
+  it('is violated without fencing, and names the job, the writer and both tokens', () => {
     const run = new ElectionRun(noFencing, zombie).runUntil(20_000);
     const late = run.entries('writeAccepted').find(({ data, atMicros }) => data.token === 33 && atMicros > 11_250_000)!;
     expect(run.verdict('noStaleWriteAccepted')).toEqual({
@@ -155,14 +155,14 @@ describe('noStaleWriteAccepted', () => {
     });
   });
 
-  it('is broken by a storage that forgets the highest token over a restart, and kept by one that does not', () => {
+  it('is violated if storage forgets the highest token on restart, and holds otherwise', () => {
     const script = [...zombie, ...restartStorage];
     expect(new ElectionRun({}, script).runUntil(20_000).verdict('noStaleWriteAccepted').kind).toBe('kept');
     const forgetful = new ElectionRun({ storageRemembersToken: false }, script).runUntil(20_000);
     expect(forgetful.verdict('noStaleWriteAccepted').kind).toBe('broken');
   });
 
-  it('remembers by itself what storage has accepted before its disk was wiped', () => {
+  it('remembers the writes accepted before storage’s disk was wiped', () => {
     const wiped = [
       ...zombie,
       restartStorage[0]!,
@@ -172,7 +172,7 @@ describe('noStaleWriteAccepted', () => {
     expect(new ElectionRun({}, wiped).runUntil(20_000).verdict('noStaleWriteAccepted').kind).toBe('broken');
   });
 
-  it('is broken where tokens do not rise: the same token fences nobody', () => {
+  it('is violated if tokens do not rise', () => {
     const run = new ElectionRun({ tokenRisesAtGrant: false }, zombie).runUntil(20_000);
     expect(run.verdict('noStaleWriteAccepted')).toMatchObject({
       kind: 'broken',
@@ -180,7 +180,7 @@ describe('noStaleWriteAccepted', () => {
     });
   });
 
-  it('is broken by asking before one writes instead of fencing', () => {
+  it('is violated if the leader checks before writing instead of fencing', () => {
     const asking = { ...noFencing, leaderChecksBeforeWrite: true };
     const run = new ElectionRun(asking, [{ ...zombie[0]!, atMs: 3_650 }, zombie[1]!]).runUntil(20_000);
     expect(run.verdict('noStaleWriteAccepted').kind).toBe('broken');
@@ -188,7 +188,7 @@ describe('noStaleWriteAccepted', () => {
 });
 
 describe('eachJobTakesEffectOnce', () => {
-  it('is broken by a stale write, and kept where it is refused', () => {
+  it('is violated by an accepted stale write, and holds if it is refused', () => {
     const late = new ElectionRun(noFencing, zombie).runUntil(20_000);
     expect(late.verdict('eachJobTakesEffectOnce').kind).toBe('broken');
     expect(new ElectionRun({}, zombie).runUntil(20_000).verdict('eachJobTakesEffectOnce').kind).toBe('kept');
@@ -196,7 +196,7 @@ describe('eachJobTakesEffectOnce', () => {
 });
 
 describe('noJobLost', () => {
-  it('is kept while a job is anywhere: on the board, with storage, a worker that goes down, the result store', () => {
+  it('holds while the job is on the board, in storage, with a worker that crashes, or in the result store', () => {
     const script = [
       { atMs: 3_000, do: 'crash', target: 'leader' },
       ...['broker', 'storage', 'worker-1', 'worker-2', 'result-store'].flatMap((target, k) => [
@@ -216,7 +216,7 @@ describe('noJobLost', () => {
     { atMs: atMs + 20, do: 'restart', target: 'broker' },
   ];
 
-  it('is broken when the board’s disk is wiped and nobody else knows the job', () => {
+  it('is violated when the board’s disk is wiped and no other process has the job', () => {
     const all = ['coordinator-1', 'coordinator-2', 'coordinator-3'].map((target) => ({
       atMs: 3_100,
       do: 'crash',
@@ -233,7 +233,7 @@ describe('noJobLost', () => {
     });
   });
 
-  it('waits while a coordinator has the job in its own list, until it is done or gone from there too', () => {
+  it('holds while a coordinator still lists the job, until it is done or dropped there too', () => {
     const script = [{ atMs: 3_000, do: 'crash', target: 'leader' }, ...boardLoses(6_000)];
     // With slow links the next leader's first round comes before the board's new list; with fast ones after it.
     const slow = new ElectionRun({}, script).runUntil(8_000);
@@ -254,7 +254,7 @@ describe('noJobLost', () => {
     expect(fast.figure('jobsLost')).toBe(early.filter(({ data }) => !done.includes(data.jobId as number)).length);
   });
 
-  it('is broken when the board lets go of a job that storage has not got', () => {
+  it('is violated when the board removes a job that storage does not have', () => {
     const run = new ElectionRun({}, []).runUntil(2_050);
     const jobId = run.entries('jobAdded').at(-1)!.data.jobId as number;
     const noJobLost = electionWatchers.find(({ id }) => id === 'noJobLost')!;
@@ -278,7 +278,7 @@ describe('noJobLost', () => {
     } as WorldView;
     const ending = { atMicros: 2_050_000, view };
     expect(noJobLost.verdict(noJobLost.step(state, entry, view), ending).kind).toBe('kept');
-    // A different entry: the book remembers its last step.
+    // Use a different entry, because the tracker memoizes its last step.
     expect(noJobLost.verdict(noJobLost.step(state, { ...entry }, without), ending)).toMatchObject({
       because: expect.stringContaining(`job ${jobId} `),
     });
@@ -286,14 +286,14 @@ describe('noJobLost', () => {
 });
 
 describe('someoneLeadsEventually', () => {
-  it('is pending from the fault until the next one leads', () => {
+  it('is pending from the fault until the next leader starts', () => {
     const run = new ElectionRun(BOUND, [{ atMs: 3_000, do: 'crash', target: 'leader' }]);
     expect(run.runUntil(2_999).verdict('someoneLeadsEventually').kind).toBe('kept');
     expect(run.runUntil(3_500).verdict('someoneLeadsEventually').kind).toBe('pending');
     expect(run.runUntil(14_000).verdict('someoneLeadsEventually').kind).toBe('kept');
   });
 
-  it('is broken when answers to the leader are cut: its lease is renewed by one who does not know', () => {
+  it('is violated when replies to the leader are cut, so that it renews its lease without knowing', () => {
     const run = new ElectionRun(BOUND, [cutFromService(3_000, false)]);
     const end = run.runUntil(12_000).entries('leadershipEnded')[0]!;
     const due = end.atMicros + 8_000_000;
@@ -304,7 +304,7 @@ describe('someoneLeadsEventually', () => {
     });
   });
 
-  it('is pending as long as faults hinder everybody, and not broken in the instant that lifts them', () => {
+  it('is pending while faults block every coordinator, and not violated at the instant they end', () => {
     const split = { ...cutOff[0]!, sides: [['lock-service'], ['rest']] };
     const run = new ElectionRun(BOUND, [split, { atMs: 30_000, do: 'heal', id: 'split' }]);
     expect(run.runUntil(29_999).verdict('someoneLeadsEventually').kind).toBe('pending');
@@ -312,26 +312,26 @@ describe('someoneLeadsEventually', () => {
     expect(run.runUntil(38_000).verdict('someoneLeadsEventually').kind).toBe('kept');
   });
 
-  it('is pending where the only leader there is stays down', () => {
+  it('is pending while the only possible leader stays down', () => {
     const run = new ElectionRun({ ...BOUND, strategy: 'static' }, [{ atMs: 3_000, do: 'crash', target: 'leader' }]);
     expect(run.runUntil(40_000).verdict('someoneLeadsEventually').kind).toBe('pending');
   });
 
-  it('is broken under loss, too, after the time in which someone leads in spite of it', () => {
+  it('is violated under message loss after the extended time limit', () => {
     const parameters = { ...BOUND, messageLossProbability: 0.02 };
     const run = new ElectionRun(parameters, [cutFromService(3_000, false)]).runUntil(60_000);
     const verdict = run.verdict('someoneLeadsEventually');
-    // Three failovers: 0.2 s on the way, a lease of 4 s, four tries of 0.405 s + 0.5 s × (1 + 1.2).
+    // Three failovers: 0.2 s latency, a lease of 4 s, four attempts of 0.405 s + 0.5 s × (1 + 1.2).
     const boundMs = 3 * (200 + 4_000 + 4 * 1_505);
     expect(verdict).toMatchObject({ kind: 'broken', because: expect.stringContaining(`${boundMs / 1_000} s`) });
   });
 
-  it('is pending where every message is lost', () => {
+  it('is pending if every message is lost', () => {
     const run = new ElectionRun({ ...BOUND, messageLossProbability: 1 });
     expect(run.runUntil(100_000).verdict('someoneLeadsEventually')).toMatchObject({ kind: 'pending' });
   });
 
-  it('counts by the loss that there was, not by the one that is set now', () => {
+  it('uses the loss rate that applied at the time, not the current one', () => {
     const script = [
       cutFromService(3_000, false),
       { atMs: 25_000, do: 'set', parameter: 'messageLossProbability', value: 0 },
@@ -344,7 +344,7 @@ describe('someoneLeadsEventually', () => {
     });
   });
 
-  it('is kept where the candidates ask in vain for a while (Consul)', () => {
+  it('holds if the candidates are refused for a while (Consul)', () => {
     const run = new ElectionRun({ ...BOUND, strategy: 'lockDelay' }, [
       { atMs: 5_000, do: 'crash', target: 'leader' },
       { atMs: 5_500, do: 'partition', sides: [['lock-service'], ['rest']], id: 'split' },
@@ -353,7 +353,7 @@ describe('someoneLeadsEventually', () => {
     expect(run.runUntil(30_000).verdict('someoneLeadsEventually').kind).toBe('kept');
   });
 
-  it('is kept where one question is lost at the wrong moment (ZooKeeper)', () => {
+  it('holds if one request is lost at the worst moment (ZooKeeper)', () => {
     const run = new ElectionRun({ ...BOUND, strategy: 'session' }, [
       { atMs: 5_000, do: 'crash', target: 'leader' },
       { atMs: 5_001, do: 'drop', kind: 'look' },

@@ -4,8 +4,8 @@ import { type Lanes, leadershipLanes } from '../../../src/worlds/leader-election
 import { ElectionRun } from '../../support/electionRun.ts';
 
 /*
- * Runs with faults by chance. What promises, figures and lanes say is held against the trace alone: when coordinators
- * told that they began and ceased to lead, and when they crashed or were paused.
+ * Runs with random faults. Checks the invariants, metrics and lanes against the raw trace: when coordinators reported
+ * that they started and stopped leading, and when they crashed or were paused.
  */
 
 const UNTIL_MS = 40_000;
@@ -20,8 +20,8 @@ const SETTINGS: readonly [string, { readonly [name: string]: Json }][] = [
   ['heartbeat', { strategy: 'heartbeat', storageChecksTokens: false }],
 ];
 
-/** For how long nobody, and for how long two or more acted, in microseconds. */
-function retold(run: ElectionRun): { readonly none: number; readonly several: number } {
+/** The total time with no acting leader and with several, in microseconds. */
+function measureFromTrace(run: ElectionRun): { readonly none: number; readonly several: number } {
   const leading = new Set<string>();
   const paused = new Set<string>();
   let none = 0;
@@ -47,12 +47,12 @@ function retold(run: ElectionRun): { readonly none: number; readonly several: nu
   return { none, several };
 }
 
-describe.each(SETTINGS)('%s, with faults by chance', (_, parameters) => {
+describe.each(SETTINGS)('%s, with random faults', (_, parameters) => {
   const runs = SEEDS.map((seed) => new ElectionRun({ ...UNREST, ...parameters }, [], seed).runUntil(UNTIL_MS));
 
-  test('time without a leader and with several is what the trace tells', () => {
+  test('the time with no leader and with several matches the trace', () => {
     for (const run of runs) {
-      const { none, several } = retold(run);
+      const { none, several } = measureFromTrace(run);
       expect(run.figure('leaderlessMs')! * 1_000).toBeCloseTo(none, 3);
       expect(run.figure('splitBrainMs')! * 1_000).toBeCloseTo(several, 3);
       const { overlaps } = run.simulation.foldState(leadershipLanes.id) as Lanes;
@@ -61,7 +61,7 @@ describe.each(SETTINGS)('%s, with faults by chance', (_, parameters) => {
     }
   });
 
-  test('who saw two leaders for a while saw the promise broken, and a broken one is seen in the figures or in a write', () => {
+  test('an overlap implies a violation, and a violation shows in the metrics or in a write', () => {
     for (const run of runs) {
       const verdict = run.verdict('atMostOneLeader');
       if (run.figure('splitBrainMs')! > 0) expect(verdict.kind).toBe('broken');
@@ -73,19 +73,19 @@ describe.each(SETTINGS)('%s, with faults by chance', (_, parameters) => {
     }
   });
 
-  test('the lamp of stale writes and the count of them agree', () => {
+  test('the stale-write invariant agrees with the stale-write count', () => {
     for (const run of runs) {
       const isBroken = run.figure('staleWritesAccepted')! > 0;
       expect(run.verdict('noStaleWriteAccepted').kind).toBe(isBroken ? 'broken' : 'kept');
     }
   });
 
-  test('no job is lost, whatever goes down but for the disks', () => {
+  test('no job is lost as long as the disks survive', () => {
     for (const run of runs) expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 });
 
-test('such faults do lead to several leaders, to none, and to stale writes that are accepted', () => {
+test('the faults do produce split brain, leaderless periods and accepted stale writes', () => {
   const [, parameters] = SETTINGS.find(([name]) => name === 'heartbeat')!;
   const runs = SEEDS.map((seed) => new ElectionRun({ ...UNREST, ...parameters }, [], seed).runUntil(UNTIL_MS));
   for (const id of ['splitBrainMs', 'leaderlessMs', 'staleWritesAccepted']) {

@@ -14,7 +14,7 @@ const scenarioOf = (id: string, changes: Partial<Scenario> = {}): Scenario => ({
   ...changes,
 });
 
-/** What a person reads, the entries that it rests on, and the settings that would have helped. */
+/** The explanation's text, the entries that it cites, and the settings that would have helped. */
 function ask(scenario: Scenario, about: Thing, atMs: number, knownMs = scenario.untilMs, ownMicros: Micros[] = []) {
   const question = { about, atMicros: atMs * 1_000, knownMicros: knownMs * 1_000, ownMicros };
   const answer = [...explain(scenario, world, question)].at(-1)!;
@@ -25,13 +25,13 @@ function ask(scenario: Scenario, about: Thing, atMs: number, knownMs = scenario.
 
 const promise = (id: string): Thing => ({ kind: 'promise', id });
 const noLeader: Thing = { kind: 'noLeader' };
-/** When the script does this. */
+/** The time of this command in the script. */
 const scripted = ({ script }: Scenario, verb: string): Micros => script.find((one) => one.do === verb)!.atMs * 1_000;
 const entryOf = ({ entries }: RecordedRun, kind: string, from: string) =>
   entries.find((one) => one.kind === kind && one.data.from === from)!;
 const kindsAt = (on: RecordedRun['entries']) => on.map(({ kind, atMicros }) => [kind, atMicros]);
 
-test('a crashed leader is missed only when its lease has run out, and a shorter lease helps', () => {
+test('a leader’s crash is noticed only when its lease expires, and a shorter lease helps', () => {
   const scenario = scenarioOf('kill-the-coordinator-scripted');
   const { text, on, set, run } = ask(scenario, noLeader, 5_000);
   expect(kindsAt(on)).toContainEqual(['crashed', scripted(scenario, 'crash')]);
@@ -42,7 +42,7 @@ test('a crashed leader is missed only when its lease has run out, and a shorter 
   expect(text).toContain(`instead of ${(gapMs / 1_000).toFixed(1)} seconds`);
 });
 
-test('before anybody has taken over, nothing that comes later explains it', () => {
+test('during the gap, the explanation uses no later events', () => {
   const { text, on, set } = ask(scenarioOf('kill-the-coordinator-scripted'), noLeader, 5_000, 5_000);
   expect(on.map(({ kind }) => kind)).toEqual(['crashed']);
   expect(text).toContain('wait');
@@ -87,7 +87,7 @@ test('a paused leader still thinks that it leads', () => {
   expect(text).toMatch(/Coordinator 1 was paused.*coordinator 2 took the lead.*still thought that it led/);
 });
 
-test('silence is taken for a crash', () => {
+test('silence is mistaken for a crash', () => {
   const scenario = scenarioOf('naive-heartbeat');
   const { text, on } = ask(scenario, promise('atMostOneLeader'), 8_000);
   expect(text).toMatch(/^Coordinator 1 was up, but coordinator 2 heard nothing from it for 2 seconds/);
@@ -101,7 +101,7 @@ test('two leaders assign the same job, and with a lease only one would have', ()
   expect(set).toEqual({ strategy: 'lease' });
 });
 
-test('by a slow clock an old lease is still valid', () => {
+test('a slow clock makes an expired lease look valid', () => {
   const drift = scenarioOf('drift');
   const scenario = { ...drift, parameters: { ...drift.parameters, storageChecksTokens: true } };
   const refused = entryOf(recordOnce(scenario, world), 'writeRefused', 'coordinator-1');
@@ -121,7 +121,7 @@ test.each([
   expect(answer.set).toEqual(set);
 });
 
-test('a standby says whom it waits for, and what has become of that one', () => {
+test('a standby names the coordinator that it waits for, and that one’s state', () => {
   const scenario = scenarioOf('kill-the-coordinator-scripted');
   const { text, on } = ask(scenario, { kind: 'address', id: 'coordinator-2' }, 4_000, 4_000);
   expect(kindsAt(on)).toContainEqual(['crashed', scripted(scenario, 'crash')]);

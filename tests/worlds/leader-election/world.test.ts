@@ -14,7 +14,7 @@ import { ElectionRun } from '../../support/electionRun.ts';
 describe('commands', () => {
   const stop = { atMs: 3_000, do: 'stop', target: 'leader' };
 
-  test('a stop lets the holder go, takes it down at once, and a restart brings it back', () => {
+  test('stop releases the lease and shuts the coordinator down, and restart brings it back', () => {
     const run = new ElectionRun({}, [stop, { atMs: 6_000, do: 'restart', target: 'coordinator-1' }]).runUntil(5_000);
     expect(run.entries('leadershipEnded').map(({ data }) => data.because)).toEqual(['released']);
     expect(run.entries('crashed').map(({ atMicros, address }) => [atMicros, address])).toEqual([
@@ -30,13 +30,13 @@ describe('commands', () => {
     ['a coordinator that is down', [{ atMs: 2_000, do: 'crash', target: 'coordinator-1' }], 'coordinator-1'],
     ['one that is paused', [{ atMs: 2_000, do: 'pause', target: 'coordinator-1' }], 'coordinator-1'],
     ['someone else', [], 'storage'],
-  ])('%s can not be stopped, and the trace says why', (_, before, target) => {
+  ])('%s cannot be stopped, and the trace says why', (_, before, target) => {
     const run = new ElectionRun({}, [...before, { ...stop, target }]).runUntil(4_000);
     expect(run.entries('commandMissed')).toHaveLength(1);
     expect(run.entries('leadershipEnded')).toEqual([]);
   });
 
-  test('to try now takes the lead from nobody', () => {
+  test('elect does not take the lease from its holder', () => {
     const tries = [1_500, 2_000, 2_500].map((atMs) => ({ atMs, do: 'elect', target: 'coordinator-2' }));
     const run = new ElectionRun({}, tries).runUntil(8_000);
     expect(run.figure('leader')).toBe(1);
@@ -45,7 +45,7 @@ describe('commands', () => {
 });
 
 describe('roles', () => {
-  test('of two leaders the one with the higher token is the leader, the other the old one', () => {
+  test('with two leaders, the higher token is `leader` and the other is `old-leader`', () => {
     const parameters = { strategy: 'heartbeat', coordinators: 2, storageChecksTokens: false };
     const cut = { atMs: 1_000, do: 'cut', from: 'coordinator-1', to: 'coordinator-2' };
     const { view } = new ElectionRun(parameters, [cut]).runUntil(6_000).simulation;
@@ -53,7 +53,7 @@ describe('roles', () => {
     expect([of('leader'), of('old-leader'), of('any-standby')]).toEqual(['coordinator-2', 'coordinator-1', undefined]);
   });
 
-  test('after a change the old leader is who led last before', () => {
+  test('after a failover, `old-leader` is the previous leader', () => {
     const crash = { atMs: 3_000, do: 'pause', target: 'leader', forMs: 9_000 };
     const { view } = new ElectionRun({}, [crash]).runUntil(14_000).simulation;
     const leader = resolveRoleOfLeaderElection('leader', view as View, () => 0);
@@ -63,10 +63,10 @@ describe('roles', () => {
   });
 });
 
-describe('faults by chance', () => {
+describe('random faults', () => {
   const parameters = { ...(defaultsOf(leaderElection) as Params), faultIntervalMs: 1_000, faultsUntilMs: 20_000 };
 
-  test('are the seed’s, sorted, and over at the end', () => {
+  test('are determined by the seed, sorted, and over at the end', () => {
     const script = randomFaultsOfLeaderElection(parameters, 5);
     expect(randomFaultsOfLeaderElection(parameters, 5)).toEqual(script);
     expect(randomFaultsOfLeaderElection(parameters, 6)).not.toEqual(script);
@@ -74,7 +74,7 @@ describe('faults by chance', () => {
     expect(script.at(-1)!.atMs).toBe(20_000);
   });
 
-  test('come after the scenario’s own entries of the same moment', () => {
+  test('come after the scenario’s own entries at the same time', () => {
     const seed = 5;
     const [first] = randomFaultsOfLeaderElection(parameters, seed);
     const script = [{ atMs: first!.atMs, do: 'resume', target: 'coordinator-1' }];
@@ -89,7 +89,7 @@ describe('faults by chance', () => {
     expect(merged[0]?.command).toEqual({ do: 'resume', target: 'coordinator-1' });
   });
 
-  test('none is left when they are lifted', () => {
+  test('are all repaired at the end time', () => {
     const run = new ElectionRun(parameters, [], 3).runUntil(21_000);
     const { view } = run.simulation;
     expect(view.rules()).toEqual([]);
@@ -99,7 +99,7 @@ describe('faults by chance', () => {
     }
   });
 
-  test('a shorter day has the same faults', () => {
+  test('an earlier end time gives the same faults up to then', () => {
     const short = randomFaultsOfLeaderElection({ ...parameters, faultsUntilMs: 10_000 }, 5).filter(
       ({ atMs }) => atMs < 10_000,
     );
@@ -107,7 +107,7 @@ describe('faults by chance', () => {
   });
 });
 
-test('every message has words of its own', () => {
+test('every message kind has a display name', () => {
   const kinds = new Set<string>();
   for (const strategy of ['lease', 'session', 'lockDelay', 'bully', 'heartbeat', 'static']) {
     const run = new ElectionRun({ strategy, messageLossProbability: 0.3, storageComparesRevision: true }).runUntil(
@@ -116,7 +116,7 @@ test('every message has words of its own', () => {
     for (const { data } of run.entries('messageDropped')) kinds.add((data.message as { kind: string }).kind);
     for (const entry of run.entries('messageDropped')) {
       const { kind } = entry.data.message as { kind: string };
-      // What has no words is called by its kind, in one piece: `grantAnnounced`.
+      // A message without a display name falls back to its kind, such as `grantAnnounced`.
       expect(leaderElection.tell(entry as Entry)!.text, kind).not.toMatch(/\([a-z]+[A-Z][a-zA-Z]*\)/);
     }
   }

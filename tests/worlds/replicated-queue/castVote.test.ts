@@ -15,14 +15,14 @@ const asked: Scenario = { ...election, rule: { name: 'castVote', decisions: [] }
 
 const open = (scenario: Scenario) => createSession({ world, scenario, now: () => 0, hash: true });
 
-/** Plays until the run ends, or until somebody is asked. */
+/** Plays until the run ends or asks for a vote. */
 function play(session: Session): CastVoteQuestion | undefined {
   session.getState().play();
   while (session.getState().playing) session.getState().advance(16);
   return openQuestion(session) as CastVoteQuestion | undefined;
 }
 
-/** Plays to the end with these answers, and tells all questions. */
+/** Plays to the end with these answers, and returns all questions. */
 function vote(session: Session, answer: (question: CastVoteQuestion) => boolean): readonly CastVoteQuestion[] {
   const questions: CastVoteQuestion[] = [];
   for (let question = play(session); question !== undefined; question = play(session)) {
@@ -37,8 +37,8 @@ const brokenIn = (session: Session) =>
   session.getState().frame.promises.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [id] : []));
 const hashOf = (session: Session) => session.history().frontier.hash();
 
-describe('where people vote', () => {
-  it('the run stops before a question, and says what is asked', () => {
+describe('when participants cast the votes', () => {
+  it('the run pauses at a question, and exposes it', () => {
     const session = open(asked);
     const question = play(session);
     expect(question).toEqual({
@@ -48,7 +48,7 @@ describe('where people vote', () => {
       me: { votedFor: null, lastIndex: 0, lastTerm: 0 },
     });
     expect(session.getState()).toMatchObject({ playing: false, notice: undefined });
-    // Whoever looks at an earlier moment is asked nothing, and answers nothing.
+    // While an earlier time is viewed, there is no question, and answers are ignored.
     session.getState().seek(30_000);
     expect(openQuestion(session)).toBeUndefined();
     answerQuestion(session, true);
@@ -56,14 +56,14 @@ describe('where people vote', () => {
     expect(play(session)).toEqual(question);
   });
 
-  it('it is the run of Raft itself if they answer as Raft does', () => {
+  it('the run matches plain Raft if they vote like Raft', () => {
     const [people, raft] = [open(asked), open(election)];
     vote(people, voteOfRaft);
     play(raft);
     expect(hashOf(people)).toBe(hashOf(raft));
   });
 
-  it('each server answers for itself in each term', () => {
+  it('each server is asked separately in each term', () => {
     const session = open(asked);
     const questions = vote(session, ({ voter }) => voter === 'server-2');
     const same = questions.filter(({ candidate, me }) => candidate.name === 'server-3' && me.votedFor === null);

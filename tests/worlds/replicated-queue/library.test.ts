@@ -5,11 +5,11 @@ import { killedAtAnyMoment } from '../../support/killedAtAnyMoment.ts';
 import { testAnswer, testLibrary } from '../../support/testLibrary.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-// Everything at once is no lesson with a point of its own: it is swept over many more seeds.
+// The chaos scenario teaches no single point; other tests sweep it over many more seeds.
 testLibrary(replicatedQueueLibrary.filter(({ preset }) => preset !== 'chaos-raft'));
 describe('chaos-raft', () => testAnswer(replicatedQueueLibrary.find(({ preset }) => preset === 'chaos-raft')!));
 
-describe('outcomes that the answers speak of, each on its own seed', () => {
+describe('outcomes quoted in the answers, each on its scenario’s seed', () => {
   const runOf = (id: string) => new WatchedRun(replicatedQueueLibrary.find(({ preset }) => preset === id)!);
 
   test('kill-the-leader: nobody leads for 150 to 500 ms, whenever it is killed', () => {

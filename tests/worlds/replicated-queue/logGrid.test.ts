@@ -13,7 +13,7 @@ import { RaftRun } from './support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
 
-function gridOf(run: RaftRun, forMicros = 20_000): LogGrid {
+function buildGrid(run: RaftRun, forMicros = 20_000): LogGrid {
   const struck: Struck = { discards: run.discards, atMicros: run.micros, forMicros };
   const plan = planLogGrid(run.view, struck);
   return logGrid(plan, { from: plan.firstIndex, to: plan.lastIndex }, struck);
@@ -26,7 +26,7 @@ const figure7Run = () => new RaftRun(figure7.parameters, [LEADS], { start: figur
 
 describe('Figure 7', () => {
   it('is drawn as in the paper before anyone leads', () => {
-    const grid = gridOf(figure7Run().to(10));
+    const grid = buildGrid(figure7Run().to(10));
     const { logs } = figure7.start as { readonly logs: { readonly [server: string]: string } };
     expect(Object.fromEntries(grid.rows.map((row) => [row.address, termsOf(row)]))).toEqual(logs);
     expect(grid.lastIndex).toBe(12);
@@ -34,21 +34,21 @@ describe('Figure 7', () => {
     expect(grid.rows.flatMap(({ cells }) => cells).every(({ isOnDisk }) => isOnDisk)).toBe(true);
   });
 
-  it('shows what was struck out for a while, with the terms that it had', () => {
+  it('shows discarded entries for a while, with their terms', () => {
     const run = figure7Run();
     while (run.facts('entriesDiscarded').every(({ address }) => address !== 'server-7')) run.step();
-    const { struck } = rowOf(gridOf(run), 'server-7');
+    const { struck } = rowOf(buildGrid(run), 'server-7');
     // Server 7 had 2 2 2 3 3 3 3 3 from entry 4 on.
     expect(struck.map(({ index, term }) => `${index}:${term}`)).toEqual(
       [2, 2, 2, 3, 3, 3, 3, 3].map((term, k) => `${k + 4}:${term}`),
     );
     const ranOutMs = run.micros / 1000 + 21;
     run.to(ranOutMs);
-    expect(rowOf(gridOf(run), 'server-7').struck).toEqual([]);
+    expect(rowOf(buildGrid(run), 'server-7').struck).toEqual([]);
   });
 
   it('ends with one log, committed and applied everywhere', () => {
-    const grid = gridOf(figure7Run().to(390));
+    const grid = buildGrid(figure7Run().to(390));
     const terms = new Set(grid.rows.map(termsOf));
     expect(terms.size).toBe(1);
     for (const row of grid.rows) {
@@ -58,13 +58,13 @@ describe('Figure 7', () => {
   });
 });
 
-describe('standings', () => {
-  it('follow each server’s own commit index and disk, at many moments', () => {
+describe('entry statuses', () => {
+  it('match each server’s own commit index and disk, at many times', () => {
     const run = new RaftRun({ diskSyncMs: 12, clients: 3, operationIntervalMs: 15 }, [LEADS]);
     const met = new Set<string>();
     for (let ms = 300; ms < 420; ms += 3) {
       run.to(ms);
-      for (const { address, cells } of gridOf(run).rows) {
+      for (const { address, cells } of buildGrid(run).rows) {
         const server = run.view.process(address)!.data as Server;
         const { log } = run.view.process(address)!.disk as RaftDisk;
         expect(cells).toHaveLength(server.disk.log.lastIndex);
@@ -80,7 +80,7 @@ describe('standings', () => {
     expect(met).toContain('applied true');
   });
 
-  it('tell committed from applied where a server lags with applying', () => {
+  it('distinguish committed from applied when a server lags in applying', () => {
     const run = new RaftRun({}, [LEADS]).to(600);
     const { view } = run;
     const lagging: RaftView = Object.create(view, {
@@ -104,10 +104,10 @@ describe('standings', () => {
   });
 });
 
-describe('a server that is down', () => {
-  it('shows its disk, and claims nothing of what is committed', () => {
+describe('a crashed server', () => {
+  it('shows its disk, without a commit status', () => {
     const run = new RaftRun({}, [LEADS, [500, { do: 'crash', target: 'leader' }]]).to(520);
-    const row = rowOf(gridOf(run), 'server-1');
+    const row = rowOf(buildGrid(run), 'server-1');
     const { log } = run.view.process('server-1')!.disk as RaftDisk;
     expect(row.status).toBe('crashed');
     expect(row.cells).toHaveLength(log.lastIndex);
@@ -117,9 +117,9 @@ describe('a server that is down', () => {
 });
 
 describe('snapshots', () => {
-  it('stand for what is not in the log any more', () => {
+  it('replace the compacted entries', () => {
     const run = new RaftRun({ snapshotEveryEntries: 10 }, [LEADS]).to(1_500);
-    const grid = gridOf(run);
+    const grid = buildGrid(run);
     const row = rowOf(grid, 'server-1');
     expect(row.snapshot!.lastIndex).toBeGreaterThanOrEqual(10);
     expect(row.cells.map(({ index }) => index)).toEqual(
@@ -128,7 +128,7 @@ describe('snapshots', () => {
     expect(grid.firstIndex).toBe(Math.min(...grid.rows.map(({ snapshot }) => snapshot?.lastIndex ?? 0)) + 1);
   });
 
-  it('only the asked columns are made', () => {
+  it('builds only the requested columns', () => {
     const run = new RaftRun({}, [LEADS]).to(1_500);
     const struck: Struck = { discards: [], atMicros: run.micros, forMicros: 1 };
     const { rows } = logGrid(planLogGrid(run.view, struck), { from: 3, to: 5 }, struck);

@@ -16,8 +16,8 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 const ms = (entry: { readonly atMicros: number }) => msOfMicros(entry.atMicros);
 const crashAtMs = 700;
 
-describe('without a leader', () => {
-  it('counts from the crash until the next one is elected, and the time before the first apart', () => {
+describe('leaderless time', () => {
+  it('runs from the crash until the next election, separately from the time before the first leader', () => {
     const run = new WatchedRun(killTheLeaderScripted).runUntil(crashAtMs + 50);
     expect(run.figure('leaderlessNowMs')).toBe(50);
     run.runUntil(1_250);
@@ -30,7 +30,7 @@ describe('without a leader', () => {
     expect(run.figure('leaderChanges')).toBe(1);
   });
 
-  it('begins when the leader is cut off from the majority, though it does not know', () => {
+  it('starts when the leader is cut off from the majority, even if it does not know', () => {
     const run = new WatchedRun(partition32).runUntil(690);
     expect(run.figure('leadersNow')).toBe(1);
     expect(run.figure('leader')).toBe(0);
@@ -41,7 +41,7 @@ describe('without a leader', () => {
     expect(run.figure('leaderlessNowMs')).toBe(0);
   });
 
-  it('does not begin for a leader that can reach just a majority', () => {
+  it('does not start if the leader reaches a bare majority', () => {
     const script = ['server-2', 'server-3'].map((target) => ({ atMs: 300, do: 'crash', target }));
     const quiet = { ...killTheLeaderScripted, script: [...killTheLeaderScripted.script.slice(0, 1), ...script] };
     expect(new WatchedRun(quiet).runUntil(900).figure('leaderlessLongestMs')).toBe(0);
@@ -50,19 +50,19 @@ describe('without a leader', () => {
     expect(new WatchedRun(silent).runUntil(620).figure('leaderlessNowMs')).toBe(20);
   });
 
-  it('says how long a hand-over took: from its start to the election', () => {
+  it('measures a leadership transfer from its start to the election', () => {
     const run = new WatchedRun(transfer).runUntil(1_000);
     const gap = ms(run.entries('leaderElected')[1]!) - ms(run.entries('transferStarted')[0]!);
     expect(run.figure('transferGapMs')).toBeCloseTo(gap, 6);
   });
 });
 
-/** Counts in the trace itself what the figures say, for a run with faults in it. */
+/** Recomputes the metrics from the trace of a run with faults. */
 describe.each<[string, Scenario]>([
   ['kill-the-leader-scripted', killTheLeaderScripted],
   ['partition-3-2', partition32],
   ['at-least-once', atLeastOnce],
-])('%s: the figures agree with the trace', (_, scenario) => {
+])('%s: the metrics agree with the trace', (_, scenario) => {
   const run = new WatchedRun(scenario).runUntil(scenario.untilMs);
   const ofClients = (kind: string) => run.entries(kind).filter(({ address }) => address.startsWith('client'));
   const isOk = ({ data }: { data: { readonly [field: string]: unknown } }) => data.status === 'ok';
@@ -92,7 +92,7 @@ describe.each<[string, Scenario]>([
     expect(run.figure('preVotes')).toBe(run.entries('electionStarted').length - started.length);
   });
 
-  test('commits, and how long each took since a leader took the entry', () => {
+  test('commits, and their latency since the leader appended the entry', () => {
     const taken = new Map<number, { atMs: number; term: number; isCommand: boolean }>();
     const tookMs: number[] = [];
     let commits = 0;
@@ -117,7 +117,7 @@ describe.each<[string, Scenario]>([
     expect(run.figure('commitLatencyLastMs')).toBeCloseTo(tookMs.at(-1)!, 6);
   });
 
-  test('messages, each for one purpose', () => {
+  test('messages, by purpose', () => {
     const sent = run.entries('messageSent').map(({ data }) => (data.message as Message).kind);
     const purposes = ['elections', 'log', 'snapshots', 'requests'].map((name) => run.figure(`${name}Messages`)!);
     expect(purposes.reduce((sum, one) => sum + one, 0)).toBe(sent.length);
@@ -125,11 +125,11 @@ describe.each<[string, Scenario]>([
   });
 });
 
-test('what a deposed leader takes later does not stand for the entry of the newer term at that place', () => {
+test('a deposed leader’s later append does not replace the newer term’s entry at that index', () => {
   const isKept = ({ do: verb }: { readonly do: string }) => verb !== 'write' && verb !== 'heal';
   const quiet = { ...minorityWrites, script: minorityWrites.script.filter(isKept) };
   const electedMs = ms(new WatchedRun(quiet).runUntil(1_200).entries('leaderElected')[1]!);
-  // It reaches the old leader when the new one has just taken its empty entry, and before that is committed.
+  // The request reaches the old leader just after the new one has appended its no-op, and before that is committed.
   const write = { atMs: Math.round(electedMs) - 9, do: 'write', client: 'client-1', key: 'x', value: 1 };
   const script = [...quiet.script, write].sort((a, b) => a.atMs - b.atMs);
   const run = new WatchedRun({ ...quiet, script }).runUntil(electedMs + 60);
@@ -147,17 +147,17 @@ test('what a deposed leader takes later does not stand for the entry of the newe
 });
 
 describe('jobs', () => {
-  it('counts what was done twice beside what was done', () => {
+  it('counts duplicates separately from completed jobs', () => {
     const run = new WatchedRun(atLeastOnce).runUntil(atLeastOnce.untilMs);
     const figures = ['jobsSubmitted', 'jobsQueued', 'effects', 'jobsDone', 'jobsDoneTwice', 'acknowledgedLost'];
     expect(figures.map((id) => run.figure(id))).toEqual([6, 7, 7, 6, 1, 0]);
   });
 
-  it('misses an acknowledged job whose place in the log was overwritten', () => {
+  it('counts an acknowledged job as lost if its log entry was overwritten', () => {
     const script = membership.script.map((entry) =>
       entry.do === 'write' ? { atMs: entry.atMs, do: 'submit', client: 'client-2', item: 9 } : entry,
     );
-    // Something else comes to stand there, and is committed.
+    // A different entry is committed at that index.
     const later = { atMs: 520, do: 'submit', client: 'client-1', item: 1 };
     const run = new WatchedRun({ ...membership, script: [...script, later] });
     expect(run.runUntil(510).figure('operationsOk')).toBe(1);
@@ -169,18 +169,18 @@ describe('jobs', () => {
 describe('unavailability', () => {
   const run = new WatchedRun(capConsistent).runUntil(1_290);
 
-  it('is that of the small side while the network is split, but for the election on the big side', () => {
+  it('affects the small side throughout a partition, and the big side only during the election', () => {
     const [big, small] = [run.figure('bigSideUnavailableMs')!, run.figure('smallSideUnavailableMs')!];
     const invoked = run.entries('operationInvoked').filter(({ address }) => address === 'client-1');
-    const answered = run.entries('operationReturned').filter(isOkOf('client-1')).map(ms).at(-1)!;
+    const answered = run.entries('operationReturned').filter(isOkReplyTo('client-1')).map(ms).at(-1)!;
     const first = invoked.map(ms).find((at) => at > answered - 60)!;
-    // From the first request after the last answer (or one that was open beside it) until now.
+    // From the first request after the last reply (or one that was pending then) until now.
     expect(small).toBeGreaterThanOrEqual(1_290 - answered - 60);
     expect(small).toBeLessThanOrEqual(1_290 - first + 60);
     expect(big).toBeLessThan(small);
   });
 
-  it('ends with the first answer', () => {
+  it('ends with the first reply', () => {
     run.runUntil(1_700);
     const after = run.figure('smallSideUnavailableMs')!;
     expect(run.runUntil(2_000).figure('smallSideUnavailableMs')).toBe(after);
@@ -188,12 +188,12 @@ describe('unavailability', () => {
   });
 });
 
-function isOkOf(client: string) {
+function isOkReplyTo(client: string) {
   return ({ address, data }: { readonly address: string; readonly data: { readonly [field: string]: unknown } }) =>
     address === client && data.status === 'ok';
 }
 
-test('every line of the charts has a value for every bucket that has ended', () => {
+test('every chart series has a value for every closed bucket', () => {
   const run = new WatchedRun(killTheLeaderScripted).runUntil(1_600);
   const ledger = run.simulation.foldState(replicatedQueueMeasure.id) as ReplicatedQueueLedger;
   const lines = replicatedQueueMeasure.series!(ledger);

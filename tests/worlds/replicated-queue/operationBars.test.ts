@@ -12,7 +12,7 @@ import { RaftRun } from './support/raftRun.ts';
 
 const MS = 1_000;
 
-/** Calls and ends in milliseconds; without an end it is open. */
+/** Times are in milliseconds. Without an end, the operation is pending. */
 function operation(
   serial: number,
   fromMs: number,
@@ -43,7 +43,7 @@ const laneOf = (operations: readonly OperationSeen[], given: LanesOptions) =>
   operationLanes(operations, ['client-1'], given)[0]!;
 
 describe('bars', () => {
-  it('reach from the call to the end, and to the moment that is looked at while open', () => {
+  it('extend from the call to the end, or to the viewed time while pending', () => {
     const { bars } = laneOf([operation(1, 100, 140), operation(2, 200)], options(300));
     expect(bars.map(({ x, width, look }) => [x, width, look])).toEqual([
       [100, 40, 'ok'],
@@ -51,12 +51,12 @@ describe('bars', () => {
     ]);
   });
 
-  it('do not know what came after the moment that is looked at', () => {
+  it('ignore events after the viewed time', () => {
     const { bars } = laneOf([operation(1, 100, 140), operation(2, 200)], options(120));
     expect(bars.map(({ look, width }) => [look, width])).toEqual([['open', 20]]);
   });
 
-  it('never lie over one another, and use no more lines than are open at once', () => {
+  it('never overlap, and use no more rows than there are concurrent operations', () => {
     const calls = fc.array(fc.tuple(fc.integer({ min: 0, max: 900 }), fc.integer({ min: 1, max: 90 })), {
       maxLength: 40,
     });
@@ -80,11 +80,11 @@ describe('bars', () => {
     );
   });
 
-  it('share a line where one begins as the other ends', () => {
+  it('share a row if one starts as the other ends', () => {
     expect(laneOf([operation(1, 10, 30), operation(2, 30, 50)], options(900)).lines).toBe(1);
   });
 
-  it('keep their marks apart', () => {
+  it('keep their markers apart', () => {
     const { bars } = laneOf(
       [operation(1, 10, 12), operation(2, 13, 15), operation(3, 40, 42, 'unknown')],
       options(900),
@@ -94,24 +94,24 @@ describe('bars', () => {
 });
 
 describe('gaps', () => {
-  it('reach from the first call after an answer to the next answer, where that was too long', () => {
+  it('extend from the first call after a reply to the next reply, if that exceeds the timeout', () => {
     const operations = [operation(1, 10, 30), operation(2, 50, 250, 'unknown'), operation(3, 260, 400)];
     expect(laneOf(operations, options(900)).gaps).toEqual([{ x: 50, width: 350, micros: 350 * MS, isOpen: false }]);
   });
 
-  it('go on until now while something is open, and end where the client gave up for good', () => {
+  it('extend to now while an operation is pending, and end when the client gives up', () => {
     const open = laneOf([operation(1, 10, 30), operation(2, 50)], options(400));
     expect(open.gaps).toEqual([{ x: 50, width: 350, micros: 350 * MS, isOpen: true }]);
     const given = laneOf([operation(1, 10, 30), operation(2, 50, 300, 'unknown')], options(900));
     expect(given.gaps).toEqual([{ x: 50, width: 250, micros: 250 * MS, isOpen: false }]);
   });
 
-  it('begin anew with an answer while something else is open', () => {
+  it('restart at a reply while another operation is pending', () => {
     const operations = [operation(1, 10, 100), operation(2, 50)];
     expect(laneOf(operations, options(400)).gaps).toEqual([{ x: 100, width: 300, micros: 300 * MS, isOpen: true }]);
   });
 
-  it('are as long as the ledger says, in a real run', () => {
+  it('match the unavailability metric in a real run', () => {
     const run = new RaftRun({ clients: 1 }, [
       [20, { do: 'elect', target: 'server-1' }],
       [500, { do: 'crash', target: 'leader' }],
@@ -126,7 +126,7 @@ describe('gaps', () => {
 });
 
 describe('the window', () => {
-  it('has the moment in its second half, or in its first window, and moves by halves', () => {
+  it('has the viewed time in its second half (except at the start), and advances by halves', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 60_000 * MS }), fc.constantFrom(200, 1_000, 5_000), (view, spanMs) => {
         const span = spanMs * MS;

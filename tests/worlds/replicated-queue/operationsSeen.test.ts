@@ -4,8 +4,8 @@ import { RaftRun } from './support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
 
-/** Each client's operations as the trace tells them, by hand: client, number, how it ended. */
-function told(run: RaftRun): string[] {
+/** Each client's operations, derived directly from the trace: client, number, outcome. */
+function getOperationsFromTrace(run: RaftRun): string[] {
   const ends = new Map<string, string>();
   for (const { kind, address, data } of run.entries) {
     const key = `${address} ${String(data.number)}`;
@@ -20,17 +20,17 @@ function told(run: RaftRun): string[] {
 const seen = (run: RaftRun) =>
   run.operations.map(({ client, number, end }) => `${client} ${number} ${end?.kind ?? 'open'}`);
 
-describe('operations as the clients saw them', () => {
-  it('are those of the trace, with their ends and in the order of their calls', () => {
+describe('recent client operations', () => {
+  it('match the trace, with their outcomes, in invocation order', () => {
     const run = new RaftRun({ clients: 3, workload: 'readsAndWrites', delivery: 'atMostOnce' }, [
       LEADS,
       [500, { do: 'crash', target: 'leader' }],
     ]).to(1_400);
-    expect(seen(run)).toEqual(told(run));
+    expect(seen(run)).toEqual(getOperationsFromTrace(run));
     expect(new Set(run.operations.map(({ end }) => end?.kind))).toContain('unknown');
   });
 
-  it('carry each repetition, and none that came after the end', () => {
+  it('include every retry before the end, and none after', () => {
     const run = new RaftRun({ clients: 2 }, [LEADS, [500, { do: 'crash', target: 'leader' }]]).to(1_400);
     const retried = run.facts('operationRetried').filter(({ address }) => address.startsWith('client'));
     expect(retried.length).toBeGreaterThan(0);
@@ -43,7 +43,7 @@ describe('operations as the clients saw them', () => {
     }
   });
 
-  it('are unknown for good where their client crashes', () => {
+  it('end as unknown when their client crashes', () => {
     const run = new RaftRun({ clients: 1, linkMs: 50 }, [LEADS, [700, { do: 'crash', target: 'client-1' }]]).to(699);
     const open = run.operations.filter(({ end }) => end === undefined);
     expect(open.length).toBeGreaterThan(0);
@@ -53,7 +53,7 @@ describe('operations as the clients saw them', () => {
     }
   });
 
-  it('leave workers out and keep no more than the last 200', () => {
+  it('exclude workers, and are capped at 200', () => {
     const run = new RaftRun({ clients: 5, operationIntervalMs: 20, operationsOpenMost: 4, workers: 2 }, [LEADS]).to(
       2_500,
     );

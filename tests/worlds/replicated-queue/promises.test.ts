@@ -4,13 +4,14 @@ import { disk, ELECTIONS_BY_HAND, logOf, type RaftServer, raftServer, voters } f
 import { RaftWatching } from '../../support/raftWatching.ts';
 
 /*
- * Each promise of the cluster is shown the lie that it is there for. What it must not mind is in the last part.
+ * Feeds each cluster checker the violation that it should detect. The last section covers legal behaviour that it must
+ * accept.
  */
 
 const serverAt = (n: number, log = '', term?: number): RaftServer =>
   raftServer({ self: `server-${n}`, log, parameters: ELECTIONS_BY_HAND, ...(term !== undefined && { term }) });
 
-/** A server that is not what it should be. */
+/** A server with a deliberately corrupted state. */
 const lying = ({ data, disk: kept }: RaftServer, change: Partial<Server>, log?: string) => {
   const changed = { ...data, ...change };
   return {
@@ -19,8 +20,8 @@ const lying = ({ data, disk: kept }: RaftServer, change: Partial<Server>, log?: 
   };
 };
 
-/** Three servers with the same log, and server 1 leading them. */
-function ledByOne(log = '') {
+/** Three servers with the same log, led by server 1. */
+function createLedCluster(log = '') {
   const watching = new RaftWatching();
   for (const n of [1, 2, 3]) watching.starts(n, log);
   const leader = serverAt(1, log).lead();
@@ -30,7 +31,7 @@ function ledByOne(log = '') {
 
 /** Server 1 leads, and all have its log and know it to be committed. */
 function allCommitted() {
-  const { watching, leader } = ledByOne('1');
+  const { watching, leader } = createLedCluster('1');
   const followers = [2, 3].map((n) => {
     const follower = serverAt(n, '1').appendEntries('server-1', 2, [1, 1], '2');
     watching.sees(n, follower);
@@ -46,25 +47,25 @@ function allCommitted() {
 }
 
 describe('elections', () => {
-  it('electionSafety: two servers lead one term, however far apart in time', () => {
-    const { watching } = ledByOne();
+  it('electionSafety: two servers lead the same term, even at different times', () => {
+    const { watching } = createLedCluster();
     watching.hears('crashed', 'server-1').sees(2, serverAt(2).lead());
     expect(watching.broken).toContain('electionSafety');
   });
 
-  it('candidateTermIsNew: someone is elected in a term of which a log has an entry', () => {
-    const { watching } = ledByOne();
+  it('candidateTermIsNew: a server is elected in a term that a log already has an entry of', () => {
+    const { watching } = createLedCluster();
     watching.sees(3, serverAt(3).appendEntries('server-1', 1, [0, 0], '1'));
     expect(watching.broken).toEqual([]);
     expect(watching.sees(2, serverAt(2).lead()).broken).toContain('candidateTermIsNew');
   });
 
-  it('leaderCompleteness: someone is elected who lacks what was committed', () => {
+  it('leaderCompleteness: an elected server lacks a committed entry', () => {
     const { watching } = allCommitted();
     expect(watching.sees(3, serverAt(3, '1', 2).lead()).broken).toContain('leaderCompleteness');
   });
 
-  it('oneVotePerTerm: a server votes for two in one term, itself included', () => {
+  it('oneVotePerTerm: a server votes twice in one term, counting its own vote', () => {
     const watching = new RaftWatching().sees(
       2,
       raftServer({ self: 'server-2', term: 4, votedFor: 'server-1' }),
@@ -77,7 +78,7 @@ describe('elections', () => {
     expect(watching.broken).toContain('oneVotePerTerm');
   });
 
-  it('rolesFollowTheRules: a follower leads without having asked', () => {
+  it('rolesFollowTheRules: a follower becomes leader without being a candidate', () => {
     const watching = new RaftWatching().starts(1);
     watching.hears('stateEntered', 'server-1', { state: 'candidate', from: 'follower' });
     watching.hears('stateEntered', 'server-1', { state: 'leader', from: 'candidate' });
@@ -95,12 +96,12 @@ describe('elections', () => {
 });
 
 describe('logs', () => {
-  it('logMatching: an entry follows another one than elsewhere', () => {
+  it('logMatching: the same entry has different predecessors', () => {
     const watching = new RaftWatching().starts(1, '1 2 3').starts(2, '1 1 3');
     expect(watching.broken).toEqual(['logMatching']);
   });
 
-  it('logMatching: the same index and term, and another content', () => {
+  it('logMatching: the same index and term have different contents', () => {
     const watching = new RaftWatching().starts(1, '1 2');
     const other = serverAt(2).data;
     const log = logOf('1');
@@ -111,36 +112,36 @@ describe('logs', () => {
   });
 
   it('leaderAppendOnly: a leader deletes an entry of its own', () => {
-    const { watching, leader } = ledByOne('1 1');
+    const { watching, leader } = createLedCluster('1 1');
     expect(watching.sees(1, lying(leader, {}, '1')).broken).toEqual(['leaderAppendOnly']);
   });
 
   it('leaderOwnsItsTerm: a follower has an entry that no leader of its term has written', () => {
-    const { watching } = ledByOne();
+    const { watching } = createLedCluster();
     const follower = serverAt(2).appendEntries('server-3', 4, [0, 0], '4');
     expect(watching.sees(2, follower).broken).toEqual(['leaderOwnsItsTerm']);
   });
 
-  it('termsInLogRise: an older term behind a newer one, or a newer one than the server’s', () => {
+  it('termsInLogRise: an older term follows a newer one, or an entry is newer than the server’s term', () => {
     expect(new RaftWatching().starts(1, '1 3 2', 3).broken).toEqual(['termsInLogRise']);
     const watching = new RaftWatching().sees(1, lying(serverAt(1, '', 1), {}, '1 2'), 'started');
     expect(watching.broken).toEqual(['termsInLogRise']);
   });
 
-  it('matchIndexIsTrue: the leader believes that a follower has what it has not', () => {
-    const { watching, leader } = ledByOne('1');
+  it('matchIndexIsTrue: the leader overestimates a follower’s log', () => {
+    const { watching, leader } = createLedCluster('1');
     const follower = serverAt(2, '1').appendEntries('server-1', 2, [1, 1]);
     watching.sees(2, follower).seesAnswerOf(2, 1, leader.acknowledge('server-2', 1));
     expect(watching.broken).toEqual([]);
     expect(watching.seesAnswerOf(2, 1, leader.acknowledge('server-2', 2)).broken).toContain('matchIndexIsTrue');
   });
 
-  it('matchIndexNeverFalls: it forgets what a follower has, or would send it again what it has', () => {
+  it('matchIndexNeverFalls: matchIndex decreases, or nextIndex is not above it', () => {
     for (const lie of [
       { matchIndex: 0, nextIndex: 2 },
       { matchIndex: 1, nextIndex: 1 },
     ]) {
-      const { watching, leader } = ledByOne('1');
+      const { watching, leader } = createLedCluster('1');
       watching.seesAnswerOf(2, 1, leader.acknowledge('server-2', 1));
       const { leadership } = leader.data;
       const known = leadership!.progress;
@@ -153,21 +154,21 @@ describe('logs', () => {
 
 describe('commitment', () => {
   it('leaderCommitsOwnTermOnly: a leader counts copies of an entry of an older term', () => {
-    const { watching, leader } = ledByOne('1');
+    const { watching, leader } = createLedCluster('1');
     expect(watching.sees(1, lying(leader, { commitIndex: 1, lastApplied: 1 })).broken).toEqual([
       'leaderCommitsOwnTermOnly',
     ]);
   });
 
-  it('committedIsOnAQuorum: what it holds for committed is on its own disk alone', () => {
-    const { watching, leader } = ledByOne('1');
+  it('committedIsOnAQuorum: a committed entry is only on the leader’s disk', () => {
+    const { watching, leader } = createLedCluster('1');
     expect(watching.sees(1, lying(leader, { commitIndex: 2, lastApplied: 2 })).broken).toEqual([
       'committedIsOnAQuorum',
     ]);
   });
 
-  it('committedIsOnAQuorum: in the memory of a follower is not on its disk', () => {
-    const { watching, leader } = ledByOne('1');
+  it('committedIsOnAQuorum: a follower has the entry only in memory', () => {
+    const { watching, leader } = createLedCluster('1');
     const follower = serverAt(2, '1').appendEntries('server-1', 2, [1, 1], '2');
     watching.sees(2, { data: follower.data, disk: disk('1', { currentTerm: 2 }) });
     leader.acknowledge('server-2', 2);
@@ -180,7 +181,7 @@ describe('commitment', () => {
     expect(watching.broken).toContain('stateMachineSafety');
   });
 
-  it('committedNeverRewritten: what was committed is deleted from a log that had it', () => {
+  it('committedNeverRewritten: a committed entry is deleted from a log', () => {
     const { watching, second } = allCommitted();
     expect(watching.sees(2, lying(second, {}, '1')).broken).toContain('committedNeverRewritten');
   });
@@ -194,7 +195,7 @@ describe('commitment', () => {
 });
 
 describe('disks', () => {
-  it('diskReturnsWhatWasAcknowledged: a vote, an entry, before they are written', () => {
+  it('diskReturnsWhatWasAcknowledged: a vote or entry is acknowledged before it is persisted', () => {
     const voter = raftServer({ self: 'server-2', term: 3, votedFor: 'server-1' });
     const watching = new RaftWatching().sees(2, { data: voter.data, disk: disk('', { currentTerm: 3 }) }, 'started');
     watching.says(2, 1, { kind: 'requestVoteReply', term: 3, forTerm: 3, granted: true });
@@ -210,7 +211,7 @@ describe('disks', () => {
     ['its term', serverAt(2, '1 1', 2)],
     ['its vote', serverAt(2, '1 1', 3)],
     ['an entry', raftServer({ self: 'server-2', log: '1', term: 3, votedFor: 'server-1' })],
-  ])('diskReturnsWhatWasAcknowledged: a server comes back without %s', (_, back) => {
+  ])('diskReturnsWhatWasAcknowledged: a server restarts without %s', (_, back) => {
     const before = raftServer({ self: 'server-2', log: '1 1', term: 3, votedFor: 'server-1' });
     const watching = new RaftWatching().sees(2, before, 'started');
     watching.says(2, 1, { kind: 'requestVoteReply', term: 3, forTerm: 3, granted: true });
@@ -222,8 +223,8 @@ describe('disks', () => {
   });
 });
 
-describe('members', () => {
-  it('oneChangeAtATime: a second change while the first is open, or one before anything of the term is committed', () => {
+describe('membership', () => {
+  it('oneChangeAtATime: a second change while the first is pending, or one before the term’s first commit', () => {
     const parameters = { ...ELECTIONS_BY_HAND, membershipMode: 'single', learnersFirst: false };
     const leader = raftServer({
       log: '1',
@@ -247,16 +248,16 @@ describe('members', () => {
   });
 });
 
-describe('what the clients are told', () => {
+describe('replies to clients', () => {
   const told = { status: 'ok', result: { position: 9, isDuplicate: false } };
 
-  it('noAcknowledgedJobLost: a client is told of a job that nobody has agreed upon', () => {
+  it('noAcknowledgedJobLost: an uncommitted job is acknowledged', () => {
     const watching = allCommitted().watching.hears('operationReturned', 'client-1', told);
     expect(watching.broken).toEqual(['noAcknowledgedJobLost']);
   });
 
   const submit = { op: 'submit', jobId: 5 } as const;
-  /** Server 1, alone, leads, and takes what it is asked. */
+  /** A single-server cluster that accepts every request. */
   const alone = () => raftServer({ parameters: { ...ELECTIONS_BY_HAND, servers: 1 } }).lead();
 
   it('eachJobTakesEffectOnce: one job is completed twice, as two jobs', () => {
@@ -271,7 +272,7 @@ describe('what the clients are told', () => {
     expect(watching.broken).toContain('eachJobTakesEffectOnce');
   });
 
-  it('exactlyOnceInSession: a command comes into the log twice without its session', () => {
+  it('exactlyOnceInSession: a command is logged twice without its session', () => {
     const leader = alone();
     const watching = new RaftWatching().starts(1).sees(1, leader);
     watching.sees(1, leader.request(submit, 1));
@@ -280,9 +281,9 @@ describe('what the clients are told', () => {
   });
 });
 
-describe('what they must not mind', () => {
-  it('a leader of an older term that lacks an entry of a still older one, which a newer leader has committed', () => {
-    // Keyed by the entry's own term, Leader Completeness would call this a fault.
+describe('legal behaviour that is not a violation', () => {
+  it('an old leader lacks an even older entry that a newer leader has committed', () => {
+    // Keyed by the entry's own term, Leader Completeness would report a violation here.
     const watching = new RaftWatching();
     for (const n of [1, 2, 3]) watching.starts(n);
     const first = serverAt(1).lead();
@@ -303,7 +304,7 @@ describe('what they must not mind', () => {
     expect(watching.broken).toEqual([]);
   });
 
-  it('a removed server that comes back in the same term, of which the leader knows nothing any more', () => {
+  it('a removed server rejoins in the same term, and the leader starts from zero with it', () => {
     const parameters = { ...ELECTIONS_BY_HAND, membershipMode: 'single', learnersFirst: false };
     const leader = raftServer({ log: '1', term: 1, parameters }).lead();
     const watching = new RaftWatching().starts(1, '1').starts(3, '1').sees(1, leader);
@@ -313,7 +314,7 @@ describe('what they must not mind', () => {
     watching
       .sees(2, follower.appendEntries('server-1', 2, [2, 2], '2'))
       .seesAnswerOf(2, 1, leader.acknowledge('server-2', 3));
-    // Server 2 goes, and comes back, and answers before it has anything.
+    // Server 2 leaves, rejoins, and replies before it has any entries.
     watching.sees(1, leader.command('addServer', { server: 'server-3' }));
     watching
       .sees(2, follower.appendEntries('server-1', 2, [3, 2], '2'))
@@ -327,7 +328,7 @@ describe('what they must not mind', () => {
     expect(leader.leadership!.progress.get('server-2')?.matchIndex).toBe(0);
   });
 
-  it('an answer that leaves when what it speaks of was lawfully overwritten in memory', () => {
+  it('a reply is sent after its entry was legitimately overwritten in memory', () => {
     const watching = new RaftWatching().starts(2, '1 1', 1);
     const now = serverAt(2, '1 1').appendEntries('server-3', 3, [1, 1], '3');
     watching.sees(2, { data: now.data, disk: disk('1 1', { currentTerm: 1 }) });
@@ -335,7 +336,7 @@ describe('what they must not mind', () => {
     expect(watching.broken).not.toContain('diskReturnsWhatWasAcknowledged');
   });
 
-  it('a crash and a new start, after which less is known to be committed', () => {
+  it('the commit index is lower after a crash and restart', () => {
     const { watching, second } = allCommitted();
     watching.hears('crashed', 'server-2').sees(2, second.boot(), 'restarted');
     expect(second.commitIndex).toBe(0);

@@ -4,7 +4,7 @@ import { library as replicatedQueueLibrary } from '../../../src/worlds/replicate
 import type { RaftTraceEntry } from '../../../src/worlds/replicated-queue/types.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-/** Everything that servers, clients and workers note, as the protocol's modules name it. */
+/** Every fact kind that servers, clients and workers emit. */
 const FACTS = [
   ...['electionStarted', 'voteGranted', 'leaderElected', 'steppedDown', 'entryAppended', 'committed'],
   ...['entriesDiscarded', 'snapshotTaken', 'snapshotInstalled', 'configurationChanged', 'transferStarted'],
@@ -14,7 +14,7 @@ const FACTS = [
 
 const runs = replicatedQueueLibrary.map((scenario) => new WatchedRun(scenario).runUntil(scenario.untilMs));
 
-test('every fact of the library’s runs is told in a whole sentence, without a hole in it', () => {
+test('every fact in the library’s runs is described by a complete sentence', () => {
   for (const kind of FACTS) {
     const entries = runs.flatMap((run) => run.entries(kind));
     expect(entries.length, kind).toBeGreaterThan(0);
@@ -26,7 +26,7 @@ test('every fact of the library’s runs is told in a whole sentence, without a 
   }
 });
 
-test('elections, leaders and what is lost stand out from what happens all the time', () => {
+test('elections, leaders and losses have a higher level than routine events', () => {
   const levelOf = (kind: string) =>
     new Set(runs.flatMap((run) => run.entries(kind).map((entry) => world.tell(entry as RaftTraceEntry)!.level)));
   expect([...levelOf('leaderElected'), ...levelOf('steppedDown'), ...levelOf('entriesDiscarded')]).toEqual([
@@ -37,7 +37,7 @@ test('elections, leaders and what is lost stand out from what happens all the ti
   expect([...levelOf('committed'), ...levelOf('voteGranted')]).toEqual(['detail', 'detail']);
 });
 
-test('each scenario’s number above the stage is made of figures that there are', () => {
+test('each scenario’s headline uses only existing metrics', () => {
   for (const [k, scenario] of replicatedQueueLibrary.entries()) {
     const text = world.headline(scenario.headline!, runs[k]!.figures());
     expect(text).toMatch(/[0-9]/);
@@ -45,7 +45,7 @@ test('each scenario’s number above the stage is made of figures that there are
   }
 });
 
-test('a split says who is apart, and calls the largest side the others', () => {
+test('a partition names the isolated processes, and calls the largest side the others', () => {
   const text = (sides: readonly (readonly string[])[]) =>
     world.tell({ id: 1, atMicros: 0, kind: 'partitioned', address: 'script', causeId: 0, data: { id: 'a', sides } })!
       .text;

@@ -12,7 +12,7 @@ import { reignOf } from '../../../src/worlds/replicated-queue/measures/reign.ts'
 import { termTape } from '../../../src/worlds/replicated-queue/measures/tape.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 
-function taped(seed: number, script: readonly (readonly [number, Command])[]) {
+function recordTimeline(seed: number, script: readonly (readonly [number, Command])[]) {
   const entries: TraceEntry[] = [];
   const simulation = createSimulation({
     world: replicatedQueue.kernel,
@@ -35,11 +35,11 @@ const actions: readonly (readonly [number, Command])[] = [
   [1_300, { do: 'crash', target: 'any-server' }],
 ];
 
-describe('the tape of terms', () => {
-  it('says of every instant who leads which term', () => {
+describe('the term timeline', () => {
+  it('gives the leader and term at every instant', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 500 }), (seed) => {
-        const { simulation, tape } = taped(seed, actions);
+        const { simulation, tape } = recordTimeline(seed, actions);
         for (let ms = 0; ms <= 1_600; ms += 25) {
           simulation.runUntil(microsOfMs(ms));
           const { leader, term } = reignOf(simulation.view as RaftView);
@@ -50,8 +50,8 @@ describe('the tape of terms', () => {
     );
   });
 
-  it('keeps its spells apart: each begins after the one before and says something else', () => {
-    const { simulation, tape } = taped(11, actions);
+  it('has periods that start at increasing times and differ from their predecessors', () => {
+    const { simulation, tape } = recordTimeline(11, actions);
     simulation.runUntil(microsOfMs(1_600));
     const spells = tape().spells.toArray();
     expect(spells.length).toBeGreaterThan(3);
@@ -61,8 +61,8 @@ describe('the tape of terms', () => {
     }
   });
 
-  it('notes what was wrong, from when to when', () => {
-    const { simulation, troublesNow } = taped(11, actions);
+  it('records each fault’s start and end', () => {
+    const { simulation, troublesNow } = recordTimeline(11, actions);
     simulation.runUntil(microsOfMs(1_600));
     const split = troublesNow().find(({ kind }) => kind === 'split');
     expect(split).toMatchObject({ fromMicros: 700_000, toMicros: 1_000_000 });
@@ -70,8 +70,8 @@ describe('the tape of terms', () => {
     expect(down[0]?.fromMicros).toBe(400_000);
   });
 
-  it('ends a pause where the paused leader crashes, and goes on saying that the pause cost the leader', () => {
-    const { simulation, tape, troublesNow } = taped(11, [
+  it('ends a pause when the paused leader crashes, and still names the pause as the cause', () => {
+    const { simulation, tape, troublesNow } = recordTimeline(11, [
       [20, { do: 'elect', target: 'server-1' }],
       [400, { do: 'pause', target: 'server-1' }],
       [430, { do: 'crash', target: 'server-1' }],
@@ -94,8 +94,8 @@ describe('the tape of terms', () => {
     expect(faults.map(({ atMicros }) => atMicros)).toEqual([400_000, 430_000, 440_000]);
   });
 
-  it('notes each commit once, and every election', () => {
-    const { simulation, tape, entries } = taped(4, []);
+  it('marks each commit once, and every election', () => {
+    const { simulation, tape, entries } = recordTimeline(4, []);
     simulation.runUntil(microsOfMs(1_000));
     const moments = tape().moments.toArray();
     const elections = new Set(entries.filter(({ kind }) => kind === 'electionStarted').map(({ atMicros }) => atMicros));
@@ -107,9 +107,9 @@ describe('the tape of terms', () => {
   });
 });
 
-describe('the bands of the timeline', () => {
-  it('cover the run up to where it has come, without a gap and without an overlap', () => {
-    const { simulation, tape, troublesNow } = taped(11, actions);
+describe('the timeline bands', () => {
+  it('cover the run so far, without gaps or overlaps', () => {
+    const { simulation, tape, troublesNow } = recordTimeline(11, actions);
     simulation.runUntil(microsOfMs(1_400));
     const bands = [...termTape.bands!(tape()), ...troublesNow()];
     const { leaders, troubles: wrong } = timelineBands(bands, 1_400_000, 2_000_000);

@@ -10,8 +10,8 @@ import { catalogue } from '../../../src/worlds/replicated-queue/catalogue.ts';
 
 const world = catalogue.worlds[0]!;
 
-/** A run, and what it answers. `known`: how far it has come for whoever asks. */
-function runOf(
+/** A run and its explanations. `known` is how far the run has been simulated when the question is asked. */
+function createRun(
   id: string,
   { set = {}, ...change }: { seed?: number; untilMs?: number; set?: Parameters; rule?: RecordedRule } = {},
 ) {
@@ -25,7 +25,7 @@ function runOf(
   };
   const first = (kind: string, where: (one: TraceEntry) => boolean = () => true) =>
     entries.find((one) => one.kind === kind && where(one))!;
-  /** How long nobody led from this moment on. */
+  /** The length of the leaderless period that starts at this time. */
   const gapFrom = (atMs: number) => {
     const { fromMicros, toMicros } = bands.find((one) => one.kind === 'nobody' && one.fromMicros === microsOfMs(atMs))!;
     return span((toMicros! - fromMicros) / 1_000);
@@ -47,9 +47,9 @@ const messages = (rests: readonly TraceEntry[], kind: string) =>
   rests.filter((one) => one.kind === 'messageSent' && (one.data.message as { kind: string }).kind === kind);
 
 describe('why nobody leads', () => {
-  const crash = runOf('kill-the-leader-scripted');
+  const crash = createRun('kill-the-leader-scripted');
 
-  it('while it lasts, knows the crash and nothing of what comes later', () => {
+  it('during the gap, cites the crash and no later events', () => {
     const { text, rests } = crash.why({ kind: 'noLeader' }, 800);
     expect(text).toContain('Server 1, the leader, crashed at 0.7 s');
     expect(rests).toEqual([crash.first('crashed')]);
@@ -73,31 +73,31 @@ describe('why nobody leads', () => {
     expect(messages(rests, 'requestVoteReply').map(({ data }) => data.to)).toEqual([elected.address, elected.address]);
   });
 
-  it('knows what equal timeouts cost', () => {
-    const run = runOf('split-vote');
+  it('explains the cost of equal timeouts', () => {
+    const run = createRun('split-vote');
     const { answer, text } = run.why({ kind: 'noLeader' }, 1_000, run.untilMs);
     expect(text).toMatch(/servers 2, 3, 4 and 5 .*nobody won terms 2 to 4/i);
     const { set = {}, text: helps } = answer.remedy!;
     expect(set.electionTimeoutMinMs).toBeLessThan(set.electionTimeoutMaxMs as number);
-    expect(helps).toContain(`${runOf('split-vote', { set }).gapFrom(650)} instead of ${run.gapFrom(650)}`);
+    expect(helps).toContain(`${createRun('split-vote', { set }).gapFrom(650)} instead of ${run.gapFrom(650)}`);
   });
 
   it('finds the server that came back with a newer term', () => {
-    const { answer, text } = runOf('disruptive').why({ kind: 'noLeader' }, 1_300, 2_000);
+    const { answer, text } = createRun('disruptive').why({ kind: 'noLeader' }, 1_300, 2_000);
     expect(text).toContain('Server 1, the leader, heard of the newer term');
     expect(text).toContain('Server 5 had been cut off since 0.3 s');
     expect(answer.remedy?.set).toEqual({ preVote: true });
   });
 
-  it('counts whom a leader still reaches', () => {
-    const run = runOf('kill-two-kill-three');
+  it('counts the servers that a leader still reaches', () => {
+    const run = createRun('kill-two-kill-three');
     expect(run.why({ kind: 'noLeader' }, 1_000).text).toContain('2 of 5 servers');
     expect(run.why({ kind: 'noLeader' }, 1_000, run.untilMs).text).toContain('server 2 was back');
   });
 });
 
-describe('what somebody waits for', () => {
-  const crash = runOf('kill-the-leader-scripted');
+describe('what a process waits for', () => {
+  const crash = createRun('kill-the-leader-scripted');
 
   it('a server: the next heartbeat, or one that can’t come', () => {
     const before = crash.why({ kind: 'address', id: 'server-2' }, 650).text;
@@ -116,7 +116,7 @@ describe('what somebody waits for', () => {
   });
 
   it('a client and its leader: a majority', () => {
-    const split = runOf('minority-writes');
+    const split = createRun('minority-writes');
     for (const id of ['client-1', 'server-1']) {
       const { text } = split.why({ kind: 'address', id }, 1_100);
       expect(text).toContain('Server 1 reaches only server 5');
@@ -127,7 +127,7 @@ describe('what somebody waits for', () => {
 
 describe('why a server deletes entries', () => {
   const deletion = (id: string) => {
-    const run = runOf(id);
+    const run = createRun(id);
     return run.atTheEnd({ kind: 'entry', id: run.first('entriesDiscarded').id }).text;
   };
 
@@ -142,15 +142,15 @@ describe('why a server deletes entries', () => {
   });
 });
 
-describe('why a promise is broken', () => {
+describe('why an invariant is violated', () => {
   it('a read from a leader that was replaced', () => {
-    const { text } = runOf('stale-read').atTheEnd({ kind: 'promise', id: 'linearizable' });
+    const { text } = createRun('stale-read').atTheEnd({ kind: 'promise', id: 'linearizable' });
     expect(text).toContain('Server 1, cut off since 0.65 s');
     expect(text).toContain('server 2 was elected, and x = 2 was written there');
   });
 
   it('a lost reply', () => {
-    const run = runOf('lost-reply');
+    const run = createRun('lost-reply');
     const { text, rests } = run.atTheEnd({ kind: 'promise', id: 'eachJobTakesEffectOnce' });
     expect(text).toContain('Job 2 was in the queue, but the reply to client 1 got lost');
     expect(text).toContain('after 200 ms');
@@ -168,7 +168,10 @@ describe('why a promise is broken', () => {
   };
   const noPreVote = { preVote: false, leaderStickiness: false, faultIntervalMs: 60 };
 
-  /** Each rule of Raft, a run in which it is off, and the promise that breaks there (`src/worlds/replicated-queue/README.md`). */
+  /**
+   * Each Raft rule, a run with it switched off, and the invariant that is violated
+   * (`src/worlds/replicated-queue/README.md`).
+   */
   it.each<Row>([
     { rule: 'commitsOwnTermOnly', promise: 'committedNeverRewritten', id: 'figure-8' },
     { rule: 'changesAfterOwnCommit', promise: 'leaderCompleteness', id: 'membership' },
@@ -177,17 +180,17 @@ describe('why a promise is broken', () => {
     { rule: 'refusesStaleTerm', promise: 'committedNeverRewritten', ...CHAOS, seed: 11 },
     { rule: 'replicatesSessions', promise: 'exactlyOnceInSession', ...CHAOS, seed: 1 },
     { rule: 'voteSurvivesRestart', promise: 'oneVotePerTerm', ...CHAOS, seed: 1, mix: noPreVote },
-  ])('without $rule, names what followed', ({ rule, promise, id, mix, ...change }) => {
-    const run = runOf(id, { ...change, set: { ...mix, [rule]: false } });
+  ])('without $rule, names the consequence', ({ rule, promise, id, mix, ...change }) => {
+    const run = createRun(id, { ...change, set: { ...mix, [rule]: false } });
     expect(run.broken.map((one) => one.id)).toContain(promise);
     const { answer } = run.atTheEnd({ kind: 'promise', id: promise });
     expect(answer.steps).toHaveLength(2);
   });
 });
 
-describe('where a rule of the run’s own decides', () => {
+describe('with a custom rule', () => {
   const always = (name: string, decision: boolean) =>
-    runOf('split-vote', { rule: { name, decisions: Array.from({ length: 1_000 }, () => decision) } });
+    createRun('split-vote', { rule: { name, decisions: Array.from({ length: 1_000 }, () => decision) } });
 
   it('a vote is given or refused because of that rule, not because of the logs', () => {
     const yes = always('grantVote', true);
@@ -198,8 +201,8 @@ describe('where a rule of the run’s own decides', () => {
     expect(no.atTheEnd({ kind: 'entry', id: refusal.id }).text).toContain('The rule said no');
   });
 
-  it('a vote is given or refused by a person, where people answer for the servers', () => {
-    const run = runOf('two-elections', {
+  it('a vote is attributed to a person if participants play the servers', () => {
+    const run = createRun('two-elections', {
       rule: { name: 'castVote', decisions: Array.from({ length: 20 }, () => true) },
     });
     const vote = run.first('voteGranted');

@@ -17,10 +17,10 @@ import { WatchedRun } from '../../support/watchedRun.ts';
 const defaults = defaultsOf(world) as Params;
 const bare = { ...partition32, parameters: {}, script: [], start: undefined };
 
-describe('a given state', () => {
+describe('a start state', () => {
   const check = (start: Json, parameters = {}) => world.checkStart!(start, { ...defaults, ...parameters });
 
-  test('the logs of Figure 7 are what the servers boot with', () => {
+  test('the servers boot with the logs of Figure 7', () => {
     const parameters = { ...defaults, ...figure7.parameters };
     expect(check(figure7.start!, figure7.parameters)).toBeUndefined();
     const disks = world.kernel.startDisks!(figure7.start!, parameters) as ReadonlyMap<string, RaftDisk>;
@@ -33,7 +33,7 @@ describe('a given state', () => {
     }
   });
 
-  test('without a term of its own a server is in the term of its last entry', () => {
+  test('a server’s term defaults to that of its last entry', () => {
     const disks = world.kernel.startDisks!({ logs: { 'server-2': '1 3' }, terms: { 'server-3': 9 } }, defaults);
     const terms = [...disks.values()].map((disk) => (disk as RaftDisk).currentTerm);
     expect(terms).toEqual([0, 3, 9, 0, 0]);
@@ -52,11 +52,11 @@ describe('a given state', () => {
     [{ logs: { 'server-1': '4' }, terms: 3 }, 'start.terms is 3'],
     [{ logs: { 'server-1': '4' }, terms: { 'server-1': 3 } }, 'start.terms.server-1 is 3'],
     [{ votedFor: { 'server-1': 'client-1' } }, 'start.votedFor.server-1'],
-  ])('%j is refused in one sentence', (start, part) => {
+  ])('%j is rejected with a one-sentence error', (start, part) => {
     expect(check(start)).toContain(part);
   });
 
-  test('whatever is not refused can be booted', () => {
+  test('every accepted start state boots', () => {
     const terms = fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 8 }).map((all) => all.sort((a, b) => a - b));
     const start = fc.dictionary(fc.constantFrom('server-1', 'server-5'), terms).map((logs) => ({
       logs: Object.fromEntries(Object.entries(logs).map(([server, log]) => [server, log.join(' ')])),
@@ -71,14 +71,14 @@ describe('a given state', () => {
   });
 });
 
-describe('who there is', () => {
-  it('has addresses for spare servers beyond the most that there are from the start', () => {
+describe('addresses and roles', () => {
+  it('has addresses for spare servers beyond the maximum initial cluster size', () => {
     expect([isAddress(world, 'server-35'), isAddress(world, 'server-36')]).toEqual([true, false]);
     expect(countProcesses(world, { ...defaults, spareServers: 2, workers: 3 })).toBe(5 + 2 + 1 + 3);
     expect(world.kernel.cast({ ...defaults, spareServers: 2, workers: 3 })).toHaveLength(11);
   });
 
-  it('knows every role that it describes', () => {
+  it('resolves every role that it lists', () => {
     for (const { name } of world.roles) expect(isRole(world, name), name).toBe(true);
   });
 
@@ -86,12 +86,12 @@ describe('who there is', () => {
   const resolve = (role: string, draw = 0) =>
     world.kernel.resolveRole(role, run.simulation.view as RaftView, () => draw);
 
-  it('tells the leader of the newest term from one who does not know that it was replaced', () => {
+  it('distinguishes the newest leader from a deposed one', () => {
     expect(resolve('old-leader')).toBe('server-1');
     expect(['server-2', 'server-3', 'server-4']).toContain(resolve('leader'));
   });
 
-  it('takes who still leads an older term before who led a newer one', () => {
+  it('prefers a server that still leads an older term to one that led a newer term', () => {
     const target = ['server-2', 'server-4'].find((server) => server !== resolve('leader'))!;
     const transfer = { atMs: 1_150, do: 'transfer', target };
     const script = [...partition32.script.filter(({ atMs }) => atMs < 1_150), transfer];
@@ -100,7 +100,7 @@ describe('who there is', () => {
     expect(world.kernel.resolveRole('old-leader', later, () => 0)).toBe('server-1');
   });
 
-  it('chooses by chance among those that are up', () => {
+  it('picks randomly among the running processes', () => {
     const followers = [0, 0.25, 0.5, 0.75, 0.999].map((draw) => resolve('any-follower', draw));
     expect(new Set(followers).size).toBe(3);
     expect(followers).not.toContain(resolve('leader'));
@@ -114,7 +114,7 @@ describe('who there is', () => {
   });
 });
 
-describe('commands that find nothing to act on', () => {
+describe('commands without a valid target', () => {
   test.each<[Omit<ScenarioEntry, 'atMs'>, string]>([
     [{ do: 'transfer', target: 'server-1' }, 'server-1 is the leader already'],
     [{ do: 'transfer', target: 'client-1' }, 'client-1 is not a server'],
@@ -132,10 +132,10 @@ describe('commands that find nothing to act on', () => {
   });
 });
 
-describe('distances', () => {
+describe('latencies', () => {
   const far: Params = { ...defaults, geography: 'threeContinents' };
 
-  it('are the same both ways, and the link delay within a continent', () => {
+  it('are symmetric, and equal the link delay within a continent', () => {
     const places = ['server-1', 'server-2', 'server-3', 'server-5', 'client-1', 'client-2', 'worker-3'];
     for (const from of places) {
       for (const to of places) {
@@ -156,7 +156,7 @@ describe('distances', () => {
   });
 });
 
-test('only the servers’ disks take time, by chance where there is jitter', () => {
+test('only the servers’ disks have latency, randomised by the jitter', () => {
   const parameters = { ...defaults, diskSyncJitterMs: 6 };
   const micros = (address: string, draw: number) => world.kernel.diskSyncMicros(address, parameters, () => draw);
   expect([micros('server-1', 0), micros('server-1', 0.5), micros('client-1', 0.5)]).toEqual([2_000, 5_000, 0]);

@@ -3,7 +3,7 @@ import { workQueueMeasure } from '../../../src/worlds/work-queue/measures/index.
 import type { WorkQueueLedger } from '../../../src/worlds/work-queue/measures/ledger.ts';
 import { NO_DELAY, WorkQueueRun } from '../../support/workQueue.ts';
 
-describe('the figures against counting by hand', () => {
+describe('the metrics match a direct count from the trace', () => {
   const run = new WorkQueueRun(
     {
       workers: 3,
@@ -78,7 +78,7 @@ describe('utilisation', () => {
     expect(run.figure('utilisation')).toBeCloseTo(2 / 4, 9);
   });
 
-  it('lately, forgets what was before the window', () => {
+  it('the sliding value ignores time before the window', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, workers: 1, itemCount: 1, processingMs: 2_000 });
     expect(run.runUntil(12_000).figure('utilisationSliding:worker-1')).toBeCloseTo(1 / 10, 9);
     expect(run.figure('utilisation:worker-1')).toBeCloseTo(2 / 12, 9);
@@ -94,12 +94,12 @@ describe('utilisation', () => {
 });
 
 describe('the sliding window', () => {
-  it('says the true rate between two buckets as well', () => {
+  it('gives the true rate between bucket boundaries too', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, arrivalRatePerSecond: 10, processingMs: 10 }).runUntil(20_450);
     expect(run.figure('arrivalsPerSecond')).toBeCloseTo(10, 0);
   });
 
-  it('forgets what is more than ten seconds ago', () => {
+  it('ignores events older than ten seconds', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, itemCount: 5, arrivalRatePerSecond: 1, processingMs: 10 }).runUntil(
       9_000,
     );
@@ -110,7 +110,7 @@ describe('the sliding window', () => {
   });
 });
 
-describe('what the figures say of doubled messages and wiped disks', () => {
+describe('metrics with duplicated messages and wiped disks', () => {
   it('a job that was submitted twice is one job', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, itemCount: 5, messageDuplicationProbability: 1 }).runUntil(60_000);
     expect(run.facts('itemEnqueued').length).toBeGreaterThan(5);
@@ -147,7 +147,7 @@ describe('the charts', () => {
     expect(ready.stepMicros).toBe(500_000);
   });
 
-  it('tell an area that agrees with the time spent: Little’s law on the samples', () => {
+  it('enclose an area that matches the time in the system (Little’s law)', () => {
     const run = new WorkQueueRun(
       {
         ...NO_DELAY,

@@ -8,7 +8,7 @@ import { NO_DELAY, WorkQueueRun } from '../../support/workQueue.ts';
 
 const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 1_000 };
 
-/** A view in which one process has other data than it really has: how a lie would look to a watcher. */
+/** A view in which one process's data is replaced, to feed a checker a corrupted state. */
 function viewWith(run: WorkQueueRun, address: string, data: unknown): WorldView {
   const { view } = run.simulation;
   const real = view.process(address)!;
@@ -28,7 +28,7 @@ function verdictAfter(watcher: Watcher<never>, entry: TraceEntry, view: WorldVie
 }
 
 describe('noJobLost', () => {
-  it('is kept while a job is anywhere: in a message, in the queue, in a worker, in the tray', () => {
+  it('holds while the job is in a message, the queue, a worker or the dead-letter queue', () => {
     const run = new WorkQueueRun({
       itemCount: 3,
       poisonItems: [2],
@@ -39,8 +39,8 @@ describe('noJobLost', () => {
     for (let ms = 0; ms < 30_000; ms += 50) expect(run.runUntil(ms).verdict('noJobLost').kind, `at ${ms}`).toBe('kept');
   });
 
-  it('names the job, the moment and the reason where the last holder vanishes with a message', () => {
-    // The naive worker has the queue forget the job; the result is then lost on its way to the store.
+  it('names the job, time and reason when its last copy is lost with a message', () => {
+    // The naive worker deletes the job from the queue first; the result is then lost on its way to the store.
     const run = new WorkQueueRun({ ...one, storeLinkMs: 500, retryStrategy: 'none' }, [
       { atMs: 2_200, do: 'cut', from: 'worker-1', to: 'result-store' },
     ]).runUntil(2_499);
@@ -50,7 +50,7 @@ describe('noJobLost', () => {
     expect(run.verdict('noJobLost')).toMatchObject({ kind: 'broken', because: expect.stringMatching(/job 1/) });
   });
 
-  it('counts a dead letter that nobody has any more', () => {
+  it('counts a dead letter that no process has any more', () => {
     const run = new WorkQueueRun({ ...one, poisonItems: [1], maxReceiveCount: 1 }, [
       { atMs: 4_000, do: 'crash', target: 'dead-letter-queue' },
       { atMs: 4_100, do: 'wipeDisk', target: 'dead-letter-queue' },
@@ -68,7 +68,7 @@ describe('noJobLost', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('knows that a worker which is only paused still has its job', () => {
+  it('treats a paused worker as still holding its job', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'none' }, [
       { atMs: 1_500, do: 'pause', target: 'worker-1' },
     ]).runUntil(60_000);
@@ -78,7 +78,7 @@ describe('noJobLost', () => {
 });
 
 describe('eachJobTakesEffectOnce', () => {
-  it('breaks at the second effect, not at the second delivery', () => {
+  it('is violated by the second effect, not by the second delivery', () => {
     const run = new WorkQueueRun({ ...one, workers: 2, visibilityTimeoutMs: 400 });
     expect(run.runUntil(1_900).verdict('eachJobTakesEffectOnce').kind).toBe('kept');
     expect(run.facts('itemDelivered').length).toBeGreaterThan(1);
@@ -89,13 +89,13 @@ describe('eachJobTakesEffectOnce', () => {
   });
 });
 
-describe('watchers read the data, not what a process says of itself', () => {
+describe('checkers inspect process data, not reported facts', () => {
   const run = new WorkQueueRun({ ...one, poisonItems: [1], maxReceiveCount: 1 }).runUntil(5_000);
   const arrived = run.entries.find((entry) => entry.kind === 'letterArrived')!;
   const enqueued = run.entries.find((entry) => entry.kind === 'itemEnqueued')!;
   const delivered = run.entries.find((entry) => entry.kind === 'messageDelivered' && entry.address === 'broker')!;
 
-  it('deadLetterKeepsReason sees a letter without its reason', () => {
+  it('deadLetterKeepsReason detects a dead letter without a reason', () => {
     const letters = run.letters.map((letter) => ({ ...letter, reason: '' }));
     const view = viewWith(run, 'dead-letter-queue', { letters });
     expect(verdictAfter(deadLetterKeepsReason as never, arrived, view)).toMatchObject({
@@ -105,17 +105,17 @@ describe('watchers read the data, not what a process says of itself', () => {
     expect(verdictAfter(deadLetterKeepsReason as never, arrived, run.simulation.view).kind).toBe('kept');
   });
 
-  it('queueBounded sees a queue that holds more than it may', () => {
+  it('queueBounded detects a queue above its limit', () => {
     const view = { ...viewWith(run, 'broker', { messages: { size: 7 } }), parameters: { queueCapacity: 6 } };
     expect(verdictAfter(queueBounded as never, enqueued, view)).toMatchObject({ kind: 'broken' });
   });
 
-  it('conservation sees books that do not balance', () => {
+  it('conservation detects counts that do not add up', () => {
     const view = viewWith(run, 'broker', { ...run.queue, counts: { ...run.queue.counts, enqueued: 5 } });
     expect(verdictAfter(conservation as never, delivered, view)).toMatchObject({ kind: 'broken' });
   });
 
-  it('imbalance notices lost and misplaced messages', () => {
+  it('imbalance detects lost and misplaced messages', () => {
     expect(imbalance(run.queue)).toBeUndefined();
     expect(imbalance({ ...run.queue, counts: { ...run.queue.counts, deleted: 3 } })).toBeDefined();
     expect(imbalance({ ...run.queue, inFlight: 1 })).toBeDefined();

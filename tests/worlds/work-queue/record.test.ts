@@ -14,7 +14,10 @@ import { catalogue } from '../../../src/worlds/released.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
 import { NO_DELAY } from '../../support/workQueue.ts';
 
-/** Two workers. Job 2 fails and is done later; job 3 meets an outage and is lost; worker 1 is gone with job 4, which comes back. */
+/**
+ * Two workers. Job 2 fails and succeeds later; job 3 hits an outage and is lost; worker 1 disappears with job 4, which
+ * is redelivered.
+ */
 const RECORD = {
   arrivals: '0 105 172 20 7000',
   attempts: '1 2 1 2 1',
@@ -34,7 +37,7 @@ function scenarioWith(parameters: object = {}, script: readonly object[] = [], r
 
 type Attempt = readonly [job: number, worker: string, startMs: number, workMs: number | undefined, ending: string];
 
-/** Every attempt of a run, as its trace tells it. */
+/** Every attempt in a run's trace. */
 function attemptsIn(parameters?: object, script?: readonly object[]): readonly Attempt[] {
   const checked = scenarioWith(parameters, script);
   if (!checked.ok) throw new Error(checked.problem.sentence);
@@ -55,7 +58,7 @@ function attemptsIn(parameters?: object, script?: readonly object[]): readonly A
   return attempts.sort((a, b) => a[2] - b[2]);
 }
 
-test('as it was: each attempt has its worker, its start and its end', () => {
+test('an unchanged replay keeps each attempt’s worker, start and end', () => {
   const recorded = JOBS.flatMap(({ attempts }, place) =>
     attempts.map(({ worker, startMicros, workMicros, end }) => [
       place + 1,
@@ -67,7 +70,7 @@ test('as it was: each attempt has its worker, its start and its end', () => {
   expect(attemptsIn().map((attempt) => attempt.slice(0, 4))).toEqual(recorded);
 });
 
-test('what a setting changes at some moment changes nothing before it, nor when a job arrives', () => {
+test('a parameter change affects nothing before it, and no arrival times', () => {
   const change = (atMs: number) => [
     { atMs, do: 'set', parameter: 'asRecorded', value: false },
     { atMs, do: 'set', parameter: 'workers', value: 4 },
@@ -83,7 +86,7 @@ test('what a setting changes at some moment changes nothing before it, nor when 
   }
 });
 
-test('under other settings a job takes its own time, and fails as often as it did', () => {
+test('under other settings a job keeps its duration and its number of failures', () => {
   const ownTimes = (parameters: object) =>
     attemptsIn({ asRecorded: false, retryStrategy: 'requeue', ...NO_DELAY, ...parameters })
       .filter(([job]) => job < 3)
@@ -97,7 +100,7 @@ test('under other settings a job takes its own time, and fails as often as it di
   for (const workers of [1, 2, 5]) expect(ownTimes({ workers }), `${workers} workers`).toEqual(expected);
 });
 
-test('the first action on the stage ends the replay, at that moment', () => {
+test('the first user action ends the replay at that time', () => {
   const checked = scenarioWith();
   if (!checked.ok) throw new Error(checked.problem.sentence);
   const session = createSession({ world: worldOf('work-queue')!, scenario: checked.value });
@@ -126,7 +129,7 @@ const pictureOfRun = (scenario: Scenario) => {
   return JSON.stringify([picture.nodes, picture.furniture]);
 };
 
-test('on the stage, the jobs of a record are cards without a photo, and its words are everybody’s', () => {
+test('on the stage, recorded jobs are cards without a photo, with generic wording', () => {
   const checked = scenarioWith();
   const record = checked.ok ? pictureOfRun(checked.value) : checked.problem.sentence;
   expect(record).toContain('new jobs');
@@ -136,7 +139,7 @@ test('on the stage, the jobs of a record are cards without a photo, and its word
   expect(hasPhoto(pictureOfRun(catalogue.presets.find(({ preset }) => preset === 'naive')!))).toBe(true);
 });
 
-test('a picture holds no names, also where the record keeps them', () => {
+test('the scene contains no names, even if the record keeps them', () => {
   const names = JOBS.map((_, place) => `invoice-${place}-of-ACME`).join('\n');
   const checked = scenarioWith({}, [], { ...RECORD, names });
   const picture = checked.ok ? pictureOfRun(checked.value) : checked.problem.sentence;
@@ -144,7 +147,7 @@ test('a picture holds no names, also where the record keeps them', () => {
   expect(picture).not.toContain('ACME');
 });
 
-test('what would have saved the jobs is asked of the settings, and of those that lose them', () => {
+test('the hindsight analysis uses the settings under which the jobs are lost', () => {
   const world = worldOf('work-queue')!;
   const wordsOf = (parameters: object) => {
     const checked = scenarioWith({ ...NO_DELAY, ...parameters });
@@ -152,7 +155,7 @@ test('what would have saved the jobs is asked of the settings, and of those that
     return [...saved(checked.value, world, 'noJobLost')].map((row) => changeWords(row, world));
   };
   expect(wordsOf({ maxAttempts: 1 })).toContain('Maximum attempts: 2');
-  // Under these settings the simulation loses nothing, so it knows no remedy.
+  // Under these settings the simulation loses nothing, so it finds no remedy.
   expect(wordsOf({ maxAttempts: 0 })).toEqual([]);
 });
 
@@ -163,7 +166,7 @@ test.each([
   [{ ...RECORD, works: '391 60' }, 'start.record.works has 2 entries: expected 7, one for each attempt'],
   [{ ...RECORD, colour: 'red' }, 'start.record has the unknown column "colour"'],
   [{ arrivals: '', attempts: '', works: '', ends: '' }, 'start.record has 0 jobs'],
-])('what is no record gets one sentence: %j', (record, sentence) => {
+])('an invalid record is rejected with a one-sentence error: %j', (record, sentence) => {
   const checked = scenarioWith({}, [], record);
   expect(checked.ok ? 'taken' : checked.problem.sentence).toContain(sentence);
 });

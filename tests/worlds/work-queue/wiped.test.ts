@@ -3,7 +3,7 @@ import { startRun } from '../../../src/lab/run.ts';
 import type { JobPlace } from '../../../src/measures/jobPlaces.ts';
 import { catalogue } from '../../../src/worlds/work-queue/catalogue.ts';
 
-test('a job is in one list, also after the album’s disk was wiped', () => {
+test('a job is in exactly one list, even after the album’s disk is wiped', () => {
   const [world] = catalogue.worlds;
   const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
   const faults = [
@@ -18,7 +18,7 @@ test('a job is in one list, also after the album’s disk was wiped', () => {
   const filled = (atMs: number) =>
     Object.fromEntries(placesAt(atMs).flatMap(({ title, count }) => (count > 0 ? [[title, count]] : [])));
   expect(filled(2_600.046)).toEqual({ 'Only with a worker': 3, Done: 1 });
-  // Its worker has it for another moment.
+  // Its worker still holds it briefly.
   expect(filled(2_600.048)).toEqual({ 'Only with a worker': 4 });
   expect(filled(2_900)).toMatchObject({ 'Done, and wiped from the disk': 1 });
 });

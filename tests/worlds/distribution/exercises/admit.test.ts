@@ -15,7 +15,7 @@ testExercise(admit, distribution, catalogue.presets, {
   'only-without-queue': ['many-in-time', 'calm'],
 });
 
-it('serves three times as many in time by turning people away', () => {
+it('load shedding serves three times as many jobs in time', () => {
   const [world, [situation]] = [distribution, admit.situations];
   const inTime = (version: Version) => {
     const { scenario } = tryRule(admit, situation!, decideWith(version), { world, library: catalogue.presets });

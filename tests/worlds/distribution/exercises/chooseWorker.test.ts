@@ -21,14 +21,14 @@ testExercise(
   { looksRight: ['first-idle'] },
 );
 
-it('is told what it may answer', () => {
+it('an invalid return value is reported with the allowed values', () => {
   const worker = { name: 'worker-2', waiting: 1, failed: 0 };
   const refused: readonly Json[] = [null, 2, [worker], { waiting: 1 }, 'dispatcher', 'worker-0', 'worker-99999'];
   for (const answer of refused) expect(CHOOSE_WORKER.refuse(answer)).toBe('one of the workers');
   for (const answer of [worker, 'worker-2']) expect(CHOOSE_WORKER.refuse(answer)).toBeUndefined();
 });
 
-it('answers with a worker, of which a recorded run holds the name', () => {
+it('the rule returns a worker, and the recorded run stores its name', () => {
   const { solution, situations } = chooseWorker;
   const place = { world: distribution, library: catalogue.presets };
   const { scenario } = tryRule(chooseWorker, situations[0]!, decideWith(solution), place);

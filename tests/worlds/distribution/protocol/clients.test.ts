@@ -5,7 +5,7 @@ import { DistributionRun, uploads } from '../../../support/distribution.ts';
 const quiet = { arrivalRatePerSecond: 0, processingMs: 1_000, linkMs: 100, submitLinkMs: 50 };
 
 describe('clients', () => {
-  it('give up after their time; the worker does the job all the same', () => {
+  it('give up after their timeout, but the worker still does the job', () => {
     const run = new DistributionRun({ ...quiet, workers: 1, clientTimeoutMs: 2_000 }, uploads(2, 1_000));
     run.runUntil(9_000);
     expect(run.facts('clientGaveUp').map(({ itemId, atMs }) => [itemId, atMs])).toEqual([[9_002, 3_000]]);
@@ -15,7 +15,7 @@ describe('clients', () => {
     expect(run.figure('completions')).toBe(2);
   });
 
-  it('do not give up once they were answered or turned away', () => {
+  it('do not time out after a reply or a rejection', () => {
     const parameters = { ...quiet, workers: 1, openJobsLimit: 1, clientTimeoutMs: 2_000 };
     const run = new DistributionRun(parameters, uploads(2, 1_000)).runUntil(9_000);
     expect(run.times('clientRefused')).toEqual([1_100]);
@@ -24,7 +24,7 @@ describe('clients', () => {
   });
 });
 
-describe('the same jobs arrive at the same moments', () => {
+describe('the same jobs arrive at the same times', () => {
   const jobsOf = (parameters: Record<string, unknown>, script: Parameters<typeof uploads>[0] = 0) =>
     new DistributionRun(parameters, uploads(script, 3_000), 5)
       .runUntil(20_000)
@@ -39,7 +39,7 @@ describe('the same jobs arrive at the same moments', () => {
     expect(jobsOf({ ...busy, dispatchPolicy, workers: 3, openJobsLimit: 5, clientTimeoutMs: 1_000 })).toEqual(expected);
   });
 
-  it('also where a person uploads some in between', () => {
+  it('even with manual uploads in between', () => {
     expect(jobsOf(busy, 3)).toEqual(expected);
   });
 });

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { DistributionRun, set, uploads } from '../../../support/distribution.ts';
 
-/** Nothing arrives by itself, and a job takes long. */
+/** No automatic arrivals, and slow jobs. */
 const quiet = { arrivalRatePerSecond: 0, processingMs: 60_000, linkMs: 100, submitLinkMs: 50 };
 const assign = (atMs: number, target: string) => ({ atMs, do: 'assign', target }) as const;
 
-describe('what the dispatcher knows', () => {
-  it('is one job more for each that it sends, and one less for each answer, when the answer has arrived', () => {
+describe('the dispatcher’s load counts', () => {
+  it('rise when a job is sent, and fall when its reply arrives', () => {
     const run = new DistributionRun({ ...quiet, workers: 2, processingMs: 1_000 }, uploads(3, 1_000));
     expect(run.runUntil(1_050).dispatcher.unfinished).toEqual([2, 1]);
-    // Sent at 1,050, begun at 1,150, done at 2,150, heard of at 2,250.
+    // Sent at 1,050, started at 1,150, done at 2,150, reply received at 2,250.
     expect(run.runUntil(2_249).dispatcher.unfinished).toEqual([2, 1]);
     expect(run.runUntil(2_250).dispatcher.unfinished).toEqual([1, 0]);
     expect(run.runUntil(9_000).dispatcher).toMatchObject({ unfinished: [0, 0], open: { size: 0 } });
   });
 
-  it('does not include a crash: the next in turn gets its job all the same', () => {
+  it('ignore crashes: a crashed worker still gets its turn', () => {
     const run = new DistributionRun({ ...quiet, workers: 2 }, [
       { atMs: 500, do: 'crash', target: 'worker-1' },
       ...uploads(1, 1_000),
@@ -23,7 +23,7 @@ describe('what the dispatcher knows', () => {
     expect(run.runUntil(2_000).sentTo).toEqual(['worker-1']);
   });
 
-  it('is told job by job where several are sent at once', () => {
+  it('are updated after each job when several are sent at once', () => {
     const run = new DistributionRun({ ...quiet, workers: 2, dispatchPolicy: 'byHand' }, [
       ...uploads(3, 1_000),
       set(2_000, 'dispatchPolicy', 'twoChoices'),
@@ -33,13 +33,13 @@ describe('what the dispatcher knows', () => {
   });
 });
 
-describe('a dispatcher that has crashed', () => {
+describe('a dispatcher after a crash', () => {
   const restarts = (atMs: number) => [
     { atMs, do: 'crash', target: 'dispatcher' },
     { atMs: atMs + 100, do: 'restart', target: 'dispatcher' },
   ];
 
-  it('knows nothing of earlier jobs, and takes no answer to them for one to a later job', () => {
+  it('forgets earlier jobs, and does not mistake their replies for those to later jobs', () => {
     const script = [...uploads(2, 1_000), ...restarts(1_500), ...uploads(2, 2_000)];
     const run = new DistributionRun({ ...quiet, workers: 2, processingMs: 1_000 }, script);
     // The answers to the first two arrive at 2,250.
@@ -48,7 +48,7 @@ describe('a dispatcher that has crashed', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('has lost the jobs that waited with it, but none that was still on its way', () => {
+  it('loses its queued jobs, but none that were still in flight', () => {
     const script = [...uploads(3, 1_000), ...restarts(1_500), ...uploads(1, 1_580)];
     const run = new DistributionRun({ ...quiet, workers: 1, dispatchPolicy: 'sharedQueue' }, script).runUntil(3_000);
     expect(run.figure('lost')).toBe(2);
@@ -56,10 +56,10 @@ describe('a dispatcher that has crashed', () => {
   });
 });
 
-describe('the limit', () => {
+describe('the admission limit', () => {
   const full = { ...quiet, workers: 1, openJobsLimit: 2, processingMs: 1_000 };
 
-  it('counts jobs in work and waiting; the next client is told after one link delay', () => {
+  it('counts running and queued jobs; the next client is rejected after one link delay', () => {
     const run = new DistributionRun(full, uploads(4, 1_000)).runUntil(1_100);
     expect(run.facts('jobRefused').map(({ itemId, open, limit }) => [itemId, open, limit])).toEqual([
       [9_003, 2, 2],
@@ -69,7 +69,7 @@ describe('the limit', () => {
     expect(run.clients.waiting.size).toBe(2);
   });
 
-  it('lets the others wait, and then in, in the order of their uploads', () => {
+  it('queues the excess jobs, and admits them in upload order', () => {
     const run = new DistributionRun({ ...full, whenFull: 'wait' }, uploads(5, 1_000)).runUntil(1_100);
     expect([...run.dispatcher.outside].map(({ id }) => id)).toEqual([9_003, 9_004, 9_005]);
     run.runUntil(10_000);
@@ -78,8 +78,8 @@ describe('the limit', () => {
     expect(run.verdict('openJobsBounded').kind).toBe('kept');
   });
 
-  it('does not let a new job pass those that wait already', () => {
-    // The limit is lifted while the dispatcher is paused, so it hears of the fourth job first.
+  it('does not let a new job overtake queued ones', () => {
+    // The limit is lifted while the dispatcher is paused, so it receives the fourth job first.
     const run = new DistributionRun({ ...full, whenFull: 'wait' }, [
       ...uploads(3, 1_000),
       { atMs: 1_100, do: 'pause', target: 'dispatcher', forMs: 300 },
@@ -89,7 +89,7 @@ describe('the limit', () => {
     expect(run.facts('workStarted').map(({ itemId }) => itemId)).toEqual([9_001, 9_002, 9_003, 9_004]);
   });
 
-  it('lets as many in as there is room for when it is raised', () => {
+  it('admits as many jobs as fit when it is raised', () => {
     const run = new DistributionRun({ ...full, whenFull: 'wait' }, [
       ...uploads(5, 1_000),
       set(1_200, 'openJobsLimit', 4),
@@ -99,8 +99,8 @@ describe('the limit', () => {
   });
 });
 
-describe('a new policy', () => {
-  it('concerns new decisions only: jobs that a worker has stay there', () => {
+describe('a policy change', () => {
+  it('affects only new decisions: dispatched jobs stay with their worker', () => {
     const run = new DistributionRun({ ...quiet, workers: 2 }, [
       ...uploads(6, 1_000),
       set(2_000, 'dispatchPolicy', 'sharedQueue'),
@@ -113,7 +113,7 @@ describe('a new policy', () => {
     expect([...run.dispatcher.waiting].map(({ id }) => id)).toEqual([9_007, 9_008]);
   });
 
-  it('decides about the jobs that wait at the dispatcher', () => {
+  it('applies to the jobs queued at the dispatcher', () => {
     const script = [...uploads(3, 1_000), set(2_000, 'dispatchPolicy', 'roundRobin')];
     const run = new DistributionRun({ ...quiet, workers: 2, dispatchPolicy: 'byHand' }, script);
     expect(run.runUntil(1_999).sentTo).toEqual([]);
@@ -121,10 +121,10 @@ describe('a new policy', () => {
   });
 });
 
-describe('a person who picks the workers', () => {
+describe('manual dispatch', () => {
   const byHand = { ...quiet, dispatchPolicy: 'byHand', submitLinkMs: 500 };
 
-  it('may do so before the jobs are there, in their order', () => {
+  it('applies picks made before the jobs arrive, in order', () => {
     const script = [...uploads(2, 1_000), assign(1_100, 'worker-3'), assign(1_200, 'worker-2')];
     const run = new DistributionRun(byHand, script).runUntil(1_499);
     expect(run.sentTo).toEqual([]);
@@ -132,7 +132,7 @@ describe('a person who picks the workers', () => {
     expect(run.dispatcher.picked).toEqual([]);
   });
 
-  it('has picked nobody any more after another policy', () => {
+  it('discards pending picks after a policy change', () => {
     const script = [
       assign(1_000, 'worker-3'),
       set(1_100, 'dispatchPolicy', 'roundRobin'),
@@ -142,7 +142,7 @@ describe('a person who picks the workers', () => {
     expect(new DistributionRun(byHand, script).runUntil(5_000).sentTo).toEqual([]);
   });
 
-  it('cannot give a job to a worker that leaves', () => {
+  it('cannot give a job to a worker that is leaving', () => {
     const script = [...uploads(1, 900), assign(1_000, 'worker-4'), set(1_100, 'workers', 3), assign(1_200, 'worker-4')];
     const run = new DistributionRun(byHand, script).runUntil(5_000);
     expect(run.sentTo).toEqual([]);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Env } from '../../../../src/kernel/types.ts';
 import { type Choice, getPolicy, type PolicyId, policies } from '../../../../src/worlds/distribution/protocol/index.ts';
 
-/** What a policy chooses; it draws these numbers, one after the other. */
+/** Runs a policy with a fixed sequence of random draws. */
 function choose(
   id: PolicyId,
   unfinished: readonly number[],
@@ -20,11 +20,11 @@ const seen = fc
   .array(fc.nat(4), { minLength: 1, maxLength: 8 })
   .chain((unfinished) => fc.tuple(fc.constant(unfinished), fc.nat(unfinished.length)));
 
-/** The workers in turn, the one after the last first. */
+/** The workers in rotation order, starting after the last one chosen. */
 const inTurn = (count: number, last: number) => Array.from({ length: count }, (_, step) => ((last + step) % count) + 1);
 
 describe('round robin', () => {
-  it.each(['roundRobin', 'workStealing'] as const)('takes the next one by number, whatever it has to do: %s', (id) => {
+  it.each(['roundRobin', 'workStealing'] as const)('picks the next worker by number, regardless of load: %s', (id) => {
     fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         expect(choose(id, unfinished, last)).toEqual({ worker: inTurn(unfinished.length, last)[0] });
@@ -32,13 +32,13 @@ describe('round robin', () => {
     );
   });
 
-  it('begins again with the first where the last one has left', () => {
+  it('wraps around to the first worker if the last one has left', () => {
     expect(choose('roundRobin', [0, 0, 0], 8)?.worker).toBeLessThanOrEqual(3);
   });
 });
 
 describe('least busy first', () => {
-  it('takes the fewest unfinished jobs; among equals the next in turn after the last one chosen', () => {
+  it('picks the fewest unfinished jobs, and breaks ties by rotation order', () => {
     fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         const fewest = Math.min(...unfinished);
@@ -59,7 +59,7 @@ describe('least busy first', () => {
 });
 
 describe('one shared queue', () => {
-  it('takes the next in turn of those without a job, and lets the job wait where all have one', () => {
+  it('picks the next idle worker, and queues the job if all are busy', () => {
     fc.assert(
       fc.property(seen, ([unfinished, last]) => {
         const expected = inTurn(unfinished.length, last).find((worker) => unfinished[worker - 1] === 0);
@@ -70,7 +70,7 @@ describe('one shared queue', () => {
 });
 
 describe('random', () => {
-  it('takes each worker for an equal share of what can be drawn', () => {
+  it('picks each worker with equal probability', () => {
     const found = [0, 0.2499, 0.25, 0.4999, 0.5, 0.7499, 0.75, 0.9999].map((u) =>
       choose('random', [9, 0, 3, 1], 2, [u]),
     );
@@ -79,7 +79,7 @@ describe('random', () => {
 });
 
 describe('two random choices', () => {
-  it('looks at each pair of different workers equally often', () => {
+  it('samples each pair of distinct workers equally often', () => {
     const shares = [0.1, 0.4, 0.6, 0.9];
     const pairs = shares.flatMap((a) =>
       [0.1, 0.5, 0.9].map((b) => choose('twoChoices', [0, 0, 0, 0], 0, [a, b])!.looked!.join()),
@@ -88,7 +88,7 @@ describe('two random choices', () => {
     for (const pair of pairs) expect(new Set(pair.split(',')).size).toBe(2);
   });
 
-  it('takes the less busy of the two, and the first drawn where they are equal', () => {
+  it('picks the less busy of the two, or the first on a tie', () => {
     const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
     fc.assert(
       fc.property(seen, draw, draw, ([unfinished, last], a, b) => {
@@ -100,12 +100,12 @@ describe('two random choices', () => {
     );
   });
 
-  it('needs no draw where there is one worker', () => {
+  it('draws no random number with a single worker', () => {
     expect(choose('twoChoices', [3])).toEqual({ worker: 1 });
   });
 });
 
-it('only work stealing lets workers take jobs from others, and only by hand nobody is chosen', () => {
+it('only work stealing lets workers steal, and only manual dispatch picks nobody', () => {
   expect(policies.filter(({ steals }) => steals).map(({ id }) => id)).toEqual(['workStealing']);
   const found = policies.filter(({ id }) => choose(id, [0, 0], 0, [0.5, 0.5]) === undefined);
   expect(found.map(({ id }) => id)).toEqual(['byHand']);

@@ -4,8 +4,8 @@ import { DistributionRun, set, uploads } from '../../../support/distribution.ts'
 const quiet = { arrivalRatePerSecond: 0, processingMs: 10_000, linkMs: 100, submitLinkMs: 50, workers: 1 };
 const stubborn = { ...quiet, clientTimeoutMs: 2_000, maxAttempts: 3 };
 
-describe('a client that gets no answer', () => {
-  it('asks again at once, as often as it may, and gives up only then', () => {
+describe('a client that gets no reply', () => {
+  it('retries immediately up to its limit, and then gives up', () => {
     const run = new DistributionRun(stubborn, uploads(1, 1_000)).runUntil(20_000);
     expect(run.facts('jobRetried').map(({ attempt, atMs }) => [attempt, atMs])).toEqual([
       [2, 3_000],
@@ -15,17 +15,17 @@ describe('a client that gets no answer', () => {
     expect([run.figure('arrivals'), run.figure('calls')]).toEqual([1, 3]);
   });
 
-  it('leaves its earlier copies where they are: the worker does them all', () => {
+  it('does not cancel earlier attempts: the worker does them all', () => {
     const run = new DistributionRun({ ...stubborn, processingMs: 2_500 }, uploads(1, 1_000));
     expect(run.runUntil(5_200).queueOf(1)).toEqual([9_001]);
     expect(run.runUntil(20_000).times('workFinished')).toEqual([3_650, 6_150, 8_650]);
-    // Each answer is late: its client waits for the next one by then.
+    // Each reply is late: by then the client is waiting for its next attempt.
     expect(run.figure('inTime')).toBe(0);
     expect(run.facts('effectApplied').map(({ times }) => times)).toEqual([1, 2, 3]);
     expect(run.dispatcher).toMatchObject({ unfinished: [0], open: { size: 0 } });
   });
 
-  it('pauses first where there is backoff', () => {
+  it('waits before retrying if backoff is on', () => {
     const run = new DistributionRun({ ...stubborn, backoffBaseMs: 500 }, uploads(1, 1_000)).runUntil(20_000);
     expect(run.times('jobRetried')).toEqual([4_000, 8_000]);
   });
@@ -34,7 +34,7 @@ describe('a client that gets no answer', () => {
 it.each([
   ['turned away', { openJobsLimit: 1, processingMs: 60_000 }, 2],
   ['given a failure', { brokenWorkers: [1] }, 1],
-])('a client that is %s asks again, too', (_, parameters, jobs) => {
+])('a client that is %s also retries', (_, parameters, jobs) => {
   const run = new DistributionRun({ ...quiet, maxAttempts: 3, ...parameters }, uploads(jobs, 1_000)).runUntil(20_000);
   expect(run.facts('jobRetried').map(({ attempt }) => attempt)).toEqual([2, 3]);
 });
@@ -42,7 +42,7 @@ it.each([
 describe('the retry budget', () => {
   const parameters = { ...stubborn, retryBudget: 0.5, workers: 20 };
 
-  it('allows two retries at first, and one for every so many answers', () => {
+  it('allows two retries at first, and earns more from replies', () => {
     const run = new DistributionRun(parameters, [
       ...uploads(5, 1_000),
       // Two answers earn one more retry.
@@ -60,12 +60,12 @@ describe('the retry budget', () => {
 describe('a job whose worker crashes', () => {
   const crash = { atMs: 1_500, do: 'crash', target: 'worker-1' };
 
-  it('is not lost while its client will ask again', () => {
+  it('is not lost while its client can still retry', () => {
     const run = new DistributionRun({ ...stubborn, workers: 2 }, [...uploads(1, 1_000), crash]).runUntil(20_000);
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('is lost where its client waits for ever', () => {
+  it('is lost if its client has no timeout', () => {
     const parameters = { ...stubborn, clientTimeoutMs: 0 };
     const run = new DistributionRun(parameters, [...uploads(1, 1_000), crash]).runUntil(20_000);
     expect(run.verdict('noJobLost').kind).toBe('broken');

@@ -8,22 +8,22 @@ describe('the circuit breaker of a worker', () => {
   const every = (ms: number, from: number, until: number) =>
     Array.from({ length: (until - from) / ms }, (_, k) => ({ atMs: from + k * ms, do: 'submit' }));
 
-  it('opens after so many failures in a row, and lets one job through as a test', () => {
+  it('opens after the configured consecutive failures, and lets one probe job through', () => {
     const run = new DistributionRun(parameters, every(500, 1_000, 9_000)).runUntil(9_000);
     const toBroken = run.facts('jobDispatched', { to: 'worker-1' }).map(({ atMs }) => atMs);
-    // Two failures: sent at 1.0 and 2.0 s, heard of 0.4 s later. Then one test every 4 seconds.
+    // Two failures: sent at 1.0 and 2.0 s, reported 0.4 s later. Then one probe every 4 seconds.
     expect(toBroken).toEqual([1_000, 2_000, 6_500]);
     expect(run.times('breakerOpened')).toEqual([2_400, 6_900]);
   });
 
-  it('closes after a test that succeeds', () => {
+  it('closes after a successful probe', () => {
     const script = [...every(500, 1_000, 3_000), set(3_000, 'brokenWorkers', []), ...every(500, 3_000, 12_000)];
     const run = new DistributionRun(parameters, script);
     expect(run.runUntil(12_000).times('breakerClosed')).toHaveLength(1);
     expect(run.facts('jobDispatched', { to: 'worker-1' }).length).toBeGreaterThan(6);
   });
 
-  it('tries again where the test itself gets lost', () => {
+  it('probes again if the probe is lost', () => {
     const script = [
       { atMs: 5_000, do: 'crash', target: 'worker-1' },
       { atMs: 9_000, do: 'restart', target: 'worker-1' },
@@ -33,7 +33,7 @@ describe('the circuit breaker of a worker', () => {
     expect(run.runUntil(20_000).times('breakerClosed')).toHaveLength(1);
   });
 
-  it('makes jobs wait at the dispatcher where no worker is left, and forgets them when it is switched off', () => {
+  it('queues jobs at the dispatcher if all breakers are open, and resets when switched off', () => {
     const run = new DistributionRun({ ...parameters, workers: 1 }, [
       ...uploads(2, 1_000),
       ...uploads(3, 3_000),
@@ -54,7 +54,7 @@ describe('health checks', () => {
     healthyAfter: 2,
   };
 
-  it('ask one worker after the other, evenly spread', () => {
+  it('probe the workers in turn, evenly spaced', () => {
     const run = new DistributionRun(parameters).runUntil(4_500);
     const asked = run.entries.filter(
       ({ kind, data }) => kind === 'messageSent' && (data.message as { kind: string }).kind === 'checkHealth',
@@ -68,18 +68,18 @@ describe('health checks', () => {
     ]);
   });
 
-  it('take out a crashed worker after so many failures, and back after so many passes', () => {
+  it('remove a crashed worker after enough failures, and restore it after enough passes', () => {
     const run = new DistributionRun(parameters, [
       { atMs: 500, do: 'crash', target: 'worker-2' },
       { atMs: 5_500, do: 'restart', target: 'worker-2' },
     ]).runUntil(12_000);
-    // Asked at 1 and 3 s; then, when it is back, at 7 and 9 s.
+    // Probed at 1 and 3 s; then, after its restart, at 7 and 9 s.
     expect(run.times('workerTakenOut')).toEqual([3_500]);
     expect(run.times('workerTakenBack')).toEqual([9_200]);
     expect(run.verdict('takenOutGetsNothing').kind).toBe('kept');
   });
 
-  it('are answered by a busy worker when it has finished the job in hand', () => {
+  it('are answered by a busy worker only after its current job', () => {
     const script = [
       { atMs: 700, do: 'submit' },
       { atMs: 700, do: 'submit' },
@@ -92,7 +92,7 @@ describe('health checks', () => {
 describe('the autoscaler', () => {
   const parameters = { ...quiet, workers: 2, processingMs: 60_000, scaleEveryMs: 2_000, workerStartMs: 3_000 };
 
-  it('orders workers for the unfinished jobs; they get none until they are ready', () => {
+  it('adds workers for the backlog; they get no jobs until they are ready', () => {
     const run = new DistributionRun(parameters, [...uploads(6, 1_000), ...uploads(1, 4_500), ...uploads(2, 5_500)]);
     run.runUntil(9_000);
     expect(run.facts('scaled').map(({ atMs, from, to }) => [atMs, from, to])).toEqual([
@@ -103,13 +103,13 @@ describe('the autoscaler', () => {
     expect(run.sentTo.slice(6)).toEqual(['worker-1', 'worker-2', 'worker-3']);
   });
 
-  it('sends surplus workers away only after a while, the highest numbers first', () => {
+  it('removes surplus workers after a delay, highest numbers first', () => {
     const run = new DistributionRun(
       { ...parameters, workers: 6, scaleDownAfterMs: 5_000, processingMs: 1_000 },
       uploads(9, 1_000),
     );
     run.runUntil(20_000);
-    // Nine jobs want six workers, at 2 s for the last time.
+    // Nine jobs need six workers; that last holds at 2 s.
     expect(run.facts('scaled').map(({ atMs, to }) => [atMs, to])).toEqual([[8_000, 2]]);
     expect(run.simulation.view.addresses().filter((address) => address.startsWith('worker'))).toEqual([
       'worker-1',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { workTracker } from '../../../../src/worlds/distribution/protocol/workTracker.ts';
 import type { AnyEntry, View } from '../../../../src/worlds/distribution/types.ts';
 
-/** Its client waits for job 1, and may ask for it twice. */
+/** The client waits for job 1, and may request it twice. */
 const view = {
   parameters: { maxAttempts: 2, clientTimeoutMs: 1_000 },
   process: () => ({ kind: 'clients', data: { waiting: new Map([[1, {}]]) } }),
@@ -16,7 +16,7 @@ const lostAfter = (entries: readonly (readonly [kind: string, address: string, d
     workTracker.start,
   ).lostCount;
 
-test('a job whose result never arrived is lost with the answer, unless another result is on its way', () => {
+test('a job whose result never arrived is lost with the reply, unless another result is in flight', () => {
   const first = [
     ['itemCreated', 'clients', { itemId: 1 }],
     ['workStarted', 'worker-1', { itemId: 1 }],

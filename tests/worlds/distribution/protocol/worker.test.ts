@@ -14,17 +14,18 @@ describe('a worker', () => {
     ]);
   });
 
-  it('settles how much work a job is when it starts on it; slowed down, it needs longer for the rest', () => {
+  it('fixes a job’s size when it starts; a slowdown stretches only the remaining work', () => {
     const run = new DistributionRun({ ...quiet, workers: 1, bigJobEvery: 9_002, bigJobFactor: 3 }, [
       ...uploads(3, 1_000),
       set(1_500, 'processingMs', 2_000),
       { atMs: 7_100, do: 'slow', target: 'worker-1', factor: 4 },
     ]).runUntil(30_000);
-    // 1 s, settled before the change; a video of 3 × 2 s, whose last second takes four; a photo of 2 s, four times as slow.
+    // 1 s, fixed before the change; a video of 3 × 2 s, whose last second takes four; a photo of 2 s, four times as
+    // slow.
     expect(run.times('workFinished')).toEqual([2_100, 11_100, 19_100]);
   });
 
-  it('that is broken fails each job after 0.2 s, and the client hears of it', () => {
+  it('that is broken fails each job after 0.2 s, and reports it to the client', () => {
     const run = new DistributionRun({ ...quiet, workers: 1, brokenWorkers: [1] }, uploads(2, 1_000)).runUntil(9_000);
     expect(run.times('workFailed')).toEqual([1_300, 1_500]);
     expect(run.facts('clientAnswered').map(({ isDone }) => isDone)).toEqual([false, false]);
@@ -33,7 +34,7 @@ describe('a worker', () => {
 });
 
 describe('a worker that leaves', () => {
-  it('finishes the jobs that it has, gets no more, and is gone then', () => {
+  it('finishes its jobs, gets no more, and then exits', () => {
     const run = new DistributionRun({ ...quiet, workers: 2 }, [
       ...uploads(6, 1_000),
       set(1_500, 'workers', 1),
@@ -47,7 +48,7 @@ describe('a worker that leaves', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('waits for a job that is on its way, also where the links were slower when it was sent', () => {
+  it('waits for an in-flight job, even if the links were slower when it was sent', () => {
     const run = new DistributionRun({ ...quiet, workers: 2, linkMs: 5_000 }, [
       ...uploads(2, 1_000),
       set(1_100, 'linkMs', 0),
@@ -57,7 +58,7 @@ describe('a worker that leaves', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('starts anew where it is wanted back', () => {
+  it('starts afresh if it is added again', () => {
     const script = [...uploads(4, 1_000), set(1_500, 'workers', 1), set(1_600, 'workers', 2), ...uploads(4, 3_090)];
     const run = new DistributionRun({ ...quiet, workers: 2 }, script).runUntil(20_000);
     expect(run.facts('workFinished')).toHaveLength(8);
@@ -68,29 +69,29 @@ describe('a worker that leaves', () => {
 describe('a worker that steals', () => {
   const stealing = { ...quiet, processingMs: 60_000, workers: 2, dispatchPolicy: 'workStealing' };
 
-  /** When worker 1 asked another one for jobs. */
+  /** The times at which worker 1 sent steal requests. */
   const asked = (run: DistributionRun) =>
     run.entries
       .filter(({ kind, address }) => kind === 'messageSent' && address === 'worker-1')
       .filter(({ data }) => (data.message as Message).kind === 'mayITake')
       .map(({ atMicros }) => atMicros / 1_000);
 
-  it('finds nothing, rests 400 ms, and asks again', () => {
+  it('waits 400 ms after finding nothing, and then tries again', () => {
     const run = new DistributionRun({ ...stealing, linkMs: 100 }).runUntil(1_500);
     // The answer is back after two link delays.
     expect(asked(run)).toEqual([0, 600, 1_200]);
   });
 
-  it('asks the next one after three link delays without an answer', () => {
+  it('tries the next worker after three link delays without a reply', () => {
     const run = new DistributionRun({ ...stealing, workers: 3, linkMs: 100 }, [
       { atMs: 0, do: 'crash', target: 'worker-2' },
       { atMs: 0, do: 'crash', target: 'worker-3' },
     ]).runUntil(1_100);
-    // Two without an answer, then the rest.
+    // Two timeouts, then the pause.
     expect(asked(run)).toEqual([0, 300, 1_000]);
   });
 
-  it('goes on waiting for the one that it asks when another one answers too late', () => {
+  it('keeps waiting for the current victim when an earlier one replies late', () => {
     // Of two paused workers, the first answers at 450, when the second has been asked for 150 ms.
     const pauses = ['worker-2', 'worker-3'].map((target) => ({ atMs: 0, do: 'pause', target }));
     const resumes = ['worker-2', 'worker-3'].map((target) => ({ atMs: 350, do: 'resume', target }));
@@ -98,7 +99,7 @@ describe('a worker that steals', () => {
     expect(asked(run)).toEqual([0, 300, 900]);
   });
 
-  it('takes the dispatcher’s counts along, and never the job in hand', () => {
+  it('updates the dispatcher’s counts, and never steals a running job', () => {
     const script = [
       ...uploads(5, 1_000),
       ...Array.from({ length: 5 }, () => ({ atMs: 1_000, do: 'assign', target: 'worker-1' })),
@@ -114,12 +115,12 @@ describe('a worker that steals', () => {
     expect(run.dispatcher.unfinished).toEqual([5]);
     expect(run.runUntil(2_300).dispatcher.unfinished).toEqual([3, 2]);
   });
-  it('is counted rightly where its answer overtakes the news of the theft', () => {
+  it('is counted correctly if its reply overtakes the steal notification', () => {
     const script = [
       ...uploads(3, 1_000),
       ...Array.from({ length: 3 }, () => ({ atMs: 1_000, do: 'assign', target: 'worker-1' })),
       set(2_000, 'dispatchPolicy', 'workStealing'),
-      // The thief's message about the theft is under way from 3,000 to 3,500; its first job is done at 3,100.
+      // The steal notification is in flight from 3,000 to 3,500; the first stolen job is done at 3,100.
       set(3_050, 'linkMs', 0),
       set(3_060, 'workers', 1),
     ];

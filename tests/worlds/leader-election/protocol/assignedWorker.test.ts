@@ -5,13 +5,13 @@ import { Bench } from './bench.ts';
 const assign = (worker: Bench, number: number) => worker.told('storage', 'assignment', { number, jobId: 10 + number });
 const stored = (worker: Bench, about: string) => worker.told('result-store', 'stored', { about });
 
-/** A worker that has done the job of assignment 1 and has said so. */
+/** A worker that has finished assignment 1 and reported it. */
 function finished(): Bench {
   const worker = assign(new Bench(assignedWorker, 'worker-1'), 1).timer('work');
   return stored(worker, worker.sent('store')[0]!.key as string);
 }
 
-test('an assignment that comes again is reported again, and not done again', () => {
+test('a repeated assignment is reported again, but not done again', () => {
   const worker = finished();
   expect(worker.sent()).toMatchObject([{ kind: 'finished', number: 1, to: 'storage' }]);
   assign(worker, 1);
@@ -19,12 +19,12 @@ test('an assignment that comes again is reported again, and not done again', () 
   expect(worker.stateName).toBe('idle');
 });
 
-test('an assignment that comes twice while it works is one', () => {
+test('a duplicate of the running assignment is ignored', () => {
   const worker = assign(assign(assign(new Bench(assignedWorker, 'worker-1'), 1), 2), 2);
   expect(worker.data<AssignedWorker>().line).toEqual([{ number: 2, jobId: 12 }]);
 });
 
-test('the answer about another result than the one it waits for is not heeded', () => {
+test('an acknowledgement of a different result is ignored', () => {
   const worker = assign(new Bench(assignedWorker, 'worker-1'), 1).timer('work');
   expect(stored(worker, '10.0.1').stateName).toBe('storing');
 });

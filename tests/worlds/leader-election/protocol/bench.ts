@@ -4,12 +4,12 @@ import { world as leaderElection } from '../../../../src/worlds/leader-election/
 
 type Fields = { readonly [field: string]: Json | undefined };
 
-/** One process alone on the bench: it is told something, and what it wants done can be read. */
+/** A test harness for a single process: feed it events, and inspect its effects. */
 export class Bench {
   private state: unknown;
   private last: readonly Effect[];
   nowMicros = 0;
-  /** What its disk would be, once every write is through. */
+  /** The disk's contents once all pending writes have completed. */
   disk: unknown;
 
   constructor(
@@ -69,7 +69,7 @@ export class Bench {
     return this.process.stateName(this.state);
   }
 
-  /** What leaves at once, and what only when the disk has it. */
+  /** The messages sent immediately, and those sent only after the disk sync. */
   effects(): { readonly now: readonly Effect[]; readonly durably: readonly Effect[] } {
     const durably = this.last.flatMap((effect) => (effect.kind === 'persist' ? effect.then : []));
     return { now: this.last.filter((effect) => effect.kind !== 'persist'), durably };
@@ -80,7 +80,7 @@ export class Bench {
     return [...now, ...durably];
   }
 
-  /** The messages that it sends, with whom they are for. */
+  /** The sent messages with their recipients. */
   sent(kind?: string): readonly (Message & { readonly to: Address })[] {
     return this.all().flatMap((effect) =>
       effect.kind === 'send' && (kind === undefined || effect.message.kind === kind)
@@ -93,7 +93,7 @@ export class Bench {
     return this.all().flatMap((effect) => (effect.kind === 'note' && effect.fact.kind === kind ? [effect.fact] : []));
   }
 
-  /** How long a timer was set to in the last event, in milliseconds; undefined where it was not. */
+  /** The duration in milliseconds that the last event set this timer to; undefined if it did not set it. */
   timerMs(name: string): number | undefined {
     const started = this.all()
       .filter((effect) => effect.kind === 'startTimer' && effect.name === name)

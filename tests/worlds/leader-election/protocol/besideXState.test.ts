@@ -11,12 +11,12 @@ import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
 import { besideXState } from '../../../support/besideXState.ts';
 
-/** Kinds whose machines are this world's own. */
+/** The process kinds whose machines this world defines. */
 const OWN = ['coordinator', 'lock-service', 'storage', 'broker', 'worker'];
 
 const RUN_MS = 16_000;
 
-/** The same world; its own machines are run by the table and by XState at once, which throws at the first difference. */
+/** The same world, with its machines run by both the table interpreter and XState. Throws at the first difference. */
 const doubled: KernelWorld = {
   ...leaderElection.kernel,
   cast: (parameters) =>
@@ -28,7 +28,7 @@ const doubled: KernelWorld = {
 };
 
 test.each(leaderElectionLibrary.map((scenario) => [scenario.preset!, scenario] as const))(
-  '%s: the table does what XState does',
+  '%s: the table interpreter matches XState',
   (_, scenario) => {
     const parameters = { ...defaultsOf(leaderElection), ...scenario.parameters };
     const script = toKernelScript({ ...scenario, parameters }, leaderElection);

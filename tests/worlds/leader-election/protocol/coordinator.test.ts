@@ -10,10 +10,10 @@ const SERVICE = 'lock-service';
 const at = (strategy: StrategyId, changed = {}, disk?: unknown, address = 'coordinator-1') =>
   new Bench(getCoordinatorProcess(strategy), address, { strategy, ...changed }, disk);
 
-/** The number of the request that it has just sent. */
+/** The number of the request that was just sent. */
 const asked = (bench: Bench, kind: string) => bench.sent(kind)[0]!.number as number;
 
-/** A coordinator that looks, finds nobody, asks, and is granted the lease. */
+/** A coordinator that has found the lease free, requested it and been granted it. */
 function leader(changed = {}): Bench {
   const bench = at('lease', changed).timer('retry');
   bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
@@ -21,18 +21,18 @@ function leader(changed = {}): Bench {
 }
 
 describe('a lease (client-go, leaderelection.go)', () => {
-  test('a free record is asked for at the revision that was seen', () => {
+  test('acquires a free record at the observed revision', () => {
     const bench = at('lease').timer('retry');
     bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
     expect(bench.stateName).toBe('campaigning');
     expect(bench.sent('acquire')).toMatchObject([{ to: SERVICE, expectedRevision: 4 }]);
   });
 
-  test('who waits tries again after the retry period times one plus up to 1.2 (JitterUntil)', () => {
+  test('a standby retries after the retry period times one plus up to 1.2 (JitterUntil)', () => {
     const bench = at('lease').timer('retry');
     const held = { holder: 'coordinator-2', leaseToken: 33, revision: 4 };
     bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
-    // The bench draws 0.5: 500 × (1 + 1.2 × 0.5).
+    // The harness draws 0.5: 500 × (1 + 1.2 × 0.5).
     expect(bench.timerMs('retry')).toBe(800);
   });
 
@@ -40,28 +40,25 @@ describe('a lease (client-go, leaderelection.go)', () => {
     ['lease', { expiryJudgedBy: 'standby' }, 'observe'],
     ['lease', { expiryJudgedBy: 'service' }, 'acquire'],
     ['lockDelay', {}, 'acquire'],
-  ] as const)(
-    '%s %o: a question that is not answered is asked again, not before an answer can come',
-    (id, more, what) => {
-      const bench = at(id, { ...more, linkMs: 700 }).timer('retry');
-      expect(bench.sent(what)).toHaveLength(1);
-      expect(bench.timerMs('retry')).toBe(2 * 700 + 5 + 800);
-      expect(bench.timer('retry').sent(what)).toHaveLength(1);
-      expect(bench.timer('retry').sent(what)).toHaveLength(1);
-    },
-  );
+  ] as const)('%s %o: an unanswered request is retried, but not before a reply could arrive', (id, more, what) => {
+    const bench = at(id, { ...more, linkMs: 700 }).timer('retry');
+    expect(bench.sent(what)).toHaveLength(1);
+    expect(bench.timerMs('retry')).toBe(2 * 700 + 5 + 800);
+    expect(bench.timer('retry').sent(what)).toHaveLength(1);
+    expect(bench.timer('retry').sent(what)).toHaveLength(1);
+  });
 
-  test('the lease is asked for again, too, when it was free', () => {
+  test('an unanswered request for a free lease is retried too', () => {
     const bench = at('lease').timer('retry');
     bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
     expect(bench.timer('retry').sent('acquire')).toMatchObject([{ expectedRevision: 4 }]);
-    // It had been granted, and only the answer was lost.
+    // The lease had been granted, and only the reply was lost.
     const own = { holder: 'coordinator-1', leaseToken: 33, revision: 5 };
     bench.told(SERVICE, 'denied', { number: asked(bench, 'acquire'), ...own });
     expect(bench.sent('acquire')).toMatchObject([{ expectedRevision: 5 }]);
   });
 
-  test('a stand-by counts from its own first sight of a change, and only a change counts (observedTime)', () => {
+  test('a standby measures from when it first observed a change, and only a change resets that (observedTime)', () => {
     const bench = at('lease').timer('retry');
     const held = { holder: 'coordinator-2', leaseToken: 33, revision: 4 };
     bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), ...held });
@@ -81,7 +78,7 @@ describe('a lease (client-go, leaderelection.go)', () => {
     expect(bench.stateName).toBe('campaigning');
   });
 
-  test('the deadline runs from the sending of a request, and an answer moves it to that request’s', () => {
+  test('the deadline runs from sending a request, and a reply moves it to that request’s deadline', () => {
     const bench = leader();
     const first = bench.data<Coordinator>().renewedBy!;
     bench.timer('renew');
@@ -92,7 +89,7 @@ describe('a lease (client-go, leaderelection.go)', () => {
     expect(bench.cancels(`deadline:${second}`)).toBe(false);
   });
 
-  test('at the deadline of the last answered request it stops, whatever was sent since (RenewDeadline)', () => {
+  test('steps down at the deadline of the last answered request, whatever it sent since (RenewDeadline)', () => {
     const bench = leader();
     const first = bench.data<Coordinator>().renewedBy!;
     bench.timer('renew').timer(`deadline:${first}`);
@@ -101,13 +98,13 @@ describe('a lease (client-go, leaderelection.go)', () => {
     expect(bench.data<Coordinator>().isLeading).toBe(false);
   });
 
-  test('the deadline of a request that was not answered ends nothing', () => {
+  test('ignores the deadline of an unanswered request', () => {
     const bench = leader().timer('renew');
     bench.timer(`deadline:${asked(bench, 'renew')}`);
     expect(bench.stateName).toBe('leading');
   });
 
-  test('an answer to a request whose deadline has passed prolongs nothing', () => {
+  test('a reply after its request’s deadline extends nothing', () => {
     const bench = leader();
     const first = bench.data<Coordinator>().renewedBy!;
     bench.timer('renew');
@@ -116,50 +113,50 @@ describe('a lease (client-go, leaderelection.go)', () => {
     expect(bench.told(SERVICE, 'renewed', { number: second, token: 33, revision: 6 }).stateName).toBe('steppedDown');
   });
 
-  test('one who stepped down leads again when a renewal in time is answered, with the same token', () => {
+  test('after stepping down, leads again with the same token if a renewal is answered in time', () => {
     const bench = leader();
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`).timer('renew');
     bench.told(SERVICE, 'renewed', { number: asked(bench, 'renew'), token: 33, revision: 6 });
     expect(bench.facts('leadershipBegan')).toMatchObject([{ token: 33 }]);
   });
 
-  test('with the rule broken it leads on after its deadline', () => {
+  test('with the rule off, keeps leading after its deadline', () => {
     const bench = leader({ leaderStopsAtDeadline: false });
     expect(bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`).stateName).toBe('leading');
   });
 
-  test('word that another one holds the lease ends it at once', () => {
+  test('steps down immediately on learning that another holds the lease', () => {
     const bench = leader().timer('renew');
     bench.told(SERVICE, 'lost', { number: asked(bench, 'renew'), token: 33, holder: 'coordinator-2', revision: 9 });
     expect(bench.stateName).toBe('standingBy');
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
   });
 
-  test('a clean stop lets go (ReleaseOnCancel), if it is so minded', () => {
+  test('releases the lease on a clean shutdown if configured to (ReleaseOnCancel)', () => {
     expect(leader().commanded('stop').sent('release')).toMatchObject([{ to: SERVICE, token: 33 }]);
     expect(leader({ releasesOnStop: false }).commanded('stop').sent('release')).toEqual([]);
   });
 });
 
-describe('the rounds of a leader', () => {
-  /** A leader in the middle of a round about job 7. */
+describe('a leader’s assignment rounds', () => {
+  /** A leader in the middle of a round for job 7. */
   const inRound = (changed = {}) => leader(changed).told('broker', 'jobAdded', { jobId: 7 }).timer('round');
 
-  test('it writes at the end of the preparation, with the token that it had when it looked', () => {
+  test('writes after the preparation, with the token from the start of the round', () => {
     const bench = inRound();
     expect(bench.sent('write')).toEqual([]);
     expect(bench.timerMs('prepare')).toBe(500);
     expect(bench.timer('prepare').sent('write')).toMatchObject([{ to: 'storage', jobId: 7, token: 33 }]);
   });
 
-  test('who stops in between does not write', () => {
+  test('does not write if it steps down during the preparation', () => {
     const bench = inRound();
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`);
     expect(bench.cancels('prepare')).toBe(true);
     expect(bench.data<Coordinator>().round).toBeUndefined();
   });
 
-  test('with `leaderChecksBeforeWrite` it asks first, and prepares only if it still leads', () => {
+  test('with `leaderChecksBeforeWrite`, checks first and prepares only if it still leads', () => {
     const bench = inRound({ leaderChecksBeforeWrite: true });
     expect(bench.timerMs('prepare')).toBeUndefined();
     const number = asked(bench, 'check');
@@ -169,7 +166,7 @@ describe('the rounds of a leader', () => {
     expect(other.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
   });
 
-  test('the answer to a check of its leadership before begins nothing', () => {
+  test('ignores the reply to a check from an earlier leadership', () => {
     const bench = inRound({ leaderChecksBeforeWrite: true });
     const number = asked(bench, 'check');
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`).timer('renew');
@@ -177,7 +174,7 @@ describe('the rounds of a leader', () => {
     expect(bench.told(SERVICE, 'checked', { number, holds: true }).timerMs('prepare')).toBeUndefined();
   });
 
-  test('a job is not written again while its write is open, and off the list when it is accepted', () => {
+  test('does not rewrite a job while its write is pending, and removes it once accepted', () => {
     const bench = inRound().timer('prepare');
     expect(bench.timer('round').timerMs('prepare')).toBeUndefined();
     bench.told('storage', 'written', { jobId: 7, token: 33, accepted: true, highestToken: 33 });
@@ -186,14 +183,14 @@ describe('the rounds of a leader', () => {
     expect(bench.told('broker', 'listed', { jobs: [7, 8] }).data<Coordinator>().jobs).toEqual([8]);
   });
 
-  test('a refusal for a higher token ends the leadership', () => {
+  test('steps down when a write is refused because of a higher token', () => {
     const bench = inRound().timer('prepare');
     bench.told('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'higherToken' }]);
     expect(bench.timerMs('retry')).toBeGreaterThan(0);
   });
 
-  test('workers take their turns', () => {
+  test('assigns workers round robin', () => {
     const bench = leader();
     for (const jobId of [1, 2, 3, 4]) bench.told('broker', 'jobAdded', { jobId });
     bench.timer('round').timer('prepare');
@@ -201,27 +198,27 @@ describe('the rounds of a leader', () => {
   });
 });
 
-describe('a place in line (ZooKeeper recipes)', () => {
+describe('a session in the queue (ZooKeeper recipes)', () => {
   const first = () => {
     const bench = at('session').timer('ping');
     const standing = { node: 33, isFirst: true, leader: 'coordinator-1', token: 33, revision: 33 };
     return bench.told(SERVICE, 'standing', { number: asked(bench, 'join'), ...standing });
   };
 
-  test('it pings after a third of the timeout and takes itself for cut off after two thirds', () => {
+  test('pings after a third of the timeout, and considers itself disconnected after two thirds', () => {
     const bench = at('session').timer('ping');
     expect(bench.timerMs('ping')).toBe(1_000);
     expect(bench.timerMs(`deadline:${asked(bench, 'join')}`)).toBe(2_000);
   });
 
-  test('the first in line leads with its number as the token; cut off, it stops', () => {
+  test('the first in the queue leads with its number as the token, and steps down when disconnected', () => {
     const bench = first();
     expect(bench.facts('leadershipBegan')).toMatchObject([{ token: 33 }]);
     bench.timer(`deadline:${bench.data<Coordinator>().renewedBy!}`);
     expect(bench.stateName).toBe('steppedDown');
   });
 
-  test('to stand first is not enough: its session must be known to live', () => {
+  test('being first is not enough: the session must be known to be alive', () => {
     const bench = at('session', {}, undefined, 'coordinator-2').timer('ping');
     const join = asked(bench, 'join');
     bench.told(SERVICE, 'standing', { number: join, node: 34, isFirst: false, leader: 'coordinator-1' });
@@ -231,7 +228,7 @@ describe('a place in line (ZooKeeper recipes)', () => {
     expect(bench.stateName).not.toBe('leading');
   });
 
-  test('any sign of life that is answered says whose turn it is, whatever else was lost', () => {
+  test('any ping reply says who is first, even if other messages were lost', () => {
     const bench = at('session', {}, undefined, 'coordinator-2').timer('ping');
     const second = { node: 34, isFirst: false, leader: 'coordinator-1', token: 34, revision: 34 };
     bench.told(SERVICE, 'standing', { number: asked(bench, 'join'), ...second });
@@ -240,7 +237,7 @@ describe('a place in line (ZooKeeper recipes)', () => {
     expect(bench.facts('leadershipBegan')).toMatchObject([{ token: 34 }]);
   });
 
-  test('whose session is over goes to the end of the line', () => {
+  test('rejoins at the end of the queue after its session expires', () => {
     const bench = first().timer('ping');
     bench.told(SERVICE, 'pong', { number: asked(bench, 'ping'), node: null });
     expect(bench.facts('leadershipEnded')).toMatchObject([{ because: 'lost' }]);
@@ -249,7 +246,7 @@ describe('a place in line (ZooKeeper recipes)', () => {
 });
 
 describe('without a lock service', () => {
-  test('heartbeats alone: after the timeout it leads with the next token, and asks nobody', () => {
+  test('heartbeat: takes over with the next token after the timeout, without asking anyone', () => {
     const bench = at('heartbeat', {}, undefined, 'coordinator-2').told('coordinator-1', 'heartbeat', { token: 33 });
     expect(bench.timerMs('suspicion')).toBe(2_000);
     bench.timer('suspicion');
@@ -260,7 +257,7 @@ describe('without a lock service', () => {
     ]);
   });
 
-  test('heartbeats alone: a leader that hears a higher token bows, at a lower one it does not', () => {
+  test('heartbeat: a leader steps down for a higher token, but not for a lower one', () => {
     const bench = at('heartbeat');
     expect(bench.told('coordinator-2', 'heartbeat', { token: 32 }).stateName).toBe('leading');
     expect(bench.told('coordinator-2', 'heartbeat', { token: 34 }).facts('leadershipEnded')).toMatchObject([
@@ -268,18 +265,15 @@ describe('without a lock service', () => {
     ]);
   });
 
-  test.each(['heartbeat', 'bully'] as const)(
-    '%s: a leader that storage refuses waits for the one that replaced it',
-    (id) => {
-      const bench = at(id, {}, undefined, id === 'bully' ? 'coordinator-3' : 'coordinator-1');
-      expect(bench.stateName).toBe('leading');
-      bench.told('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
-      expect(bench.stateName).toBe('standingBy');
-      expect(bench.timerMs('suspicion')).toBe(2_000);
-    },
-  );
+  test.each(['heartbeat', 'bully'] as const)('%s: a leader that storage refuses waits for its successor', (id) => {
+    const bench = at(id, {}, undefined, id === 'bully' ? 'coordinator-3' : 'coordinator-1');
+    expect(bench.stateName).toBe('leading');
+    bench.told('storage', 'written', { jobId: 7, token: 33, accepted: false, highestToken: 34 });
+    expect(bench.stateName).toBe('standingBy');
+    expect(bench.timerMs('suspicion')).toBe(2_000);
+  });
 
-  test('bully: it asks all higher ones, and wins if none answers in time (Garcia-Molina 1982)', () => {
+  test('bully: asks all higher-numbered coordinators, and wins if none answers in time (Garcia-Molina 1982)', () => {
     const bench = at('bully', {}, undefined, 'coordinator-2').timer('suspicion');
     expect(bench.sent('election').map(({ to }) => to)).toEqual(['coordinator-3']);
     expect(bench.timerMs('answer')).toBe(1_000);
@@ -292,19 +286,19 @@ describe('without a lock service', () => {
     expect(bench.stateName).toBe('leading');
   });
 
-  test('bully: an answer makes it wait, and a higher one’s victory ends its election', () => {
+  test('bully: waits after an answer, and ends its election on a higher coordinator’s victory', () => {
     const bench = at('bully', {}, undefined, 'coordinator-2').timer('suspicion').told('coordinator-3', 'answer');
     expect(bench.timer('answer').stateName).toBe('campaigning');
     expect(bench.told('coordinator-3', 'victory', { token: 34 }).stateName).toBe('standingBy');
   });
 
-  test('bully: a lower one that holds an election is answered, and bullied', () => {
+  test('bully: answers and overrules a lower coordinator’s election', () => {
     const bench = at('bully', {}, undefined, 'coordinator-2').told('coordinator-1', 'election');
     expect(bench.sent('answer').map(({ to }) => to)).toEqual(['coordinator-1']);
     expect(bench.stateName).toBe('campaigning');
   });
 
-  test('static: coordinator 1 leads, also after a restart, and nobody else ever', () => {
+  test('static: only coordinator 1 ever leads, also after a restart', () => {
     expect(at('static', {}, { highestToken: 33 }).stateName).toBe('leading');
     expect(at('static', {}, undefined, 'coordinator-2').commanded('elect').stateName).toBe('standingBy');
   });

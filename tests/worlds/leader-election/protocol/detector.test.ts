@@ -13,7 +13,7 @@ import {
 } from '../../../../src/worlds/leader-election/protocol/detector.ts';
 import { logNormalTail, phiAt, silenceFor } from '../../../../src/worlds/leader-election/protocol/phi.ts';
 
-/** P(Z > z) by Simpson's rule over 40 deviations: slow, and another way than ours. */
+/** P(Z > z) by Simpson's rule over 40 standard deviations: slow, but independent of our implementation. */
 function tailBySimpson(z: number): number {
   const density = (x: number) => Math.exp(-(x * x) / 2) / Math.sqrt(2 * Math.PI);
   const steps = 40_000;
@@ -28,12 +28,12 @@ describe('φ (Hayashibara et al. 2004, §4.2)', () => {
     expect(logNormalTail(z)).toBeCloseTo(Math.log(tailBySimpson(z)), 9);
   });
 
-  test('far out, where the probability itself is no double any more, φ still grows', () => {
+  test('φ still grows where the probability underflows a double', () => {
     expect(phiAt(50, 0, 1)).toBeGreaterThan(phiAt(49, 0, 1));
     expect(Number.isFinite(phiAt(1_000, 0, 1))).toBe(true);
   });
 
-  test('at the mean half of them are later: φ = log₁₀ 2', () => {
+  test('at the mean, half of the heartbeats are later: φ = log₁₀ 2', () => {
     expect(phiAt(1_000, 1_000, 200)).toBeCloseTo(Math.log10(2), 9);
   });
 
@@ -43,7 +43,7 @@ describe('φ (Hayashibara et al. 2004, §4.2)', () => {
     }
   });
 
-  test('`silenceFor` is the inverse of `phiAt`, and φ never falls with silence', () => {
+  test('the silence for a given φ is the inverse of φ, and φ never falls with silence', () => {
     const positive = fc.double({ min: 1, max: 1_000, noNaN: true });
     fc.assert(
       fc.property(fc.double({ min: 0.5, max: 16, noNaN: true }), positive, positive, (phi, mean, deviation) => {
@@ -68,13 +68,13 @@ describe('the detector', () => {
   const heardAt = (...ms: readonly number[]) =>
     ms.reduce((detector, one) => recordHeartbeat(detector, at(one)), createDetector('coordinator-1', at(0)));
 
-  test('even heartbeats make it quick, uneven ones patient', () => {
+  test('suspects sooner after regular heartbeats than after irregular ones', () => {
     const even = heardAt(1_000, 2_000, 3_000, 4_000);
     const uneven = heardAt(400, 2_000, 2_500, 4_000);
     expect(getSuspicionMs(even, parameters)).toBeLessThan(getSuspicionMs(uneven, parameters));
   });
 
-  test('a fixed timeout does not care', () => {
+  test('a fixed timeout ignores regularity', () => {
     expect(getSuspicionMs(heardAt(400, 2_000), { ...parameters, detector: 'fixed' })).toBe(parameters.failureTimeoutMs);
   });
 
@@ -84,13 +84,13 @@ describe('the detector', () => {
     expect(getPhi(detector, dueMicros, parameters)).toBeCloseTo(parameters.phiThreshold as number, 2);
   });
 
-  test('it remembers the latest intervals only, and none that a clock set back would make', () => {
+  test('keeps only the latest intervals, and none caused by a clock that was set back', () => {
     const many = heardAt(...Array.from({ length: 300 }, (_, k) => (k + 1) * 10));
     expect(many.intervalsMicros).toHaveLength(100);
     expect(heardAt(1_000, 500).intervalsMicros).toEqual([1_000_000]);
   });
 
-  test('nobody watched, nothing suspected', () => {
+  test('suspects nothing while it monitors nobody', () => {
     expect(getPhi(NEW_DETECTOR, 1e9, parameters)).toBe(0);
   });
 });

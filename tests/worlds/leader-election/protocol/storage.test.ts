@@ -12,7 +12,7 @@ const write = (bench: Bench, jobId: number, token: number, from = 'coordinator-1
   bench.told(from, 'write', { key: 'k', jobId, worker: 'worker-1', token, revision });
 
 describe('fencing (Kleppmann 2016: a write with 33 after one with 34)', () => {
-  test('a lower token than the highest seen is refused, the same one is taken', () => {
+  test('refuses a token lower than the highest seen, and accepts an equal one', () => {
     const store = at();
     expect(write(store, 1, 34).facts('writeAccepted')).toHaveLength(1);
     expect(write(store, 2, 34).facts('writeAccepted')).toHaveLength(1);
@@ -21,37 +21,37 @@ describe('fencing (Kleppmann 2016: a write with 33 after one with 34)', () => {
     expect(store.sent('assignment')).toEqual([]);
   });
 
-  test('without the rule everything is taken, and the highest token is still known', () => {
+  test('without fencing, accepts everything but still tracks the highest token', () => {
     const store = at({ storageChecksTokens: false });
     write(store, 1, 34);
     expect(write(store, 2, 33).facts('writeAccepted')).toHaveLength(1);
     expect(store.data<Storage>().highestToken).toBe(34);
   });
 
-  test('the highest token is on the disk before the answer leaves, and is there after a restart', () => {
+  test('persists the highest token before replying, and recovers it after a restart', () => {
     const store = write(at(), 1, 34);
     expect(store.effects().now.filter(({ kind }) => kind === 'send')).toEqual([]);
     expect(write(at({}, store.disk), 2, 33).facts('writeRefused')).toHaveLength(1);
   });
 
-  test('storage that forgets takes the stale write after a restart', () => {
+  test('accepts a stale write after a restart if the token is not persisted', () => {
     const { disk } = write(at(), 1, 34);
     expect(write(at({ storageRemembersToken: false }, disk), 2, 33).facts('writeAccepted')).toHaveLength(1);
   });
 
-  test('a write under another grant than the present one is refused where revisions are compared (etcd)', () => {
+  test('with revision checks, refuses a write under an outdated grant (etcd)', () => {
     const store = at({ storageComparesRevision: true }).told('lock-service', 'grantAnnounced', { revision: 5 });
     expect(write(store, 1, 33, 'coordinator-1', 5).facts('writeAccepted')).toHaveLength(1);
     store.told('lock-service', 'grantAnnounced', { revision: 9 });
-    // The new leader has not written yet: by the token alone this would be taken.
+    // The new leader has not written yet, so the token check alone would accept this.
     expect(write(store, 2, 33, 'coordinator-1', 5).facts('writeRefused')).toHaveLength(1);
     store.told('lock-service', 'grantAnnounced', { revision: 5 });
     expect(store.data<Storage>().grantRevision).toBe(9);
   });
 });
 
-describe('handing on', () => {
-  test('the worker and the broker are told again until both have answered', () => {
+describe('forwarding assignments', () => {
+  test('resends to the worker and the broker until both have acknowledged', () => {
     const store = write(at(), 1, 33);
     expect(store.sent().map(({ to }) => to)).toEqual(['coordinator-1', 'worker-1', 'broker']);
     expect(
@@ -71,7 +71,7 @@ describe('handing on', () => {
     expect(store.data<Storage>().open).toEqual([]);
   });
 
-  test('whoever has answered is told no more', () => {
+  test('stops resending to a process that has acknowledged', () => {
     const store = write(at(), 1, 33).told('worker-1', 'finished', { number: 1 });
     expect(
       store
@@ -81,13 +81,13 @@ describe('handing on', () => {
     ).toEqual(['broker']);
   });
 
-  test('what is open after a restart is told again', () => {
+  test('resends open assignments after a restart', () => {
     const again = at({}, write(at(), 1, 33).disk);
     expect(again.timerMs('again')).toBeGreaterThan(0);
     expect(again.timer('again').sent('assignment')).toMatchObject([{ to: 'worker-1', jobId: 1 }]);
   });
 
-  test('the work of one who has left goes to one who is there', () => {
+  test('reassigns the job of a worker that has left', () => {
     const store = at({ workers: 1 }).told('coordinator-1', 'write', {
       key: 'k',
       jobId: 1,
@@ -97,7 +97,7 @@ describe('handing on', () => {
     expect(store.timer('again').sent('assignment')).toMatchObject([{ to: 'worker-1' }]);
   });
 
-  test('the ledger shows the latest writes and does not grow', () => {
+  test('the ledger keeps only the latest writes', () => {
     const store = at();
     for (let jobId = 1; jobId <= 100; jobId++) write(store, jobId, 33);
     expect(store.data<Storage>().ledger.at(-1)).toMatchObject({ number: 100, jobId: 100 });
@@ -109,14 +109,14 @@ describe('the job board', () => {
   const board = () => new Bench(jobBoard, 'broker');
   const submit = (bench: Bench, id: number) => bench.told('producer-1', 'submit', { key: `${id}`, item: { id } });
 
-  test('a job is acknowledged and told to all coordinators when the disk has it', () => {
+  test('acknowledges and announces a job after the disk sync', () => {
     const bench = submit(board(), 1);
     expect(bench.effects().now.filter(({ kind }) => kind === 'send')).toEqual([]);
     expect(bench.sent('jobAdded').map(({ to }) => to)).toEqual(['coordinator-1', 'coordinator-2', 'coordinator-3']);
     expect((bench.disk as JobBoard).waiting).toEqual([1]);
   });
 
-  test('a submission that comes again is acknowledged and is no second job, also when it is assigned already', () => {
+  test('acknowledges a repeated submission without adding a job, even if it is already assigned', () => {
     const bench = submit(submit(board(), 1), 1);
     expect(bench.sent()).toMatchObject([{ kind: 'submitted', itemId: 1 }]);
     bench.told('storage', 'assigned', { key: 'k', number: 1, jobId: 1 });

@@ -10,7 +10,7 @@ describe.each(strategies)('$id', ({ id, coordinator: { machine } }) => {
     for (const { actions } of exits) expect(actions.at(-1)).toMatch(/^stepDown/);
   });
 
-  test.each([1, 2, 3])('under random faults, the role in the data is the state of the machine (seed %i)', (seed) => {
+  test.each([1, 2, 3])('under random faults, the role in the data matches the machine’s state (seed %i)', (seed) => {
     const run = new ElectionRun({ strategy: id, faultIntervalMs: 1_000 }, [], seed);
     for (let ms = 100; ms <= 35_000; ms += 100) {
       const { view } = run.runUntil(ms).simulation;

@@ -9,10 +9,13 @@ import { world as replicatedQueue } from '../../../../src/worlds/replicated-queu
 
 const preset = catalogue.presets.find((one) => one.preset === 'chaos-raft')!;
 
-/** The members change, too. When one of four leaves, a majority of the three others is not yet one of the four. */
+/**
+ * Includes membership changes. When one of four servers leaves, a majority of the other three is not yet a majority of
+ * the four.
+ */
 const chaos = { ...preset, untilMs: 5_000, parameters: { ...preset.parameters, servers: 4 } };
 
-it('the solutions are the rules that the servers have without them, whatever happens to them', () => {
+it('the solutions behave like the built-in rules under any faults', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const hashWith = (decider?: Decider) =>
       runScenario({ ...chaos, seed }, replicatedQueue, { hash: true, decider }).hash;

@@ -5,16 +5,16 @@ import type { Scenario, ScenarioEntry } from '../../../../src/scenarios/types.ts
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { staleReadLease } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
 
-/* What a person changes while the cluster is in the middle of something: sizes, clocks, clients. */
+/* Changes that a user makes while the cluster is in the middle of an operation: sizes, clocks, clients. */
 
-function brokenIn(parameters: Scenario['parameters'], script: readonly ScenarioEntry[], untilMs: number) {
+function getViolations(parameters: Scenario['parameters'], script: readonly ScenarioEntry[], untilMs: number) {
   const all = { ...defaultsOf(replicatedQueue), ...parameters };
   const base = { format: 1, world: replicatedQueue.id, title: '', seed: 3, speed: 1, panels: [] } as const;
   const { promises, measures } = runScenario({ ...base, untilMs, parameters: all, script }, replicatedQueue);
   return { broken: promises.filter(({ kept }) => kept === false), measures };
 }
 
-describe('a snapshot on its way', () => {
+describe('a snapshot in transit', () => {
   const SLOW_CLUSTER = {
     ...{ servers: 3, snapshotEveryEntries: 25, linkMs: 40, clients: 3, workload: 'jobs', workers: 2 },
     ...{ electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1_000, heartbeatIntervalMs: 150 },
@@ -25,8 +25,8 @@ describe('a snapshot on its way', () => {
     [8, 3, atMs] as const,
   ]);
 
-  it.each(changes)('keeps the chunks with which it was begun: %i, then %i at %i ms', (before, after, atMs) => {
-    const { broken, measures } = brokenIn(
+  it.each(changes)('keeps its original chunk count: %i, then %i at %i ms', (before, after, atMs) => {
+    const { broken, measures } = getViolations(
       { ...SLOW_CLUSTER, snapshotChunks: before },
       [
         { atMs: 1_500, do: 'crash', target: 'server-3' },
@@ -40,26 +40,26 @@ describe('a snapshot on its way', () => {
   });
 });
 
-describe('clocks that are set while they run', () => {
+describe('clock jumps', () => {
   const all = [1, 2, 3, 4, 5];
 
   it.each([-30_000, 30_000])(
-    'delay no election: all of them by %i ms, just after the leader has crashed',
+    'do not delay an election: all clocks by %i ms, just after the leader has crashed',
     (offsetMs) => {
       const script: readonly ScenarioEntry[] = [
         { atMs: 3_000, do: 'crash', target: 'leader' },
         ...all.map((n) => ({ atMs: 3_020, do: 'skew', target: `server-${n}`, offsetMs })),
       ];
-      const { broken, measures } = brokenIn({ clients: 1, workload: 'writes' }, script, 5_000);
+      const { broken, measures } = getViolations({ clients: 1, workload: 'writes' }, script, 5_000);
       expect(broken).toEqual([]);
       expect(measures.termsLed).toBe(2);
     },
   );
 
-  it('lengthen no lease: the old leader, its clock set back, still refuses to read', () => {
+  it('do not extend a lease: the old leader still refuses to read after its clock is set back', () => {
     const back: ScenarioEntry = { atMs: 1_000, do: 'skew', target: 'server-1', offsetMs: -30_000 };
     const script = [...staleReadLease.script, back].sort((a, b) => a.atMs - b.atMs);
-    const { broken } = brokenIn(staleReadLease.parameters, script, staleReadLease.untilMs);
+    const { broken } = getViolations(staleReadLease.parameters, script, staleReadLease.untilMs);
     expect(broken).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { brokenInChaos } from '../../../support/raftChaos.ts';
 
-/** The preset `chaos-raft` itself, shorter, on some of its seeds. All promises hold. */
-describe('everything at once, the preset', () => {
+/** A shortened `chaos-raft` preset on several seeds. All invariants hold. */
+describe('chaos: the preset', () => {
   const SEEDS = 100;
   const PARTS = 10;
   const parameters = { faultsUntilMs: 3_000 };
@@ -17,7 +17,7 @@ describe('everything at once, the preset', () => {
     expect(found).toEqual([]);
   });
 
-  it('does not blame a server that wakes up, counts the answers of before and begins a term that is over', () => {
+  it('does not blame a server that resumes, counts old votes and starts an outdated term', () => {
     const timeouts = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 155 };
     const mix = { messageLossProbability: 0, operationIntervalMs: 10, servers: 3, ...timeouts };
     expect([

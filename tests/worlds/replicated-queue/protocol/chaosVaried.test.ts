@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { brokenInChaos, notPromised, variedCluster } from '../../../support/raftChaos.ts';
 
 /**
- * Clusters of any size and with any options that break no rule, under faults of all kinds at once, seed by seed. All
- * promises hold, but for those that an option leaves open. The full number: `npm run sim -- sweep chaos-raft`.
+ * Clusters of any size and with any safe options, under all kinds of faults, seed by seed. All invariants hold, except
+ * those that an option gives up. For the full sweep: `npm run sim -- sweep chaos-raft`.
  */
-describe('everything at once, any cluster', () => {
+describe('chaos: varied clusters', () => {
   const SEEDS = 150;
   const PARTS = 10;
 

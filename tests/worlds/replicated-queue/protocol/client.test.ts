@@ -8,13 +8,13 @@ import { FakeClusterRun, follows, leads } from '../../../support/fakeCluster.ts'
 
 const write = (atMs: number, value = 7) => ({ atMs, do: 'write', client: 'client-1', key: 'x', value });
 const submit = (atMs: number) => ({ atMs, do: 'submit' });
-/** Number and try of a request. */
+/** A request's number and attempt. */
 const keyOf = (request: ClientRequest) => (request as ClientRequest & { readonly key: string }).key;
 const once = { delivery: 'atMostOnce' };
 const atLeast = { delivery: 'atLeastOnce' };
 
-describe('a client that asks at most once', () => {
-  it('sends once, and never knows what became of a request without an answer', () => {
+describe('an at-most-once client', () => {
+  it('sends once, and reports an unanswered request as unknown', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': () => 'applySilently', 'server-2': leads, 'server-3': leads },
       parameters: once,
@@ -25,7 +25,7 @@ describe('a client that asks at most once', () => {
     expect(run.stateOf('client-1')).toBe('idle');
   });
 
-  it('goes on to the leader that a refusal names: nothing had happened', () => {
+  it('follows the leader hint of a refusal, because nothing was executed', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows('server-3'), 'server-3': leads },
       parameters: once,
@@ -36,7 +36,7 @@ describe('a client that asks at most once', () => {
     expect(queueCounts(run.machine).waiting).toBe(1);
   });
 
-  it('ends refused where nobody is named, and asks another server the next time', () => {
+  it('ends as refused without a hint, and tries another server next time', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows(), 'server-2': leads },
       parameters: once,
@@ -46,7 +46,7 @@ describe('a client that asks at most once', () => {
     expect(run.facts('operationReturned').map((fact) => fact.status)).toEqual(['refused', 'ok']);
   });
 
-  it('does not repeat where the leader lost its office while it waited', () => {
+  it('does not retry if the leader lost leadership during the request', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': () => ({ status: 'unknown', leader: 'server-2' }), 'server-2': leads },
       parameters: once,
@@ -57,8 +57,8 @@ describe('a client that asks at most once', () => {
   });
 });
 
-describe('a client that asks at least once', () => {
-  it('asks again under the same number, and a lost reply makes two of one', () => {
+describe('an at-least-once client', () => {
+  it('retries with the same number, so a lost reply causes a duplicate', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': () => 'applySilently', 'server-2': leads },
       parameters: atLeast,
@@ -69,7 +69,7 @@ describe('a client that asks at least once', () => {
     expect(queueCounts(run.machine).waiting).toBe(2);
   });
 
-  it('but not where the request carries an idempotency key', () => {
+  it('causes no duplicate if the request has an idempotency key', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': () => 'applySilently', 'server-2': leads },
       parameters: { ...atLeast, idempotencyKeys: true },
@@ -80,8 +80,8 @@ describe('a client that asks at least once', () => {
   });
 });
 
-describe('a client that asks exactly once', () => {
-  it('opens a session first, and a repetition under its number takes effect once', () => {
+describe('an exactly-once client', () => {
+  it('opens a session first, so that a retry takes effect once', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': (nth) => (nth === 1 ? 'apply' : 'applySilently'), 'server-2': leads },
       script: [submit(100)],
@@ -102,7 +102,7 @@ describe('a client that asks exactly once', () => {
     expect(run.runUntil(140).stateOf('client-1')).toBe('idle');
   });
 
-  it('repeats also where the leader lost its office', () => {
+  it('also retries if the leader lost leadership', () => {
     const run = new FakeClusterRun({
       servers: {
         'server-1': (nth) => (nth === 1 ? 'apply' : { status: 'unknown', leader: 'server-2' }),
@@ -113,7 +113,7 @@ describe('a client that asks exactly once', () => {
     expect(run.requests()).toEqual(['server-1 2.1', 'server-2 2.2']);
   });
 
-  it('whose session is gone is told so, and opens another for what follows', () => {
+  it('is told when its session has expired, and opens a new one', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': (nth) => (nth === 2 ? { status: 'sessionExpired' } : 'apply') },
       script: [submit(100), submit(200)],
@@ -127,7 +127,7 @@ describe('a client that asks exactly once', () => {
     ]);
   });
 
-  it('keeps its new session where an older operation hears only later that the old one is gone', () => {
+  it('keeps its new session when an older operation later learns that the old one expired', () => {
     const run = new FakeClusterRun({
       servers: {
         'server-1': (_, request) => {
@@ -149,7 +149,7 @@ describe('a client that asks exactly once', () => {
     ]);
   });
 
-  it('tells the session which answers it has', () => {
+  it('tells the session which replies it has received', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': (_, { number }) => (number === 2 ? 'applySilently' : 'apply') },
       parameters: { servers: 1, operationsOpenMost: 2 },
@@ -164,7 +164,7 @@ describe('a client that asks exactly once', () => {
     ]);
   });
 
-  it('keeps numbers and session through a crash', () => {
+  it('keeps its request numbers and session across a crash', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { diskSyncMs: 2 },
@@ -195,8 +195,8 @@ describe('a client that asks exactly once', () => {
   });
 });
 
-describe('the search for the leader', () => {
-  it('begins at a server of its own and goes round in order where nobody answers', () => {
+describe('leader discovery', () => {
+  it('starts at the client’s home server, and tries the others in order on timeouts', () => {
     const run = new FakeClusterRun({
       servers: {},
       parameters: { ...atLeast, clients: 5 },
@@ -209,7 +209,7 @@ describe('the search for the leader', () => {
     ]);
   });
 
-  it('remembers who answered', () => {
+  it('remembers the server that replied', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows('server-3'), 'server-3': leads },
       parameters: atLeast,
@@ -218,7 +218,7 @@ describe('the search for the leader', () => {
     expect(run.requests()).toEqual(['server-1 1.1', 'server-3 1.2', 'server-3 2.1']);
   });
 
-  it('follows a hint to a server that joined later, and goes round the first ones after it', () => {
+  it('follows a hint to a server that joined later, and then returns to the initial servers', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows('server-4') },
       parameters: { ...atLeast, servers: 4 },
@@ -227,7 +227,7 @@ describe('the search for the leader', () => {
     expect(run.requests()).toEqual(['server-1 1.1', 'server-4 1.2', 'server-1 1.3', 'server-4 1.4']);
   });
 
-  it('follows a hint at once also after a silence', () => {
+  it('follows a hint immediately, even after a timeout', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows('server-2'), 'server-3': follows('server-1') },
       parameters: atLeast,
@@ -241,7 +241,7 @@ describe('the search for the leader', () => {
     ]);
   });
 
-  it('does not stop the time: servers that name one another are asked at a pace', () => {
+  it('paces its requests when servers redirect to each other, so that time advances', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': follows('server-2'), 'server-2': follows('server-1') },
       parameters: { ...atLeast, servers: 2, linkMs: 0 },
@@ -254,14 +254,14 @@ describe('the search for the leader', () => {
     expect(gaps.at(-1)).toBeGreaterThanOrEqual(500);
   });
 
-  it('slows down after each round in which nobody answered', () => {
+  it('backs off after each round without a reply', () => {
     const run = new FakeClusterRun({ servers: {}, parameters: atLeast, script: [submit(0)] }).runUntil(60_000);
     const times = run.sent().map(({ atMs }) => atMs);
     expect(times.slice(0, 3)).toEqual([0, 200, 400]);
     expect(times.at(-1)! - times.at(-2)!).toBeGreaterThanOrEqual(700);
   });
 
-  it('takes a late answer to an earlier try, and no late refusal', () => {
+  it('accepts a late reply to an earlier attempt, but not a late refusal', () => {
     const answered = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...atLeast, linkMs: 150 },
@@ -278,7 +278,7 @@ describe('the search for the leader', () => {
 });
 
 describe('reads', () => {
-  it('of a named server are asked there alone, at once, and once', () => {
+  it('at a given server are sent only there, immediately, and once', () => {
     const run = new FakeClusterRun({
       servers: { 'server-2': follows('server-3'), 'server-3': leads },
       parameters: atLeast,
@@ -288,7 +288,7 @@ describe('reads', () => {
     expect(run.facts('operationReturned')).toMatchObject([{ number: 2, status: 'refused' }]);
   });
 
-  it('of a named server change nothing of where the others go', () => {
+  it('at a given server do not affect where other requests go', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads, 'server-2': follows('server-3') },
       parameters: atLeast,
@@ -297,7 +297,7 @@ describe('reads', () => {
     expect(run.requests()).toEqual(['server-2 1.1', 'server-1 2.1']);
   });
 
-  it('of a named server that does not answer are not asked again', () => {
+  it('at a given server are not retried', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: atLeast,
@@ -307,7 +307,7 @@ describe('reads', () => {
     expect(run.facts('operationUnknown')).toMatchObject([{ atMs: 200, number: 1, because: 'noAnswer' }]);
   });
 
-  it('that may be stale go to the own server and stay there', () => {
+  it('that may be stale always go to the home server', () => {
     const run = new FakeClusterRun({
       servers: {
         'server-1': (_, { operation }) =>
@@ -332,7 +332,7 @@ describe('reads', () => {
 describe('the workload', () => {
   const many = { ...atLeast, servers: 1 };
 
-  it('is evenly spaced over all clients, and ends at its count', () => {
+  it('is evenly spaced across all clients, and stops at its count', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...many, workload: 'jobs', clients: 2, operationCount: 5 },
@@ -347,7 +347,7 @@ describe('the workload', () => {
     ]);
   });
 
-  it('writes values that no other write has', () => {
+  it('writes unique values', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...many, workload: 'writes', clients: 2, operationIntervalMs: 10, linkMs: 1 },
@@ -358,7 +358,7 @@ describe('the workload', () => {
     expect(new Set(values).size).toBe(values.length);
   });
 
-  it('lets no more operations be open than it may, and the others wait in order', () => {
+  it('limits concurrent operations, and queues the rest in order', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: {
@@ -384,7 +384,7 @@ describe('the workload', () => {
     expect(values).toEqual(Array.from({ length: 30 }, (_, n) => 1_001 + n));
   });
 
-  it('goes on after a restart with the number that is next', () => {
+  it('continues with the next number after a restart', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...many, workload: 'jobs', operationCount: 6 },
@@ -397,7 +397,7 @@ describe('the workload', () => {
     expect(ids).toEqual([1, 2, 3, 4, 5, 6]);
   });
 
-  it('begins, changes and stops with its parameters', () => {
+  it('starts, changes and stops with its parameters', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: many,
@@ -409,7 +409,7 @@ describe('the workload', () => {
     expect(run.facts('operationInvoked').map((fact) => fact.atMs)).toEqual([1_100, 1_200]);
   });
 
-  it('that is stopped owes nothing of what has waited', () => {
+  it('drops its backlog when stopped', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...many, workload: 'writes', linkMs: 90 },
@@ -418,7 +418,7 @@ describe('the workload', () => {
     expect(run.facts('operationInvoked').map((fact) => fact.atMs)).toEqual([100, 280, 460, 640, 820]);
   });
 
-  it('leaves the numbers of the workload alone where a person submits too', () => {
+  it('keeps its job numbers when the user also submits jobs', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...many, workload: 'jobs', operationCount: 2 },
@@ -429,12 +429,12 @@ describe('the workload', () => {
   });
 });
 
-describe('what the stage says of a client', () => {
+describe('a client’s description on the stage', () => {
   it('has a sentence for each state', () => {
     expect([...describeStates(clientMachine).keys()].sort()).toEqual(['gone', 'idle', 'registering', 'waiting']);
   });
 
-  it('shows what waits as a number', () => {
+  it('shows the backlog as a count', () => {
     const run = new FakeClusterRun({ servers: {}, parameters: atLeast, script: [write(0), write(1), write(2)] });
     run.runUntil(50);
     expect(run.simulation.view.process('client-1')!.inspect()).toMatchObject({ waiting: 2, asker: { nextNumber: 2 } });

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { plainServer, type RaftServer, settledLeader } from '../../../support/raftServer.ts';
 
 /*
- * What servers answer to clients (DISS 6): commands in sessions, and reads by read index and by lease. One server fed by hand.
+ * How servers reply to clients (DISS 6): commands in sessions, and reads by read index and by lease. Drives a single
+ * server directly.
  */
 
 describe('clients (DISS 6)', () => {
-  it('CL1: who does not lead says who does, and does nothing', () => {
+  it('CL1: a non-leader replies with a leader hint, and does nothing else', () => {
     const server = plainServer({ log: '1', term: 1 }).appendEntries('server-2', 1, [1, 1]).write(1);
     expect(server.last('reply', 'client-1')).toMatchObject({ number: 1, status: 'refused', leader: 'server-2' });
     expect(server.log).toBe('1');
@@ -21,7 +22,7 @@ describe('clients (DISS 6)', () => {
     expect(leader.last('reply')).toMatchObject({ status: 'ok', result: { session: 3 } });
   });
 
-  it('CL4: a session that nobody knows is expired; nothing happens, and none is opened in silence', () => {
+  it('CL4: an unknown session is reported as expired; nothing is executed, and no session is opened implicitly', () => {
     const leader = settledLeader().request({ op: 'write', key: 'x', value: 1 }, 1, { session: 77 });
     leader.acknowledge('server-2', 3);
     expect(leader.last('reply')).toMatchObject({ status: 'sessionExpired' });
@@ -29,7 +30,7 @@ describe('clients (DISS 6)', () => {
     expect(leader.data.machine.sessions.size).toBe(0);
   });
 
-  it('CL6: what was done is answered again from memory, also by the next leader, and is not done again', () => {
+  it('CL6: a duplicate gets the cached reply, also from the next leader, and is not executed again', () => {
     const asked = { op: 'compareAndSet', key: 'x', expected: null, value: 1 } as const;
     const leader = settledLeader().request({ op: 'register' }, 0).request(asked, 1, { session: 3 });
     leader.request(asked, 1, { session: 3 }).acknowledge('server-2', 5);
@@ -42,7 +43,7 @@ describe('clients (DISS 6)', () => {
     expect(next.said('reply').at(-1)).toMatchObject({ status: 'ok', result: { isSet: true } });
   });
 
-  it('CL7: a client whose index another leader’s command took is not told that it succeeded (GUIDE: re-appearing indices)', () => {
+  it('CL7: a client is not told of success if another leader’s command took its index (GUIDE: re-appearing indices)', () => {
     const leader = settledLeader().write(5);
     expect(leader.log).toBe('1 2 2');
     leader.appendEntries('server-2', 3, [2, 2], '3', 3);
@@ -54,12 +55,12 @@ describe('clients (DISS 6)', () => {
 describe('read index (DISS 6.4)', () => {
   const read = (server: RaftServer, number: number) => server.request({ op: 'read', key: 'x' }, number);
 
-  it('CQ1: who does not lead does not answer', () => {
+  it('CQ1: a non-leader does not serve reads', () => {
     const server = read(plainServer({ term: 1 }).appendEntries('server-3', 1), 1);
     expect(server.last('reply')).toMatchObject({ status: 'refused', leader: 'server-3' });
   });
 
-  it('CQ2: a new leader waits until it has committed an entry of its term, and then answers with what is in it', () => {
+  it('CQ2: a new leader serves reads only after committing an entry of its term', () => {
     const leader = plainServer({ log: '1', term: 1 }).lead().quietly();
     read(leader.write(7), 1);
     const { round } = leader.leadership!;
@@ -72,7 +73,7 @@ describe('read index (DISS 6.4)', () => {
     expect(leader.said('reply').map(({ number, result }) => [number, result])).toContainEqual([1, { value: 7 }]);
   });
 
-  it('CQ3–5: it answers after a round of messages that was begun when the question had come, not before', () => {
+  it('CQ3–5: replies only after a heartbeat round that started after the read arrived', () => {
     const leader = settledLeader();
     const before = leader.leadership!.round;
     read(leader, 1);
@@ -93,7 +94,7 @@ describe('read index (DISS 6.4)', () => {
     }
   });
 
-  it('CQ: the same question twice is answered twice, and neither disturbs the other', () => {
+  it('CQ: a duplicate read is answered twice, independently', () => {
     const leader = settledLeader();
     read(read(leader, 1), 1).acknowledge('server-2', 2);
     expect(leader.said('reply').map(({ number, status }) => [number, status])).toEqual([
@@ -102,14 +103,14 @@ describe('read index (DISS 6.4)', () => {
     ]);
   });
 
-  it('CQ: a leader alone in its cluster answers at once', () => {
+  it('CQ: the leader of a single-server cluster replies immediately', () => {
     const leader = plainServer({ parameters: { servers: 1 } })
       .lead()
       .quietly();
     expect(read(leader, 1).said('reply')).toMatchObject([{ status: 'ok' }]);
   });
 
-  it('CQ: who waits is let go when the office is lost', () => {
+  it('CQ: pending reads are released when leadership is lost', () => {
     const leader = read(settledLeader(), 4).appendEntries('server-2', 3, [2, 2]);
     expect(leader.said('reply')).toMatchObject([{ number: 4, status: 'unknown' }]);
   });
@@ -119,9 +120,9 @@ describe('lease (DISS 6.4.1)', () => {
   const lease = { readMode: 'lease', clockDriftBound: 1.25, electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200 };
   const asks = (leader: RaftServer) => leader.quietly().request({ op: 'read', key: 'x' }, 1).last('reply').status;
 
-  it('LE: lasts from the start of the round for an election timeout, less the bound of the drift', () => {
+  it('LE: lasts one election timeout from the start of the round, reduced by the drift bound', () => {
     const leader = settledLeader(lease);
-    // The round was begun now, and confirmed 30 ms later: the lease counts from its beginning.
+    // The round starts now, and is confirmed 30 ms later: the lease counts from the start.
     leader.timer('heartbeat');
     const { sentMicros, round } = leader.last('appendEntries');
     leader.passMs(30).hear('server-2', {
@@ -138,13 +139,13 @@ describe('lease (DISS 6.4.1)', () => {
     expect(asks(leader.acknowledge('server-2', 2))).toBe('ok');
   });
 
-  it('LE: it ends when the leadership is being handed over, or the new leader could write behind its back', () => {
+  it('LE: ends during a leadership transfer, because the new leader could write unnoticed', () => {
     const leader = settledLeader(lease).acknowledge('server-2', 2);
     expect(asks(leader)).toBe('ok');
     expect(asks(leader.command('transfer', { to: 'server-2' }))).toBe('refused');
   });
 
-  it('LE: after a failed handover a majority confirms each read, because the order to take over may arrive late', () => {
+  it('LE: after a failed transfer a majority confirms each read, because TimeoutNow may arrive late', () => {
     const leader = settledLeader(lease).acknowledge('server-2', 2).command('transfer', { to: 'server-2' });
     expect(leader.said('timeoutNow')).toHaveLength(1);
     leader.timer('transfer').acknowledge('server-2', 2).acknowledge('server-3', 2).quietly();
@@ -153,7 +154,7 @@ describe('lease (DISS 6.4.1)', () => {
     expect(leader.acknowledge('server-3', 2).last('reply').status).toBe('ok');
   });
 
-  it('LE: a handover that failed before the order was given leaves the lease as it was', () => {
+  it('LE: a transfer that failed before TimeoutNow was sent leaves the lease intact', () => {
     const leader = settledLeader(lease).write(1).command('transfer', { to: 'server-2' });
     expect(leader.said('timeoutNow')).toEqual([]);
     expect(asks(leader.timer('transfer').acknowledge('server-3', 3))).toBe('ok');

@@ -3,20 +3,20 @@ import { draw } from '../../../../src/kernel/random.ts';
 import { type RaftCluster, raftCluster } from '../../../support/raftCluster.ts';
 
 /*
- * Clusters on the kernel's network and clocks, with every promise of their world watched: what the tests of MIT 6.5840 and
- * of hashicorp/raft try, in our own words.
+ * Clusters on the kernel's network and clocks, with all invariants checked. The cases are modelled on the tests of MIT
+ * 6.5840 and hashicorp/raft.
  */
 
 const keepsAll = (cluster: RaftCluster) => expect(cluster.broken()).toEqual([]);
 const SECOND = 1_000;
 
 /** A cluster that has its first leader. */
-function led(parameters: Record<string, unknown> = {}, seed = 1): RaftCluster {
+function createClusterWithLeader(parameters: Record<string, unknown> = {}, seed = 1): RaftCluster {
   const cluster = raftCluster({ parameters, seed });
   return cluster.runUntilItIs(() => cluster.leaders().length > 0).runFor(100);
 }
 
-/** All servers that run have the same log and have applied all of it. */
+/** Expects all running servers to have the same log, fully applied. */
 function expectAgreement(cluster: RaftCluster): void {
   expect(new Set(Object.values(cluster.logs())).size).toBe(1);
   for (const address of cluster.up()) {
@@ -26,8 +26,8 @@ function expectAgreement(cluster: RaftCluster): void {
 }
 
 describe('elections (MIT 3A, HC)', () => {
-  it.each([1, 2, 3, 4, 5])('one leader comes and stays where nothing happens (seed %i)', (seed) => {
-    const cluster = led({ servers: 3 }, seed);
+  it.each([1, 2, 3, 4, 5])('elects one leader, which stays if nothing fails (seed %i)', (seed) => {
+    const cluster = createClusterWithLeader({ servers: 3 }, seed);
     const [leader, term] = [cluster.leader(), cluster.server(cluster.leader()).disk.currentTerm];
     cluster.runFor(2 * SECOND);
     expect(cluster.leaders()).toEqual([leader]);
@@ -35,8 +35,8 @@ describe('elections (MIT 3A, HC)', () => {
     keepsAll(cluster);
   });
 
-  it.each([1, 2, 3, 4, 5])('another leader for one that is lost; none without a majority (seed %i)', (seed) => {
-    const cluster = led({ servers: 3 }, seed);
+  it.each([1, 2, 3, 4, 5])('replaces a lost leader, but not without a majority (seed %i)', (seed) => {
+    const cluster = createClusterWithLeader({ servers: 3 }, seed);
     const first = cluster.leader();
     cluster.partition([first], cluster.others(first)).runFor(SECOND);
     const second = cluster.leader();
@@ -54,7 +54,7 @@ describe('elections (MIT 3A, HC)', () => {
   });
 
   it('seven servers, three of them cut off in turn: always a leader among the four', () => {
-    const cluster = led({ servers: 7 }, 3);
+    const cluster = createClusterWithLeader({ servers: 7 }, 3);
     for (let round = 0; round < 9; round++) {
       const servers = [...cluster.servers()].sort((a, b) => draw(round, a, 0) - draw(round, b, 0));
       const [gone, left] = [servers.slice(0, 3), servers.slice(3)];
@@ -66,16 +66,16 @@ describe('elections (MIT 3A, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('a leader that is cut off from its only follower bows out, and nobody is taken for the leader (HC: LeaderLeaseExpire)', () => {
-    const cluster = led({ servers: 2 });
+  it('a leader that is cut off from its only follower steps down, and no leader is known (HC: LeaderLeaseExpire)', () => {
+    const cluster = createClusterWithLeader({ servers: 2 });
     cluster.crash(cluster.others(cluster.leader())[0]!).runFor(450);
     expect(cluster.leaders()).toEqual([]);
     expect(cluster.facts('steppedDown')).toMatchObject([{ because: 'quorumLost' }]);
     keepsAll(cluster);
   });
 
-  it('a server that was cut off and comes back does not disturb, with pre-vote (HC: PreVoteAvoidElectionWithPartition)', () => {
-    const cluster = led({ servers: 5 });
+  it('with pre-vote, a returning server does not disrupt the leader (HC: PreVoteAvoidElectionWithPartition)', () => {
+    const cluster = createClusterWithLeader({ servers: 5 });
     const leader = cluster.leader();
     const [lonely] = cluster.others(leader);
     const { currentTerm } = cluster.server(leader).disk;
@@ -91,7 +91,7 @@ describe('elections (MIT 3A, HC)', () => {
   });
 
   it('a quick restart of a follower costs no election (HC: RestartFollower)', () => {
-    const cluster = led({ servers: 3 });
+    const cluster = createClusterWithLeader({ servers: 3 });
     const leader = cluster.leader();
     const elections = cluster.facts('electionStarted').length;
     const follower = cluster.others(leader)[0]!;
@@ -103,7 +103,7 @@ describe('elections (MIT 3A, HC)', () => {
 
 describe('agreement (MIT 3B, HC)', () => {
   it('commands get the next indices in order, and nothing is applied that nobody asked for', () => {
-    const cluster = led({ servers: 3, delivery: 'atMostOnce' });
+    const cluster = createClusterWithLeader({ servers: 3, delivery: 'atMostOnce' });
     const before = cluster.server(cluster.leader()).disk.log.lastIndex;
     for (const value of [11, 22, 33]) {
       expect(cluster.values()).not.toContain(value);
@@ -115,7 +115,12 @@ describe('agreement (MIT 3B, HC)', () => {
   });
 
   it('each command goes to each follower once, and few messages are needed (MIT: RPCBytes, Count)', () => {
-    const cluster = led({ servers: 3, delivery: 'atMostOnce', operationsOpenMost: 16, linkJitterMs: 0 });
+    const cluster = createClusterWithLeader({
+      servers: 3,
+      delivery: 'atMostOnce',
+      operationsOpenMost: 16,
+      linkJitterMs: 0,
+    });
     const requests = (sinceMs = 0) =>
       ['preVote', 'requestVote', 'appendEntries'].flatMap((kind) => cluster.sent(kind as never, sinceMs));
     const electionMs = cluster.facts('leaderElected')[0]!.atMs;
@@ -137,8 +142,8 @@ describe('agreement (MIT 3B, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('with one of three away it goes on; with two away nothing is committed, until one is back', () => {
-    const cluster = led({ servers: 3 });
+  it('commits with one of three servers down, but not with two down until one returns', () => {
+    const cluster = createClusterWithLeader({ servers: 3 });
     cluster.write(1).runFor(300).crash(cluster.others(cluster.leader())[0]!).write(2).runFor(600);
     expect(cluster.values()).toEqual([2, 2]);
     const [follower] = cluster.up().filter((one) => one !== cluster.leader());
@@ -153,7 +158,7 @@ describe('agreement (MIT 3B, HC)', () => {
   });
 
   it('a leader that fails is replaced, and its successor serves the clients (HC: LeaderFail)', () => {
-    const cluster = led({ servers: 3 });
+    const cluster = createClusterWithLeader({ servers: 3 });
     cluster.write(1).runFor(200);
     const old = cluster.leader();
     cluster
@@ -167,8 +172,13 @@ describe('agreement (MIT 3B, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('with three of five away an entry is taken and never applied; afterwards all agree (MIT: FailNoAgree)', () => {
-    const cluster = led({ servers: 5, delivery: 'atMostOnce', clientTimeoutMs: 5_000, checkQuorum: false });
+  it('with three of five down an entry is appended but not applied; afterwards all agree (MIT: FailNoAgree)', () => {
+    const cluster = createClusterWithLeader({
+      servers: 5,
+      delivery: 'atMostOnce',
+      clientTimeoutMs: 5_000,
+      checkQuorum: false,
+    });
     cluster.write(1).runFor(200);
     const leader = cluster.leader();
     const away = cluster.others(leader).slice(0, 3);
@@ -189,7 +199,7 @@ describe('agreement (MIT 3B, HC)', () => {
   });
 
   it('five clients at once: each command once (MIT: ConcurrentStarts)', () => {
-    const cluster = led({ servers: 3, clients: 5 });
+    const cluster = createClusterWithLeader({ servers: 3, clients: 5 });
     for (let n = 1; n <= 5; n++) cluster.write(n, `client-${n}`, `key-${n}`);
     cluster.runFor(SECOND);
     const commands = cluster.facts('entryAppended', { what: 'command' });
@@ -199,9 +209,9 @@ describe('agreement (MIT 3B, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('what a cut-off leader took is discarded, and it comes to agree with the others (MIT: Rejoin)', () => {
+  it('an isolated leader’s entries are discarded when it rejoins (MIT: Rejoin)', () => {
     const parameters = { servers: 3, clients: 2, delivery: 'atMostOnce', clientTimeoutMs: 9_000, checkQuorum: false };
-    const cluster = led(parameters);
+    const cluster = createClusterWithLeader(parameters);
     cluster.write(101).runFor(200);
     const old = cluster.leader();
     cluster.partition([old, 'client-1'], [...cluster.others(old), 'client-2']);
@@ -215,12 +225,12 @@ describe('agreement (MIT 3B, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('long logs that nobody could commit are repaired in few messages (MIT: Backup)', () => {
+  it('long uncommitted logs are repaired in few messages (MIT: Backup)', () => {
     const parameters = {
       ...{ servers: 5, clients: 2, operationsOpenMost: 60, delivery: 'atMostOnce', clientTimeoutMs: 60_000 },
       ...{ checkQuorum: false, maxEntriesPerAppend: 8 },
     };
-    const cluster = led(parameters);
+    const cluster = createClusterWithLeader(parameters);
     cluster.write(1).write(1, 'client-2').runFor(300);
     const old = cluster.leader();
     const minority = [old, cluster.others(old)[0]!];
@@ -232,7 +242,8 @@ describe('agreement (MIT 3B, HC)', () => {
     const healedMs = cluster.nowMs;
     cluster.heal().runFor(700);
     expectAgreement(cluster);
-    // A refusal skips a whole term: for each of the two, one or two, not one for each of some fifty entries.
+    // A rejection skips a whole term: one or two for each of the two followers, not one for each of about fifty
+    // entries.
     const refusals = cluster
       .sent('appendEntriesReply', healedMs)
       .filter(({ message }) => !(message as { success?: boolean }).success);
@@ -240,8 +251,8 @@ describe('agreement (MIT 3B, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('clients on the side of the minority wait; after healing all of theirs is answered (MIT: OnePartition)', () => {
-    const cluster = led({ servers: 5, clients: 2, clientTimeoutMs: 300 });
+  it('clients on the minority side wait, and get all their replies after healing (MIT: OnePartition)', () => {
+    const cluster = createClusterWithLeader({ servers: 5, clients: 2, clientTimeoutMs: 300 });
     cluster.write(1).write(1, 'client-2').runFor(300);
     const old = cluster.leader();
     const minority = [old, cluster.others(old)[0]!];
@@ -263,7 +274,7 @@ describe('agreement (MIT 3B, HC)', () => {
 
 describe('persistence (MIT 3C)', () => {
   it('all restart, then the leader, then one after another: everything written is there, in order', () => {
-    const cluster = led({ servers: 3 });
+    const cluster = createClusterWithLeader({ servers: 3 });
     let value = 0;
     const writeNext = () => {
       cluster.write(++value).runFor(2 * SECOND);
@@ -287,7 +298,7 @@ describe('persistence (MIT 3C)', () => {
   });
 
   it('two crash, then the other three, and they come back in another order, five times', () => {
-    const cluster = led({ servers: 5 });
+    const cluster = createClusterWithLeader({ servers: 5 });
     for (let round = 1; round <= 5; round++) {
       const servers = [...cluster.servers()].sort((a, b) => draw(round, a, 1) - draw(round, b, 1));
       cluster
@@ -310,8 +321,8 @@ describe('persistence (MIT 3C)', () => {
     keepsAll(cluster);
   });
 
-  it('two of three have it, both crash; only the old leader and the third come back: it is there (MIT: Persist3)', () => {
-    const cluster = led({ servers: 3 });
+  it('an entry on two of three servers survives if both crash, and only the old leader and the third return (MIT: Persist3)', () => {
+    const cluster = createClusterWithLeader({ servers: 3 });
     cluster.write(101).runFor(300);
     const leader = cluster.leader();
     const [third, other] = cluster.others(leader);
@@ -332,36 +343,33 @@ describe('persistence (MIT 3C)', () => {
     [2, 0],
     [3, 0.1],
     [4, 0.1],
-  ])(
-    'leaders that crash soon after they took a command, again and again (MIT: Figure8; seed %i, loss %f)',
-    (seed, loss) => {
-      const parameters = { servers: 5, messageLossProbability: loss, linkJitterMs: 40, clients: 1 };
-      const cluster = raftCluster({ parameters, seed, remembers: false });
-      const chance = (purpose: string, k: number) => draw(seed, purpose, k);
-      for (let k = 0; k < 150; k++) {
-        const [leader] = cluster.leaders();
-        if (leader !== undefined) cluster.write(k);
-        cluster.runFor(chance('long', k) < 0.1 ? 300 * chance('wait', k) : 13 * chance('wait', k));
-        if (leader !== undefined && cluster.up().includes(leader)) cluster.crash(leader);
-        const down = cluster.servers().filter((one) => !cluster.up().includes(one));
-        if (cluster.up().length < 3) cluster.restart(down[Math.floor(chance('who', k) * down.length)]!);
-      }
-      cluster.set('messageLossProbability', 0);
-      for (const server of cluster.servers()) if (!cluster.up().includes(server)) cluster.restart(server);
-      cluster
-        .runFor(15 * SECOND)
-        .write(7_777)
-        .runFor(3 * SECOND);
-      expect(cluster.values()).toEqual(Array(5).fill(7_777));
-      expectAgreement(cluster);
-      keepsAll(cluster);
-    },
-  );
+  ])('leaders repeatedly crash soon after appending a command (MIT: Figure8; seed %i, loss %f)', (seed, loss) => {
+    const parameters = { servers: 5, messageLossProbability: loss, linkJitterMs: 40, clients: 1 };
+    const cluster = raftCluster({ parameters, seed, remembers: false });
+    const chance = (purpose: string, k: number) => draw(seed, purpose, k);
+    for (let k = 0; k < 150; k++) {
+      const [leader] = cluster.leaders();
+      if (leader !== undefined) cluster.write(k);
+      cluster.runFor(chance('long', k) < 0.1 ? 300 * chance('wait', k) : 13 * chance('wait', k));
+      if (leader !== undefined && cluster.up().includes(leader)) cluster.crash(leader);
+      const down = cluster.servers().filter((one) => !cluster.up().includes(one));
+      if (cluster.up().length < 3) cluster.restart(down[Math.floor(chance('who', k) * down.length)]!);
+    }
+    cluster.set('messageLossProbability', 0);
+    for (const server of cluster.servers()) if (!cluster.up().includes(server)) cluster.restart(server);
+    cluster
+      .runFor(15 * SECOND)
+      .write(7_777)
+      .runFor(3 * SECOND);
+    expect(cluster.values()).toEqual(Array(5).fill(7_777));
+    expectAgreement(cluster);
+    keepsAll(cluster);
+  });
 });
 
-describe('a server that lost its disk and comes back as itself (DISS 3.8)', () => {
-  it('has forgotten what it acknowledged, and the promise says so', () => {
-    const cluster = led({ servers: 3 });
+describe('a server that lost its disk and rejoins under the same identity (DISS 3.8)', () => {
+  it('has forgotten what it acknowledged, and the checker reports it', () => {
+    const cluster = createClusterWithLeader({ servers: 3 });
     cluster.write(1).runFor(300);
     const [follower] = cluster.others(cluster.leader());
     cluster.crash(follower!).do({ do: 'wipeDisk', target: follower! }).restart(follower!).runFor(10);
@@ -373,7 +381,7 @@ describe('snapshots (MIT 3D, HC)', () => {
   const parameters = { servers: 3, snapshotEveryEntries: 10, workload: 'writes', operationIntervalMs: 20 };
 
   it('logs stay short, and all agree', () => {
-    const cluster = led(parameters).runFor(6 * SECOND);
+    const cluster = createClusterWithLeader(parameters).runFor(6 * SECOND);
     for (const server of cluster.servers()) {
       const { log } = cluster.server(server).disk;
       expect(log.snapshotIndex).toBeGreaterThan(100);
@@ -387,8 +395,8 @@ describe('snapshots (MIT 3D, HC)', () => {
     ['cut off, with loss', false, 0.1],
     ['crashed', true, 0],
     ['crashed, with loss', true, 0.1],
-  ])('one that was %s catches up by a snapshot, round after round', (_, crashes, loss) => {
-    const cluster = led({ ...parameters, messageLossProbability: loss }, 2);
+  ])('a server that was %s catches up by a snapshot, round after round', (_, crashes, loss) => {
+    const cluster = createClusterWithLeader({ ...parameters, messageLossProbability: loss }, 2);
     for (let round = 0; round < 4; round++) {
       const servers = cluster.servers();
       const victim = servers[(round + servers.indexOf(cluster.leader())) % 3]!;
@@ -409,8 +417,8 @@ describe('snapshots (MIT 3D, HC)', () => {
     keepsAll(cluster);
   });
 
-  it('all crash and come back: what was applied never falls, and nothing is lost', () => {
-    const cluster = led(parameters);
+  it('all servers crash and restart: the applied index never falls, and nothing is lost', () => {
+    const cluster = createClusterWithLeader(parameters);
     let applied = 0;
     for (let round = 0; round < 4; round++) {
       cluster
@@ -427,8 +435,8 @@ describe('snapshots (MIT 3D, HC)', () => {
   });
 });
 
-describe('hard networks', () => {
-  it('five servers of which 4 reaches only 2 and 5 only 3: with pre-vote and check of the quorum a leader stays (#23)', () => {
+describe('unreliable networks', () => {
+  it('the leader stays with pre-vote and check quorum, if server 4 reaches only 2 and server 5 only 3 (#23)', () => {
     const script = [
       ['server-4', 'server-1'],
       ['server-4', 'server-3'],
@@ -443,12 +451,12 @@ describe('hard networks', () => {
     keepsAll(cluster);
   });
 
-  it('lossy, jittery, doubling: writes of several clients all take effect once (MIT: UnreliableAgree)', () => {
+  it('with loss, jitter and duplication, every client’s writes take effect once (MIT: UnreliableAgree)', () => {
     const parameters = {
       ...{ servers: 5, clients: 4, messageLossProbability: 0.1, messageDuplicationProbability: 0.1, linkJitterMs: 60 },
       ...{ workload: 'readsAndWrites', operationIntervalMs: 40 },
     };
-    const cluster = led(parameters, 5).runFor(8 * SECOND);
+    const cluster = createClusterWithLeader(parameters, 5).runFor(8 * SECOND);
     expect(cluster.facts('operationReturned', { status: 'ok' }).length).toBeGreaterThan(50);
     cluster
       .set('messageLossProbability', 0)
@@ -459,9 +467,9 @@ describe('hard networks', () => {
   });
 });
 
-describe('transfer and members on a network', () => {
-  it.each([3, 5, 7])('of %i servers, the one that is told leads soon after, and no term is skipped', (servers) => {
-    const cluster = led({ servers, workload: 'writes' });
+describe('leadership transfer and membership changes on a network', () => {
+  it.each([3, 5, 7])('with %i servers, the transfer target soon leads, and no term is skipped', (servers) => {
+    const cluster = createClusterWithLeader({ servers, workload: 'writes' });
     const to = cluster.others(cluster.leader())[1]!;
     const { currentTerm } = cluster.server(to).disk;
     cluster.transfer(to).runFor(150);
@@ -470,8 +478,8 @@ describe('transfer and members on a network', () => {
     keepsAll(cluster);
   });
 
-  it('to a server that is down comes to nothing, and the leader serves again', () => {
-    const cluster = led({ servers: 3 });
+  it('a transfer to a crashed server fails, and the leader serves again', () => {
+    const cluster = createClusterWithLeader({ servers: 3 });
     const leader = cluster.leader();
     const [target] = cluster.others(leader);
     cluster
@@ -492,9 +500,15 @@ describe('transfer and members on a network', () => {
     ['single', true],
     ['single', false],
   ])(
-    '%s, learners first %s: five become three others and a half-new cluster goes on',
+    '%s, learners first %s: the cluster keeps working while its members are replaced',
     (membershipMode, learnersFirst) => {
-      const cluster = led({ servers: 3, spareServers: 2, membershipMode, learnersFirst, workload: 'writes' });
+      const cluster = createClusterWithLeader({
+        servers: 3,
+        spareServers: 2,
+        membershipMode,
+        learnersFirst,
+        workload: 'writes',
+      });
       cluster.addServer('server-4').runFor(SECOND).addServer('server-5').runFor(SECOND);
       expect(cluster.server(cluster.leader()).configuration).toMatchObject({ learners: [], outgoing: undefined });
       expect(cluster.server(cluster.leader()).configuration.voters).toHaveLength(5);

@@ -9,16 +9,17 @@ import { logOf, raftServer, voters } from '../../../support/raftServer.ts';
 import { addressOf, raftTable } from '../../../support/raftTable.ts';
 
 /*
- * Several servers whose messages the test delivers: what known implementations test of elections and replication, in our
- * own words. Elections are the test's; no pre-vote, no check of the quorum, no stickiness, unless said otherwise.
+ * Several servers with manual message delivery, modelled on the election and replication tests of known
+ * implementations. The test starts every election. Pre-vote, check quorum and stickiness are off unless stated
+ * otherwise.
  */
 
-/** Without the empty entry at the start of a term, as in the paper's figures. */
+/** No no-op entry at the start of a term, as in the paper's figures. */
 const BARE = { noOpAtTermStart: false };
 
 describe('the commit index of a leader (paper 5.4.2)', () => {
   it.each([
-    // what each has (the leader first), terms of the leader's log, its term, what is committed
+    // match indexes (the leader first), terms in the leader's log, its term, expected commit index
     [[1], '1', 1, 1],
     [[1], '1', 2, 0],
     [[2], '1 2', 2, 2],
@@ -33,7 +34,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
     [[2, 1, 1, 2], '1 1', 2, 0],
     [[2, 1, 2, 2], '1 2', 2, 2],
     [[2, 1, 2, 2], '1 1', 2, 0],
-  ])('they have %j of [%s] in term %i: %i', (matched, terms, currentTerm, committed) => {
+  ])('match indexes %j, log [%s], term %i: commits %i', (matched, terms, currentTerm, committed) => {
     const [own, ...others] = matched;
     const progress = new SmallMap(
       others.map((_, k) => addressOf(k + 2)),
@@ -56,7 +57,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
 
 describe('AppendEntries at a follower with [1 2] in term 2', () => {
   it.each([
-    // term and index before, what the leader has committed, new entries; last index, commit index, taken or refused
+    // previous term and index, leader's commit index, new entries; expected last index, commit index, success
     [3, 2, 3, '', 2, 0, false],
     [3, 3, 3, '', 2, 0, false],
     [1, 1, 1, '', 2, 1, true],
@@ -68,16 +69,19 @@ describe('AppendEntries at a follower with [1 2] in term 2', () => {
     [1, 1, 3, '2', 2, 2, true],
     [2, 2, 3, '', 2, 2, true],
     [2, 2, 4, '', 2, 2, true],
-  ])('behind term %i at %i, committed %i, [%s]: it ends at %i, has committed %i, success %s', (...row) => {
-    const [prevTerm, prevIndex, leaderCommit, entries, lastIndex, commitIndex, success] = row;
-    const server = raftServer({ log: '1 2', term: 2 });
-    server.appendEntries('server-2', 2, [prevIndex, prevTerm], entries, leaderCommit);
-    expect([server.data.disk.log.lastIndex, server.commitIndex]).toEqual([lastIndex, commitIndex]);
-    expect(server.last('appendEntriesReply').success).toBe(success);
-  });
+  ])(
+    'after term %i at index %i, leader commit %i, entries [%s]: last index %i, commit index %i, success %s',
+    (...row) => {
+      const [prevTerm, prevIndex, leaderCommit, entries, lastIndex, commitIndex, success] = row;
+      const server = raftServer({ log: '1 2', term: 2 });
+      server.appendEntries('server-2', 2, [prevIndex, prevTerm], entries, leaderCommit);
+      expect([server.data.disk.log.lastIndex, server.commitIndex]).toEqual([lastIndex, commitIndex]);
+      expect(server.last('appendEntriesReply').success).toBe(success);
+    },
+  );
 });
 
-describe('votes, in the real election and before it', () => {
+describe('votes and pre-votes', () => {
   const cases = [
     ...[0, 1, 2, 3].flatMap((index) => [0, 1].map((term) => [index, term, undefined, false] as const)),
     ...[0, 1].map((index) => [index, 2, undefined, false] as const),
@@ -92,25 +96,28 @@ describe('votes, in the real election and before it', () => {
     const options = { log: '2 2', term: 3, ...vote, parameters: { leaderStickiness: false } };
     const real = raftServer(options).requestVote('server-2', 3, [index, term]);
     expect(real.last('requestVoteReply').granted).toBe(granted);
-    // The question before asks about the next term, where nobody has voted yet.
+    // A pre-vote is for the next term, in which nobody has voted yet.
     const before = raftServer(options).preVote('server-2', 4, [index, term]);
     expect(before.last('preVoteReply').granted).toBe(granted || votedFor === 3);
     expect([before.term, before.votedFor]).toEqual([3, vote.votedFor]);
   });
 
-  it.each(['follower', 'preCandidate', 'candidate', 'leader'])('a %s votes for a good log in a newer term', (role) => {
-    const server = raftServer({
-      ...{ log: '1', term: 1 },
-      parameters: { preVote: role === 'preCandidate', leaderStickiness: false },
-    });
-    if (role === 'leader') server.lead();
-    else if (role !== 'follower') server.timeOut();
-    expect(server.role).toBe(role);
-    const newer = server.term + 1;
-    server.requestVote('server-2', newer, [9, newer - 1]);
-    expect([server.role, server.term, server.votedFor]).toEqual(['follower', newer, 'server-2']);
-    expect(server.last('requestVoteReply')).toMatchObject({ term: newer, granted: true });
-  });
+  it.each(['follower', 'preCandidate', 'candidate', 'leader'])(
+    'a %s votes for an up-to-date log in a newer term',
+    (role) => {
+      const server = raftServer({
+        ...{ log: '1', term: 1 },
+        parameters: { preVote: role === 'preCandidate', leaderStickiness: false },
+      });
+      if (role === 'leader') server.lead();
+      else if (role !== 'follower') server.timeOut();
+      expect(server.role).toBe(role);
+      const newer = server.term + 1;
+      server.requestVote('server-2', newer, [9, newer - 1]);
+      expect([server.role, server.term, server.votedFor]).toEqual(['follower', newer, 'server-2']);
+      expect(server.last('requestVoteReply')).toMatchObject({ term: newer, granted: true });
+    },
+  );
 });
 
 describe('elections', () => {
@@ -129,17 +136,17 @@ describe('elections', () => {
     expect(table.server(1).term).toBe(1);
   });
 
-  it('is lost where the others have longer logs of the same term', () => {
+  it('is lost if the others have longer logs with the same last term', () => {
     const table = raftTable({ servers: 5, logs: { 1: '', 2: '1', 3: '1', 4: '1', 5: '' }, terms: 1 }).campaign(1);
     expect([table.leaders(), table.terms()]).toEqual([[], [2, 2, 2, 2, 2]]);
   });
 
-  it('a single server leads and commits without a word (etcd: single_node)', () => {
+  it('a single server leads and commits without any messages (etcd: single_node)', () => {
     const table = raftTable({ servers: 1 }).campaign(1);
     expect([table.roles(), table.commits(), table.lying]).toEqual([['leader'], [1], []]);
   });
 
-  it('an empty entry opens the term; the others learn that it is committed with the next message (etcd: campaign)', () => {
+  it('a no-op opens the term; followers learn of its commit with the next message (etcd: campaign)', () => {
     const table = raftTable({ servers: 3 });
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote' });
@@ -161,7 +168,7 @@ describe('elections', () => {
     for (const log of Object.values(table.logs())) expect(log).toBe('1 3');
   });
 
-  it('of two candidates the one in touch wins; the other, with a shorter log, unseats it and gets nothing', () => {
+  it('of two candidates the connected one wins; the other, with a shorter log, deposes it but is not elected', () => {
     const table = raftTable({ servers: 3 }).cut(1, 3);
     table.server(1).timeOut();
     table.server(3).timeOut();
@@ -175,7 +182,7 @@ describe('elections', () => {
     expect(table.campaign(1).leaders()).toEqual([1]);
   });
 
-  it('with pre-vote the same does not unseat it', () => {
+  it('with pre-vote, the other candidate does not depose it', () => {
     const table = raftTable({ servers: 3, parameters: { preVote: true } }).cut(1, 3);
     table.server(1).timeOut();
     table.server(3).timeOut();
@@ -184,7 +191,7 @@ describe('elections', () => {
     expect([table.leaders(), table.terms()]).toEqual([[1], [1, 1, 1]]);
   });
 
-  it('with pre-vote, one that lacks an entry is refused and raises no term; one that has all is elected (etcd: prevote)', () => {
+  it('with pre-vote, a server that lacks an entry is refused and raises no term; an up-to-date one is elected (etcd: prevote)', () => {
     const table = raftTable({ servers: 3, parameters: { preVote: true } })
       .campaign(1)
       .isolate(3);
@@ -218,7 +225,7 @@ describe('elections', () => {
     });
     table.isolate(2).passMs(1_000);
     table.campaign(3);
-    // It learns of the newer term from the refusal.
+    // It learns of the newer term from the rejection.
     expect(table.server(3).term).toBe(3);
     table.campaign(3);
     expect(table.server(3).role).toBe('leader');
@@ -256,7 +263,7 @@ describe('elections', () => {
   });
 });
 
-describe('what is committed without an entry of the new term (paper 5.4.2)', () => {
+describe('committing without an entry of the new term (paper 5.4.2)', () => {
   function afterTheCut(parameters: Record<string, unknown>) {
     const table = raftTable({ servers: 5, parameters }).campaign(1);
     table.server(1).write(1);
@@ -269,7 +276,7 @@ describe('what is committed without an entry of the new term (paper 5.4.2)', () 
     return { table, before };
   }
 
-  it('nothing, where the new leader has no entry of its own; all, once it has', () => {
+  it('commits nothing until the new leader has an entry of its own, and then everything', () => {
     const { table, before } = afterTheCut(BARE);
     expect(before).toEqual([1, 1, 1, 1, 1]);
     expect([table.logs()[2], table.commits()[1]]).toEqual(['1 1 1', 1]);
@@ -279,15 +286,15 @@ describe('what is committed without an entry of the new term (paper 5.4.2)', () 
     expect([table.logs()[2], table.commits()[1]]).toEqual(['1 1 1 2', 4]);
   });
 
-  it('with its empty entry, all at once', () => {
+  it('with a no-op entry, commits everything immediately', () => {
     const { table } = afterTheCut({});
     expect([table.logs()[2], table.commits()[1]]).toEqual(['1 1 1 1 2', 5]);
   });
 });
 
 describe('finding where two logs agree (DISS 3.5)', () => {
-  /** Elects server 1, whose log goes against that of server 2; server 3 gives the vote. */
-  function facing(leaderLog: string, followerLog: string) {
+  /** Elects server 1 with server 3's vote. Server 2 has the conflicting log. */
+  function electWithConflictingLogs(leaderLog: string, followerLog: string) {
     const terms = Math.max(...`${leaderLog} ${followerLog}`.split(' ').map(Number));
     const table = raftTable({ servers: 3, logs: { 1: leaderLog, 2: followerLog, 3: '' }, terms, parameters: BARE });
     table.server(1).timeOut();
@@ -295,7 +302,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   }
 
   it.each([
-    // leader, follower, where the second question stands: term, index
+    // leader's log, follower's log, previous term and index of the second probe
     ['1 2 2 4 4 4 4', '1 2 2 3 3 3 3 3 3 3 3', 2, 3],
     ['1 2 2 3 4 4 4 5', '1 2 2 3 3 3 3 3 3 3 3', 3, 4],
     ['2 5 5 5 5 5 5 5 5', '2 4 4 4 4 4', 2, 1],
@@ -306,18 +313,21 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     ['1 3 3 3', '1', 1, 1],
     ['4 4 4', '', 0, 0],
     ['1 1 1 4 5', '1 1 1 4 4 4', 4, 4],
-  ])('leader [%s], follower [%s]: after one refusal it asks about term %i at %i', (leader, follower, term, index) => {
-    const table = facing(leader, follower);
-    expect(table.leaders()).toEqual([1]);
-    table.deliver({ kind: 'appendEntries', to: 2 }).deliver({ from: 2 });
-    const [question] = table.on('appendEntries', { to: 2 });
-    expect([question!.prevLogTerm, question!.prevLogIndex]).toEqual([term, index]);
-    table.settle(1, 2);
-    expect(table.logs()[2]).toBe(leader);
-  });
+  ])(
+    'leader [%s], follower [%s]: after one rejection it probes term %i at index %i',
+    (leader, follower, term, index) => {
+      const table = electWithConflictingLogs(leader, follower);
+      expect(table.leaders()).toEqual([1]);
+      table.deliver({ kind: 'appendEntries', to: 2 }).deliver({ from: 2 });
+      const [question] = table.on('appendEntries', { to: 2 });
+      expect([question!.prevLogTerm, question!.prevLogIndex]).toEqual([term, index]);
+      table.settle(1, 2);
+      expect(table.logs()[2]).toBe(leader);
+    },
+  );
 
-  it('takes at most one question for each term that differs, and one more', () => {
-    const table = facing('1 1 1 4 4 5 5 6 6 6', '1 1 1 2 2 2 3 3 3 3 3');
+  it('needs at most one probe for each differing term, plus one', () => {
+    const table = electWithConflictingLogs('1 1 1 4 4 5 5 6 6 6', '1 1 1 2 2 2 3 3 3 3 3');
     let questions = 0;
     while (table.lying.length > 0) {
       questions += table.on('appendEntries', { to: 2 }).filter(({ entries }) => entries.length >= 0).length;
@@ -327,7 +337,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     expect(questions).toBeLessThanOrEqual(3);
   });
 
-  it('messages that overtake one another are refused, and a late refusal takes nothing back', () => {
+  it('reordered messages are rejected, and a late rejection does not undo progress', () => {
     const table = raftTable({ servers: 2 }).campaign(1);
     const leader = table.server(1);
     leader.write(1).write(2);
@@ -344,7 +354,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     expect([table.settle().logs()[2], leader.commitIndex]).toEqual(['1 1 1', 3]);
   });
 
-  it('a lost message in a pipeline is found out by the next heartbeat', () => {
+  it('the next heartbeat detects a lost message in the pipeline', () => {
     const table = raftTable({ servers: 2 }).campaign(1);
     table.server(1).write(1);
     table.drop().server(1).write(2);
@@ -352,7 +362,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
     expect([table.logs()[2], table.commits()[0]]).toEqual(['1 1 1', 3]);
   });
 
-  it('the window of messages on their way is bounded, and goes on as answers come (DISS 10.2.1)', () => {
+  it('the in-flight window is bounded, and advances as replies arrive (DISS 10.2.1)', () => {
     const table = raftTable({ servers: 2, parameters: { maxInFlightAppends: 3, maxEntriesPerAppend: 2 } }).campaign(1);
     for (let value = 1; value <= 12; value++) table.server(1).write(value);
     expect(table.on('appendEntries')).toHaveLength(3);
@@ -361,7 +371,7 @@ describe('finding where two logs agree (DISS 3.5)', () => {
   });
 });
 
-describe('Figure 7 around one table (etcd: probe_and_replicate)', () => {
+describe('Figure 7 with all seven servers (etcd: probe_and_replicate)', () => {
   const LEADER = '1 1 1 4 4 5 5 6 6 6';
   const logs = {
     1: LEADER,
@@ -392,7 +402,7 @@ describe('Figure 7 around one table (etcd: probe_and_replicate)', () => {
     [5, 0],
     [6, 2],
     [7, 2],
-  ])('server %i refuses at most %i times', (n, refusals) => {
+  ])('server %i rejects at most %i times', (n, refusals) => {
     const table = raftTable({ servers: 7, logs, terms: 7 });
     table.server(1).timeOut();
     let refused = 0;
@@ -404,13 +414,13 @@ describe('Figure 7 around one table (etcd: probe_and_replicate)', () => {
   });
 });
 
-describe('what followers know to be committed (etcd: lagging_commit)', () => {
-  it('one that missed it learns it from a heartbeat, and never beyond what it is known to have', () => {
+describe('followers’ commit indexes (etcd: lagging_commit)', () => {
+  it('a lagging follower learns of a commit from a heartbeat, but never beyond its match index', () => {
     const table = raftTable({ servers: 3 }).campaign(1).beat(1);
     table.server(1).write(1);
     table.settle(1, 2);
     expect(table.commits()).toEqual([2, 1, 1]);
-    // Server 3 lacks the entry: its heartbeat carries a commit index that it may not believe.
+    // Server 3 lacks the entry, so it must not adopt the leader's commit index.
     table.drop({ to: 3 });
     table.server(1).timer('heartbeat');
     table.deliver({ to: 3 });
@@ -432,7 +442,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
     return table;
   }
 
-  it('gets a snapshot, then entries, and has all', () => {
+  it('catches up with a snapshot and then entries', () => {
     const table = withOneBehind();
     expect(table.server(1).data.disk.snapshot?.lastIndex).toBe(10);
     table.mend().beat(1).beat(1);
@@ -441,7 +451,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
     expect(table.server(1).leadership!.progress.get('server-3')).toMatchObject({ matchIndex: 12, mode: 'replicating' });
   });
 
-  it('goes on without a new entry where the snapshot brings it to the very end (etcd PR 10308)', () => {
+  it('resumes without a new entry if the snapshot reaches the end of the log (etcd PR 10308)', () => {
     const table = raftTable({ servers: 3, parameters: { ...parameters, snapshotEveryEntries: 6 } })
       .campaign(1)
       .isolate(3);
@@ -456,7 +466,7 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
     expect(table.settle().logs()[3]).toBe('[6@1] 1');
   });
 
-  it('chunks that are lost or come twice do no harm; a snapshot that grows old on the way still helps', () => {
+  it('tolerates lost and duplicated chunks, and a snapshot that becomes outdated in transit', () => {
     const table = withOneBehind().mend().beat(1);
     table.server(3).boot();
     table.isolate(3);
@@ -481,14 +491,14 @@ describe('a follower that lacks what was compacted (etcd: slow_follower_after_co
   });
 });
 
-describe('check of the quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () => {
+describe('check quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum)', () => {
   const parameters = { checkQuorum: true, leaderStickiness: true };
 
-  it('an active leader is not unseated by a server with a higher term, and later learns of it and bows', () => {
+  it('a vote request with a higher term does not depose an active leader, which steps down only on learning the term later', () => {
     const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
     table.server(3).timeOut();
     table.server(3).timeOut();
-    // The others have just heard their leader: its question is ignored.
+    // The others have just heard from their leader, so they ignore the request.
     table.mend().server(3).timeOut();
     table.deliver({ kind: 'requestVote' });
     expect([table.leaders(), table.server(2).term]).toEqual([[1], 1]);
@@ -506,7 +516,7 @@ describe('check of the quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum
     expect(new Set(table.terms()).size).toBe(1);
   });
 
-  it('a leader that hears nobody bows out in its own term, and a follower that waited long enough takes its place', () => {
+  it('an isolated leader steps down in its own term, and a follower whose timer fires replaces it', () => {
     const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(1);
     table.server(1).timer('quorum');
     expect(table.server(1).role).toBe('leader');
@@ -516,7 +526,7 @@ describe('check of the quorum and stickiness (DISS 6.2, 4.2.3; etcd: checkquorum
     expect([table.leaders(), table.server(2).term]).toEqual([[2], 2]);
   });
 
-  it('a leader that one of two followers answers stays (etcd: LeaderStepdownWhenQuorumActive)', () => {
+  it('a leader stays if one of its two followers replies (etcd: LeaderStepdownWhenQuorumActive)', () => {
     const table = raftTable({ servers: 3, parameters }).campaign(1).isolate(3);
     for (let round = 0; round < 5; round++) {
       table.beat(1);

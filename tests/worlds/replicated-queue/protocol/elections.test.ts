@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { plainServer, type RaftServerOptions, raftServer, settledLeader } from '../../../support/raftServer.ts';
 
 /*
- * What the dissertation adds to elections: the question before (9.6), stickiness (4.2.3) and the transfer of the leadership
- * (3.10). One server fed by hand.
+ * The dissertation's extensions to elections: pre-vote (9.6), stickiness (4.2.3) and leadership transfer (3.10). Drives
+ * a single server directly.
  */
 
 describe('pre-vote (DISS 9.6)', () => {
   const careful = (options: RaftServerOptions = {}) =>
     raftServer({ log: '1 1', term: 1, ...options, parameters: { ...options.parameters, preVote: true } });
 
-  it('PV: the term changes only once a majority has said that it would vote', () => {
+  it('PV: the term changes only after a majority has granted its pre-vote', () => {
     const server = careful().timeOut();
     expect([server.role, server.term, server.votedFor]).toEqual(['preCandidate', 1, undefined]);
     expect(server.said('preVote')).toMatchObject([{ term: 2, lastLogIndex: 2, lastLogTerm: 1 }, { to: 'server-3' }]);
@@ -25,13 +25,13 @@ describe('pre-vote (DISS 9.6)', () => {
     ['a shorter log', [1, 1], 2, false],
     ['an older term at the end', [5, 0], 2, false],
     ['a term that is not new', [2, 1], 1, false],
-  ] as const)('PV: who is asked by one with %s answers, and changes nothing', (_, last, term, granted) => {
+  ] as const)('PV: a server answers a pre-vote request with %s, and changes no state', (_, last, term, granted) => {
     const server = careful().preVote('server-2', term, last);
     expect(server.last('preVoteReply')).toMatchObject({ term: 1, forTerm: term, granted });
     expect([server.term, server.votedFor, server.role]).toEqual([1, undefined, 'follower']);
   });
 
-  it('PV: who has heard a leader within the least election timeout says no, and later yes', () => {
+  it('PV: refuses within the minimum election timeout of hearing from a leader, and grants afterwards', () => {
     const server = careful().appendEntries('server-3', 1, [2, 1]);
     server.passMs(149).preVote('server-2', 2, [2, 1]);
     expect(server.last('preVoteReply').granted).toBe(false);
@@ -39,19 +39,19 @@ describe('pre-vote (DISS 9.6)', () => {
     expect(server.last('preVoteReply').granted).toBe(true);
   });
 
-  it('PV: a leader says no, and a pre-candidate may say yes', () => {
+  it('PV: a leader refuses, and a pre-candidate may grant', () => {
     const leader = careful().lead().passMs(10_000).preVote('server-2', 3, [9, 2]);
     expect([leader.role, leader.last('preVoteReply').granted]).toEqual(['leader', false]);
     const other = careful().timeOut().preVote('server-2', 2, [2, 1]);
     expect([other.role, other.last('preVoteReply').granted]).toEqual(['preCandidate', true]);
   });
 
-  it('PV: an answer that names a newer term is believed', () => {
+  it('PV: adopts a newer term from a reply', () => {
     const server = careful().timeOut().hear('server-2', { kind: 'preVoteReply', term: 6, forTerm: 2, granted: false });
     expect([server.role, server.term]).toEqual(['follower', 6]);
   });
 
-  it('PV: answers to an older question do not count', () => {
+  it('PV: replies to an older request do not count', () => {
     const server = careful().timeOut().appendEntries('server-3', 4, [2, 1]).timeOut();
     server.hear('server-2', { kind: 'preVoteReply', term: 4, forTerm: 2, granted: true });
     expect([server.role, server.term]).toEqual(['preCandidate', 4]);
@@ -61,7 +61,7 @@ describe('pre-vote (DISS 9.6)', () => {
 describe('stickiness (DISS 4.2.3)', () => {
   const sticky = () => raftServer({ log: '1', term: 1, parameters: { leaderStickiness: true } });
 
-  it('MV: who hears its leader ignores requests for votes, term and all, until the least election timeout is over', () => {
+  it('MV: a follower ignores vote requests and their terms within the minimum election timeout of hearing from its leader', () => {
     const server = sticky().appendEntries('server-3', 1, [1, 1]).quietly();
     server.passMs(149).requestVote('server-2', 5, [9, 4]);
     expect([server.sent, server.term]).toEqual([[], 1]);
@@ -69,7 +69,7 @@ describe('stickiness (DISS 4.2.3)', () => {
     expect([server.term, server.last('requestVoteReply').granted]).toEqual([5, true]);
   });
 
-  it('MV: a leader ignores them too, and learns of a stuck candidate’s term from its answers', () => {
+  it('MV: a leader ignores them too, and learns of a stuck candidate’s term from its replies', () => {
     const leader = sticky().lead().quietly().passMs(1_000);
     leader.requestVote('server-2', 8, [9, 7]);
     expect([leader.role, leader.term, leader.sent]).toEqual(['leader', 2, []]);
@@ -80,12 +80,12 @@ describe('stickiness (DISS 4.2.3)', () => {
     expect([leader.role, leader.term]).toEqual(['follower', 8]);
   });
 
-  it('MV: a transfer’s request is not ignored', () => {
+  it('MV: a vote request for a transfer is not ignored', () => {
     const server = sticky().appendEntries('server-3', 1, [1, 1]).requestVote('server-2', 2, [1, 1], true);
     expect(server.last('requestVoteReply').granted).toBe(true);
   });
 
-  it('MV: who has just started again may have heard a leader before it crashed, and waits as if it had', () => {
+  it('MV: a restarted server waits as if it had just heard from a leader', () => {
     const server = sticky().boot().quietly().passMs(149).requestVote('server-2', 5, [9, 4]);
     expect(server.sent).toEqual([]);
     server.passMs(1).requestVote('server-2', 5, [9, 4]);
@@ -93,8 +93,8 @@ describe('stickiness (DISS 4.2.3)', () => {
   });
 });
 
-describe('transfer of the leadership (DISS 3.10)', () => {
-  it('LT: an up-to-date target is told at once, and takes no notice of its timer', () => {
+describe('leadership transfer (DISS 3.10)', () => {
+  it('LT: an up-to-date target gets TimeoutNow immediately, and does not wait for its timer', () => {
     const leader = settledLeader().command('transfer', { to: 'server-2' });
     expect(leader.last('timeoutNow', 'server-2').term).toBe(2);
     const target = plainServer({ self: 'server-2', log: '1 2', term: 2, parameters: { preVote: true } });
@@ -103,7 +103,7 @@ describe('transfer of the leadership (DISS 3.10)', () => {
     expect(target.said('requestVote').every(({ isTransfer }) => isTransfer)).toBe(true);
   });
 
-  it('LT: one that is behind is brought up to date first', () => {
+  it('LT: a lagging target is brought up to date first', () => {
     const leader = settledLeader().write(1).command('transfer', { to: 'server-3' });
     expect(leader.said('timeoutNow')).toEqual([]);
     leader.acknowledge('server-2', 3);
@@ -112,7 +112,7 @@ describe('transfer of the leadership (DISS 3.10)', () => {
     expect(leader.said('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
   });
 
-  it('LT: meanwhile no command is taken; the client is sent to the target', () => {
+  it('LT: commands are refused meanwhile, with a hint to the target', () => {
     const leader = settledLeader().command('transfer', { to: 'server-2' }).write(1);
     expect(leader.last('reply')).toMatchObject({ status: 'refused', leader: 'server-2' });
     expect(leader.log).toBe('1 2');
@@ -126,7 +126,7 @@ describe('transfer of the leadership (DISS 3.10)', () => {
     expect(leader.noted('transferEnded')).toMatchObject([{ to: 'server-2', succeeded: false }]);
   });
 
-  it('LT: the same target again does not win more time; another one takes its place', () => {
+  it('LT: repeating the target does not extend the deadline; a different target replaces it', () => {
     const leader = settledLeader().write(1).command('transfer', { to: 'server-2' });
     leader.timers.delete('transfer');
     leader.command('transfer', { to: 'server-2' });
@@ -137,7 +137,7 @@ describe('transfer of the leadership (DISS 3.10)', () => {
     expect(leader.said('timeoutNow').map(({ to }) => to)).toEqual(['server-3']);
   });
 
-  it.each(['server-1', 'server-9'])('LT: to %s, itself or a stranger, changes nothing', (to) => {
+  it.each(['server-1', 'server-9'])('LT: a transfer to %s, itself or a non-member, changes nothing', (to) => {
     const leader = settledLeader().command('transfer', { to }).write(1);
     expect([leader.log, leader.leadership!.transfer]).toEqual(['1 2 2', undefined]);
   });
@@ -148,7 +148,7 @@ describe('transfer of the leadership (DISS 3.10)', () => {
     expect(leader.timers.has('transfer')).toBe(false);
   });
 
-  it('LT: who is not in its own configuration, or is told of another term, does not stand (etcd: TransferNonMember)', () => {
+  it('LT: a non-member, or a server that gets TimeoutNow for another term, does not campaign (etcd: TransferNonMember)', () => {
     const stranger = plainServer({ self: 'server-4', term: 1, parameters: { spareServers: 1 } });
     expect(stranger.hear('server-1', { kind: 'timeoutNow', term: 1 }).role).toBe('follower');
     const old = plainServer({ self: 'server-2', term: 3 }).hear('server-1', { kind: 'timeoutNow', term: 2 });

@@ -3,8 +3,8 @@ import type { RaftMessage } from '../../../../src/worlds/replicated-queue/protoc
 import { disk, plainServer, type RaftServerOptions, raftServer, termsOf } from '../../../support/raftServer.ts';
 
 /*
- * The condensed summary of Raft (paper, Figure 2; DISS Figure 3.1) as a checklist: each rule by its own, under a short
- * name. AE: AppendEntries. RV: RequestVote. ALL, F, C, L: rules for all servers, followers, candidates, leaders.
+ * The condensed summary of Raft (paper, Figure 2; DISS Figure 3.1) as a checklist, one test for each rule. AE:
+ * AppendEntries. RV: RequestVote. ALL, F, C, L: rules for all servers, followers, candidates, leaders.
  */
 
 const ROLES = ['follower', 'candidate', 'leader'] as const;
@@ -15,7 +15,7 @@ function inRole(role: (typeof ROLES)[number], options: RaftServerOptions = {}) {
 }
 
 describe('AppendEntries', () => {
-  it('AE1: an older term is refused, whatever it brings', () => {
+  it('AE1: rejects an older term, whatever the entries', () => {
     const server = plainServer({ log: '1 1', term: 5 });
     server.appendEntries('server-2', 4, [2, 1], '4', 3);
     expect(server.last('appendEntriesReply')).toMatchObject({ term: 5, success: false });
@@ -28,7 +28,7 @@ describe('AppendEntries', () => {
     ['beyond the end', 4, 1, '3'],
     ['beyond the end, nothing to append', 4, 1, ''],
     ['before the first entry, with a term', 0, 1, ''],
-  ])('AE2: what does not fit is refused: %s', (_, index, term, entries) => {
+  ])('AE2: rejects a log mismatch: %s', (_, index, term, entries) => {
     const server = plainServer({ log: '1 1 1', term: 3 });
     server.appendEntries('server-2', 3, [index, term], entries, 9);
     expect(server.last('appendEntriesReply')).toMatchObject({ success: false, matchIndex: 0 });
@@ -42,22 +42,22 @@ describe('AppendEntries', () => {
     expect(server.noted('entriesDiscarded')).toMatchObject([{ from: 3, to: 5 }]);
   });
 
-  it('AE3: nothing is deleted without a conflict, by an older, shorter message or by an empty one', () => {
+  it('AE3: deletes nothing without a conflict, even for an older, shorter or empty message', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 2 });
     server.appendEntries('server-2', 2, [1, 1], '1 2').appendEntries('server-2', 2, [1, 1]);
     expect(server.log).toBe('1 1 2 2 2');
     expect(server.noted('entriesDiscarded')).toEqual([]);
   });
 
-  it('AE4: entries that it has are not appended again', () => {
+  it('AE4: does not append existing entries again', () => {
     const server = plainServer({ log: '1', term: 2 });
     server.appendEntries('server-2', 2, [1, 1], '2 2').appendEntries('server-2', 2, [1, 1], '2 2 2');
     expect(server.log).toBe('1 2 2 2');
     expect(server.last('appendEntriesReply')).toMatchObject({ success: true, matchIndex: 4 });
   });
 
-  it('AE5: it believes what is committed only as far as its log is known to agree', () => {
-    // Behind index 1 it has what an old leader wrote.
+  it('AE5: advances the commit index only as far as its log is known to match', () => {
+    // The entries after index 1 come from an old leader.
     const server = plainServer({ log: '1 2 2 2', term: 3 });
     server.appendEntries('server-2', 3, [1, 1], '', 4);
     expect(server.commitIndex).toBe(1);
@@ -66,7 +66,7 @@ describe('AppendEntries', () => {
     expect([server.log, server.commitIndex]).toEqual(['1 3 3', 2]);
   });
 
-  it('AE5: what is committed stays so when an older message says less', () => {
+  it('AE5: an older message does not lower the commit index', () => {
     const server = plainServer({ log: '1 1 1', term: 1 });
     server.appendEntries('server-2', 1, [3, 1], '', 3).appendEntries('server-2', 1, [1, 1], '', 1);
     expect(server.commitIndex).toBe(3);
@@ -74,14 +74,14 @@ describe('AppendEntries', () => {
 });
 
 describe('RequestVote', () => {
-  it('RV1: an older term is refused, and not believed', () => {
+  it('RV1: rejects an older term, and keeps its own', () => {
     const server = plainServer({ log: '1', term: 5 });
     server.requestVote('server-2', 4, [9, 4]);
     expect(server.last('requestVoteReply')).toMatchObject({ term: 5, forTerm: 4, granted: false });
     expect([server.term, server.votedFor]).toEqual([5, undefined]);
   });
 
-  it('RV2: one vote in a term, for the same again if it is asked again', () => {
+  it('RV2: one vote per term, granted again to the same candidate', () => {
     const server = plainServer({ log: '1', term: 1 });
     server.requestVote('server-2', 2, [1, 1]).requestVote('server-3', 2, [5, 1]).requestVote('server-2', 2, [1, 1]);
     const answers = server.said('requestVoteReply').map(({ to, granted }) => [to, granted]);
@@ -92,7 +92,7 @@ describe('RequestVote', () => {
     ]);
   });
 
-  it('RV2: the vote outlives a crash, and is free again in the next term', () => {
+  it('RV2: the vote survives a crash, and resets in the next term', () => {
     const server = plainServer({ log: '1', term: 1 });
     server.requestVote('server-2', 2, [1, 1]).boot().quietly();
     server.requestVote('server-3', 2, [1, 1]);
@@ -101,7 +101,7 @@ describe('RequestVote', () => {
     expect(server.last('requestVoteReply')).toMatchObject({ granted: true, term: 3 });
   });
 
-  it('RV2: a candidate that follows the winner of its term keeps the vote that it gave itself', () => {
+  it('RV2: a candidate that follows the winner of its term keeps its vote for itself', () => {
     const server = plainServer({ log: '1', term: 1 }).timeOut();
     server.appendEntries('server-2', 2, [1, 1]).requestVote('server-3', 2, [7, 1]);
     expect([server.role, server.votedFor]).toEqual(['follower', 'server-1']);
@@ -109,7 +109,7 @@ describe('RequestVote', () => {
   });
 });
 
-describe('persistence (DISS 3.8): answers wait for the disk', () => {
+describe('persistence (DISS 3.8): replies wait for the disk', () => {
   it('a vote', () => {
     const server = plainServer({ log: '1', term: 1, diskIsSlow: true });
     server.requestVote('server-2', 2, [1, 1]);
@@ -119,7 +119,7 @@ describe('persistence (DISS 3.8): answers wait for the disk', () => {
     expect(server.disk).toMatchObject({ currentTerm: 2, votedFor: 'server-2' });
   });
 
-  it('a vote for itself, before it asks and before it counts', () => {
+  it('a vote for itself, before it requests or counts votes', () => {
     const one = plainServer({ diskIsSlow: true, parameters: { servers: 1 } }).timeOut();
     expect(one.role).toBe('candidate');
     one.sync();
@@ -130,7 +130,7 @@ describe('persistence (DISS 3.8): answers wait for the disk', () => {
     expect(three.said('requestVote')).toHaveLength(2);
   });
 
-  it('an acknowledgement, also that of a heartbeat behind entries which are still being written', () => {
+  it('an acknowledgement, also of a heartbeat after entries that are still being written', () => {
     const server = plainServer({ log: '1', term: 1, diskIsSlow: true });
     server.appendEntries('server-2', 1, [1, 1], '1 1').appendEntries('server-2', 1, [3, 1]);
     expect(server.sent).toEqual([]);
@@ -162,14 +162,14 @@ describe('persistence (DISS 3.8): answers wait for the disk', () => {
     expect([leader.commitIndex, leader.writesUnderWay]).toEqual([2, 1]);
   });
 
-  it('a late write does not count for the entry that took the place of what was written (etcd: an ABA race)', () => {
-    // As leader of term 2 it has index 2 under way; then term 3 overwrites it; it leads again in term 4.
+  it('a late disk sync does not count for an entry that replaced the written one (etcd: an ABA race)', () => {
+    // As leader of term 2 it is writing index 2; then term 3 overwrites it; it leads again in term 4.
     const server = plainServer({ log: '1', term: 1, diskIsSlow: true }).timeOut().sync();
     server.vote('server-2', true);
     expect(server.log).toBe('1 2');
     server.appendEntries('server-3', 3, [1, 1], '3');
     expect(server.quietly().log).toBe('1 3');
-    // The write of [1 2] ends: nothing is acknowledged by it.
+    // The write of [1 2] completes, and acknowledges nothing.
     server.sync();
     expect(server.said('appendEntriesReply')).toEqual([]);
     server.syncAll();
@@ -179,7 +179,7 @@ describe('persistence (DISS 3.8): answers wait for the disk', () => {
 });
 
 describe('all servers', () => {
-  it('ALL1: what is committed is applied, in order and at once', () => {
+  it('ALL1: committed entries are applied immediately and in order', () => {
     const server = plainServer({ log: '1 1 1 1', term: 1 });
     for (const commit of [1, 2, 4]) {
       server.appendEntries('server-2', 1, [4, 1], '', commit);
@@ -197,7 +197,7 @@ describe('all servers', () => {
     { kind: 'installSnapshotReply', term: 9, lastIndex: 1, chunksTaken: 1, chunks: 1, round: 1, sentMicros: 0 },
   ];
   it.each(ROLES.flatMap((role) => REPLIES.map((reply) => [role, reply.kind, reply] as const)))(
-    'ALL2: a %s takes over the newer term of a %s, and follows',
+    'ALL2: a %s adopts the newer term of a %s, and becomes a follower',
     (role, _, reply) => {
       const server = inRole(role);
       server.hear('server-2', reply);
@@ -211,7 +211,7 @@ describe('all servers', () => {
     },
   );
 
-  it.each(ROLES)('ALL2: a %s takes over the newer term of a request that it refuses', (role) => {
+  it.each(ROLES)('ALL2: a %s adopts the newer term of a request that it rejects', (role) => {
     const server = inRole(role, { log: '1 1', term: 1 });
     server.requestVote('server-2', 9, [1, 1]);
     expect([server.role, server.term]).toEqual(['follower', 9]);
@@ -220,7 +220,7 @@ describe('all servers', () => {
 });
 
 describe('followers', () => {
-  it('F1: its timer starts anew with the leader’s messages and with a vote that it gives, by nothing else', () => {
+  it('F1: only the leader’s messages and granting a vote reset the election timer', () => {
     const server = plainServer({ log: '1 1', term: 2 });
     const restarts = (action: () => unknown) => {
       server.timers.clear();
@@ -228,7 +228,7 @@ describe('followers', () => {
       return server.timers.has('election');
     };
     expect(restarts(() => server.appendEntries('server-2', 2, [2, 1]))).toBe(true);
-    // The leader speaks, even where what it says does not fit.
+    // A message from the leader counts even if the logs don't match.
     expect(restarts(() => server.appendEntries('server-2', 2, [5, 1]))).toBe(true);
     expect(restarts(() => server.appendEntries('server-3', 1, [2, 1]))).toBe(false);
     expect(restarts(() => server.requestVote('server-3', 3, [1, 1]))).toBe(false);
@@ -239,7 +239,7 @@ describe('followers', () => {
 });
 
 describe('candidates', () => {
-  it('C1: a new term, a vote for itself, a fresh timer, a question to all', () => {
+  it('C1: increments its term, votes for itself, resets its timer and requests votes from all', () => {
     const server = plainServer({ log: '1', term: 3, votedFor: 'server-2' });
     server.timers.clear();
     server.timeOut();
@@ -258,14 +258,14 @@ describe('candidates', () => {
     expect(server.vote('server-3', true).role).toBe('leader');
   });
 
-  it('C3: it bows to the leader of its term', () => {
+  it('C3: steps down for the leader of its term', () => {
     const server = plainServer().timeOut().appendEntries('server-3', 1);
     expect([server.role, server.data.leaderId, server.data.candidacy]).toEqual(['follower', 'server-3', undefined]);
     server.vote('server-2', true);
     expect(server.role).toBe('follower');
   });
 
-  it('C4: it begins again where nothing is decided, and forgets the votes of before', () => {
+  it('C4: starts a new election on timeout, and forgets the earlier votes', () => {
     const server = plainServer({ parameters: { servers: 5 } }).timeOut();
     server.vote('server-2', true).timeOut();
     expect([server.role, server.term]).toEqual(['candidate', 2]);
@@ -277,7 +277,7 @@ describe('candidates', () => {
 });
 
 describe('leaders', () => {
-  it('L1: it says so at once, and again when the heartbeat ends', () => {
+  it('L1: sends a heartbeat on election, and again at each interval', () => {
     const leader = plainServer().timeOut().quietly().vote('server-2', true);
     expect(leader.said('appendEntries').map(({ to }) => to)).toEqual(['server-2', 'server-3']);
     expect([...leader.timers.keys()].sort()).toEqual(['heartbeat', 'quorum']);
@@ -292,12 +292,12 @@ describe('leaders', () => {
     expect(leader.said('reply', 'client-1')).toMatchObject([{ number: 3, status: 'ok', result: { value: 3 } }]);
   });
 
-  it('L2: who waits learns that the outcome is open when the leader loses its office', () => {
+  it('L2: pending clients are told that the outcome is unknown when leadership is lost', () => {
     const leader = plainServer().lead().write(3).appendEntries('server-2', 2);
     expect(leader.said('reply', 'client-1')).toMatchObject([{ number: 3, status: 'unknown' }]);
   });
 
-  it('L3: it sends from the next index on, goes back after a refusal, and moves on after an acknowledgement', () => {
+  it('L3: sends from nextIndex, backs up after a rejection, and advances after an acknowledgement', () => {
     const leader = plainServer({ log: '1 1 1', term: 1 }).lead();
     expect(leader.last('appendEntries', 'server-2')).toMatchObject({ prevLogIndex: 3, prevLogTerm: 1 });
     leader.quietly().hear('server-2', {
@@ -311,13 +311,13 @@ describe('leaders', () => {
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ matchIndex: 4, nextIndex: 6 });
   });
 
-  it('L3: an older acknowledgement that comes late takes nothing back', () => {
+  it('L3: a late acknowledgement does not undo progress', () => {
     const leader = plainServer({ log: '1 1 1', term: 1 }).lead();
     leader.acknowledge('server-2', 4).acknowledge('server-2', 2);
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ matchIndex: 4, nextIndex: 5 });
   });
 
-  it('L4: of two entries that a majority has, the older term’s waits for the own term’s', () => {
+  it('L4: an older term’s entry on a majority is committed only with one of the current term', () => {
     const leader = plainServer({ log: '1 1', term: 1 }).lead();
     leader.acknowledge('server-2', 2);
     expect(leader.commitIndex).toBe(0);
@@ -325,7 +325,7 @@ describe('leaders', () => {
     expect(leader.commitIndex).toBe(3);
   });
 
-  it('assumes nothing of the others when it takes office: next is behind its last entry, matched is nothing', () => {
+  it('initialises nextIndex after its last entry, and matchIndex to 0', () => {
     const leader = plainServer({ log: '1 1', term: 1, parameters: { noOpAtTermStart: false } }).lead();
     for (const peer of ['server-2', 'server-3']) {
       expect(leader.leadership!.progress.get(peer)).toMatchObject({ nextIndex: 3, matchIndex: 0 });
@@ -339,7 +339,7 @@ describe('leaders', () => {
     expect(leader.leadership!.progress.get('server-2')!.matchIndex).toBe(0);
   });
 
-  it('LR: it opens its term with an empty entry, and bows out where no majority answers for an election timeout', () => {
+  it('LR: starts its term with a no-op, and steps down if no majority replies for an election timeout', () => {
     const leader = raftServer({ log: '1', term: 1, parameters: { servers: 5 } }).lead();
     expect(leader.log).toBe('1 2');
     leader.acknowledge('server-2', 2).acknowledge('server-3', 2).timer('quorum');
@@ -350,14 +350,14 @@ describe('leaders', () => {
   });
 });
 
-describe('a server that starts again', () => {
+describe('a restarted server', () => {
   it('has its term, its vote and its log, and waits to learn what is committed', () => {
     const server = plainServer({ disk: disk('1 1 2', { currentTerm: 4, votedFor: 'server-3' }) });
     expect([server.term, server.votedFor, server.log]).toEqual([4, 'server-3', '1 1 2']);
     expect([server.role, server.commitIndex, server.data.lastApplied]).toEqual(['follower', 0, 0]);
   });
 
-  it.each(ROLES)('has kept all that a %s had written down', (role) => {
+  it.each(ROLES)('keeps everything that a %s had persisted', (role) => {
     const server = inRole(role, { log: '1', term: 1 });
     server.appendEntries('server-2', server.term + 1, [1, 1], '2');
     const { term, votedFor, log } = server;

@@ -5,14 +5,14 @@ import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 
-/** Freezes all plain data below a value. What is frozen already has been frozen to its ground. */
+/** Deep-freezes plain data. An already frozen value is assumed to be deeply frozen. */
 function freeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
   Object.freeze(value);
   for (const part of Object.values(value)) freeze(part);
 }
 
-/** Freezes the state of each process after each of its events, and counts them: from then on a write throws. */
+/** Freezes each process's state after every event, so that a later mutation throws, and counts the frozen states. */
 const FREEZER: Fold<number> = {
   id: 'freezer',
   hears: 'everything',
@@ -27,11 +27,11 @@ const FREEZER: Fold<number> = {
 const presets = catalogue.presets.filter(({ world }) => world === replicatedQueue.id);
 
 /*
- * Steps write into the copy of the server that belongs to their event. Whatever an earlier state shares with it may only be
- * replaced: snapshots, promises and the other servers hold on to it.
+ * A step mutates only its own event's copy of the server. Anything shared with an earlier state may only be replaced,
+ * because snapshots, checkers and other servers keep references to it.
  */
-describe('a state of a server, once its event is over', () => {
-  it.each(presets.map((preset) => [preset.preset, preset] as const))('is never written again: %s', (_, scenario) => {
+describe('a server’s state after its event', () => {
+  it.each(presets.map((preset) => [preset.preset, preset] as const))('is never mutated: %s', (_, scenario) => {
     const simulation = createSimulation({
       world: replicatedQueue.kernel,
       parameters: scenario.parameters,

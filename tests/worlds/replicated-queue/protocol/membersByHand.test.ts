@@ -2,11 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { voters } from '../../../support/raftServer.ts';
 import { raftTable } from '../../../support/raftTable.ts';
 
-/*
- * Servers that join and leave (DISS 4), among servers whose messages the test delivers.
- */
+/* Servers that join and leave (DISS 4), with manual message delivery. */
 
-describe('members come and go', () => {
+describe('adding and removing members', () => {
   it('{1,2,3} → {2,3,4} in two joint changes, then the removed leader cannot come back (etcd: replace_leader)', () => {
     const parameters = { membershipMode: 'joint', learnersFirst: true, spareServers: 1, preVote: true };
     const table = raftTable({ servers: 3, parameters }).campaign(1);
@@ -61,7 +59,7 @@ describe('members come and go', () => {
     expect(table.logs()[4]).toBe(table.logs()[1]);
   });
 
-  it('one becomes two: the new one is brought up to date by a snapshot (etcd: confchange_v1_add_single)', () => {
+  it('a cluster of one grows to two: the new server catches up by a snapshot (etcd: confchange_v1_add_single)', () => {
     for (const membershipMode of ['single', 'joint']) {
       for (const learnersFirst of [true, false]) {
         const parameters = { membershipMode, learnersFirst, spareServers: 1, snapshotEveryEntries: 4 };
@@ -80,24 +78,24 @@ describe('members come and go', () => {
     }
   });
 
-  it('what comes in while a leader removes itself is committed by the others alone (etcd: confchange_v1_remove_leader)', () => {
+  it('entries appended while a leader removes itself are committed by the others alone (etcd: confchange_v1_remove_leader)', () => {
     const table = raftTable({ servers: 3, parameters: { membershipMode: 'single' } })
       .campaign(1)
       .beat(1);
     table.server(1).command('removeServer', { server: 'server-1' });
     table.server(1).write(5);
-    // Server 1 and server 2 have both entries: one of the two that are left.
+    // Servers 1 and 2 have both entries, but only one of the two remaining members does.
     table.drop({ to: 3 }).settle(1, 2);
     expect(table.commits()).toEqual([1, 1, 1]);
     table.beat(1);
     expect([table.server(1).role, table.server(1).commitIndex]).toEqual(['follower', 3]);
-    // It has led the change to its end; who comes next goes on with the entry behind it.
+    // It has completed the change; the next leader continues with the following entry.
     table.campaign(2).beat(2);
     expect(table.server(3).data.machine.values.get('x')).toBe(5);
     expect(table.server(2).data.configuration).toEqual(voters(2, 3));
   });
 
-  it('no other change while it is joint, nor while the leadership is being handed over', () => {
+  it('refuses another change during joint consensus or a leadership transfer', () => {
     const parameters = { membershipMode: 'joint', learnersFirst: false, spareServers: 2 };
     const table = raftTable({ servers: 3, parameters }).campaign(1);
     table.server(1).command('addServer', { server: 'server-4' });
@@ -111,7 +109,7 @@ describe('members come and go', () => {
     expect(table.server(1).data.configuration).toEqual(voters(1, 3, 4));
   });
 
-  it('a leader hands over to one that needs a snapshot first (etcd: LeaderTransferAfterSnapshot)', () => {
+  it('a leader transfers to a server that needs a snapshot first (etcd: LeaderTransferAfterSnapshot)', () => {
     const table = raftTable({ servers: 3, parameters: { snapshotEveryEntries: 3 } })
       .campaign(1)
       .isolate(3);
@@ -121,7 +119,7 @@ describe('members come and go', () => {
     }
     table.mend().server(1).command('transfer', { to: 'server-3' });
     table.settle();
-    // Its last question was lost with the cut; the next heartbeat asks again.
+    // The last probe was lost in the cut; the next heartbeat repeats it.
     table.beat(1).beat(1);
     expect(table.leaders()).toEqual([3]);
     expect(table.server(3).data.machine.values.get('x')).toBe(7);

@@ -7,16 +7,14 @@ import {
 } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { disk, entriesOf, plainServer, settledLeader, voters } from '../../../support/raftServer.ts';
 
-/*
- * Changes of the membership (DISS 4): one server at a time or jointly, with learners or without. One server fed by hand.
- */
+/* Membership changes (DISS 4): single-server or joint, with or without learners. Drives a single server directly. */
 
 describe('membership (DISS 4)', () => {
   const single = { membershipMode: 'single', learnersFirst: false };
   const joint = { membershipMode: 'joint', learnersFirst: false };
   const withServers = (...numbers: number[]): Configuration => voters(...numbers);
 
-  it('AS: a new configuration holds as soon as it is in the log, for the leader and for a follower', () => {
+  it('AS: a new configuration takes effect as soon as it is in the log, on the leader and on a follower', () => {
     const leader = settledLeader(single).command('addServer', { server: 'server-4' });
     expect(leader.data.configuration).toEqual(withServers(1, 2, 3, 4));
     expect(leader.said('appendEntries').map(({ to }) => to)).toContain('server-4');
@@ -32,7 +30,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.commitIndex).toBe(3);
   });
 
-  it('AS: an uncommitted configuration that is overwritten gives way to the one before', () => {
+  it('AS: reverts to the previous configuration if an uncommitted one is overwritten', () => {
     const leader = settledLeader(single).command('addServer', { server: 'server-4' });
     leader.appendEntries('server-2', 3, [2, 2], '3');
     expect([leader.log, leader.data.configuration]).toEqual(['1 2 3', withServers(1, 2, 3)]);
@@ -65,7 +63,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.log).toBe('1 2 2');
   });
 
-  it('AS: joint: first both majorities, then the new one alone', () => {
+  it('AS: joint consensus needs both majorities, and then only the new one', () => {
     const leader = settledLeader(joint).command('addServer', { server: 'server-4' });
     expect(leader.data.configuration).toEqual({ ...withServers(1, 2, 3, 4), outgoing: withServers(1, 2, 3).voters });
     leader.acknowledge('server-4', 3);
@@ -75,7 +73,7 @@ describe('membership (DISS 4)', () => {
     expect([leader.log, leader.data.configuration]).toEqual(['1 2 2 2', withServers(1, 2, 3, 4)]);
   });
 
-  it('AS: proposals while it is joint do not make it leave twice (etcd regression)', () => {
+  it('AS: proposals during joint consensus do not make it leave twice (etcd regression)', () => {
     const leader = settledLeader(joint).command('addServer', { server: 'server-4' }).write(1).write(2);
     for (const peer of ['server-2', 'server-3', 'server-4']) leader.acknowledge(peer, 5);
     for (const peer of ['server-2', 'server-3', 'server-4']) leader.acknowledge(peer, 6);
@@ -85,7 +83,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.log).toBe('1 2 2 2 2 2 2');
   });
 
-  it('AS: a new leader that finds it joint brings it to the end', () => {
+  it('AS: a new leader completes an inherited joint configuration', () => {
     const leader = settledLeader(joint).command('addServer', { server: 'server-4' });
     const next = plainServer({ self: 'server-2', log: '1 2', term: 2, parameters: joint });
     for (const message of leader.said('appendEntries', 'server-2')) next.hear('server-1', message);
@@ -95,7 +93,7 @@ describe('membership (DISS 4)', () => {
     expect(next.data.configuration).toEqual(withServers(1, 2, 3, 4));
   });
 
-  it('AS: a learner gets the log, counts for nothing, and rises when a round took less than an election timeout', () => {
+  it('AS: a learner gets the log, has no vote, and is promoted after a round shorter than an election timeout', () => {
     const leader = settledLeader({ membershipMode: 'single' }).command('addServer', { server: 'server-4' });
     expect(leader.data.configuration).toMatchObject({ learners: ['server-4'], voters: withServers(1, 2, 3).voters });
     leader.acknowledge('server-4', 3);
@@ -109,7 +107,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.data.configuration).toEqual(withServers(1, 2, 3, 4));
   });
 
-  it('AS: others don’t wait for a learner that has not caught up in ten rounds; it gets its vote when it has', () => {
+  it('AS: others don’t wait for a learner that has not caught up in ten rounds; it is promoted once it has', () => {
     const leader = settledLeader({ membershipMode: 'single' }).command('addServer', { server: 'server-4' });
     leader.acknowledge('server-2', 3);
     for (let round = 1; round <= 12; round++) {
@@ -135,7 +133,7 @@ describe('membership (DISS 4)', () => {
     leader.passMs(1).timer('quorum').command('addServer', { server: 'server-5' });
     expect(leader.noted('learnerGivenUp')).toMatchObject([{ server: 'server-4', because: 'silent' }]);
     expect(leader.data.configuration.learners).toEqual(['server-4', 'server-5']);
-    // The other one gets its vote, and so does this one once it is back.
+    // The other learner is promoted, and so is this one once it is back.
     leader.acknowledge('server-2', 4).acknowledge('server-5', 4).acknowledge('server-2', 5);
     expect(leader.data.configuration).toMatchObject({ ...withServers(1, 2, 3, 5), learners: ['server-4'] });
     leader.acknowledge('server-3', 5).acknowledge('server-4', 5).acknowledge('server-4', 5);
@@ -148,7 +146,7 @@ describe('membership (DISS 4)', () => {
     expect([leader.noted('changeRefused'), leader.data.configuration]).toEqual([[], withServers(1, 2, 3)]);
   });
 
-  it('AS: a learner that is ready during a handover gets its vote after it', () => {
+  it('AS: a learner that catches up during a leadership transfer is promoted afterwards', () => {
     const leader = settledLeader({ membershipMode: 'single' }).command('addServer', { server: 'server-4' });
     leader.acknowledge('server-2', 3).command('transfer', { to: 'server-3' }).acknowledge('server-4', 3);
     expect(leader.data.configuration.learners).toEqual(['server-4']);
@@ -170,7 +168,7 @@ describe('membership (DISS 4)', () => {
     expect(learner.timeOut().role).toBe('follower');
   });
 
-  it('RS: a removed leader carries the change to its end without counting itself, then goes (DISS 4.2.2)', () => {
+  it('RS: a removed leader completes the change without counting itself, then steps down (DISS 4.2.2)', () => {
     const leader = settledLeader(single).command('removeServer', { server: 'server-1' }).acknowledge('server-2', 3);
     expect([leader.commitIndex, leader.role]).toEqual([2, 'leader']);
     leader.acknowledge('server-3', 3);
@@ -179,7 +177,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.timeOut().role).toBe('follower');
   });
 
-  it('RS: a removed server goes on asking while it does not know that the change is committed (DISS 4.2.2)', () => {
+  it('RS: a removed server still campaigns until it knows that the change is committed (DISS 4.2.2)', () => {
     const leader = settledLeader(single).command('removeServer', { server: 'server-2' });
     const removed = plainServer({ self: 'server-2', log: '1 2', term: 2 });
     removed.hear('server-1', {
@@ -203,7 +201,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.last('reply')).toMatchObject({ number: 8, status: 'ok' });
   });
 
-  it('RS: the last voter cannot be removed, a stranger not at all, a member not added', () => {
+  it('RS: refuses to remove the last voter or a non-member, or to add a member', () => {
     const alone = plainServer({ parameters: { ...single, servers: 1 } }).lead();
     alone.command('removeServer', { server: 'server-1' });
     expect(alone.data.configuration).toEqual(withServers(1));
@@ -213,7 +211,7 @@ describe('membership (DISS 4)', () => {
     expect(leader.log).toBe('1 2');
   });
 
-  it('a server votes for whom it does not know, and so does one that holds itself for a learner (DISS 4.1)', () => {
+  it('a server votes for an unknown candidate, even if it considers itself a learner (DISS 4.1)', () => {
     const server = plainServer({ log: '1', term: 1 }).requestVote('server-9', 2, [1, 1]);
     expect(server.last('requestVoteReply').granted).toBe(true);
     const stranger = plainServer({ self: 'server-4', parameters: { spareServers: 1 } }).requestVote(
@@ -224,13 +222,13 @@ describe('membership (DISS 4)', () => {
     expect(stranger.last('requestVoteReply').granted).toBe(true);
   });
 
-  it('a server that belongs to no cluster never stands for election', () => {
+  it('a server that belongs to no cluster never campaigns', () => {
     const stranger = plainServer({ self: 'server-4', parameters: { spareServers: 1 } }).timeOut();
     expect([stranger.role, stranger.sent, stranger.timers.has('election')]).toEqual(['follower', [], true]);
   });
 });
 
-it('a restarted server finds the latest configuration in a long log, wherever it stands', () => {
+it('a restarted server finds the latest configuration anywhere in a long log', () => {
   for (const place of [1, 31, 32, 33, 64, 70, 99]) {
     const entries = entriesOf(Array.from({ length: 100 }, () => 1).join(' ')).map((entry) =>
       entry.index === place || entry.index === 1

@@ -5,9 +5,9 @@ import { brokenInChaos } from '../../../support/raftChaos.ts';
 import { WatchedRun } from '../../../support/watchedRun.ts';
 
 /*
- * A promise that holds when its rule is broken watches nothing. Each row: a rule switched off, the promise that it keeps, the
- * mix of faults, and the first seed on which chance breaks it. The same seed with the rule keeps everything. The table in
- * `src/worlds/replicated-queue/README.md` is this one.
+ * Mutation tests: a checker that passes with its rule switched off checks nothing. Each row has a rule, the invariant
+ * that it protects, the fault mix, and the first seed that violates the invariant without the rule. With the rule, the
+ * same seed violates nothing. `src/worlds/replicated-queue/README.md` has the same table.
  */
 
 type Mutant = {
@@ -15,7 +15,7 @@ type Mutant = {
   readonly without: Readonly<Record<string, unknown>>;
   readonly with: Readonly<Record<string, unknown>>;
   readonly promise: string;
-  /** What differs from the preset `chaos-raft` in both runs. */
+  /** Overrides of the `chaos-raft` preset, for both runs. */
   readonly mix?: Readonly<Record<string, unknown>>;
   readonly seed: number;
   readonly untilMs?: number;
@@ -71,10 +71,10 @@ describe.each(MUTANTS)('$rule', ({ without, with: kept, promise, mix, seed, unti
   });
 });
 
-describe('a lease and clocks that run apart further than was believed', () => {
-  // Chance is too rare here: a leader on a slow clock must be cut off with a client that reads in the few milliseconds in
-  // which others have written already.
-  it('breaks linearizable in a directed schedule, and on true clocks the same schedule keeps everything', () => {
+describe('a lease with more clock drift than assumed', () => {
+  // Random faults hit this too rarely: a leader with a slow clock must be cut off together with a client, which must
+  // read in the few milliseconds after others have written.
+  it('violates linearizability in a scripted schedule, but not with accurate clocks', () => {
     const linearizable = (scenario: Scenario) =>
       new WatchedRun(scenario).runUntil(scenario.untilMs).verdict('linearizable').kind;
     expect(linearizable(staleReadLeaseDrift)).toBe('broken');

@@ -10,11 +10,9 @@ import {
 } from '../../../support/raftServer.ts';
 import { raftTable } from '../../../support/raftTable.ts';
 
-/*
- * What the Raft paper (Ongaro and Ousterhout, 2014) says, section by section, held against one server fed by hand.
- */
+/* Checks the Raft paper (Ongaro and Ousterhout, 2014) section by section. Drives a single server directly. */
 
-/** As in the paper's own figures, which know no empty entry at the start of a term (that is DISS 6.4). */
+/** As in the paper's figures, there is no no-op entry at the start of a term (that is DISS 6.4). */
 const NO_NO_OP = { ...ELECTIONS_BY_HAND, noOpAtTermStart: false };
 
 const inRole = {
@@ -27,7 +25,7 @@ const inRole = {
 const ROLES = Object.keys(inRole) as (keyof typeof inRole)[];
 
 describe('terms (paper 5.1)', () => {
-  it.each(ROLES)('a %s takes over a newer term from AppendEntries, and follows', (role) => {
+  it.each(ROLES)('a %s adopts a newer term from AppendEntries, and becomes a follower', (role) => {
     const server = inRole[role]();
     expect(server.role).toBe(role);
     const newer = server.term + 1;
@@ -36,15 +34,18 @@ describe('terms (paper 5.1)', () => {
     expect(server.disk?.currentTerm).toBe(newer);
   });
 
-  it.each(ROLES)('a %s refuses AppendEntries of an older term, with its own, and changes nothing', (role) => {
-    const server = inRole[role]({ log: '1', term: 2 });
-    const { log, term, votedFor } = server;
-    server.quietly().timers.clear();
-    server.appendEntries('server-3', term - 1, [1, 1], '1', 2);
-    expect(server.last('appendEntriesReply', 'server-3')).toMatchObject({ term, success: false });
-    expect([server.role, server.log, server.commitIndex, server.votedFor]).toEqual([role, log, 0, votedFor]);
-    expect(server.timers.size).toBe(0);
-  });
+  it.each(ROLES)(
+    'a %s rejects AppendEntries of an older term, replies with its own term, and changes nothing',
+    (role) => {
+      const server = inRole[role]({ log: '1', term: 2 });
+      const { log, term, votedFor } = server;
+      server.quietly().timers.clear();
+      server.appendEntries('server-3', term - 1, [1, 1], '1', 2);
+      expect(server.last('appendEntriesReply', 'server-3')).toMatchObject({ term, success: false });
+      expect([server.role, server.log, server.commitIndex, server.votedFor]).toEqual([role, log, 0, votedFor]);
+      expect(server.timers.size).toBe(0);
+    },
+  );
 });
 
 describe('leader election (paper 5.2)', () => {
@@ -53,7 +54,7 @@ describe('leader election (paper 5.2)', () => {
     expect(raftServer({ log: '1 1', term: 7 }).role).toBe('follower');
   });
 
-  it('a leader sends one message to each follower at each heartbeat, empty where they have all', () => {
+  it('a leader sends each follower one message per heartbeat, empty if it is up to date', () => {
     const leader = inRole.leader({ parameters: { servers: 3 } });
     leader.acknowledge('server-2', 1).acknowledge('server-3', 1);
     leader.quietly().timer('heartbeat');
@@ -63,7 +64,7 @@ describe('leader election (paper 5.2)', () => {
   });
 
   it.each(['follower', 'candidate'] as const)(
-    'a %s that hears nothing begins a new term and asks all others',
+    'a %s starts a new term on timeout, and requests votes from all others',
     (role) => {
       const server = inRole[role]({ log: '1 1', term: 1 });
       const { term } = server;
@@ -115,29 +116,32 @@ describe('leader election (paper 5.2)', () => {
     expect(server.disk?.votedFor).toBe(granted ? `server-${asker}` : `server-${votedFor}`);
   });
 
-  it.each([0, 1])('a candidate bows to AppendEntries of a term that is newer by %i', (newer) => {
+  it.each([0, 1])('a candidate steps down for AppendEntries of a term that is newer by %i', (newer) => {
     const server = inRole.candidate();
     server.appendEntries('server-2', server.term + newer);
     expect([server.role, server.term]).toEqual(['follower', 1 + newer]);
   });
 
-  it.each(['follower', 'candidate'] as const)('a %s waits anywhere in the range, and no longer', (role) => {
-    const parameters = { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200 };
-    const seen = new Set<number>();
-    const server = inRole[role]({ parameters });
-    for (let round = 0; round < 500; round++) {
-      server.chance = draw(1, role, round);
-      if (role === 'candidate') server.timeOut();
-      else server.appendEntries('server-2', 1);
-      const waitMs = server.timers.get('election')!;
-      expect(waitMs >= 100 && waitMs < 200).toBe(true);
-      seen.add(Math.floor((waitMs - 100) / 10));
-    }
-    expect(seen.size).toBe(10);
-  });
+  it.each(['follower', 'candidate'] as const)(
+    'a %s picks its timeout from the whole range, and never beyond it',
+    (role) => {
+      const parameters = { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200 };
+      const seen = new Set<number>();
+      const server = inRole[role]({ parameters });
+      for (let round = 0; round < 500; round++) {
+        server.chance = draw(1, role, round);
+        if (role === 'candidate') server.timeOut();
+        else server.appendEntries('server-2', 1);
+        const waitMs = server.timers.get('election')!;
+        expect(waitMs >= 100 && waitMs < 200).toBe(true);
+        seen.add(Math.floor((waitMs - 100) / 10));
+      }
+      expect(seen.size).toBe(10);
+    },
+  );
 
   it.each(['follower', 'candidate'] as const)(
-    'the first two of five %ss rarely end in the same tenth of the range',
+    'the first two of five %ss rarely time out in the same tenth of the range',
     (role) => {
       const servers = [1, 2, 3, 4, 5].map((n) => inRole[role]({ self: `server-${n}`, parameters: { servers: 6 } }));
       let conflicts = 0;
@@ -157,14 +161,14 @@ describe('leader election (paper 5.2)', () => {
 });
 
 describe('log replication (paper 5.3)', () => {
-  /** A leader whose followers have all that it has so far. */
+  /** A leader whose followers are all up to date. */
   function settledLeader(servers: number): RaftServer {
     const leader = inRole.leader({ log: '1', term: 1, parameters: { ...NO_NO_OP, servers } });
     for (let n = 2; n <= servers; n++) leader.acknowledge(`server-${n}`, 1);
     return leader.quietly();
   }
 
-  it('a leader appends a command behind its last entry and sends it to all, and has not committed it', () => {
+  it('a leader appends a command and sends it to all followers, without committing it yet', () => {
     const leader = settledLeader(3);
     leader.write(7);
     expect(leader.log).toBe('1 2');
@@ -181,7 +185,7 @@ describe('log replication (paper 5.3)', () => {
     expect(leader.said('reply')).toEqual([]);
   });
 
-  it('a leader that has committed it applies it, answers, and tells the others where it stands', () => {
+  it('after committing, a leader applies the command, replies, and sends its commit index', () => {
     const leader = settledLeader(3);
     leader.write(7).acknowledge('server-2', 2);
     expect([leader.commitIndex, leader.data.lastApplied]).toEqual([2, 2]);
@@ -208,7 +212,7 @@ describe('log replication (paper 5.3)', () => {
     expect(leader.commitIndex).toBe(isCommitted ? 2 : 0);
   });
 
-  it.each(['', '2', '1 2', '1'])('what came before is committed with the first entry of the term: [%s]', (log) => {
+  it.each(['', '2', '1 2', '1'])('earlier entries are committed with the first entry of the term: [%s]', (log) => {
     const leader = inRole.leader({ log, term: 2 });
     leader.write(5);
     const { lastIndex } = leader.data.disk.log;
@@ -248,7 +252,7 @@ describe('log replication (paper 5.3)', () => {
     [2, 2, true],
     [2, 1, false],
     [3, 3, false],
-  ])('a follower with [1 2] is asked to go on behind index %i of term %i', (index, term, success) => {
+  ])('a follower with [1 2] gets AppendEntries after index %i of term %i', (index, term, success) => {
     const server = plainServer({ log: '1 2', term: 3 });
     server.appendEntries('server-2', 3, [index, term]);
     expect(server.last('appendEntriesReply')).toMatchObject({ success, matchIndex: success ? index : 0 });
@@ -261,7 +265,7 @@ describe('log replication (paper 5.3)', () => {
     [0, 0, '1', '1 2'],
     [0, 0, '3', '3'],
   ])(
-    'a follower with [1 2] takes what comes behind index %i of term %i: [%s], and has [%s]',
+    'a follower with [1 2] accepts entries after index %i of term %i: [%s], and ends with [%s]',
     (index, term, terms, log) => {
       const server = plainServer({ log: '1 2', term: 4 });
       server.appendEntries('server-2', 4, [index, term], terms);
@@ -278,7 +282,7 @@ describe('log replication (paper 5.3)', () => {
     ['d', '1 1 1 4 4 5 5 6 6 6 7 7'],
     ['e', '1 1 1 4 4 4 4'],
     ['f', '1 1 1 2 2 2 3 3 3 3 3'],
-  ])('Figure 7: the leader of term 8 makes follower (%s) like itself', (_, log) => {
+  ])('Figure 7: the leader of term 8 repairs the log of follower (%s)', (_, log) => {
     const table = raftTable({ servers: 3, logs: { 1: LEADER, 2: log, 3: '' }, terms: 7 });
     table.campaign(1);
     expect(table.leaders()).toEqual([1]);
@@ -293,15 +297,18 @@ describe('safety (paper 5.4)', () => {
   it.each([
     ['1', 2, 1, 1],
     ['1 2', 3, 2, 2],
-  ])('5.4.1: with [%s] it asks in term %i with index %i of term %i', (log, term, lastLogIndex, lastLogTerm) => {
-    const server = plainServer({ log });
-    server.timeOut();
-    const expected = { term, lastLogIndex, lastLogTerm };
-    expect(server.said('requestVote')).toMatchObject([
-      { to: 'server-2', ...expected },
-      { to: 'server-3', ...expected },
-    ]);
-  });
+  ])(
+    '5.4.1: with [%s] it requests votes in term %i with index %i of term %i',
+    (log, term, lastLogIndex, lastLogTerm) => {
+      const server = plainServer({ log });
+      server.timeOut();
+      const expected = { term, lastLogIndex, lastLogTerm };
+      expect(server.said('requestVote')).toMatchObject([
+        { to: 'server-2', ...expected },
+        { to: 'server-3', ...expected },
+      ]);
+    },
+  );
 
   it.each([
     // The same last term, and the candidate's log as long, longer, shorter.

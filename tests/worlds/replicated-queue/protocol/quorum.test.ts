@@ -10,8 +10,8 @@ import {
 } from '../../../../src/worlds/replicated-queue/protocol/quorum.ts';
 
 /*
- * Majorities, simple and joint (DISS 3.4, 3.6, 4.3): a table of cases, and brute force over all sets of servers against the
- * definition.
+ * Simple and joint quorums (DISS 3.4, 3.6, 4.3): a table of cases, and a brute-force comparison with the definition
+ * over all sets of servers.
  */
 
 const joint = (voters: readonly string[], outgoing?: readonly string[]): Configuration => ({
@@ -20,14 +20,14 @@ const joint = (voters: readonly string[], outgoing?: readonly string[]): Configu
   outgoing,
 });
 
-/** A majority by its definition: of every way to split the voters, one part is more than half. */
+/** A majority by definition: more than half of the voters. */
 const isMajority = (voters: readonly string[], members: ReadonlySet<string>) =>
   voters.length === 0 || 2 * voters.filter((voter) => members.has(voter)).length > voters.length;
 
 const setsOf = (voters: readonly string[]): ReadonlySet<string>[] =>
   Array.from({ length: 2 ** voters.length }, (_, bits) => new Set(voters.filter((_, k) => (bits >> k) % 2 === 1)));
 
-/** The highest index that all of some quorum have reached; the index of nobody counts as 0. */
+/** The highest index that every member of some quorum has reached. An unknown index counts as 0. */
 function indexByDefinition({ voters, outgoing = [] }: Configuration, at: (voter: string) => number): number {
   const all = [...new Set([...voters, ...outgoing])];
   let best = -1;
@@ -38,7 +38,7 @@ function indexByDefinition({ voters, outgoing = [] }: Configuration, at: (voter:
   return best;
 }
 
-/** Won: these make a quorum. Lost: no quorum is left, even if all who have not answered said yes. */
+/** Won: the yes votes are a quorum. Lost: no quorum is possible, even if all remaining voters said yes. */
 function outcomeByDefinition(configuration: Configuration, yes: readonly string[], no: readonly string[]): VoteOutcome {
   const { voters, outgoing = [] } = configuration;
   const holds = (members: ReadonlySet<string>) => isMajority(voters, members) && isMajority(outgoing, members);
@@ -49,9 +49,9 @@ function outcomeByDefinition(configuration: Configuration, yes: readonly string[
 
 const ids = (text: string): string[] => (text === '' ? [] : text.split(' ').map((n) => `server-${n}`));
 
-describe('the index that a quorum has', () => {
+describe('the quorum index', () => {
   it.each([
-    // voters, outgoing, indices of servers 1, 2, … (where none is known: 0), committed
+    // voters, outgoing, indexes of servers 1, 2, … (0 if unknown), committed
     ['1', undefined, [0], 0],
     ['1', undefined, [12], 12],
     ['1 2', undefined, [12, 5], 5],
@@ -82,7 +82,7 @@ describe('the index that a quorum has', () => {
     expect(indexByDefinition(configuration, at)).toBe(committed);
   });
 
-  it('is without bound where there are no voters', () => {
+  it('is unbounded without voters', () => {
     expect(quorumIndex(joint([]), () => 3)).toBe(Number.POSITIVE_INFINITY);
     expect(quorumIndex(joint(ids('1'), []), () => 3)).toBe(3);
   });
@@ -117,25 +117,25 @@ describe('an election', () => {
     expect(outcomeByDefinition(configuration, ids(yes), ids(no))).toBe(outcome);
   });
 
-  it('is won where there is nobody to refuse', () => {
+  it('is won if there are no voters', () => {
     expect(tallyVotes(joint([]), [], [])).toBe('won');
   });
 
-  it('counts nobody twice, and no one who has no vote', () => {
+  it('ignores duplicates and non-voters', () => {
     expect(tallyVotes(joint(ids('1 2 3')), ids('1 1 1'), [])).toBe('pending');
     expect(tallyVotes(joint(ids('1 2 3')), ids('1 4 5 6'), [])).toBe('pending');
     expect(tallyVotes(joint(ids('1 2 3')), [], ids('4 5 6'))).toBe('pending');
   });
 });
 
-describe('laws of quorums, over all sets of up to five servers', () => {
+describe('quorum properties, over all sets of up to five servers', () => {
   const five = ids('1 2 3 4 5');
   const someVoters = fc.subarray(five, { minLength: 1 });
   const someIndices = fc.array(fc.nat(12), { minLength: 5, maxLength: 5 });
   const answers = fc.array(fc.constantFrom('yes', 'no', 'silent'), { minLength: 5, maxLength: 5 });
   const at = (indices: readonly number[]) => (voter: string) => indices[five.indexOf(voter)]!;
 
-  it('are what the definition says, for indices and for votes', () => {
+  it('match the definition, for indexes and for votes', () => {
     fc.assert(
       fc.property(
         someVoters,
@@ -157,7 +157,7 @@ describe('laws of quorums, over all sets of up to five servers', () => {
     );
   });
 
-  it('does not matter which of two sets is the old one', () => {
+  it('joint quorums are symmetric in the old and new sets', () => {
     fc.assert(
       fc.property(someVoters, someVoters, someIndices, answers, (a, b, indices, said) => {
         expect(quorumIndex(joint(a, b), at(indices))).toBe(quorumIndex(joint(b, a), at(indices)));
@@ -168,7 +168,7 @@ describe('laws of quorums, over all sets of up to five servers', () => {
     );
   });
 
-  it('two quorums of one configuration always meet, and more than half is the least that does', () => {
+  it('two quorums of one configuration always intersect, and no smaller size does', () => {
     for (const voters of setsOf(five)) {
       const all = [...voters];
       const quorums = setsOf(all).filter((members) => isQuorum(joint(all), (voter) => members.has(voter)));
@@ -181,7 +181,7 @@ describe('laws of quorums, over all sets of up to five servers', () => {
     }
   });
 
-  it('quorums of configurations that differ by one server meet (DISS 4.1), of siblings not always (Ongaro 2015)', () => {
+  it('quorums of configurations that differ by one server intersect (DISS 4.1), but those of siblings may not (Ongaro 2015)', () => {
     const meet = (a: readonly string[], b: readonly string[]) => {
       const quorums = (voters: readonly string[]) => setsOf(voters).filter((members) => isMajority(voters, members));
       return quorums(a).every((one) => quorums(b).every((other) => [...one].some((voter) => other.has(voter))));
@@ -190,7 +190,8 @@ describe('laws of quorums, over all sets of up to five servers', () => {
       const voters = ids('1 2 3 4 5 6').slice(0, size);
       const added = [...voters, 'server-9'];
       expect(meet(voters, added)).toBe(true);
-      // One leader adds a server, the next, who does not know, removes one: they meet only where the number was odd.
+      // One leader adds a server; the next, unaware of that, removes one. The quorums intersect only if the original
+      // size was odd.
       if (size > 1) expect(meet(added, voters.slice(1))).toBe(size % 2 === 1);
     }
   });

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { type RaftTable, raftTable } from '../../../support/raftTable.ts';
 
 /*
- * Schedules that chance would hardly find, message by message: each with the rule of Raft that it is about, and again with
- * that rule switched off, where the harm is seen.
+ * Message-by-message schedules that random faults would hardly find. Each runs with the Raft rule that it tests, and
+ * again with that rule off to show the damage.
  */
 
 const FIGURE_8 = { noOpAtTermStart: false, maxEntriesPerAppend: 1 };
 
-/** The two servers and the index at which they hold different entries for committed, if there are any. */
-function committedApart(table: RaftTable, servers: number): readonly number[] | undefined {
+/** Finds two servers and an index at which they have committed different entries. */
+function findCommitConflict(table: RaftTable, servers: number): readonly number[] | undefined {
   for (let a = 1; a <= servers; a++) {
     for (let b = a + 1; b <= servers; b++) {
       const [one, other] = [table.server(a), table.server(b)];
@@ -23,11 +23,11 @@ function committedApart(table: RaftTable, servers: number): readonly number[] | 
 }
 
 describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () => {
-  /** Up to (c): server 1, back in term 4, has brought its entry of term 2 to a third server. */
+  /** Plays up to step (c): server 1, back in term 4, has replicated its entry of term 2 to a third server. */
   function upToC(parameters: Record<string, unknown>): RaftTable {
     const logs = { 1: '1', 2: '1', 3: '1', 4: '1', 5: '1' };
     const table = raftTable({ servers: 5, logs, parameters: { ...FIGURE_8, ...parameters } });
-    // (a) Server 1 leads term 2 and brings an entry to server 2 alone.
+    // (a) Server 1 leads term 2 and replicates an entry only to server 2.
     table.campaign(1).server(1).write(1);
     table.deliver({ to: 2 }).drop();
     expect(table.logs()).toEqual({ 1: '1 2', 2: '1 2', 3: '1', 4: '1', 5: '1' });
@@ -37,7 +37,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
     expect(table.server(5).role).toBe('leader');
     table.server(5).write(2);
     table.drop();
-    // (c) It crashes. Server 1 is elected in term 4 and brings its old entry to server 3.
+    // (c) It crashes. Server 1 is elected in term 4 and replicates its old entry to server 3.
     table.restart(5).server(1).timeOut();
     table.drop({ to: 5 }).settle();
     table.server(1).timeOut();
@@ -61,7 +61,7 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
   it('with the rule, it is not committed at (c), and may be overwritten at (d1)', () => {
     const table = upToC({});
     expect(table.server(1).commitIndex).toBe(0);
-    expect(committedApart(d1(table), 5)).toBeUndefined();
+    expect(findCommitConflict(d1(table), 5)).toBeUndefined();
   });
 
   it('with the rule, an entry of term 4 on a majority commits both, and server 5 cannot win any more (d2)', () => {
@@ -88,8 +88,11 @@ describe('Figure 8: an entry of an older term on a majority (paper 5.4.2)', () =
   });
 });
 
-describe('an acknowledgement of an older term that comes late', () => {
-  /** Server 1 leads term 1, loses its office and its log’s end, and leads again in term 3; then the old answers come. */
+describe('a late acknowledgement from an older term', () => {
+  /**
+   * Server 1 leads term 1, loses leadership and the end of its log, and leads again in term 3; then the old replies
+   * arrive.
+   */
   function lateAcknowledgement(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 5, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
     table.server(1).write(1).write(2);
@@ -97,14 +100,14 @@ describe('an acknowledgement of an older term that comes late', () => {
     const late = table.hold({ from: 2 });
     table.drop();
     expect(table.logs()).toMatchObject({ 1: '1 1', 2: '1 1', 3: '' });
-    // Server 3 is elected in term 2 by 4 and 5; its entry takes the place of both, on servers 1 and 2.
+    // Server 3 is elected in term 2 by 4 and 5; its entry replaces both on servers 1 and 2.
     table.server(3).timeOut();
     table.drop({ to: 1 }).drop({ to: 2 }).settle(3, 4, 5);
     table.server(3).write(3);
     table.server(3).timer('heartbeat');
     table.drop({ to: 4 }).drop({ to: 5 }).settle(1, 2, 3);
     expect(table.logs()).toEqual({ 1: '2', 2: '2', 3: '2', 4: '', 5: '' });
-    // Server 1 is elected in term 3 by 2 and 4, appends at index 2, and hears what server 2 said in term 1.
+    // Server 1 is elected in term 3 by 2 and 4, appends at index 2, and receives server 2's reply from term 1.
     table.server(1).timeOut();
     table.drop({ to: 3 }).drop({ to: 5 }).deliver({ kind: 'requestVote' }).deliver({ kind: 'requestVoteReply' });
     expect([table.server(1).role, table.server(1).term]).toEqual(['leader', 3]);
@@ -117,13 +120,13 @@ describe('an acknowledgement of an older term that comes late', () => {
     return table;
   }
 
-  it('counts for nothing: only two of five have the entry', () => {
+  it('is ignored: only two of five have the entry', () => {
     const table = lateAcknowledgement({});
     expect(table.server(1).leadership!.progress.get('server-2')!.matchIndex).toBe(0);
     expect(table.server(1).commitIndex).toBeLessThan(2);
   });
 
-  it('believed, it commits what the next leader does not have', () => {
+  it('if accepted, commits an entry that the next leader does not have', () => {
     const table = lateAcknowledgement({ refusesStaleTerm: false });
     expect(table.server(1).commitIndex).toBe(2);
     table.isolate(1).isolate(4);
@@ -136,7 +139,7 @@ describe('an acknowledgement of an older term that comes late', () => {
 describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 July 2015)', () => {
   const single = { membershipMode: 'single', learnersFirst: false, spareServers: 1 };
 
-  /** Server 1 adds server 5, which only server 5 hears; server 2, elected by 3 and 4, removes server 1. */
+  /** Server 1 adds server 5, and only server 5 receives that entry; server 2, elected by 3 and 4, removes server 1. */
   function twoLeaders(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 4, parameters: { ...single, ...parameters } })
       .campaign(1)
@@ -144,13 +147,13 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
     expect(table.server(5).data.configuration.voters).toHaveLength(5);
-    // From here on server 1 has no touch with 2 and 3, nor server 2 with 4.
+    // From here on server 1 is cut off from 2 and 3, and server 2 from 4.
     table.cut(1, 2).cut(1, 3).server(2).timeOut();
     table.settle(2, 3, 4).cut(2, 4);
     return table;
   }
 
-  /** Server 1 stands with the votes of 4 and 5, which it counts in its own configuration of five. */
+  /** Server 1 campaigns with the votes of 4 and 5, which it counts in its own configuration of five. */
   function serverOneReturns(table: RaftTable): RaftTable {
     table.restart(1);
     for (let attempt = 0; attempt < 3 && table.server(1).role !== 'leader'; attempt++) {
@@ -160,7 +163,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
     return table;
   }
 
-  it('without the rule: two majorities that do not meet, and what was committed is lost', () => {
+  it('without the rule: two disjoint majorities, and a committed entry is lost', () => {
     const table = raftTable({ servers: 4, parameters: { ...single, changesAfterOwnCommit: false } })
       .campaign(1)
       .beat(1);
@@ -185,14 +188,14 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
 
   it('with the rule: the second leader must first commit in its term, and then the first can no longer win', () => {
     const refused = twoLeaders({});
-    // Server 4 heard of the empty entry of term 2: server 2 has committed it with 3 and 4, and may change the members.
+    // Server 4 has the no-op of term 2: server 2 has committed it with 3 and 4, and may change the membership.
     refused.server(2).command('removeServer', { server: 'server-1' });
     refused.settle(2, 3);
     serverOneReturns(refused);
     expect(refused.server(1).role).not.toBe('leader');
   });
 
-  it('with the rule: before it has, the change is refused', () => {
+  it('with the rule: the change is refused until the leader has committed in its term', () => {
     const table = raftTable({ servers: 4, parameters: single }).campaign(1).beat(1);
     table.server(1).command('addServer', { server: 'server-5' });
     table.drop({ to: 2 }).drop({ to: 3 }).drop({ to: 4 }).settle(1, 5);
@@ -216,7 +219,7 @@ describe('two changes of one server each, by two leaders (Ongaro, raft-dev, 10 J
   });
 });
 
-describe('a vote that did not outlive a crash (DISS 3.8)', () => {
+describe('persisting the vote across a crash (DISS 3.8)', () => {
   function votesTwice(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } });
     table.server(1).timeOut();
@@ -229,11 +232,11 @@ describe('a vote that did not outlive a crash (DISS 3.8)', () => {
     return table.deliver({ kind: 'requestVoteReply', from: 2, to: 3 });
   }
 
-  it('with it, one leader in the term', () => {
+  it('with the rule, the term has one leader', () => {
     expect(votesTwice({}).leaders()).toEqual([1]);
   });
 
-  it('without it, two leaders of one term', () => {
+  it('without the rule, the term has two leaders', () => {
     const table = votesTwice({ voteSurvivesRestart: false });
     expect([table.leaders(), table.terms()]).toEqual([
       [1, 3],
@@ -242,7 +245,7 @@ describe('a vote that did not outlive a crash (DISS 3.8)', () => {
   });
 });
 
-describe('an answer before the disk has it (DISS 3.8, 10.2.1)', () => {
+describe('replying before the disk sync (DISS 3.8, 10.2.1)', () => {
   function losesPower(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 3, slowDisks: [2], parameters: { ...FIGURE_8, ...parameters } });
     table.server(1).timeOut();
@@ -252,12 +255,12 @@ describe('an answer before the disk has it (DISS 3.8, 10.2.1)', () => {
     table.server(2).syncAll();
     table.settle().isolate(3);
     table.server(1).write(5);
-    // Server 2 takes the entry; its disk is slow.
+    // Server 2 appends the entry; its disk is slow.
     table.settle(1, 2);
     return table;
   }
 
-  it('with the rule, the leader waits, and nobody is told', () => {
+  it('with the rule, the leader waits, and the client gets no reply', () => {
     const table = losesPower({});
     expect(table.server(1).commitIndex).toBe(0);
     expect(table.server(1).said('reply')).toEqual([]);
@@ -266,7 +269,7 @@ describe('an answer before the disk has it (DISS 3.8, 10.2.1)', () => {
     expect(table.server(1).said('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
   });
 
-  it('without it, a client is told of a write that a crash takes back', () => {
+  it('without the rule, a crash loses an acknowledged write', () => {
     const table = losesPower({ answersAfterSync: false });
     expect(table.server(1).said('reply')).toMatchObject([{ number: 5, status: 'ok' }]);
     table.mend().isolate(1).restart(2).campaign(2);
@@ -278,7 +281,7 @@ describe('an answer before the disk has it (DISS 3.8, 10.2.1)', () => {
 });
 
 describe('a log that is not up to date (paper 5.4.1)', () => {
-  function standsBehind(parameters: Record<string, unknown>): RaftTable {
+  function campaignWithStaleLog(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } })
       .campaign(1)
       .isolate(3);
@@ -289,11 +292,11 @@ describe('a log that is not up to date (paper 5.4.1)', () => {
   }
 
   it('is not elected', () => {
-    expect(standsBehind({}).server(3).role).toBe('candidate');
+    expect(campaignWithStaleLog({}).server(3).role).toBe('candidate');
   });
 
   it('elected without the rule, it deletes what was committed', () => {
-    const table = standsBehind({ checksLogUpToDate: false });
+    const table = campaignWithStaleLog({ checksLogUpToDate: false });
     expect(table.server(3).role).toBe('leader');
     table.server(3).write(1);
     table.settle();
@@ -302,7 +305,7 @@ describe('a log that is not up to date (paper 5.4.1)', () => {
 });
 
 describe('messages of a deposed leader (paper 5.1)', () => {
-  function oldLeaderSpeaks(parameters: Record<string, unknown>): RaftTable {
+  function deliverFromOldLeader(parameters: Record<string, unknown>): RaftTable {
     const table = raftTable({ servers: 3, parameters: { ...FIGURE_8, ...parameters } }).campaign(1);
     table.server(1).write(1);
     const old = table.hold({ from: 1, to: 3 });
@@ -314,13 +317,13 @@ describe('messages of a deposed leader (paper 5.1)', () => {
     return table.settle();
   }
 
-  it('are refused, and it bows', () => {
-    const table = oldLeaderSpeaks({});
+  it('are rejected, and it steps down', () => {
+    const table = deliverFromOldLeader({});
     expect([table.logs()[3], table.server(1).role]).toEqual(['2', 'follower']);
   });
 
-  it('believed, they take back what a newer leader has committed', () => {
-    const table = oldLeaderSpeaks({ refusesStaleTerm: false });
+  it('if accepted, overwrite what a newer leader has committed', () => {
+    const table = deliverFromOldLeader({ refusesStaleTerm: false });
     expect(table.logs()).toMatchObject({ 2: '2', 3: '1' });
     expect(table.commits()).toEqual([0, 1, 1]);
   });
@@ -338,12 +341,12 @@ describe('sessions that only the leader knows (DISS 6.3)', () => {
     return table.settle();
   }
 
-  it('replicated, the next leader answers as the first did', () => {
+  it('if replicated, the next leader gives the same reply as the first', () => {
     const table = retriesAtTheNextLeader({});
     expect(table.server(2).last('reply')).toMatchObject({ status: 'ok', result: { isSet: true } });
   });
 
-  it('kept by one server, they die with it, and the command is carried out again', () => {
+  it('if not replicated, they are lost with the leader, and the command is executed again', () => {
     const table = retriesAtTheNextLeader({ replicatesSessions: false });
     expect(table.server(2).last('reply')).toMatchObject({ status: 'ok', result: { isSet: false } });
   });
@@ -363,12 +366,12 @@ describe('reads of a leader that has been deposed without knowing it (DISS 6.4)'
     expect(readsAtTheOldLeader({ readMode: 'readIndex' })).toEqual([]);
   });
 
-  it('from its memory, it answers what was true before', () => {
+  it('from memory, it returns a stale value', () => {
     expect(readsAtTheOldLeader({ readMode: 'leaderLocal' })).toMatchObject([{ status: 'ok', result: { value: null } }]);
   });
 });
 
-describe('a lease and clocks that run apart (DISS 6.4.1)', () => {
+describe('a lease with clock drift (DISS 6.4.1)', () => {
   /** The followers' clocks run 1.6 times as fast as the leader's. */
   function readsByLease(clockDriftBound: number) {
     const parameters = {
@@ -380,7 +383,7 @@ describe('a lease and clocks that run apart (DISS 6.4.1)', () => {
       table.server(1).passMs(ms);
       for (const n of [2, 3]) table.server(n).passMs(1.6 * ms);
     };
-    // 160 ms by the clocks of the followers: they elect another, who commits a write.
+    // 160 ms by the followers' clocks: they elect a new leader, which commits a write.
     passTrueMs(100);
     table.campaign(2);
     table.server(2).write(8);
@@ -393,13 +396,13 @@ describe('a lease and clocks that run apart (DISS 6.4.1)', () => {
     expect(readsByLease(1.6)).toMatchObject({ status: 'refused' });
   });
 
-  it('beyond the bound, it answers what was true before', () => {
+  it('beyond the bound, it returns a stale value', () => {
     expect(readsByLease(1.1)).toMatchObject({ status: 'ok', result: { value: null } });
   });
 });
 
 describe('bugs of known implementations', () => {
-  it('a vote that the network doubles counts once (FUZZ raft-45)', () => {
+  it('a duplicated vote counts once (FUZZ raft-45)', () => {
     const table = raftTable({ servers: 5 });
     table.server(1).timeOut();
     table.deliver({ kind: 'requestVote', to: 2 });
@@ -408,7 +411,7 @@ describe('bugs of known implementations', () => {
     expect(table.server(1).role).toBe('candidate');
   });
 
-  it('a vote of the election before does not count in the next (FUZZ raft-46)', () => {
+  it('a vote from the previous election does not count in the next (FUZZ raft-46)', () => {
     const table = raftTable({ servers: 3 });
     table.server(1).timeOut();
     const late = table.deliver({ kind: 'requestVote', to: 2 }).hold({ from: 2 });
@@ -417,7 +420,7 @@ describe('bugs of known implementations', () => {
     expect([table.server(1).role, table.server(1).term]).toEqual(['candidate', 2]);
   });
 
-  it('an older message with fewer entries does not take back what was acknowledged (FUZZ raft-66)', () => {
+  it('an older message with fewer entries does not truncate acknowledged entries (FUZZ raft-66)', () => {
     const table = raftTable({ servers: 2, parameters: FIGURE_8 }).campaign(1);
     table.server(1).write(1);
     const older = table.hold({ kind: 'appendEntries' });
@@ -428,12 +431,12 @@ describe('bugs of known implementations', () => {
     expect([table.logs()[2], table.commits()[0]]).toEqual(['1 1', 2]);
   });
 
-  it('short logs that keep asking do not keep the others from being elected (GUIDE: livelock)', () => {
+  it('candidates with short logs do not keep the others from being elected (GUIDE: livelock)', () => {
     const table = raftTable({ servers: 3, logs: { 1: '1 1', 2: '1 1', 3: '1' }, terms: 1 });
     table.server(2).timers.clear();
     table.server(3).timeOut();
     table.settle();
-    // The question of the short log was refused: it has not put off the timer of server 2.
+    // Server 2 rejected the candidate with the short log, and did not reset its timer.
     expect(table.server(2).timers.has('election')).toBe(false);
     expect(table.campaign(2).leaders()).toEqual([2]);
   });
@@ -460,7 +463,7 @@ describe('bugs of known implementations', () => {
     }
     table.mend().beat(1).beat(1);
     const { disk } = table.server(3);
-    // Whatever was written so far: the log begins where the snapshot ends.
+    // After any prefix of the writes, the log starts where the snapshot ends.
     expect(disk!.log.snapshotIndex).toBe(disk!.snapshot?.lastIndex ?? 0);
     table.restart(3);
     expect(table.server(3).data.lastApplied).toBe(disk!.snapshot?.lastIndex ?? 0);

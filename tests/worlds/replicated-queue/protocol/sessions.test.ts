@@ -29,7 +29,7 @@ function registerMany(count: number): Sessions {
 }
 
 describe('a session', () => {
-  it('keeps a reply and gives it back, for its own number alone', () => {
+  it('caches a reply under its request number only', () => {
     const sessions = rememberReply(one, use(5), { value: 50 }, 2);
     expect(askSession(sessions, 1, 5)).toEqual({ is: 'kept', result: { value: 50 } });
     expect(askSession(sessions, 1, 6)).toEqual({ is: 'new' });
@@ -37,7 +37,7 @@ describe('a session', () => {
     expect(savedReply(sessions, 1, 6)).toBeUndefined();
   });
 
-  it('forgets the replies that the client has, and calls such a number expired, not new', () => {
+  it('drops replies that the client has received, and reports their numbers as expired, not new', () => {
     let sessions = rememberReply(one, use(5), { value: 50 }, 2);
     sessions = rememberReply(sessions, use(6), { value: 60 }, 3);
     sessions = rememberReply(sessions, use(7, { firstOpenNumber: 6 }), { value: 70 }, 4);
@@ -45,12 +45,12 @@ describe('a session', () => {
     expect(askSession(sessions, 1, 5)).toEqual({ is: 'expired' });
   });
 
-  it('takes replies out of order: a later number may take effect first', () => {
+  it('accepts replies out of order: a later number may take effect first', () => {
     const sessions = rememberReply(one, use(6, { firstOpenNumber: 5 }), { value: 60 }, 2);
     expect(askSession(sessions, 1, 5)).toEqual({ is: 'new' });
   });
 
-  it('does not remember again what it forgot when an old repetition arrives late', () => {
+  it('does not restore dropped replies when an old retry arrives late', () => {
     let sessions = rememberReply(one, use(7, { firstOpenNumber: 7 }), { value: 70 }, 2);
     sessions = touchSession(sessions, use(7, { firstOpenNumber: 3 }), 3);
     expect(askSession(sessions, 1, 5)).toEqual({ is: 'expired' });
@@ -61,14 +61,14 @@ describe('a session', () => {
     expect(touchSession(one, use(1, { session: 2 }), 5)).toBe(one);
   });
 
-  it('is opened by a reply only in a table of the leader alone', () => {
+  it('is opened by a reply only in a leader-local table', () => {
     const sessions = rememberReply(NO_SESSIONS, use(5), { value: 50 }, 2);
     expect(savedReply(sessions, 1, 5)).toEqual({ value: 50 });
   });
 });
 
-describe('the bound on sessions', () => {
-  it('forgets the one that was out of use for longest', () => {
+describe('the session limit', () => {
+  it('evicts the least recently used session', () => {
     const full = registerMany(MAX_SESSIONS);
     const over = registerSession(full, 'client-new', 1_000);
     expect(over.size).toBe(MAX_SESSIONS);
@@ -76,7 +76,7 @@ describe('the bound on sessions', () => {
     expect(askSession(over, 2, 1)).toEqual({ is: 'new' });
   });
 
-  it('counts a reply and a repetition as use', () => {
+  it('counts replies and retries as use', () => {
     let full = registerMany(MAX_SESSIONS);
     full = rememberReply(full, use(1), { value: 1 }, 500);
     full = touchSession(full, use(1, { session: 2 }), 501);
@@ -84,7 +84,7 @@ describe('the bound on sessions', () => {
     expect([1, 2, 3, 4, 5].filter((session) => over.has(session))).toEqual([1, 2, 5]);
   });
 
-  it('holds in a table of the leader alone too', () => {
+  it('also applies to a leader-local table', () => {
     const over = rememberReply(registerMany(MAX_SESSIONS), use(1, { session: 900 }), { value: 1 }, 901);
     expect(over.size).toBe(MAX_SESSIONS);
   });

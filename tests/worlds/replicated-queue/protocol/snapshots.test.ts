@@ -13,7 +13,8 @@ import { applyCommand, NEW_STATE_MACHINE } from '../../../../src/worlds/replicat
 import { plainServer, type RaftServer, voters } from '../../../support/raftServer.ts';
 
 /*
- * Log compaction (DISS 5): taking a snapshot, sending it in chunks, and taking one over. One server fed by hand.
+ * Log compaction (DISS 5): taking a snapshot, sending it in chunks, and installing one. Drives a single server
+ * directly.
  */
 
 const command = (number: number, more: Partial<ClientCommand> = {}): ClientCommand => ({
@@ -52,13 +53,13 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     ...more,
   });
 
-  it('IS1: of an older term it is refused with the own term', () => {
+  it('IS1: rejects an older term, and replies with its own', () => {
     const server = plainServer({ log: '1', term: 5 }).hear('server-2', chunk());
     expect(server.last('installSnapshotReply')).toMatchObject({ term: 5, chunksTaken: 0 });
     expect([server.data.disk.snapshot, server.data.leaderId]).toEqual([undefined, undefined]);
   });
 
-  it('IS2–4: it is put together from chunks in order; one that is missing is asked for again', () => {
+  it('IS2–4: assembles the chunks in order, and requests a missing one again', () => {
     const rows = toRows(IN_SESSION);
     const server = plainServer({ log: '1', term: 3 });
     server.hear('server-2', chunk({ chunks: 2, chunk: 0, rows: rows.slice(0, 1) }));
@@ -71,7 +72,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     expect(server.data.machine.values.get('x')).toBe(2);
   });
 
-  it('IS2: a later chunk without the first is not taken', () => {
+  it('IS2: ignores a later chunk without the first', () => {
     const server = plainServer({ log: '1', term: 3 }).hear('server-2', chunk({ chunks: 3, chunk: 2 }));
     expect(server.last('installSnapshotReply').chunksTaken).toBe(0);
     expect(server.data.disk.snapshot).toBeUndefined();
@@ -85,7 +86,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     expect(server.data.disk.snapshot).toBeUndefined();
   });
 
-  it('IS5: one that ends at or before what is committed brings nothing', () => {
+  it('IS5: ignores a snapshot that ends at or before the commit index', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 3 });
     server.appendEntries('server-2', 3, [5, 2], '', 4).hear('server-2', chunk());
     expect(server.log).toBe('1 1 2 2 2');
@@ -93,14 +94,14 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     expect(server.last('installSnapshotReply').chunksTaken).toBe(1);
   });
 
-  it('IS6: where the log agrees with it, what lies beyond is kept', () => {
+  it('IS6: keeps the entries after the snapshot if the log matches it', () => {
     const server = plainServer({ log: '1 1 2 2 2', term: 3 }).hear('server-2', chunk());
     expect(server.log).toBe('[4@2] 2');
     expect([server.commitIndex, server.data.lastApplied]).toEqual([4, 4]);
     expect(server.noted('entriesDiscarded')).toEqual([]);
   });
 
-  it.each(['1 1 1 1 1 1', '1'])('IS7: where it does not, the whole log [%s] goes', (log) => {
+  it.each(['1 1 1 1 1 1', '1'])('IS7: otherwise discards the whole log [%s]', (log) => {
     const server = plainServer({ log, term: 3 }).hear('server-2', chunk());
     expect(server.log).toBe('[4@2]');
     expect(server.disk!.log.lastIndex).toBe(4);
@@ -116,7 +117,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     }
   });
 
-  it('is acknowledged only when it is on the disk, and log and snapshot change there together', () => {
+  it('is acknowledged only after the disk sync, which writes log and snapshot atomically', () => {
     const server = plainServer({ log: '1', term: 3, diskIsSlow: true }).hear('server-2', chunk());
     expect(server.sent).toEqual([]);
     expect(server.disk).toMatchObject({ snapshot: undefined });
@@ -135,7 +136,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
     expect(leader.boot().data).toMatchObject({ commitIndex: 4, lastApplied: 4 });
   });
 
-  it('entries behind it are taken, and those that it stands for are passed over', () => {
+  it('appends entries after the snapshot, and skips those that it covers', () => {
     const server = plainServer({ log: '1', term: 3 }).hear('server-2', chunk());
     server.appendEntries('server-2', 3, [2, 1], '2 2 3', 5);
     expect([server.log, server.commitIndex]).toEqual(['[4@2] 3', 5]);
@@ -144,7 +145,7 @@ describe('InstallSnapshot (DISS Figure 5.3)', () => {
 });
 
 describe('a leader that sends a snapshot (DISS 5)', () => {
-  /** A leader whose log begins behind index 4, the end of its snapshot. */
+  /** A leader whose log starts after index 4, the end of its snapshot. */
   function compactedLeader(): RaftServer {
     const log: Log = append(logAfter(4, 1), { index: 5, term: 1, kind: 'noOp' });
     const snapshot = { lastIndex: 4, lastTerm: 1, configuration: voters(1, 2, 3), machine: IN_SESSION };
@@ -156,7 +157,7 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
     ...{ hintIndex, hintTerm: hintIndex === 0 ? 0 : 1, round: 1, sentMicros: 0 },
   });
 
-  it('sends one to who lacks what it no longer has, and goes on behind it at once (etcd PR 10308)', () => {
+  it('sends it to a follower that lacks compacted entries, and continues after it immediately (etcd PR 10308)', () => {
     const leader = compactedLeader().quietly().hear('server-2', refusesWith(1));
     const took = { kind: 'installSnapshotReply' as const, term: 2, lastIndex: 4, chunks: 2, round: 1, sentMicros: 0 };
     expect(leader.last('installSnapshot', 'server-2')).toMatchObject({
@@ -174,25 +175,25 @@ describe('a leader that sends a snapshot (DISS 5)', () => {
     expect(leader.last('appendEntries', 'server-2').entries.map(({ index }) => index)).toEqual([5, 6]);
   });
 
-  it('sends entries to who agrees with the snapshot’s end', () => {
+  it('sends entries to a follower that matches the snapshot’s end', () => {
     const leader = compactedLeader().quietly().hear('server-2', refusesWith(4));
     expect(leader.said('installSnapshot')).toEqual([]);
     expect(leader.last('appendEntries', 'server-2').prevLogIndex).toBe(4);
   });
 
-  it('sends none to who has not said what it lacks, heartbeat or not', () => {
+  it('sends none to a follower whose log is unknown, even on a heartbeat', () => {
     const leader = compactedLeader().timer('heartbeat').timer('heartbeat');
     expect(leader.said('installSnapshot')).toEqual([]);
   });
 
-  it('says the same chunk again where no answer comes, and goes on where another message shows that it has caught up', () => {
+  it('resends an unanswered chunk, and moves on if another message shows that the follower has caught up', () => {
     const leader = compactedLeader().hear('server-2', refusesWith(1)).quietly().timer('heartbeat');
     expect(leader.last('installSnapshot', 'server-2').chunk).toBe(0);
     leader.acknowledge('server-2', 6);
     expect(leader.leadership!.progress.get('server-2')).toMatchObject({ mode: 'replicating', nextIndex: 7 });
   });
 
-  it('a refusal that comes late while the snapshot travels changes nothing', () => {
+  it('ignores a late rejection while the snapshot is in transit', () => {
     const leader = compactedLeader().hear('server-2', refusesWith(1));
     const before = leader.leadership!.progress.get('server-2');
     leader.quietly().hear('server-2', refusesWith(0));
@@ -221,7 +222,7 @@ describe('taking a snapshot (DISS 5.1)', () => {
     expect([server.data.configuration, server.data.machine.values.get('x')]).toEqual([voters(1, 2), 2]);
   });
 
-  it('takes only what is applied, and what was committed comes back after a crash', () => {
+  it('covers only applied entries, and committed entries survive a crash', () => {
     const server = plainServer({ log: '1 1 1 1 1', term: 1, parameters: { snapshotEveryEntries: 2 } });
     server.appendEntries('server-2', 1, [5, 1], '', 3);
     expect(server.log).toBe('[3@1] 1 1');
@@ -229,7 +230,7 @@ describe('taking a snapshot (DISS 5.1)', () => {
   });
 });
 
-it('a server that applies a long log at once after a restart comes to what it had applied one by one', () => {
+it('applying a long log at once after a restart gives the same state as applying it entry by entry', () => {
   const commands = Array.from({ length: 100 }, (_, k) => command(k + 1, k === 0 ? REGISTER : { session: 1 }));
   const before = plainServer({ self: 'server-2', term: 1 });
   commands.forEach((one, k) => {

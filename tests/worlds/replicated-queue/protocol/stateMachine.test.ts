@@ -29,7 +29,7 @@ function command(operation: Operation, rest: Partial<ClientCommand> = {}): Clien
   };
 }
 
-/** Applies commands as the entries 1, 2, 3 …, and keeps what each gave. */
+/** Applies commands as entries 1, 2, 3 …, and collects their results. */
 function applyAll(commands: readonly ClientCommand[], from: StateMachine = NEW_STATE_MACHINE, firstIndex = 1) {
   const results: (Result | undefined)[] = [];
   let machine = from;
@@ -45,7 +45,7 @@ const submit = (jobId: number): Operation => ({ op: 'submit', jobId });
 const receive: Operation = { op: 'receive' };
 
 describe('the queue', () => {
-  it('hands out the oldest job, named by the entry that submitted it, under the entry that handed it out', () => {
+  it('delivers the oldest job, with its submit entry as position and its receive entry as receipt', () => {
     const { results } = applyAll([command(submit(7)), command(submit(8)), command(receive)]);
     expect(results).toEqual([
       { position: 1, isDuplicate: false },
@@ -54,14 +54,14 @@ describe('the queue', () => {
     ]);
   });
 
-  it('says that it is empty, and does not count that as a receipt', () => {
+  it('reports that it is empty, and does not count that as a receive', () => {
     const { machine, results } = applyAll([command(receive), command(submit(7)), command(receive)]);
     expect(results[0]).toEqual({ isEmpty: true });
     expect(results[2]).toMatchObject({ receiveCount: 1 });
     expect(queueCounts(machine)).toEqual({ waiting: 0, inFlight: 1, done: 0, deadLetters: 0 });
   });
 
-  it('shows a job again when an entry of that time is applied, not before, and refuses the old receipt', () => {
+  it('makes a job visible again only when an entry past its timeout is applied, and refuses the old receipt', () => {
     const settle = { op: 'complete', position: 1, receipt: 2 } as const;
     const start = applyAll([command(submit(7)), command(receive, { atMicros: SECOND })]).machine;
     const before = applyAll([command(receive, { atMicros: 3 * SECOND - 1 })], start, 3);
@@ -78,7 +78,7 @@ describe('the queue', () => {
     expect(queueCounts(after.machine)).toMatchObject({ waiting: 1, inFlight: 0, done: 0 });
   });
 
-  it('refuses the receipt of a worker whose job someone else has by now, and takes that of the other', () => {
+  it('refuses the receipt of a worker whose job was redelivered, and accepts the new one', () => {
     const settle = (receipt: number): Operation => ({ op: 'complete', position: 1, receipt });
     const { machine, results } = applyAll([
       command(submit(7)),
@@ -98,7 +98,7 @@ describe('the queue', () => {
     expect(machine.queue.done.toArray()).toEqual([{ position: 1, jobId: 7, receiveCount: 2, by: 'worker-2' }]);
   });
 
-  it('takes back the job that fell due first first', () => {
+  it('requeues expired jobs in order of expiry', () => {
     const { results } = applyAll([
       command(submit(7)),
       command(submit(8)),
@@ -110,7 +110,7 @@ describe('the queue', () => {
     expect(results.slice(4)).toMatchObject([{ jobId: 8 }, { jobId: 7 }]);
   });
 
-  it('still knows when the others fall due after the earliest was completed', () => {
+  it('still tracks the other expiry times after the earliest job is completed', () => {
     const { machine, results } = applyAll([
       command(submit(7)),
       command(submit(8)),
@@ -123,7 +123,7 @@ describe('the queue', () => {
     expect(queueCounts(machine)).toEqual({ waiting: 0, inFlight: 1, done: 1, deadLetters: 0 });
   });
 
-  it('gives a failed job to the others first, and gives it up at its last receipt with the reason', () => {
+  it('requeues a failed job behind the others, and dead-letters it with the reason after its last receive', () => {
     const fail = (receipt: number): Operation => ({ op: 'fail', position: 1, receipt, reason: 'the file is broken' });
     const { machine, results } = applyAll(
       [submit(7), submit(8), receive, fail(3), receive, receive, fail(6)].map((operation) =>
@@ -136,7 +136,7 @@ describe('the queue', () => {
     ]);
   });
 
-  it('never gives up where the count is unlimited', () => {
+  it('never dead-letters if the receive count is unlimited', () => {
     const rounds = Array.from({ length: 20 }, (_, n) =>
       command(receive, { atMicros: 10 * SECOND * n, maxReceiveCount: 0 }),
     );
@@ -145,7 +145,7 @@ describe('the queue', () => {
     expect(queueCounts(machine).deadLetters).toBe(0);
   });
 
-  it('makes one job of one idempotency key, also when the first is long done', () => {
+  it('deduplicates by idempotency key, even after the first job is done', () => {
     const keyed: Operation = { op: 'submit', jobId: 7, idempotencyKey: 'image-7' };
     const other: Operation = { op: 'submit', jobId: 7, idempotencyKey: 'image-7b' };
     const complete: Operation = { op: 'complete', position: 1, receipt: 2 };
@@ -157,7 +157,7 @@ describe('the queue', () => {
 });
 
 describe('the key-value store', () => {
-  it('keeps what was written last, and sets only what is as expected', () => {
+  it('keeps the last write, and compare-and-set writes only on a match', () => {
     const { machine, results } = applyAll(
       (
         [
@@ -181,7 +181,7 @@ describe('the key-value store', () => {
 describe('a command with a session', () => {
   const register = command({ op: 'register' });
 
-  it('takes effect once, however often it stands in the log, and is told the same each time', () => {
+  it('takes effect once, however often it is in the log, and gets the same reply each time', () => {
     const once = command(submit(7), { session: 1, number: 4 });
     const { machine, results } = applyAll([register, once, once, once]);
     expect(results).toEqual([
@@ -193,25 +193,25 @@ describe('a command with a session', () => {
     expect(queueCounts(machine).waiting).toBe(1);
   });
 
-  it('without one takes effect each time', () => {
+  it('takes effect each time if it has no session', () => {
     const { machine } = applyAll([command(submit(7)), command(submit(7))]);
     expect(queueCounts(machine).waiting).toBe(2);
   });
 
-  it('does nothing where the session is not known', () => {
+  it('does nothing if the session is unknown', () => {
     const { machine, results } = applyAll([command(submit(7), { session: 1 })]);
     expect(results).toEqual([undefined]);
     expect(queueCounts(machine).waiting).toBe(0);
   });
 
-  it('gets the job of its first receive again, not a second one', () => {
+  it('gets the same job again on a repeated receive', () => {
     const ask = command(receive, { session: 1, number: 9 });
     const { machine, results } = applyAll([register, command(submit(7)), command(submit(8)), ask, ask]);
     expect(results[4]).toEqual(results[3]);
     expect(queueCounts(machine).inFlight).toBe(1);
   });
 
-  it('keeps its session alive by asking again', () => {
+  it('keeps its session alive by retrying', () => {
     const registrations = Array.from({ length: MAX_SESSIONS }, () => register);
     const repeated = command(submit(7), { session: 1, number: 4 });
     const later = command(submit(8), { session: 1, number: 5 });
@@ -229,14 +229,14 @@ describe('a command with a session', () => {
     expect(queueCounts(machine).waiting).toBe(2);
   });
 
-  it('lets time pass also where nothing else happens', () => {
+  it('advances the time even if it has no other effect', () => {
     const late = command(receive, { session: 99, atMicros: 5 * SECOND });
     const { machine } = applyAll([command(submit(7)), command(receive), late]);
     expect(queueCounts(machine)).toMatchObject({ waiting: 1, inFlight: 0 });
   });
 });
 
-/** Commands as clients might send them: positions and receipts that fit now and then, sessions that exist or not. */
+/** Arbitrary client commands: positions and receipts that sometimes match, and sessions that may not exist. */
 const anyCommand: fc.Arbitrary<ClientCommand> = fc
   .tuple(
     fc.oneof(
@@ -280,17 +280,17 @@ const anyCommand: fc.Arbitrary<ClientCommand> = fc
   )
   .map(([operation, rest]) => command(operation, rest));
 
-/** A run of commands by which much happens: most settle jobs that were really handed out, under sessions that exist. */
+/** Adjusts a command so that it usually refers to a delivered job and an existing session. */
 const anyCommands = fc.array(anyCommand, { minLength: 1, maxLength: 60, size: 'max' }).map((commands) => {
   let machine = NEW_STATE_MACHINE;
   return commands.map((one, i) => {
-    const fitting = i % 5 === 0 ? one : fitted(one, machine);
+    const fitting = i % 5 === 0 ? one : makePlausible(one, machine);
     machine = applyCommand(machine, fitting, i + 1).machine;
     return fitting;
   });
 });
 
-function fitted(one: ClientCommand, { queue, sessions }: StateMachine): ClientCommand {
+function makePlausible(one: ClientCommand, { queue, sessions }: StateMachine): ClientCommand {
   const { operation } = one;
   const known = [...sessions.keys()].sort((a, b) => a - b);
   const session = one.session === undefined ? undefined : known[one.session % known.length];
@@ -299,8 +299,8 @@ function fitted(one: ClientCommand, { queue, sessions }: StateMachine): ClientCo
   return { ...one, session, operation: { ...operation, position: held.position, receipt: held.receipt } };
 }
 
-describe('laws of the state machine', () => {
-  it('has every job that was submitted in exactly one place', () => {
+describe('state machine properties', () => {
+  it('every submitted job is in exactly one place', () => {
     fc.assert(
       fc.property(anyCommands, (commands) => {
         let machine = NEW_STATE_MACHINE;
@@ -325,7 +325,7 @@ describe('laws of the state machine', () => {
     );
   });
 
-  it('is the same on two servers, and on one that began from a snapshot of the other', () => {
+  it('is the same on two servers, and on one restored from a snapshot', () => {
     fc.assert(
       fc.property(anyCommands, fc.nat(), (commands, at) => {
         const cut = at % commands.length;
@@ -340,7 +340,7 @@ describe('laws of the state machine', () => {
     );
   });
 
-  it('travels as plain lines that survive being written down', () => {
+  it('survives serialisation as snapshot rows', () => {
     fc.assert(
       fc.property(anyCommands, (commands) => {
         const rows = toRows(applyAll(commands).machine);
@@ -349,7 +349,7 @@ describe('laws of the state machine', () => {
     );
   });
 
-  it('never changes a state that someone else holds', () => {
+  it('never mutates an earlier state', () => {
     fc.assert(
       fc.property(anyCommands, (commands) => {
         const half = applyAll(commands.slice(0, commands.length / 2)).machine;
@@ -361,8 +361,8 @@ describe('laws of the state machine', () => {
   });
 });
 
-describe('what the inspector shows', () => {
-  it('is bounded, while the counts are whole', () => {
+describe('the inspector view', () => {
+  it('is bounded, but its counts are complete', () => {
     const { machine } = applyAll(Array.from({ length: 500 }, (_, n) => command(submit(n))));
     const json = machineJson(machine) as { counts: { waiting: number }; waiting: { position: number }[] };
     expect(json.counts.waiting).toBe(500);

@@ -7,7 +7,7 @@ import { FakeClusterRun, leads } from '../../../support/fakeCluster.ts';
 const one = { servers: 1, workers: 1, delivery: 'atLeastOnce' } as const;
 const submit = (atMs: number) => ({ atMs, do: 'submit' });
 
-/** Two jobs, and the reply that hands out the first of them never arrives. */
+/** Two jobs; the reply that delivers the first one is lost. */
 function runThatLosesTheFirstJob(delivery: string): FakeClusterRun {
   let isLost = false;
   const run: FakeClusterRun = new FakeClusterRun({
@@ -25,7 +25,7 @@ function runThatLosesTheFirstJob(delivery: string): FakeClusterRun {
 }
 
 describe('a worker of the replicated queue', () => {
-  it('rests while the queue is empty, then takes a job, works and settles it', () => {
+  it('waits while the queue is empty, then receives, processes and completes a job', () => {
     const run = new FakeClusterRun({ servers: { 'server-1': leads }, parameters: one, script: [submit(0)] });
     expect(run.runUntil(30).stateOf('worker-1')).toBe('resting');
     run.runUntil(80);
@@ -38,7 +38,7 @@ describe('a worker of the replicated queue', () => {
     expect(queueCounts(run.machine)).toEqual({ waiting: 0, inFlight: 0, done: 1, deadLetters: 0 });
   });
 
-  it('gives a job back whose attempt fails, until it is given up', () => {
+  it('returns a job whose attempt fails, until it is dead-lettered', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...one, failureProbability: 1 },
@@ -50,7 +50,7 @@ describe('a worker of the replicated queue', () => {
     ]);
   });
 
-  it('needs some time for a job that comes back, even where work takes none', () => {
+  it('takes some time for a redelivered job, even if processing takes none', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...one, processingMs: 0, failureProbability: 1 },
@@ -60,7 +60,7 @@ describe('a worker of the replicated queue', () => {
     expect(run.facts('workFailed').map(({ atMs }, n) => (atMs as number) - starts[n]!)).toEqual([0, 1, 1]);
   });
 
-  it('has the fate of an attempt from the job, whoever tries it', () => {
+  it('an attempt’s outcome depends on the job, not on the worker', () => {
     const fatesWith = (workers: number) => {
       const run = new FakeClusterRun({
         servers: { 'server-1': leads },
@@ -75,7 +75,7 @@ describe('a worker of the replicated queue', () => {
     expect(fatesWith(3)).toEqual(fatesWith(1));
   });
 
-  it('that asks exactly once gets the same job again where the reply was lost', () => {
+  it('with exactly-once, gets the same job again if the reply was lost', () => {
     const run = runThatLosesTheFirstJob('exactlyOnce').runUntil(600);
     expect(run.facts('workStarted').map((fact) => [fact.jobId, fact.receiveCount])).toEqual([
       [9_001, 1],
@@ -83,7 +83,7 @@ describe('a worker of the replicated queue', () => {
     ]);
   });
 
-  it('that asks at least once gets the next job, and the first comes back when its visibility runs out', () => {
+  it('with at-least-once, gets the next job, and the first returns after its visibility timeout', () => {
     const run = runThatLosesTheFirstJob('atLeastOnce').runUntil(5_000);
     expect(run.facts('workStarted').map((fact) => [fact.jobId, fact.receiveCount])).toEqual([
       [9_002, 1],
@@ -91,7 +91,7 @@ describe('a worker of the replicated queue', () => {
     ]);
   });
 
-  it('that dies while it works leaves the job to come back', () => {
+  it('leaves its job to be redelivered if it crashes', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...one, workers: 2, delivery: 'exactlyOnce' },
@@ -104,7 +104,7 @@ describe('a worker of the replicated queue', () => {
     expect(queueCounts(run.machine).done).toBe(1);
   });
 
-  it('opens a new session where the old one is gone, and asks again', () => {
+  it('opens a new session if the old one has expired, and retries', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': (nth) => (nth === 3 ? { status: 'sessionExpired' } : 'apply') },
       parameters: { ...one, delivery: 'exactlyOnce', clients: 0 },
@@ -127,7 +127,7 @@ describe('a worker of the replicated queue', () => {
     expect(run.facts('left')).toMatchObject([{ address: 'worker-1', atMs: 210 }]);
   });
 
-  it('does not stop the time where nothing takes any', () => {
+  it('lets time advance even if all durations are zero', () => {
     const run = new FakeClusterRun({
       servers: { 'server-1': leads },
       parameters: { ...one, linkMs: 0, processingMs: 0, pollIntervalMs: 0, failureProbability: 1 },

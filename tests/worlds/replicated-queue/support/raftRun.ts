@@ -12,7 +12,7 @@ import {
 } from '../../../../src/worlds/replicated-queue/measures/operations.ts';
 import type { RaftView } from '../../../../src/worlds/replicated-queue/types.ts';
 
-/** A run of the real replicated queue that a test can stop at any instant. The script: [atMs, command]. */
+/** A run of the real replicated queue that a test can stop at any instant. Script entries are [atMs, command]. */
 export class RaftRun {
   readonly entries: TraceEntry[] = [];
   private readonly simulation;

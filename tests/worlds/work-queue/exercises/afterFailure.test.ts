@@ -33,7 +33,7 @@ testExercise(
   { words, looksRight: ['too-few-attempts'] },
 );
 
-/** Which checks fail in the runs that everybody sees, with this body of the function. */
+/** The checks that fail in the visible runs with this function body. */
 async function failsWith(lines: string): Promise<readonly string[]> {
   const decide = await functionOf(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`, words);
   return afterFailure.situations.flatMap((situation) =>
@@ -43,7 +43,7 @@ async function failsWith(lines: string): Promise<readonly string[]> {
   );
 }
 
-it('turns green step by step', async () => {
+it('passes more checks with each step', async () => {
   const steps: readonly (readonly [attempts: number, decision: string, fails: readonly string[]])[] = [
     [5, 'retryNow()', ['survives-the-outage', 'does-not-come-back-together']],
     [5, 'retryAfter(2000)', ['does-not-come-back-together']],
@@ -54,7 +54,7 @@ it('turns green step by step', async () => {
     expect(await failsWith(`if (failed.attempt >= ${attempts}) return giveUp();\nreturn ${decision};`)).toEqual(fails);
 });
 
-it('begins with what the settings of the outage say', () => {
+it('the starter matches the outage scenario’s settings', () => {
   const { parameters } = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
   const { code, csharp } = ruleOf(parameters as Params);
   expect(code).toBe(afterFailure.starter.code);
@@ -70,7 +70,7 @@ const choicesOf = (name: string) => {
 
 const BACKOFF = { jitter: 'none', backoffBaseMs: 500, backoffFactor: 2, backoffCapMs: 4_000, backoffMaxDoublings: 0 };
 
-/** Every strategy, and every jitter of the one that waits: a new choice is tested without a change here. */
+/** Every strategy, and every jitter of the backoff strategy, so that a new choice is covered automatically. */
 const SETTINGS: readonly Parameters[] = choicesOf('retryStrategy').flatMap((retryStrategy): Parameters[] =>
   retryStrategy === 'exponential'
     ? choicesOf('jitter').flatMap((jitter) =>
@@ -82,8 +82,8 @@ const SETTINGS: readonly Parameters[] = choicesOf('retryStrategy').flatMap((retr
 const named = (settings: readonly Parameters[]) =>
   settings.map((some): [string, Parameters] => [Object.values(some).join(', '), { ...BACKOFF, ...some }]);
 
-describe('the code that says the same as the settings', () => {
-  test.each(named(SETTINGS))('decides the same: %s', async (_, some) => {
+describe('the code generated from the settings', () => {
+  test.each(named(SETTINGS))('makes the same decisions: %s', async (_, some) => {
     const parameters = { ...some, maxAttempts: 9 } as Params;
     const strategy = retryStrategyOf(parameters.retryStrategy);
     const decide = await functionOf(ruleOf(parameters).code, words);
@@ -94,13 +94,13 @@ describe('the code that says the same as the settings', () => {
         const env = { parameters, random: () => random };
         const failure = { itemId: job, attempt, receiveCount: attempt, reason: '', previousDelayMs: waited, env };
         const after = strategy.afterFailure(failure);
-        expect(decide({ failed: { job, attempt, random, waited } })).toEqual(inWords(after));
+        expect(decide({ failed: { job, attempt, random, waited } })).toEqual(toRuleAnswer(after));
         waited = after.do === 'release' ? after.delayMs : 0;
       }
     }
   });
 
-  // What deletes a job before the work does more than decide after a failure.
+  // A strategy that deletes a job before processing does more than decide after a failure.
   const deciding = SETTINGS.filter(
     ({ retryStrategy }) => retryStrategyOf(retryStrategy as Params['retryStrategy']).deletes === 'afterWork',
   );
@@ -122,13 +122,13 @@ describe('the code that says the same as the settings', () => {
   });
 });
 
-/** What a strategy decides, in a learner's words. A job that nobody keeps is given up. */
-function inWords(after: AfterFailure): Json {
+/** A strategy's decision as a learner's rule would return it. A job that nobody keeps is given up. */
+function toRuleAnswer(after: AfterFailure): Json {
   if (after.do === 'again') return retryNow();
   return after.do === 'release' ? retryAfter(after.delayMs) : giveUp();
 }
 
-it('is told what it may decide', () => {
+it('an invalid return value is reported with the allowed values', () => {
   const refused: readonly Json[] = [null, 1_000, 'giveUp', {}, { do: 'retryAfter' }, { do: 'retryAfter', ms: -1 }];
   for (const decision of refused) expect(AFTER_FAILURE.refuse(decision)).toContain('retryAfter(ms)');
   for (const decision of [retryNow(), retryAfter(0), giveUp()]) expect(AFTER_FAILURE.refuse(decision)).toBeUndefined();

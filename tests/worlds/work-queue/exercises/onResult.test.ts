@@ -27,15 +27,18 @@ testExercise(
   { words: { save, ignore } },
 );
 
-it('is told what it may answer', () => {
+it('an invalid return value is reported with the allowed values', () => {
   const refused: readonly Json[] = [null, 'ignore', {}, { do: 'save' }, { do: 'save', key: 7 }];
   for (const answer of refused) expect(ON_RESULT.refuse(answer)).toContain('save(key)');
   for (const answer of [save('7'), ignore()]) expect(ON_RESULT.refuse(answer)).toBeUndefined();
 });
 
 describe('a recorded run', () => {
-  /** What is said of the first job for which the rule of this version goes wrong. */
-  function whyOf(version: Version, wrong: (entry: TraceEntry) => boolean): { run: RecordedRun; answer: Answer } {
+  /** The explanation for the first job that this version of the rule gets wrong. */
+  function explainFirstFailure(
+    version: Version,
+    wrong: (entry: TraceEntry) => boolean,
+  ): { run: RecordedRun; answer: Answer } {
     const [world, [situation]] = [workQueue, onResult.situations];
     const { scenario } = tryRule(onResult, situation!, decideWith(version), { world, library: catalogue.presets });
     const run = recordRun(scenario, world);
@@ -46,14 +49,14 @@ describe('a recorded run', () => {
   }
 
   it('loses a job whose only result was ignored, and says why', () => {
-    const { run, answer } = whyOf(onResult.wrong[0]!, ({ kind }) => kind === 'resultIgnored');
+    const { run, answer } = explainFirstFailure(onResult.wrong[0]!, ({ kind }) => kind === 'resultIgnored');
     expect(run.broken.map(({ id }) => id)).toContain('noJobLost');
     expect(answer.question).toContain('lost');
     expect(answer.steps.map(({ text }) => text).join(' ')).toContain('ignored');
   });
 
-  it('says why a job was done twice, but not what would have helped: for that its code would have to run', () => {
-    const { answer } = whyOf(onResult.starter, ({ data }) => data.times === 2);
+  it('explains a duplicate, but suggests no remedy, because that would need to run the learner’s code', () => {
+    const { answer } = explainFirstFailure(onResult.starter, ({ data }) => data.times === 2);
     expect(answer.question).toContain('twice');
     expect(answer.remedy).toBeUndefined();
   });

@@ -10,13 +10,13 @@ const outage = presetNamed('exponential');
 const say = (changes: Parameters = {}) =>
   addedWaits({ ...outage, parameters: { ...outage.parameters, ...changes } }).replaceAll('\u00a0', ' ');
 
-it('adds up the waits beside the length of the outage', () => {
+it('sums the waits, and compares them with the outage’s length', () => {
   expect(say()).toBe('Waits: 1 + 2 + 4 + 8 = 15 seconds. The outage lasts 6 seconds.');
   expect(say({ jitter: 'full' })).toContain('0.5 + 1 + 2 + 4 = 7.5 seconds');
   expect(say({ maxAttempts: 12 })).toContain('1 + 2 + 4 + 8 + … + 8 = 71 seconds');
 });
 
-it('has a sentence where there is nothing to add', () => {
+it('has a sentence if there are no waits', () => {
   expect(say({ maxAttempts: 2 })).toMatch(/^Waits: 1 second\./);
   expect(say({ retryStrategy: 'none' })).toContain('only one attempt');
   expect(say({ retryStrategy: 'immediate' })).toContain('no wait');
@@ -27,7 +27,7 @@ it.each<Parameters>([
   { maxAttempts: 5 },
   { maxAttempts: 5, maxReceiveCount: 3 },
   { maxAttempts: 4, backoffBaseMs: 300, backoffFactor: 3, backoffCapMs: 4_000 },
-])('names the waits of a real run with %j', (changes) => {
+])('lists the waits of a real run with %j', (changes) => {
   const run = new WorkQueueRun({ itemCount: 1, poisonItems: [1], retryStrategy: 'exponential', ...changes });
   run.runUntil(60_000);
   const { waitsMs } = waitsBetweenAttempts(run.simulation.view.parameters as Params);

@@ -3,7 +3,7 @@ import { nameOfPhoto } from '../../../../src/jobs/workItem.ts';
 import { lesson as workQueues } from '../../../../src/worlds/work-queue/lesson/index.ts';
 import { readStage } from '../../../lessons/support/readStage.ts';
 
-it('calls each photo by the name that its run gives it', async () => {
+it('uses the same photo names as the run', async () => {
   const stages = await Promise.all(workQueues.stages.map(readStage));
   const named = stages.flatMap(({ everything }) => everything.match(/[a-z]+-\d+\.jpg/g) ?? []);
   expect(named.length).toBeGreaterThan(1);

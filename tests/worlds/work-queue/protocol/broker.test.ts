@@ -7,7 +7,7 @@ const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 100 };
 
 describe('visibility', () => {
   /** Amazon SQS developer guide, "visibility timeout": it starts when the message is returned; the message stays. */
-  it('hides from the moment of the hand-out, not of the arrival, and keeps the message', () => {
+  it('starts when the message is sent, not when it arrives, and the queue keeps the message', () => {
     const run = new WorkQueueRun({ ...one, workers: 0, visibilityTimeoutMs: 3_000, processingMs: 60_000 }, [
       { atMs: 5_000, do: 'set', parameter: 'workers', value: 1 },
     ]).runUntil(7_999);
@@ -20,7 +20,7 @@ describe('visibility', () => {
 
   /** AWS API reference, ChangeMessageVisibility: 60 s, at 15 s changed to 10 s, shows again at 25 s. */
   it('is replaced by an extension, not added to', () => {
-    // Extended once, 15 s after the hand-out, to what is then the timeout: 10 s.
+    // Extended once, 15 s after delivery, to the timeout at that time: 10 s.
     const run = new WorkQueueRun({ ...one, visibilityTimeoutMs: 60_000, heartbeatMs: 15_000, processingMs: 500_000 }, [
       { atMs: 1_001, do: 'set', parameter: 'visibilityTimeoutMs', value: 10_000 },
       { atMs: 16_001, do: 'pause', target: 'worker-1' },
@@ -51,7 +51,7 @@ describe('visibility', () => {
     },
   );
 
-  it('of zero shows the item to the next one at once', () => {
+  it('of zero makes the item visible again immediately', () => {
     const run = new WorkQueueRun({ ...one, workers: 2, visibilityTimeoutMs: 0, processingMs: 1_000 }).runUntil(1_000);
     expect(run.facts('itemDelivered').map((fact) => fact.to)).toEqual(['worker-1', 'worker-2']);
   });
@@ -59,7 +59,7 @@ describe('visibility', () => {
 
 describe('receipts', () => {
   /** Service Bus: Complete after lock expiry fails. Pub/Sub: only the latest ack id works. */
-  it('a stale one is refused: the work was done, and the item comes again', () => {
+  it('a stale receipt is refused: the work was done, and the item is redelivered', () => {
     const run = new WorkQueueRun({ ...one, workers: 2, processingMs: 1_500, visibilityTimeoutMs: 1_000 }).runUntil(
       2_600,
     );
@@ -67,7 +67,7 @@ describe('receipts', () => {
     expect(run.queue.messages.size).toBe(1);
   });
 
-  it('a delete, an extension or a release that comes when the timeout ends is late', () => {
+  it('a delete, extension or release at the exact end of the timeout is late', () => {
     const late = { ...one, workers: 2, visibilityTimeoutMs: 1_000 };
     const refusedAt = (parameters: Parameters) =>
       new WorkQueueRun({ ...late, ...parameters })
@@ -81,7 +81,7 @@ describe('receipts', () => {
     ]);
   });
 
-  it('a late delete is taken where the queue accepts it', () => {
+  it('a late delete succeeds if the queue is configured to accept it', () => {
     const run = new WorkQueueRun({
       ...one,
       workers: 2,
@@ -94,7 +94,7 @@ describe('receipts', () => {
     expect(run.queue.messages.size).toBe(0);
   });
 
-  it('a worker that was paused over its timeout does not know and is refused', () => {
+  it('a worker that was paused past its timeout is refused', () => {
     const run = new WorkQueueRun({ ...one, workers: 2, visibilityTimeoutMs: 1_000 }, [
       { atMs: 1_050, do: 'pause', target: 'worker-1', forMs: 3_000 },
     ]).runUntil(6_000);
@@ -107,7 +107,7 @@ describe('receipts', () => {
 describe('dead letters', () => {
   /** AWS redrive policy: m receives, never m + 1; moved when the m-th visibility timeout ends. */
   it('a job that always fails is received at 0, v … (m−1)v and is a dead letter at m·v', () => {
-    // Each holder dies with it, so only the timeout brings it back.
+    // Each worker crashes with the job, so only the timeout brings it back.
     const run = new WorkQueueRun({
       ...one,
       workers: 4,
@@ -121,7 +121,7 @@ describe('dead letters', () => {
   });
 
   /** It counts receives, not failures: a crash and a slow worker count like an error (SQS, dead-letter queues). */
-  it('count receives of any ending', () => {
+  it('count every receive, whatever its outcome', () => {
     const run = new WorkQueueRun(
       { ...one, workers: 1, poisonItems: [1], visibilityTimeoutMs: 2_000, maxReceiveCount: 2, processingMs: 1_000 },
       [
@@ -133,7 +133,7 @@ describe('dead letters', () => {
     expect(run.letters[0]).toMatchObject({ receives: 2, reason: 'the file is broken' });
   });
 
-  it('keep reason, receives, first and last failure', () => {
+  it('keep the reason, the receive count, and the first and last failure', () => {
     const run = new WorkQueueRun({ ...one, poisonItems: [1], maxReceiveCount: 3 }).runUntil(5_000);
     expect(run.letters[0]).toMatchObject({
       receives: 3,
@@ -178,28 +178,28 @@ describe('dead letters', () => {
   });
 
   /**
-   * SQS, dead-letter queue retention: a standard queue keeps the enqueue time of the message, so one day in the queue and four days
-   * of retention leave three in the dead-letter queue. A FIFO queue begins anew.
+   * SQS, dead-letter queue retention: a standard queue keeps the message's enqueue time, so one day in the queue and
+   * four days of retention leave three in the dead-letter queue. A FIFO queue resets it.
    */
-  describe('get too old', () => {
+  describe('expire', () => {
     // Submitted at 1 s, in the dead-letter queue at 3 s.
     const dead = { ...one, poisonItems: [1], processingMs: 1_000, maxReceiveCount: 2 };
     const goneAt = (parameters: Parameters, script: readonly ScenarioEntry[] = []) =>
       new WorkQueueRun({ ...dead, ...parameters }, script).runUntil(30_000).times('letterExpired');
 
-    it('at an age that counts from the submission, in a FIFO queue from their arrival', () => {
+    it('at an age measured from submission, or from dead-lettering in a FIFO queue', () => {
       expect(goneAt({ deadLetterRetentionMs: 4_000 })).toEqual([5_000]);
       expect(goneAt({ deadLetterRetentionMs: 4_000, fifoGroups: 1 })).toEqual([7_000]);
       expect(goneAt({ deadLetterRetentionMs: 1_000 })).toEqual([3_000]);
     });
 
-    it('as early as in the queue, unless they have a time of their own', () => {
+    it('with the queue’s retention, unless they have their own', () => {
       expect(goneAt({ retentionMs: 6_000 })).toEqual([7_000]);
       expect(goneAt({ retentionMs: 6_000, deadLetterRetentionMs: 9_000 })).toEqual([10_000]);
       expect(goneAt({})).toEqual([]);
     });
 
-    it('also where the dead-letter queue was down meanwhile', () => {
+    it('even if the dead-letter queue was down meanwhile', () => {
       const script = [
         { atMs: 3_500, do: 'crash', target: 'dead-letter-queue' },
         { atMs: 8_000, do: 'restart', target: 'dead-letter-queue' },
@@ -208,7 +208,7 @@ describe('dead letters', () => {
       expect(goneAt({ retentionMs: 9_000 }, script)).toEqual([10_000]);
     });
 
-    it('but not on their way back to the queue, where they are new', () => {
+    it('but not during a redrive, which makes them new messages', () => {
       const script = [
         { atMs: 4_900, do: 'drop', kind: 'redrive', from: 'dead-letter-queue', to: 'broker' },
         { atMs: 4_950, do: 'set', parameter: 'poisonMended', value: true },
@@ -219,15 +219,15 @@ describe('dead letters', () => {
       expect(run.results.effects).toBe(1);
     });
 
-    it('and are lost then', () => {
+    it('and then count as lost', () => {
       const run = new WorkQueueRun({ ...dead, retentionMs: 4_000 }).runUntil(30_000);
       expect(run.verdict('noJobLost')).toMatchObject({ kind: 'broken', atMicros: 5_000_000 });
       expect(run.verdict('conservation').kind).toBe('kept');
     });
   });
 
-  it('lie in the tray once, however often they are sent there', () => {
-    // The tray's word that it has the letter is lost, so the queue sends it again.
+  it('are stored once, however often they are sent', () => {
+    // The dead-letter queue's acknowledgement is lost, so the queue sends the letter again.
     const run = new WorkQueueRun({ ...one, poisonItems: [1], maxReceiveCount: 1 }, [
       { atMs: 500, do: 'drop', kind: 'letterKept', from: 'dead-letter-queue', to: 'broker' },
     ]).runUntil(9_000);
@@ -236,7 +236,7 @@ describe('dead letters', () => {
     expect(run.queue.outgoing.size).toBe(0);
   });
 
-  it('go back also where the tray crashes before it hears that they have arrived', () => {
+  it('are redriven even if the dead-letter queue crashes before the acknowledgement', () => {
     const run = new WorkQueueRun({ ...one, linkMs: 10, poisonItems: [1], maxReceiveCount: 1 }, [
       { atMs: 4_000, do: 'set', parameter: 'poisonMended', value: true },
       { atMs: 4_900, do: 'drop', kind: 'redrive', from: 'dead-letter-queue', to: 'broker' },
@@ -248,7 +248,7 @@ describe('dead letters', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('a redriven item has its further attempts before it, not the old ones again', () => {
+  it('a redriven item continues with new attempts instead of replaying the old ones', () => {
     const run = new WorkQueueRun({ ...one, failureProbability: 0.5, maxReceiveCount: 2, itemCount: 40 }, [], 4);
     run.runUntil(45_000);
     const letters = run.letters.map((letter) => letter.item.id);
@@ -265,14 +265,14 @@ describe('dead letters', () => {
     ).toEqual([1, 2, 3]);
   });
 
-  it('a redriven item has all its attempts again before the worker gives it up', () => {
+  it('a redriven item gets its full number of attempts again', () => {
     const poison = { ...one, poisonItems: [1], retryStrategy: 'immediate', maxAttempts: 3, maxReceiveCount: 9 };
     const run = new WorkQueueRun(poison, [{ atMs: 5_000, do: 'redrive' }]).runUntil(9_000);
     expect(run.facts('workFailed').map((fact) => fact.attempt)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(run.letters[0]!.item.attempts).toBe(6);
   });
 
-  it('a redrive at a rate goes on after a restart of the tray', () => {
+  it('a rate-limited redrive continues after the dead-letter queue restarts', () => {
     const poison = {
       ...NO_DELAY,
       itemCount: 4,
@@ -295,7 +295,7 @@ describe('dead letters', () => {
     expect(run.facts('commandMissed')).toHaveLength(1);
   });
 
-  it('are not lost when the tray is down: the queue keeps the letter until it has arrived', () => {
+  it('are not lost while the dead-letter queue is down: the queue keeps them until they are acknowledged', () => {
     const run = new WorkQueueRun({ ...one, poisonItems: [1], maxReceiveCount: 1 }, [
       { atMs: 500, do: 'crash', target: 'dead-letter-queue' },
       { atMs: 6_000, do: 'restart', target: 'dead-letter-queue' },
@@ -307,7 +307,7 @@ describe('dead letters', () => {
 });
 
 describe('delays, order and bounds', () => {
-  it('a delayed item stands in line when its delay is over', () => {
+  it('a delayed item is enqueued when its delay ends', () => {
     const run = new WorkQueueRun({
       ...one,
       poisonItems: [1],
@@ -336,7 +336,7 @@ describe('delays, order and bounds', () => {
     expect(run.facts('itemDelivered').map((fact) => fact.itemId)).toEqual([1, next]);
   });
 
-  it('a full queue refuses, and the bound counts what is in flight', () => {
+  it('a full queue refuses, and the bound includes in-flight items', () => {
     const run = new WorkQueueRun({
       ...NO_DELAY,
       workers: 1,
@@ -353,7 +353,7 @@ describe('delays, order and bounds', () => {
     expect(run.verdict('queueBounded').kind).toBe('kept');
   });
 
-  it('a producer asks again while the queue is full, and is served when there is room', () => {
+  it('a producer retries while the queue is full, and succeeds when there is room', () => {
     const run = new WorkQueueRun({
       ...NO_DELAY,
       workers: 1,
@@ -367,7 +367,7 @@ describe('delays, order and bounds', () => {
     expect(run.results.effects).toBe(2);
   });
 
-  it('a bound that is lowered holds for the very next job', () => {
+  it('a lowered bound applies to the very next job', () => {
     const run = new WorkQueueRun({ ...one, workers: 0, itemCount: 5, submitAttempts: 1 }, [
       { atMs: 3_500, do: 'set', parameter: 'queueCapacity', value: 2 },
     ]).runUntil(9_000);
@@ -375,11 +375,11 @@ describe('delays, order and bounds', () => {
     expect(run.verdict('queueBounded').kind).toBe('kept');
   });
 
-  it('a question that was overtaken by a newer one is answered no more', () => {
+  it('a request that a newer one has overtaken is not answered', () => {
     const run = new WorkQueueRun({ ...one, workers: 1, linkMs: 100, longPollMs: 500, itemCount: 1 });
     run.runUntil(50);
     const asked = run.entries.find(({ data }) => (data.message as { kind: string })?.kind === 'receive')!;
-    // The first question comes after the second, which is asked when the first seems lost.
+    // The first request arrives after the second, which was sent when the first seemed lost.
     run.simulation.schedule({ atMicros: 50_001, command: { do: 'delay', message: asked.id, byMs: 5_700 } });
     run.simulation.schedule({ atMicros: 50_002, command: { do: 'set', parameter: 'longPollMs', value: 20_000 } });
     run.simulation.schedule({ atMicros: 50_003, command: { do: 'pause', target: 'producer-1', forMs: 7_000 } });
@@ -388,7 +388,7 @@ describe('delays, order and bounds', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('throws away what is older than the retention: that job is lost', () => {
+  it('discards items older than the retention period, and their jobs are lost', () => {
     const run = new WorkQueueRun({ ...one, workers: 0, retentionMs: 4_000 }).runUntil(5_000);
     expect(run.times('itemExpired')).toEqual([5_000]);
     expect(run.verdict('conservation').kind).toBe('kept');
@@ -398,7 +398,7 @@ describe('delays, order and bounds', () => {
 });
 
 describe('the disk', () => {
-  it('brings back ready, hidden and delayed items after a crash, each with what is left of its time', () => {
+  it('restores ready, hidden and delayed items after a crash, each with its remaining time', () => {
     const run = new WorkQueueRun(
       {
         ...NO_DELAY,
@@ -431,7 +431,7 @@ describe('the disk', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('wiped, it loses what was only there', () => {
+  it('loses the items stored only there when it is wiped', () => {
     const run = new WorkQueueRun({ ...one, workers: 0 }, [
       { atMs: 2_000, do: 'crash', target: 'broker' },
       { atMs: 2_100, do: 'wipeDisk', target: 'broker' },

@@ -5,7 +5,7 @@ import { NO_DELAY, WorkQueueRun } from '../../../support/workQueue.ts';
 describe('FIFO groups', () => {
   const busy = { ...NO_DELAY, workers: 4, arrivalRatePerSecond: 10, itemCount: 12, processingMs: 500, fifoGroups: 2 };
 
-  it('hand out one of a group at a time, several groups beside one another', () => {
+  it('deliver one item per group at a time, and different groups in parallel', () => {
     const run = new WorkQueueRun(busy).runUntil(20_000);
     const out = new Map<number, number>();
     let most = 0;
@@ -42,7 +42,7 @@ describe('FIFO groups', () => {
     }
   });
 
-  it('a poison item holds up its own group and no other, until it is dead-lettered', () => {
+  it('a poison item blocks only its own group, until it is dead-lettered', () => {
     const run = new WorkQueueRun({ ...busy, poisonItems: [3], retryStrategy: 'requeue' }, [
       { atMs: 15_000, do: 'set', parameter: 'maxReceiveCount', value: 5 },
     ]).runUntil(14_000);
@@ -54,7 +54,7 @@ describe('FIFO groups', () => {
     expect(run.verdict('conservation').kind).toBe('kept');
   });
 
-  it('go on after a crash of the queue: what is out still holds up its group', () => {
+  it('survive a crash of the queue: an in-flight item still blocks its group', () => {
     const run = new WorkQueueRun({ ...busy, itemCount: 4, processingMs: 60_000, visibilityTimeoutMs: 20_000 }, [
       { atMs: 3_000, do: 'crash', target: 'broker' },
       { atMs: 4_000, do: 'restart', target: 'broker' },
@@ -62,7 +62,7 @@ describe('FIFO groups', () => {
     expect(run.facts('itemDelivered').map((fact) => fact.itemId)).toEqual([1, 2]);
   });
 
-  it('off, the queue hands out whatever is next', () => {
+  it('when off, the queue delivers the next item regardless of group', () => {
     const run = new WorkQueueRun({ ...busy, fifoGroups: 0, processingMs: 60_000 }).runUntil(2_000);
     expect(run.facts('itemDelivered').map((fact) => fact.itemId)).toEqual([1, 2, 3, 4]);
   });
@@ -78,15 +78,15 @@ describe('deduplication', () => {
     submitTimeoutMs: 1_000,
     submitAttempts: 3,
   };
-  /** The queue's answers do not get through, so the producer submits again at 2 and 3 seconds. */
+  /** The queue's replies are lost, so the producer submits again at 2 and 3 seconds. */
   const deaf = [{ atMs: 0, do: 'cut', from: 'broker', to: 'producer-1', bothWays: false }] as const;
 
-  it('off, a second submission is a second message: the job is done twice', () => {
+  it('when off, a second submission is a second message: the job is done twice', () => {
     const run = new WorkQueueRun(doubled, deaf).runUntil(9_000);
     expect(run.results.ledger.get(1)?.times).toBe(3);
   });
 
-  it('on, it is accepted and dropped, also when the first was deleted long ago', () => {
+  it('when on, a duplicate is acknowledged and dropped, even if the first was deleted long ago', () => {
     const run = new WorkQueueRun({ ...doubled, deduplicationMs: 300_000 }, deaf).runUntil(9_000);
     expect(run.times('submissionDeduplicated')).toEqual([2_000, 3_000]);
     expect(run.times('itemDeleted')).toEqual([1_100]);
@@ -100,7 +100,7 @@ describe('deduplication', () => {
     expect(run.queue.remembered.size).toBe(1);
   });
 
-  it('does not stop a second delivery: it is no idempotence', () => {
+  it('does not prevent redelivery: it is not idempotence', () => {
     const run = new WorkQueueRun({
       ...doubled,
       workers: 2,

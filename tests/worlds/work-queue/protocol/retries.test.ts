@@ -35,11 +35,11 @@ describe('the delay before a retry', () => {
 describe('the strategies', () => {
   const one = { ...NO_DELAY, itemCount: 1, workers: 1, processingMs: 100, poisonItems: [1] };
 
-  it('are the four of the workshop', () => {
+  it('are the four that the workshop teaches', () => {
     expect(retryStrategies.map(({ id }) => id)).toEqual(['none', 'immediate', 'requeue', 'exponential']);
   });
 
-  it('none: the failed job is gone and the queue never had it any more', () => {
+  it('none: a failed job is lost, because the queue has already deleted it', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'none' }).runUntil(5_000);
     expect(run.facts('workStarted')).toHaveLength(1);
     expect(run.queue.messages.size).toBe(0);
@@ -75,7 +75,7 @@ describe('the strategies', () => {
     expect(run.times('itemDelivered')).toEqual([1_000, 1_300, 1_800, 2_700]);
   });
 
-  it('what is given up goes to the dead letters where there are any', () => {
+  it('an abandoned job goes to the dead-letter queue if there is one', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'immediate', maxAttempts: 2, maxReceiveCount: 5 }).runUntil(
       5_000,
     );
@@ -85,7 +85,7 @@ describe('the strategies', () => {
   });
 });
 
-describe('a job’s fate is the job’s own', () => {
+describe('a job’s random outcomes depend only on the job', () => {
   it('changing the retry strategy changes no arrival, size or outcome of an attempt', () => {
     const outcomes = retryStrategies.map(({ id }) => {
       const run = new WorkQueueRun(

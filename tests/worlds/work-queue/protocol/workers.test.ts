@@ -13,7 +13,7 @@ describe('a worker', () => {
     expect(deleted).toBe(stored + 20 + 10);
   });
 
-  it('that dies between the two leaves the item to be done again: at least once', () => {
+  it('that crashes between storing and deleting causes a redelivery: at least once', () => {
     const run = new WorkQueueRun({ ...one, workers: 2, storeLinkMs: 50, visibilityTimeoutMs: 3_000 }, [
       { atMs: 2_060, do: 'crash', target: 'worker-1' },
     ]).runUntil(9_000);
@@ -22,7 +22,7 @@ describe('a worker', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('that dies there does no harm where results are idempotent: one effect, one recognised', () => {
+  it('that crashes there does no harm with idempotent results: one effect, one recognised duplicate', () => {
     const run = new WorkQueueRun(
       { ...one, workers: 2, storeLinkMs: 50, visibilityTimeoutMs: 3_000, idempotent: true },
       [{ atMs: 2_060, do: 'crash', target: 'worker-1' }],
@@ -52,7 +52,7 @@ describe('a worker', () => {
     ]);
   });
 
-  it('gives each attempt its own time, also where it tries again at once', () => {
+  it('gives each attempt its own timeout, also with immediate retries', () => {
     const run = new WorkQueueRun({ ...one, retryStrategy: 'immediate', jobTimeoutMs: 400, maxAttempts: 3 }).runUntil(
       5_000,
     );
@@ -60,14 +60,14 @@ describe('a worker', () => {
     expect(run.results.effects).toBe(0);
   });
 
-  it('that deletes first does not begin before the queue says that it has forgotten the job', () => {
+  it('that deletes first starts only after the queue confirms the deletion', () => {
     const run = new WorkQueueRun({ ...one, linkMs: 50, retryStrategy: 'none' }).runUntil(5_000);
     expect(run.times('itemDeleted')).toEqual([1_150]);
     expect(run.times('workStarted')).toEqual([1_200]);
   });
 
-  it('that deletes first lets the job go where it is not told: at most once', () => {
-    // The way to the queue is cut, so the job comes back; both workers would do it otherwise.
+  it('that deletes first drops the job without a confirmation: at most once', () => {
+    // The link to the queue is cut, so the job is redelivered; otherwise both workers would do it.
     const run = new WorkQueueRun({ ...one, linkMs: 50, workers: 2, retryStrategy: 'none', visibilityTimeoutMs: 900 }, [
       { atMs: 1_060, do: 'cut', from: 'worker-1', to: 'broker', bothWays: false },
     ]).runUntil(9_000);
@@ -76,8 +76,8 @@ describe('a worker', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('that deletes first heeds only the answer to the receipt that it holds', () => {
-    // The queue hears the first `delete` when the job is out again, under a second receipt, and refuses it.
+  it('that deletes first accepts only the reply for its current receipt', () => {
+    // The queue receives the first `delete` after it has redelivered the job under a second receipt, and refuses it.
     const run = new WorkQueueRun({ ...one, linkMs: 50, retryStrategy: 'none', visibilityTimeoutMs: 900 }, [
       { atMs: 1_060, do: 'delay', kind: 'delete', from: 'worker-1', to: 'broker', byMs: 5_070 },
     ]).runUntil(12_000);
@@ -94,7 +94,7 @@ describe('a worker', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('never lets time stand still, however little everything takes', () => {
+  it('lets time advance however short the durations are', () => {
     const nothing = { ...NO_DELAY, workers: 2, processingMs: 0, itemCount: 4, poisonItems: [1], longPollMs: 0 };
     for (const retryStrategy of ['immediate', 'requeue'])
       for (const visibilityTimeoutMs of [0, 10_000]) {
@@ -103,7 +103,7 @@ describe('a worker', () => {
       }
   });
 
-  it('that is slow takes longer over its work, not over its protocol', () => {
+  it('that is slowed down takes longer to process, but not to communicate', () => {
     const run = new WorkQueueRun({ ...one, processingMs: 900, heartbeatMs: 400 }, [
       { atMs: 1_500, do: 'slow', target: 'worker-1', factor: 3 },
     ]).runUntil(5_000);
@@ -111,7 +111,7 @@ describe('a worker', () => {
     expect(run.times('visibilityChanged')).toEqual([1_400, 1_800, 2_200, 2_600]);
   });
 
-  it('that should leave finishes its job first; an idle one goes at once and takes no job with it', () => {
+  it('that is removed finishes its job first; an idle one leaves immediately and takes no job with it', () => {
     const run = new WorkQueueRun(
       { ...NO_DELAY, linkMs: 50, workers: 2, itemCount: 2, arrivalRatePerSecond: 0.5, processingMs: 2_500 },
       [{ atMs: 4_300, do: 'set', parameter: 'workers', value: 0 }],
@@ -121,7 +121,7 @@ describe('a worker', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('restarted, it does not take an answer to its former self for its own', () => {
+  it('ignores replies to requests from before its restart', () => {
     const run = new WorkQueueRun({ ...one, linkMs: 500, visibilityTimeoutMs: 4_000 }, [
       { atMs: 1_600, do: 'crash', target: 'worker-1' },
       { atMs: 1_700, do: 'restart', target: 'worker-1' },
@@ -130,7 +130,7 @@ describe('a worker', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('rests between polls where polls are short', () => {
+  it('waits between polls with short polling', () => {
     const run = new WorkQueueRun({
       ...one,
       itemCount: 1,
@@ -138,7 +138,7 @@ describe('a worker', () => {
       longPollMs: 0,
       pollIntervalMs: 700,
     }).runUntil(2_500);
-    // Asked at 0, 700, 1400, 2100 ms; the job came at 2000.
+    // Polled at 0, 700, 1400 and 2100 ms; the job arrived at 2000.
     expect(run.times('itemDelivered')).toEqual([2_100]);
   });
 });
@@ -146,7 +146,7 @@ describe('a worker', () => {
 describe('the photo store', () => {
   const calling = { ...one, processingMs: 0, dependencyConcurrency: 1, dependencyMs: 1_000, dependencyRefuseMs: 100 };
 
-  it('serves so many at once and refuses the others, later', () => {
+  it('serves a limited number of calls at once, and refuses the others after a delay', () => {
     const run = new WorkQueueRun({
       ...calling,
       workers: 2,
@@ -162,19 +162,19 @@ describe('the photo store', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('refuses everything in an outage, what it was serving at once', () => {
+  it('refuses everything in an outage, and fails running calls immediately', () => {
     const run = new WorkQueueRun({ ...calling, maxAttempts: 2 }, [
       { atMs: 1_500, do: 'outage' },
       { atMs: 3_000, do: 'outage' },
       { atMs: 4_000, do: 'recover' },
     ]).runUntil(6_000);
-    // The second attempt works for the millisecond that every retry takes at least.
+    // The second attempt takes the minimum retry time of one millisecond.
     expect(run.times('callRefused')).toEqual([1_500, 1_601]);
     expect(run.facts('commandMissed')).toHaveLength(1);
     expect(run.times('outageEnded')).toEqual([4_000]);
   });
 
-  it('has room for as many calls as before when an outage is over', () => {
+  it('has its full capacity again after an outage', () => {
     const run = new WorkQueueRun(calling, [
       { atMs: 1_500, do: 'outage' },
       { atMs: 1_550, do: 'recover' },
@@ -182,7 +182,7 @@ describe('the photo store', () => {
     expect(run.results.effects).toBe(1);
   });
 
-  it('that answers late answers nobody: the worker is at its next attempt', () => {
+  it('has its late reply ignored once the worker has started the next attempt', () => {
     const run = new WorkQueueRun({ ...calling, retryStrategy: 'immediate', processingMs: 500 }, [
       { atMs: 1_600, do: 'delay', kind: 'callDone', from: 'photo-store', to: 'worker-1', byMs: 5_000 },
     ]).runUntil(12_000);
@@ -191,7 +191,7 @@ describe('the photo store', () => {
     expect(run.times('effectApplied')).toEqual([8_000]);
   });
 
-  it('that does not answer fails the attempt after a while', () => {
+  it('fails the attempt after a timeout if it does not reply', () => {
     const run = new WorkQueueRun({ ...calling, maxAttempts: 1 }, [
       { atMs: 500, do: 'crash', target: 'photo-store' },
     ]).runUntil(9_000);
@@ -230,7 +230,7 @@ describe('producers', () => {
     expect(run.times('itemCreated')).toEqual([2_500, 3_000]);
   });
 
-  it('submit again when no answer comes, and count as submitted only what was acknowledged', () => {
+  it('resubmit on timeout, and count only acknowledged jobs as submitted', () => {
     const run = new WorkQueueRun({ ...one, submitTimeoutMs: 1_000, submitAttempts: 3 }, [
       { atMs: 0, do: 'cut', from: 'producer-1', to: 'broker' },
       { atMs: 2_500, do: 'mend', from: 'producer-1', to: 'broker' },
@@ -239,7 +239,7 @@ describe('producers', () => {
     expect(run.figure('arrivals')).toBe(1);
   });
 
-  it('give up after their attempts and say so; that is no lost job', () => {
+  it('give up after their last attempt and report it, which is not a lost job', () => {
     const run = new WorkQueueRun({ ...one, submitTimeoutMs: 1_000, submitAttempts: 2 }, [
       { atMs: 0, do: 'cut', from: 'producer-1', to: 'broker' },
     ]).runUntil(8_000);
@@ -247,8 +247,8 @@ describe('producers', () => {
     expect(run.verdict('noJobLost').kind).toBe('kept');
   });
 
-  it('heed only the answer to their last try: an older refusal may come late', () => {
-    // The first try is refused; its answer waits behind a slow link while the second one is taken.
+  it('accept only the reply to their latest attempt, because an older refusal may arrive late', () => {
+    // The first attempt is refused; that reply is delayed by a slow link while the second is accepted.
     const run = new WorkQueueRun(
       { ...one, workers: 0, linkMs: 100, queueCapacity: 1, submitTimeoutMs: 1_000, submitAttempts: 2, itemCount: 2 },
       [{ atMs: 2_101, do: 'set', parameter: 'queueCapacity', value: 5 }],
@@ -261,7 +261,7 @@ describe('producers', () => {
     expect(run.facts('itemAcknowledged').map((fact) => fact.itemId)).toEqual([1, 2]);
   });
 
-  it('number on after a restart', () => {
+  it('continue their numbering after a restart', () => {
     const run = new WorkQueueRun({ ...NO_DELAY }, [
       { atMs: 2_500, do: 'crash', target: 'producer-1' },
       { atMs: 5_200, do: 'restart', target: 'producer-1' },
@@ -269,7 +269,7 @@ describe('producers', () => {
     expect(run.facts('itemCreated').map((fact) => fact.itemId)).toEqual([1, 2, 3]);
   });
 
-  it('submit one more when a person asks, and change nothing for the others', () => {
+  it('submit an extra job on request, without affecting the others', () => {
     const random = {
       arrivals: 'poisson',
       itemSize: 'exponential',
@@ -290,7 +290,7 @@ describe('producers', () => {
     expect(more.filter((one) => !extra.includes(one))).toEqual(plain);
   });
 
-  it('do what a person submits', () => {
+  it('handle manually submitted jobs', () => {
     const run = new WorkQueueRun({ ...NO_DELAY, arrivalRatePerSecond: 0 }, [{ atMs: 1_500, do: 'submit' }]).runUntil(
       4_000,
     );

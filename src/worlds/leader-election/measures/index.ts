@@ -50,7 +50,10 @@ export const leaderElectionMeasure: Measure<LeaderElectionLedger, LeaderElection
 };
 
 function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): readonly Figure[] {
-  const ledger = { ...before, books: { ...before.books, work: letJobsAge(before.books.work, nowMicros) } };
+  const ledger: LeaderElectionLedger = {
+    ...before,
+    books: { ...before.books, work: letJobsAge(before.books.work, nowMicros) },
+  };
   const list: Figure[] = [];
   const add: AddMetric = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
   addCounts(add, ledger, nowMicros);

@@ -92,7 +92,7 @@ function withLateAfter(work: Work, { parameters }: View): Work {
 function applyJobEntry(before: Work, entry: Entry, view: View): Work {
   const { kind, atMicros, data } = entry;
   const tracker = jobTrackerFold.step(before.book, entry, view);
-  const work = tracker === before.book ? before : { ...before, book: tracker };
+  const work: Work = tracker === before.book ? before : { ...before, book: tracker };
   switch (kind) {
     case 'jobAdded': {
       if (tracker.submitted === before.book.submitted) return work;

@@ -150,9 +150,9 @@ function getMajorityProbability(replyProbability: number, servers: number): numb
 
 type LeaderUndisturbedState = {
   /** The time of the last fault. Repairs don't count, because they don't justify a new election. */
-  readonly brokeMicros: Micros;
+  readonly lastFaultMicros: Micros;
   /** The time of the last command from a user or a script. */
-  readonly toldMicros: Micros;
+  readonly lastCommandMicros: Micros;
   readonly broken: Violation | undefined;
   /**
    * Whether a server challenged a healthy leader in a run with random message loss, which makes the verdict unknown.
@@ -184,12 +184,12 @@ export const leaderUndisturbed: Watcher<LeaderUndisturbedState, ReplicatedQueue>
   sentence:
     'While a majority answers the leader and nothing has failed for one election timeout, no server starts a new term.',
   hears: [...FAULT_KINDS, 'electionStarted'],
-  start: { brokeMicros: 0, toldMicros: Number.NEGATIVE_INFINITY, broken: undefined, isExcused: false },
+  start: { lastFaultMicros: 0, lastCommandMicros: Number.NEGATIVE_INFINITY, broken: undefined, isExcused: false },
   step: (state, entry, view) => {
     if (state.broken !== undefined) return state;
     if (entry.kind !== 'electionStarted') {
-      const toldMicros = entry.kind === 'commanded' ? entry.atMicros : state.toldMicros;
-      return { ...state, brokeMicros: entry.atMicros, toldMicros };
+      const lastCommandMicros = entry.kind === 'commanded' ? entry.atMicros : state.lastCommandMicros;
+      return { ...state, lastFaultMicros: entry.atMicros, lastCommandMicros };
     }
     if (entry.data.isPreVote || entry.data.isTransfer) return state;
     const broken = findDisruption(state, entry, view);
@@ -212,7 +212,7 @@ function findDisruption(
 ): Violation | undefined {
   const { parameters } = view;
   const quietMicros = microsOfMs(parameters.electionTimeoutMaxMs);
-  if (entry.atMicros - state.brokeMicros < quietMicros) return undefined;
+  if (entry.atMicros - state.lastFaultMicros < quietMicros) return undefined;
   const leader = leadersOf(view)
     .slice()
     .sort(compareAddresses)

@@ -1,8 +1,8 @@
 import { sortedJson } from '../../scenarios/json.ts';
 import type { Json, Scenario } from '../../scenarios/types.ts';
-import { ladder } from '../../worlds/work-queue/lesson/ladder.ts';
 import { catalogueOf, presetHere } from '../catalogues.ts';
 import { BESIDE_TITLE } from '../game/round.ts';
+import { ladderTitles } from './ladderTitles.prepared.ts';
 
 /** A log has the name of its file, if its owner wants that. */
 const LOG = 'your-queue';
@@ -14,8 +14,8 @@ function isTitleOfPage({ preset, title, rule, code, world }: Scenario, ours: Sce
     // A search takes away what a run doesn't need, and leaves it its title.
     return title === BESIDE_TITLE || catalogueOf(world).presets.some((one) => one.title === title);
   }
-  const ofTable = ['your rule', ...ladder.rungs.map((rung) => rung.title)];
-  return preset === ladder.preset && ofTable.some((one) => title === `${ours.title}: ${one}`);
+  const ofTable = ['your rule', ...ladderTitles.titles];
+  return preset === ladderTitles.preset && ofTable.some((one) => title === `${ours.title}: ${one}`);
 }
 
 /** Who wrote what this scenario says: undefined where its words are ours, empty where nobody put a name to them. */

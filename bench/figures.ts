@@ -1,10 +1,10 @@
 import process from 'node:process';
-import { createSimulation, microsOfSeconds } from '../src/kernel/index.ts';
+import { createSimulation, secondsToMicros } from '../src/kernel/index.ts';
 import { draw } from '../src/kernel/random.ts';
 import type { Fold, Parameters, ScriptEntry } from '../src/kernel/types.ts';
-import { serveJobs } from '../src/lab/worker.ts';
+import { createWorkerHandler } from '../src/lab/worker.ts';
 import { History } from '../src/playback/history.ts';
-import { defaultsOf } from '../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../src/scenarios/parameters.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 /*
@@ -26,7 +26,7 @@ function costOf(work: () => void): number {
 
 const LONG_SECONDS = 600;
 const KILL_EVERY_MS = 2_000;
-const WRITES = { ...defaultsOf(replicatedQueue), operationIntervalMs: 200 };
+const WRITES = { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200 };
 
 /** Every 2 s the leader is killed, and a second later it is back. */
 function killings(seconds: number): readonly ScriptEntry[] {
@@ -53,7 +53,7 @@ function recorded(): number {
     folds: replicatedQueue.watchers.filter(({ id }) => id !== 'linearizable'),
     now: () => performance.now(),
   });
-  const spentMs = costOf(() => history!.advanceTo(microsOfSeconds(LONG_SECONDS)));
+  const spentMs = costOf(() => history!.advanceTo(secondsToMicros(LONG_SECONDS)));
   return (spentMs * 1_000) / history.frontier.eventCount;
 }
 
@@ -77,7 +77,7 @@ let lastSeed = 0;
 function seeds(): number {
   const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader')!;
   const long = { ...scenario, untilMs: 30_000, parameters: { ...scenario.parameters, operationIntervalMs: 200 } };
-  const hear = serveJobs(worldOf, (answer) => {
+  const hear = createWorkerHandler(worldOf, (answer) => {
     if (answer.kind === 'failed') throw new Error(answer.because);
   });
   hear({ kind: 'open', scenario: long, hash: false, verdictsOnly: true });
@@ -109,7 +109,11 @@ function workers(): number {
   const folds = [...distribution.watchers, ...distribution.measures];
   const cost = (dispatchPolicy: string, count: number) => {
     const load = { workers: count, arrivalRatePerSecond: LOAD * count, arrivals: 'poisson', itemSize: 'exponential' };
-    return costOfEvent(distribution, { ...defaultsOf(distribution), ...load, dispatchPolicy, linkMs: 20 }, folds);
+    return costOfEvent(
+      distribution,
+      { ...getDefaultParameters(distribution), ...load, dispatchPolicy, linkMs: 20 },
+      folds,
+    );
   };
   const policies = ['sharedQueue', 'random', 'roundRobin', 'leastBusy', 'twoChoices', 'workStealing'];
   return Math.max(...policies.map((policy) => cost(policy, 100) / cost(policy, 4)));

@@ -1,4 +1,4 @@
-import { createSimulation, type KernelWorld, microsOfSeconds, type Process } from '../src/kernel/index.ts';
+import { createSimulation, type KernelWorld, type Process, secondsToMicros } from '../src/kernel/index.ts';
 import type { Effect, Env, Fold } from '../src/kernel/types.ts';
 
 /*
@@ -52,7 +52,7 @@ const world: KernelWorld = {
     duplicationProbability: 0,
   }),
   diskSyncMicros: () => 0,
-  parameterHearers: () => [],
+  parameterSubscribers: () => [],
   resolveRole: () => undefined,
   perform: () => ({ missed: 'nothing can be done here' }),
 };
@@ -63,7 +63,7 @@ const folds = Array.from({ length: 6 }, (_, n): Fold<number> => {
     n % 2 === 0 ? ['messageDelivered', 'timerFired'] : ['messageSent', 'messageDropped', 'messageDelivered'];
   return {
     id: `fold-${n}`,
-    hears,
+    entryKinds: hears,
     start: 0,
     step: (count, entry, view) => count + (view.process(entry.address)?.status === 'up' ? 1 : 0),
   };
@@ -79,7 +79,7 @@ function run(isRecorded: boolean): number {
     ...(isRecorded && { folds, onEntry: (entry) => entries.push(entry) }),
   });
   const start = performance.now();
-  simulation.runUntil(microsOfSeconds(SECONDS));
+  simulation.runUntil(secondsToMicros(SECONDS));
   return (simulation.eventCount * 1_000) / (performance.now() - start);
 }
 

@@ -1,4 +1,4 @@
-import { microsOfSeconds } from '../src/kernel/index.ts';
+import { secondsToMicros } from '../src/kernel/index.ts';
 import { draw } from '../src/kernel/random.ts';
 import { History } from '../src/playback/history.ts';
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';
@@ -16,7 +16,7 @@ function recording(): History {
     folds: [...workQueue.watchers, ...workQueue.measures],
     now: () => performance.now(),
   });
-  history.advanceTo(microsOfSeconds(MINUTES * 60));
+  history.advanceTo(secondsToMicros(MINUTES * 60));
   return history;
 }
 

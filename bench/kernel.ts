@@ -1,6 +1,6 @@
-import { createSimulation, microsOfSeconds } from '../src/kernel/index.ts';
+import { createSimulation, secondsToMicros } from '../src/kernel/index.ts';
 import type { Fold } from '../src/kernel/types.ts';
-import { defaultsOf } from '../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../src/scenarios/parameters.ts';
 import { world as leaderElection } from '../src/worlds/leader-election/index.ts';
 import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.ts';
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';
@@ -8,7 +8,7 @@ import { type MeasuredRun, measureMachines, printMachines, RAFT } from './machin
 
 /** Eight busy workers, failures and retries: the run that the figures are taken on. */
 export const BUSY = {
-  ...defaultsOf(workQueue),
+  ...getDefaultParameters(workQueue),
   workers: 8,
   arrivals: 'poisson',
   arrivalRatePerSecond: 4,
@@ -40,10 +40,10 @@ const ELECTION: MeasuredRun = {
   words: 'leader-election, leader killed',
   world: leaderElection.kernel,
   // Its producers are those of the work queue, whose machines read more than this world lets one set.
-  parameters: { ...defaultsOf(workQueue), ...defaultsOf(leaderElection) },
+  parameters: { ...getDefaultParameters(workQueue), ...getDefaultParameters(leaderElection) },
   script: [
-    { atMicros: microsOfSeconds(100), command: { do: 'crash', target: 'coordinator-1' } },
-    { atMicros: microsOfSeconds(200), command: { do: 'restart', target: 'coordinator-1' } },
+    { atMicros: secondsToMicros(100), command: { do: 'crash', target: 'coordinator-1' } },
+    { atMicros: secondsToMicros(200), command: { do: 'restart', target: 'coordinator-1' } },
   ],
   seconds: SECONDS,
 };
@@ -63,7 +63,7 @@ function run(
     ...(listening === 'everybody' ? { folds } : {}),
   });
   const start = performance.now();
-  simulation.runUntil(microsOfSeconds(seconds));
+  simulation.runUntil(secondsToMicros(seconds));
   return { seconds: (performance.now() - start) / 1_000, events: simulation.eventCount };
 }
 

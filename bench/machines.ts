@@ -2,15 +2,15 @@ import {
   createSimulation,
   type Env,
   type KernelWorld,
-  microsOfMs,
-  microsOfSeconds,
+  msToMicros,
   type Parameters,
   type Process,
   type ProcessEvent,
   type ScriptEntry,
+  secondsToMicros,
 } from '../src/kernel/index.ts';
 import type { MachineProcess } from '../src/machines/machineProcess.ts';
-import { defaultsOf } from '../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.ts';
 import { xstateProcess } from '../tests/support/xstateProcess.ts';
 
@@ -58,7 +58,7 @@ export function measureMachines({ world, parameters, script, seconds }: Measured
   const record = (replace: (process: Process) => Process): readonly Handled[] => {
     const handled: Handled[] = [];
     const recording = recordingWorld(world, handled, replace);
-    createSimulation({ world: recording, parameters, seed: 7, script }).runUntil(microsOfSeconds(seconds));
+    createSimulation({ world: recording, parameters, seed: 7, script }).runUntil(secondsToMicros(seconds));
     return handled;
   };
   const again = (handled: readonly Handled[]) => {
@@ -81,10 +81,10 @@ export function measureMachines({ world, parameters, script, seconds }: Measured
 function randomFaults(seconds: number): readonly ScriptEntry[] {
   const script: ScriptEntry[] = [];
   for (let second = 2; second < seconds; second += 2) {
-    script.push({ atMicros: microsOfSeconds(second), command: { do: 'crash', target: 'leader' } });
+    script.push({ atMicros: secondsToMicros(second), command: { do: 'crash', target: 'leader' } });
     for (let n = 1; n <= 5; n++) {
       script.push({
-        atMicros: microsOfSeconds(second) + microsOfMs(1_000),
+        atMicros: secondsToMicros(second) + msToMicros(1_000),
         command: { do: 'restart', target: `server-${n}` },
       });
     }
@@ -98,7 +98,7 @@ const RAFT_SECONDS = 120;
 export const RAFT: MeasuredRun = {
   words: 'five Raft servers, leader killed',
   world: replicatedQueue.kernel,
-  parameters: { ...defaultsOf(replicatedQueue), operationIntervalMs: 200 },
+  parameters: { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200 },
   script: randomFaults(RAFT_SECONDS),
   seconds: RAFT_SECONDS,
 };

@@ -1,16 +1,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { microsOfMs } from '../src/kernel/time.ts';
+import { msToMicros } from '../src/kernel/time.ts';
 import { gaugeAt } from '../src/panels/Stage/gauge.ts';
 import { stillOf } from '../src/panels/Stage/still.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
 import type { Scenario } from '../src/scenarios/types.ts';
 import type { Size } from '../src/stage/parts/box.ts';
-import { LEAST_PX, Pen } from '../src/stage/pen.ts';
+import { MIN_FONT_PX, Painter } from '../src/stage/pen.ts';
 import type { Mark } from '../src/stage/picture.ts';
-import type { Plan } from '../src/stage/stage.ts';
-import type { Figure, FigureSize, StageMoment } from '../src/stage/stageWorld.ts';
+import type { SceneLayout } from '../src/stage/stage.ts';
+import type { SceneContext, Shape, ShapeSize } from '../src/stage/stageWorld.ts';
 import { stageLoaders } from '../src/worlds/parts.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
@@ -25,7 +25,7 @@ const STAGE: Size = { width: 1000, height: 520 };
 type Looks = { readonly looks: unknown; readonly atMicros: number };
 
 /** What the worlds make of each figure. */
-const seen = new Map<Figure<unknown>, Map<string, Looks>>();
+const seen = new Map<Shape<unknown>, Map<string, Looks>>();
 
 /** Other names are no other state, nor are other numbers, but for none. */
 const stateOf = (looks: unknown): string =>
@@ -35,24 +35,24 @@ const stateOf = (looks: unknown): string =>
     return typeof value === 'string' && !/tone$/i.test(name) ? '' : value;
   });
 
-function noteFigures({ groups }: Plan, frame: Frame): void {
-  const moment: StageMoment = { view: frame.view, fold: (id) => frame.fold(id) };
-  for (const { group, places } of groups) {
-    const states = seen.get(group.figure) ?? new Map<string, Looks>();
-    seen.set(group.figure, states);
+function noteFigures({ groups }: SceneLayout, frame: Frame): void {
+  const moment: SceneContext = { view: frame.view, fold: (id) => frame.fold(id) };
+  for (const { group, placements: places } of groups) {
+    const states = seen.get(group.shape) ?? new Map<string, Looks>();
+    seen.set(group.shape, states);
     for (const { address } of places) {
-      const looks = group.looksOf(address, moment);
+      const looks = group.getProps(address, moment);
       const state = stateOf(looks);
       if (!states.has(state)) states.set(state, { looks: structuredClone(looks), atMicros: frame.atMicros });
     }
   }
 }
 
-function drawFigure(figure: Figure<unknown>, size: FigureSize, { looks, atMicros }: Looks) {
+function drawFigure(figure: Shape<unknown>, size: ShapeSize, { looks, atMicros }: Looks) {
   const [width, height] = [Math.min(size.width[1], STAGE.width), Math.min(size.height[1], STAGE.height)];
   const box = { x: 0, y: 0, width, height };
-  const body = figure.bodyIn?.(box, size.name, 1, 'x') ?? box;
-  const pen = new Pen(1, LEAST_PX.x);
+  const body = figure.getBody?.(box, size.name, 1, 'x') ?? box;
+  const pen = new Painter(1, MIN_FONT_PX.x);
   figure.draw(looks, { address: '', box, body, isRound: figure.isRound === true, size: size.name }, pen);
   return { size: box, marks: [...pen.marks, ...pen.gauges.map((gauge) => gaugeAt(gauge, atMicros))] };
 }
@@ -94,7 +94,7 @@ async function scenarios(selected: readonly Scenario[]) {
       now: () => 0,
     });
     const pictures = [opensAtMs, (opensAtMs + untilMs) / 2].map((atMs) => {
-      session.getState().seek(microsOfMs(atMs));
+      session.getState().seek(msToMicros(atMs));
       const { frame } = session.getState();
       const { plan, marks } = stillOf(stage, frame, STAGE);
       noteFigures(plan, frame);
@@ -111,7 +111,7 @@ async function scenarios(selected: readonly Scenario[]) {
 }
 
 function figures() {
-  const files = import.meta.glob<{ readonly [name: string]: Figure<unknown> }>('../src/stage/figures/*.ts', {
+  const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../src/stage/figures/*.ts', {
     eager: true,
   });
   return Object.values(files).flatMap((file) =>

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { microsOfMs } from '../src/kernel/time.ts';
+import { msToMicros } from '../src/kernel/time.ts';
 import { narrate } from '../src/lab/narrate.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Scenario, World } from '../src/scenarios/types.ts';
@@ -49,7 +49,7 @@ function shownAtMs(scenario: Scenario, world: World): number {
   const { opensAtMs = 0, untilMs } = scenario;
   for (let moment = 1; moment < MOMENTS; moment++) {
     const atMs = Math.round(opensAtMs + (moment * (untilMs - opensAtMs)) / MOMENTS);
-    session.getState().seek(microsOfMs(atMs));
+    session.getState().seek(msToMicros(atMs));
     if (isShown(scenario, session.getState())) return atMs;
   }
   return untilMs;

@@ -1,8 +1,8 @@
 import { marksOf } from '../panels/Stage/faces.ts';
 import { createSession } from '../playback/session.ts';
-import { Pen, r } from '../stage/pen.ts';
-import type { Gauge, Mark, Traveller } from '../stage/picture.ts';
-import { pictureOf, planStage, type StageOptions } from '../stage/stage.ts';
+import { Painter, round1 } from '../stage/pen.ts';
+import type { Gauge, Mark, Sprite } from '../stage/picture.ts';
+import { buildScene, layoutScene, type SceneOptions } from '../stage/stage.ts';
 import { catalogue } from '../worlds/work-queue/catalogue.ts';
 import { stage } from '../worlds/work-queue/stage.ts';
 import type { Film, MarkId, StoredMark } from './film.ts';
@@ -28,7 +28,7 @@ const places = new Map<string, MarkId>();
 function stored({ key: _, marks: within, ...mark }: Mark): MarkId {
   const one: StoredMark = { ...mark, ...(within !== undefined && { marks: within.map(stored) }) };
   // A tenth of a pixel is exact enough, and shorter.
-  const text = JSON.stringify(one).replace(/\d+\.\d{2,}(?=[A-Zhv ])/g, (long) => String(r(Number(long))));
+  const text = JSON.stringify(one).replace(/\d+\.\d{2,}(?=[A-Zhv ])/g, (long) => String(round1(Number(long))));
   const place = places.get(text) ?? marks.push(JSON.parse(text)) - 1;
   places.set(text, place);
   return place;
@@ -44,13 +44,13 @@ function film(width: number, height: number): Film {
   const room = { size: { width, height }, unit: 1, insets: { top: 0, bottom: 0 } };
   const shots: { atMicros: number; marks: readonly MarkId[] }[] = [];
   const gauges = new Map<string, Gauge & { readonly fromMicros: number; readonly untilMicros: number }>();
-  const travellers = new Map<string, Traveller>();
+  const travellers = new Map<string, Sprite>();
   let ground: readonly Mark[] = [];
   for (const frame of scene) {
     const { view, atMicros } = frame;
-    const options: StageOptions = { drops: [], fold: (id) => frame.fold(id) };
-    const plan = planStage(withoutFloor, view, options, room);
-    const picture = pictureOf(withoutFloor, plan, view, atMicros, options);
+    const options: SceneOptions = { drops: [], fold: (id) => frame.fold(id) };
+    const plan = layoutScene(withoutFloor, view, options, room);
+    const picture = buildScene(withoutFloor, plan, view, atMicros, options);
     ground = picture.ground;
     const shown = picture.nodes.map((node) => stored({ tag: 'g', attributes: {}, marks: node.marks }));
     if (String(shown) !== String(shots.at(-1)?.marks)) shots.push({ atMicros, marks: shown });
@@ -89,7 +89,7 @@ function film(width: number, height: number): Film {
 export const wide = film(720, 360);
 export const tall = film(358, 420);
 
-const pen = new Pen(1, 14);
+const pen = new Painter(1, 14);
 pen.card({ id: 1 }, { x: 0, y: 0 });
 /** The photo that the page asks for. */
 export const wanted = pen.marks.map(stored);

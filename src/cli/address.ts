@@ -1,5 +1,5 @@
 import { accept, refuse } from '../scenarios/sentences.ts';
-import { asWritten } from '../scenarios/sentLink.ts';
+import { normaliseLink } from '../scenarios/sentLink.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { lessonOf, lessonProblemOf } from '../workshop/lessonOf.ts';
 import { linkTextOf } from '../workshop/queryLink.ts';
@@ -10,7 +10,7 @@ const LESSON = /#\/learn\/([\w-]+)[?&]?(.*)$/;
 
 /** The link that an address of the site opens: of a run, of a lesson, or of a scenario's own page. */
 export function linkAt(address: string): Checked<string> {
-  const text = asWritten(address);
+  const text = normaliseLink(address);
   const [, preset, more] = PREVIEW.exec(text) ?? [];
   if (preset !== undefined) return accept(`#/play?s=${preset}${more ? `&${more}` : ''}`);
   const [, lesson, keys] = LESSON.exec(text) ?? [];

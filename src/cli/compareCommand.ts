@@ -1,7 +1,7 @@
-import { microsOfMs } from '../kernel/time.ts';
-import { figuresOf, type PromiseResult, resultOf, startRun } from '../lab/run.ts';
-import type { Figure } from '../measures/measure.ts';
-import { SIDES, sideOf } from '../scenarios/compare.ts';
+import { msToMicros } from '../kernel/time.ts';
+import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../lab/run.ts';
+import type { MetricValue } from '../measures/measure.ts';
+import { getSideScenario, SIDES } from '../scenarios/compare.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
 import { type Command, type Context, givenScenario, SCENARIO_OPTIONS } from './context.ts';
@@ -19,9 +19,9 @@ export const compareCommand: Command = {
     const { world, columns } = given.value;
     const runs = columns.map(({ scenario }) => {
       const simulation = startRun(scenario, world);
-      simulation.runUntil(microsOfMs(scenario.untilMs));
-      const { promises } = resultOf(simulation, scenario, world, {});
-      return { figures: figuresOf(simulation, world), promises };
+      simulation.runUntil(msToMicros(scenario.untilMs));
+      const { promises } = getRunResult(simulation, scenario, world, {});
+      return { figures: getMetricValues(simulation, world), promises };
     });
     const [first, second] = runs as [(typeof runs)[0], (typeof runs)[0]];
     const figures = [...first.figures, ...second.figures.filter((one) => !first.figures.some(isLike(one)))];
@@ -62,27 +62,30 @@ async function givenSides(context: Context): Promise<Checked<{ world: World; col
   });
   if (other !== undefined) {
     if (other.world === world)
-      return accept({ world, columns: given.map((one) => column(one.scenario.title, sideOf(one.scenario, 'first'))) });
+      return accept({
+        world,
+        columns: given.map((one) => column(one.scenario.title, getSideScenario(one.scenario, 'first'))),
+      });
     return refuse('SCENARIO', `the scenarios are of the worlds ${world.id} and ${other.world.id}: expected one world`);
   }
   const { compare } = scenario;
   if (compare === undefined)
     return refuse('SCENARIO', 'the scenario has one side only: expected a second SCENARIO to compare it with');
-  return accept({ world, columns: SIDES.map((side) => column(compare[side].label, sideOf(scenario, side))) });
+  return accept({ world, columns: SIDES.map((side) => column(compare[side].label, getSideScenario(scenario, side))) });
 }
 
 const isLike =
-  ({ id, window }: Figure) =>
-  (other: Figure): boolean =>
+  ({ id, window }: MetricValue) =>
+  (other: MetricValue): boolean =>
     other.id === id && other.window === window;
 
-function wordsOf(figure: Figure | undefined): string {
+function wordsOf(figure: MetricValue | undefined): string {
   if (figure?.value === undefined) return '–';
   const value = Number(figure.value.toFixed(2));
   return figure.unit === 'ms' ? `${value} ms` : String(value);
 }
 
-function verdictOf({ kept, brokenAtMs = 0 }: PromiseResult): string {
+function verdictOf({ kept, brokenAtMs = 0 }: InvariantResult): string {
   if (kept === null) return 'open';
   return kept ? 'kept' : `broken at ${(brokenAtMs / 1000).toFixed(3)} s`;
 }

@@ -1,17 +1,17 @@
 import type { Readable } from 'node:stream';
 import type { Json } from '../kernel/types.ts';
-import type { LabWorker } from '../lab/pool.ts';
+import type { AnalysisWorker } from '../lab/pool.ts';
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import { findWorld } from '../scenarios/catalogue.ts';
-import { SEED_MOST } from '../scenarios/change.ts';
-import { longestMs } from '../scenarios/commands.ts';
+import { MAX_SEED } from '../scenarios/change.ts';
+import { getMaxRunMs } from '../scenarios/commands.ts';
 import { withParameter, withSeed } from '../scenarios/compare.ts';
 import type { OpenedLink } from '../scenarios/link.ts';
-import { parameterOf } from '../scenarios/parameters.ts';
+import { findParameter } from '../scenarios/parameters.ts';
 import { readParameterText } from '../scenarios/parameterText.ts';
 import { endingAt } from '../scenarios/scenario.ts';
 import { checkScenario } from '../scenarios/schema.ts';
-import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
 import { readScenario } from './input.ts';
 import { readWhole, type Words } from './options.ts';
@@ -32,7 +32,7 @@ export type RuleHost = Omit<ProgramOptions, 'onLog' | 'needs'> & {
 export type Context = {
   readonly words: Words;
   readonly catalogue: Catalogue;
-  readonly createWorker: () => LabWorker;
+  readonly createWorker: () => AnalysisWorker;
   readonly stdin: Readable;
   readonly stdout: Sink;
   readonly stderr: Sink;
@@ -84,13 +84,13 @@ function changed(scenario: Scenario, { words, catalogue }: Context): Checked<Sce
   let next = scenario;
   const seedText = words.values.get('--seed');
   if (seedText !== undefined) {
-    const seed = readWhole('--seed', seedText, 0, SEED_MOST);
+    const seed = readWhole('--seed', seedText, 0, MAX_SEED);
     if (!seed.ok) return seed;
     next = withSeed(next, seed.value);
   }
   const untilText = words.values.get('--until-ms');
   if (untilText !== undefined) {
-    const untilMs = readWhole('--until-ms', untilText, 1, longestMs(scenario.untilMs));
+    const untilMs = readWhole('--until-ms', untilText, 1, getMaxRunMs(scenario.untilMs));
     if (!untilMs.ok) return untilMs;
     next = endingAt(next, untilMs.value);
   }
@@ -104,7 +104,7 @@ function changed(scenario: Scenario, { words, catalogue }: Context): Checked<Sce
 
 /** The value of a parameter as an option writes it: `0.5`, `true`, `exponential`, `3~5~8`. */
 export function parameterValue(world: World, name: string, text: string, option: string): Checked<Json> {
-  const description = parameterOf(world, name, option);
+  const description = findParameter(world, name, option);
   if (!description.ok) return refuse(option, `${option}: ${description.problem.sentence}`);
   return readParameterText(description.value, text, `${option}: parameter ${name}`);
 }
@@ -114,5 +114,5 @@ export function givenPromise({ words }: Context, world: World): Checked<string |
   const wanted = words.values.get('--promise');
   const ids = world.watchers.map(({ id }) => id);
   if (wanted === undefined || ids.includes(wanted)) return accept(wanted);
-  return refuse('--promise', `--promise is ${show(wanted)}: expected ${oneOf(ids)}`);
+  return refuse('--promise', `--promise is ${describeValue(wanted)}: expected ${oneOf(ids)}`);
 }

@@ -1,14 +1,14 @@
 import { readFileSync, watchFile, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { attack, throwWhereStopped } from '../exercises/attack.ts';
-import type { AttackedCheck } from '../exercises/news.ts';
-import { RuleMistake } from '../exercises/ruleMistake.ts';
+import { stressTestRule, throwIfRuleFailed } from '../exercises/attack.ts';
+import type { StressTestCheck } from '../exercises/news.ts';
+import { RuleCodeError } from '../exercises/ruleMistake.ts';
 import type { Json } from '../kernel/types.ts';
 import { findWorld } from '../scenarios/catalogue.ts';
 import { linkClass, writeLink } from '../scenarios/link.ts';
 import { exportScenario } from '../scenarios/scenario.ts';
 import { checkScenario } from '../scenarios/schema.ts';
-import { accept, didYouMean, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { type Exercise, toWatch } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
@@ -49,7 +49,7 @@ export const exerciseCommand: Command = {
     if (exercise === undefined) {
       const ids = exercises.map((one) => one.id);
       const guess = didYouMean(id ?? '', ids) || `: expected ${oneOf(['list', ...ids])}`;
-      return refuse('exercise', `there is no exercise ${show(id ?? '')}${guess}`);
+      return refuse('exercise', `there is no exercise ${describeValue(id ?? '')}${guess}`);
     }
     const command = values.get('--exec');
     if ((file === undefined) === (command === undefined) || more.length > 0)
@@ -82,7 +82,7 @@ type Attempt = {
   readonly host: RuleHost;
 };
 
-/** A rule that a learner wrote, wherever it runs. It throws a `RuleMistake` where it goes wrong. */
+/** A rule that a learner wrote, wherever it runs. It throws a `RuleCodeError` where it goes wrong. */
 type LearnersRule = {
   decide(question: Json): Json;
   /** Decides once more, when all runs are over. */
@@ -131,7 +131,7 @@ async function tryFile(attempt: Attempt, file: string): Promise<Checked<number>>
     return await judge(attempt, await ofFile(attempt, file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== undefined) return refuse(file, `${show(file)} can't be read (${code})`);
+    if (code !== undefined) return refuse(file, `${describeValue(file)} can't be read (${code})`);
     return refuseMistake(error, file);
   }
 }
@@ -152,7 +152,7 @@ async function tryAtEachSave(attempt: Attempt, file: string): Promise<never> {
 }
 
 function refuseMistake(error: unknown, file?: string) {
-  if (!(error instanceof RuleMistake)) throw error;
+  if (!(error instanceof RuleCodeError)) throw error;
   const { sentence, line } = error.mistake;
   const place = line === undefined ? file : `${file}, line ${line}`;
   return refuse('', place === undefined ? sentence : `${place}: ${sentence}`);
@@ -167,9 +167,9 @@ async function judge(attempt: Attempt, rule: LearnersRule): Promise<Checked<numb
       if (!known.has(key)) known.set(key, rule.decide(question));
       return known.get(key)!;
     };
-    let checks: readonly AttackedCheck[] = [];
-    for await (const attacked of attack(exercise, async (use) => use(decide), runs)) {
-      throwWhereStopped(attacked);
+    let checks: readonly StressTestCheck[] = [];
+    for await (const attacked of stressTestRule(exercise, async (use) => use(decide), runs)) {
+      throwIfRuleFailed(attacked);
       checks = attacked.checks;
       if (attacked.runs === 0) continue;
       rule.onRun?.();
@@ -180,7 +180,7 @@ async function judge(attempt: Attempt, rule: LearnersRule): Promise<Checked<numb
       ([key, before]) => JSON.stringify(rule.decideAgain(JSON.parse(key))) !== JSON.stringify(before),
     );
     if (others.length > 0)
-      throw new RuleMistake(
+      throw new RuleCodeError(
         `Same question, other answer (${others.length} of ${again.length}). Take time and chance from the question, and keep nothing between two questions.`,
       );
     await write(context.stdout, `${table(checks, runs)}${whereToWatch(attempt, checks, rule.code)}`);
@@ -196,7 +196,7 @@ function sample<T>(all: readonly T[], most: number): readonly T[] {
   return Array.from({ length: Math.min(most, all.length) }, (_, k) => all[Math.floor(k * step)]!).reverse();
 }
 
-function table(checks: readonly AttackedCheck[], runs: number): string {
+function table(checks: readonly StressTestCheck[], runs: number): string {
   const width = Math.max(...checks.map(({ title }) => title.length));
   return checks
     .map(({ title, held, first }) => {
@@ -210,7 +210,7 @@ function table(checks: readonly AttackedCheck[], runs: number): string {
 /** The first run that broke a check, as its decisions: it opens without the program. What is too long for a link becomes a file. */
 function whereToWatch(
   { exercise, base, context, host }: Attempt,
-  checks: readonly AttackedCheck[],
+  checks: readonly StressTestCheck[],
   code?: string,
 ): string {
   const first = checks.find(({ first }) => first)?.first;

@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { readLog } from '../records/index.ts';
-import { inShort } from '../records/inShort.ts';
-import { isLog, LOG_BYTES_MOST } from '../records/isLog.ts';
+import { summarizeLog } from '../records/inShort.ts';
+import { isLog, MAX_LOG_BYTES } from '../records/isLog.ts';
 
 /** A file in a folder of logs, and one sentence about it. */
 export type FoundLog = {
@@ -16,8 +16,8 @@ export type FoundLog = {
 export function readFound(path: string): FoundLog {
   let bytes: Uint8Array;
   try {
-    if (statSync(path).size > LOG_BYTES_MOST)
-      return { sentence: `The file is larger than ${LOG_BYTES_MOST / 1_000_000} MB.` };
+    if (statSync(path).size > MAX_LOG_BYTES)
+      return { sentence: `The file is larger than ${MAX_LOG_BYTES / 1_000_000} MB.` };
     bytes = readFileSync(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
@@ -27,7 +27,7 @@ export function readFound(path: string): FoundLog {
   if (!isLog(path, bytes)) return path.endsWith('.json') ? {} : { sentence: 'This is no log of a queue.' };
   const reading = readLog(bytes);
   const log = { name: basename(path), bytes };
-  if (reading.ok) return { log, sentence: inShort(reading.log) };
+  if (reading.ok) return { log, sentence: summarizeLog(reading.log) };
   const { sentence } = reading.problem;
   // The page asks what the columns mean.
   return reading.columns.length > 0 || reading.question !== undefined ? { log, sentence } : { sentence };

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RuleMistake } from '../exercises/ruleMistake.ts';
+import { RuleCodeError } from '../exercises/ruleMistake.ts';
 import type { Json } from '../kernel/types.ts';
-import { textOfBytes } from '../scenarios/encoding.ts';
+import { decodeText } from '../scenarios/encoding.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
 /** The rule in a learner's own TypeScript file, which runs in the sandbox. `decideAgain` remembers nothing of what `decide` was asked. */
@@ -12,18 +12,18 @@ export type LearnerFile = {
   close(): void;
 };
 
-/** Throws a `RuleMistake` where the code can't run. `engineUrl` is `quickjs.wasm`; `onPrint` hears `console.log`. */
+/** Throws a `RuleCodeError` where the code can't run. `engineUrl` is `quickjs.wasm`; `onPrint` hears `console.log`. */
 export async function openFile(
   exercise: Exercise,
   path: string,
   engineUrl: URL,
   onPrint: (line: string) => void,
 ): Promise<LearnerFile> {
-  const { loadEngine, readRule } = await import('../exercises/sandbox/sandbox.ts');
-  const text = textOfBytes(readFileSync(path), 'it');
-  if (!text.ok) throw new RuleMistake(text.problem.sentence);
+  const { loadEngine, compileRule } = await import('../exercises/sandbox/sandbox.ts');
+  const text = decodeText(readFileSync(path), 'it');
+  if (!text.ok) throw new RuleCodeError(text.problem.sentence);
   const code = text.value;
-  const open = readRule(await loadEngine(readFileSync(engineUrl)), exercise, code);
+  const open = compileRule(await loadEngine(readFileSync(engineUrl)), exercise, code);
   const [first, second] = [await open(onPrint), await open()];
   return {
     code,

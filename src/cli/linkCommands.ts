@@ -1,6 +1,6 @@
 import { linkClass, writeLink } from '../scenarios/link.ts';
 import { exportScenario } from '../scenarios/scenario.ts';
-import { accept, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
@@ -34,7 +34,10 @@ export const linkCommand: Command = {
 export function readBase(text: string | undefined): Checked<string> {
   if (text === undefined) return accept('');
   if (!/^https?:\/\/[^\s#]+$/.test(text)) {
-    return refuse('--base', `--base is ${show(text)}: expected an address such as https://example.org/lockstep/`);
+    return refuse(
+      '--base',
+      `--base is ${describeValue(text)}: expected an address such as https://example.org/lockstep/`,
+    );
   }
   return accept(text);
 }

@@ -1,6 +1,6 @@
 import { closeSync, type Dirent, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasNameOfLog } from '../records/isLog.ts';
+import { hasLogExtension } from '../records/isLog.ts';
 
 /** A program may pause while it writes. After this time without a change, its file counts as written. */
 export const QUIET_MS = 3_000;
@@ -72,7 +72,7 @@ function filesIn(folder: string): File[] | undefined {
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return OTHERS.test(entry.name) ? [] : (filesIn(path) ?? []);
-    if (!entry.isFile() || !(hasNameOfLog(entry.name) || entry.name.endsWith('.json'))) return [];
+    if (!entry.isFile() || !(hasLogExtension(entry.name) || entry.name.endsWith('.json'))) return [];
     const status = statSync(path, { throwIfNoEntry: false });
     // A program that has just opened its file writes soon.
     return status === undefined || status.size === 0

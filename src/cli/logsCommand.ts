@@ -1,5 +1,5 @@
 import { logSources } from '../records/logSources.ts';
-import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 
@@ -14,7 +14,7 @@ export const logsCommand: Command = {
     const found = logSources.filter(({ system }) => system.toLowerCase().includes(wanted));
     if (found.length === 0) {
       const systems = logSources.map(({ system }) => system);
-      return refuse('SYSTEM', `there is no query for ${show(wanted)}: expected ${oneOf(systems)}`);
+      return refuse('SYSTEM', `there is no query for ${describeValue(wanted)}: expected ${oneOf(systems)}`);
     }
     const told = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
     await write(stdout, told.join('\n\n'));

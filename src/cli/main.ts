@@ -1,9 +1,9 @@
 import process from 'node:process';
 import type { Readable } from 'node:stream';
-import type { LabWorker } from '../lab/pool.ts';
+import type { AnalysisWorker } from '../lab/pool.ts';
 import type { Catalogue } from '../scenarios/catalogue.ts';
-import type { OpenQuestion } from '../scenarios/recordedRule.ts';
-import { didYouMean, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import type { UnansweredQuestionError } from '../scenarios/recordedRule.ts';
+import { describeValue, didYouMean, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { catalogue as released } from '../worlds/released.ts';
 import { compareCommand } from './compareCommand.ts';
@@ -28,7 +28,7 @@ import { worldsCommand } from './worldsCommand.ts';
 export type Surroundings = {
   /** The bundled `lab/nodeWorker.ts`. */
   readonly workerUrl?: URL;
-  readonly createWorker?: () => LabWorker;
+  readonly createWorker?: () => AnalysisWorker;
   readonly ruleHost?: RuleHost;
   /** How people call the command line. */
   readonly call?: string;
@@ -91,7 +91,7 @@ async function perform(
   if (command === undefined) {
     const names = [...[...COMMANDS, ...others].map((candidate) => candidate.name), 'help'];
     const guess = didYouMean(name, names) || `: expected ${oneOf(names)}`;
-    return refuse('command', `there is no command ${show(name)}${guess}`);
+    return refuse('command', `there is no command ${describeValue(name)}${guess}`);
   }
   const words = readWords(rest, name, command.options);
   if (!words.ok) return words;
@@ -107,7 +107,7 @@ async function perform(
   try {
     return await command.run(context);
   } catch (error) {
-    if ((error as Partial<OpenQuestion> | undefined)?.question === undefined) throw error;
+    if ((error as Partial<UnansweredQuestionError> | undefined)?.question === undefined) throw error;
     return refuse('SCENARIO', RULE_IS_OPEN);
   }
 }

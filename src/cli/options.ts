@@ -1,4 +1,4 @@
-import { accept, didYouMean, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 
 /** `flag`: stands alone · `value`: one value follows · `pairs`: one or more `name=value` follow. */
@@ -62,10 +62,11 @@ export function readWords(argv: readonly string[], command: string, allowed: rea
     const kind = OPTIONS[name];
     if (kind === undefined || !allowed.includes(name)) {
       const guess = didYouMean(name, allowed) || `: expected ${oneOf(allowed) || 'none'}`;
-      return refuse(name, `${command} has no option ${show(name)}${guess}`);
+      return refuse(name, `${command} has no option ${describeValue(name)}${guess}`);
     }
     if (kind === 'flag') {
-      if (attached !== undefined) return refuse(name, `${name} is ${show(attached)}: expected nothing after it`);
+      if (attached !== undefined)
+        return refuse(name, `${name} is ${describeValue(attached)}: expected nothing after it`);
       flags.add(name);
     } else if (kind === 'value') {
       const value = attached ?? argv[++at];
@@ -78,7 +79,7 @@ export function readWords(argv: readonly string[], command: string, allowed: rea
       if (given.length === 0) return refuse(name, `${name} has no value: expected name=value after it`);
       for (const pair of given) {
         const split = pair.indexOf('=');
-        if (split < 1) return refuse(name, `${name} is ${show(pair)}: expected name=value`);
+        if (split < 1) return refuse(name, `${name} is ${describeValue(pair)}: expected name=value`);
         const before = pairs.get(name) ?? [];
         const key = pair.slice(0, split);
         if (before.some(([other]) => other === key)) {
@@ -102,7 +103,7 @@ function pairsAfter(argv: readonly string[], from: number): string[] {
 /** A whole number from an option, within bounds. */
 export function readWhole(name: string, text: string, min: number, max: number): Checked<number> {
   if (/^[0-9]{1,16}$/.test(text) && Number(text) >= min && Number(text) <= max) return accept(Number(text));
-  return refuse(name, `${name} is ${show(text)}: expected a whole number from ${min} to ${max}`);
+  return refuse(name, `${name} is ${describeValue(text)}: expected a whole number from ${min} to ${max}`);
 }
 
 /** `1..1000`, or one number. */
@@ -111,7 +112,7 @@ export function readRange(name: string, text: string, max: number): Checked<{ fi
   const first = Number(form?.[1]);
   const last = Number(form?.[2] ?? form?.[1]);
   if (form !== null && first <= last && last <= max) return accept({ first, last });
-  return refuse(name, `${name} is ${show(text)}: expected first..last, each from 0 to ${max}, e.g. 1..1000`);
+  return refuse(name, `${name} is ${describeValue(text)}: expected first..last, each from 0 to ${max}, e.g. 1..1000`);
 }
 
 /** `2/4`: the second of four parts. */
@@ -120,5 +121,5 @@ export function readShard(name: string, text: string): Checked<{ index: number; 
   const index = Number(form?.[1]);
   const of = Number(form?.[2]);
   if (form !== null && index >= 1 && index <= of) return accept({ index, of });
-  return refuse(name, `${name} is ${show(text)}: expected part/parts, e.g. 1/4`);
+  return refuse(name, `${name} is ${describeValue(text)}: expected part/parts, e.g. 1/4`);
 }

@@ -1,5 +1,5 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { TraceEntry } from '../kernel/types.ts';
 import { HOUR_MS } from '../scenarios/commands.ts';
 import type { SideName } from '../scenarios/types.ts';
@@ -53,8 +53,8 @@ export function traceLine(entry: TraceEntry, side?: SideName): string {
 
 /** `  12.345 s`, after an hour `9:53:08.800`: the time before a told line. */
 export function timeColumn(atMicros: number): string {
-  if (atMicros >= microsOfMs(HOUR_MS)) return formatTime(atMicros).padStart(11);
-  return `${(msOfMicros(atMicros) / 1000).toFixed(3).padStart(9)} s`;
+  if (atMicros >= msToMicros(HOUR_MS)) return formatTime(atMicros).padStart(11);
+  return `${(microsToMs(atMicros) / 1000).toFixed(3).padStart(9)} s`;
 }
 
 /** The progress of many runs is written so many times. */

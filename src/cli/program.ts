@@ -1,5 +1,5 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { RuleMistake } from '../exercises/ruleMistake.ts';
+import { RuleCodeError } from '../exercises/ruleMistake.ts';
 import type { Json } from '../kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
@@ -10,7 +10,7 @@ const PATIENCE: Patience = { firstMs: 60_000, nextMs: 5_000 };
 /** An answer may follow a printed line at once. After so long without one, somebody should know. */
 const SILENT_MS = 1_000;
 
-/** A learner's program, which answers questions line by line. `decide` throws a `RuleMistake` where it does not do so. */
+/** A learner's program, which answers questions line by line. `decide` throws a `RuleCodeError` where it does not do so. */
 export type Program = { decide(question: Json): Json; close(): Promise<void> };
 
 /** What starts a program: a line for the shell, or its name and words. */
@@ -70,18 +70,18 @@ export function startProgram(
         const news = hear(printed === undefined ? until : Math.min(until, performance.now() + SILENT_MS));
         if (news === undefined && printed !== undefined && performance.now() < until) {
           const expected = `an answer is one line of JSON, such as ${exampleFor(starter, question)}`;
-          if (bareAnswer.test(printed)) throw new RuleMistake(`Your program has answered ${printed}: ${expected}`);
+          if (bareAnswer.test(printed)) throw new RuleCodeError(`Your program has answered ${printed}: ${expected}`);
           onLog(`Your program has printed this, and no answer yet: ${expected}`);
           printed = undefined;
           continue;
         }
         if (news === undefined)
-          throw new RuleMistake(
+          throw new RuleCodeError(
             `Your program has not answered ${asked} within ${limitMs / 1_000} s. Does it write one line for each line it reads, and flush?`,
           );
-        if ('ended' in news && needs !== undefined && !hasAnswered) throw new RuleMistake(needs);
+        if ('ended' in news && needs !== undefined && !hasAnswered) throw new RuleCodeError(needs);
         if ('ended' in news)
-          throw new RuleMistake(`Your program has ended (${news.ended}) instead of answering ${asked}`);
+          throw new RuleCodeError(`Your program has ended (${news.ended}) instead of answering ${asked}`);
         const line = news.line.replace(/^\uFEFF/, '');
         if (line.startsWith('{')) {
           limitMs = patience.nextMs;
@@ -113,14 +113,14 @@ function decisionIn(line: string, refuse: Exercise['refuse']): Json {
   const expected = refuse(decision);
   if (expected === undefined) return decision;
   const example = refuse(true) === undefined ? ', such as {"answer":true}' : '';
-  throw new RuleMistake(`Your program has answered ${line}: expected ${expected}${example}.`);
+  throw new RuleCodeError(`Your program has answered ${line}: expected ${expected}${example}.`);
 }
 
 function fieldsOf(line: string): Fields {
   try {
     return JSON.parse(line);
   } catch {
-    throw new RuleMistake(`Your program has answered ${line}, which is not JSON.`);
+    throw new RuleCodeError(`Your program has answered ${line}, which is not JSON.`);
   }
 }
 

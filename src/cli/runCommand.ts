@@ -1,5 +1,5 @@
 import { isBroken, runScenario } from '../lab/run.ts';
-import { SIDES, sideOf } from '../scenarios/compare.ts';
+import { getSideScenario, SIDES } from '../scenarios/compare.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Scenario, SideName } from '../scenarios/types.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
@@ -25,7 +25,9 @@ export const runCommand: Command = {
         hash: flags.has('--hash'),
         ...(file && { onEntry: (entry) => file.add(traceLine(entry, side)) }),
       });
-    const results = scenario.compare ? SIDES.map((side) => run(sideOf(scenario, side), side)) : [run(scenario)];
+    const results = scenario.compare
+      ? SIDES.map((side) => run(getSideScenario(scenario, side), side))
+      : [run(scenario)];
     file?.close();
     const [first, second] = results;
     await write(context.stdout, `${JSON.stringify(second ? { first, second } : first, null, 2)}\n`);

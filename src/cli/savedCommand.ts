@@ -1,9 +1,9 @@
-import { lateChangesIn } from '../lab/hindsight/lateChanges.ts';
-import { pricesIn } from '../lab/hindsight/price.ts';
-import { saved } from '../lab/hindsight/saved.ts';
-import { changeWords, lateWords, partWords, timeWords } from '../lab/hindsight/words.ts';
+import { createPartialFixFinder } from '../lab/hindsight/lateChanges.ts';
+import { createCostDescriber } from '../lab/hindsight/price.ts';
+import { findFixes } from '../lab/hindsight/saved.ts';
+import { describeFix, describeFixPeriod, describeLateChange, describePartialFix } from '../lab/hindsight/words.ts';
 import { runScenario } from '../lab/run.ts';
-import { sideOf } from '../scenarios/compare.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import { formatDuration } from '../words/format.ts';
 import { type Command, givenPromise, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';
@@ -22,7 +22,7 @@ export const savedCommand: Command = {
     const { world } = given.value;
     const promised = givenPromise(context, world);
     if (!promised.ok) return promised;
-    const scenario = sideOf(given.value.scenario, 'first');
+    const scenario = getSideScenario(given.value.scenario, 'first');
     if (scenario.rule !== undefined) return refuse('SCENARIO', RULE_CANNOT_ANSWER);
     const wanted = promised.value;
     const broken = runScenario(scenario, world).promises.filter(
@@ -36,17 +36,17 @@ export const savedCommand: Command = {
     for (const { id, brokenAtMs } of broken) {
       const { title } = world.watchers.find((watcher) => watcher.id === id)!;
       await write(context.stdout, `${title}: broken at ${formatDuration(brokenAtMs! * 1_000)}\n`);
-      const pricesOf = pricesIn(scenario, world);
-      const lateOf = lateChangesIn(scenario, world, id);
+      const pricesOf = createCostDescriber(scenario, world);
+      const lateOf = createPartialFixFinder(scenario, world, id);
       let isAny = false;
-      for (const row of saved(scenario, world, id)) {
+      for (const row of findFixes(scenario, world, id)) {
         isAny = true;
-        const parts = [changeWords(row, world), timeWords(row, scenario.speed), ...pricesOf(row)];
+        const parts = [describeFix(row, world), describeFixPeriod(row, scenario.speed), ...pricesOf(row)];
         await write(context.stdout, `  ${parts.join(' · ')}\n`);
         const late = lateOf(row);
         if (late === undefined) continue;
-        const saves = late.changes.map((one) => lateWords(late, one));
-        await write(context.stdout, `    ${[partWords(late), ...saves].join(' · ')}\n`);
+        const saves = late.changes.map((one) => describeLateChange(late, one));
+        await write(context.stdout, `    ${[describePartialFix(late), ...saves].join(' · ')}\n`);
       }
       if (!isAny) await write(context.stdout, '  None of the changes that we tried would have saved it.\n');
     }

@@ -1,14 +1,14 @@
-import { faultKindsOf, usualMix } from '../lab/faults.ts';
-import { attack } from '../lab/search.ts';
-import { tookWords, triedWords } from '../lab/tookWords.ts';
-import { SEED_MOST } from '../scenarios/change.ts';
+import { getApplicableFaultKinds, getDefaultFaultMix } from '../lab/faults.ts';
+import { fuzzWithSeed } from '../lab/search.ts';
+import { describeFruitlessSearch, describeShrinkResult } from '../lab/tookWords.ts';
+import { MAX_SEED } from '../scenarios/change.ts';
 import { HOUR_MS } from '../scenarios/commands.ts';
-import { sideOf } from '../scenarios/compare.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
 import { FAULT_KINDS, type FaultKind, type FaultMix } from '../scenarios/faultMix.ts';
 import { writeLink } from '../scenarios/link.ts';
-import { RULE_HAS_ENDED } from '../scenarios/recordedRule.ts';
+import { RECORDING_EXHAUSTED_MESSAGE } from '../scenarios/recordedRule.ts';
 import { exportScenario } from '../scenarios/scenario.ts';
-import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
 import { type Command, type Context, givenPromise, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { readRange, readWhole } from './options.ts';
@@ -26,11 +26,11 @@ export const searchCommand: Command = {
     const given = await givenScenario(context);
     if (!given.ok) return given;
     const { world } = given.value;
-    const scenario = sideOf(given.value.scenario, 'first');
-    if (scenario.rule !== undefined) return refuse('SCENARIO', RULE_HAS_ENDED);
+    const scenario = getSideScenario(given.value.scenario, 'first');
+    if (scenario.rule !== undefined) return refuse('SCENARIO', RECORDING_EXHAUSTED_MESSAGE);
     const promise = givenPromise(context, world);
     if (!promise.ok) return promise;
-    const seeds = readRange('--seeds', context.words.values.get('--seeds') ?? '1..1000', SEED_MOST);
+    const seeds = readRange('--seeds', context.words.values.get('--seeds') ?? '1..1000', MAX_SEED);
     if (!seeds.ok) return seeds;
     const mix = readMix(context, scenario, world);
     if (!mix.ok) return mix;
@@ -38,32 +38,32 @@ export const searchCommand: Command = {
     const { first, last } = seeds.value;
     const total = last - first + 1;
     for (let seed = first; seed <= last; seed++) {
-      const found = attack(scenario, world, { promises, mix: mix.value }, seed);
+      const found = fuzzWithSeed(scenario, world, { promises, mix: mix.value }, seed);
       showProgress(context.stderr, found === undefined ? seed - first + 1 : total, total);
       if (found === undefined) continue;
       const { title } = world.watchers.find(({ id }) => id === found.broke.promise)!;
       context.stderr.write(`Seed ${seed} breaks “${title}”. ${found.broke.because}\n`);
-      context.stderr.write(`${tookWords(found, world).join(' ')}\n`);
+      context.stderr.write(`${describeShrinkResult(found, world).join(' ')}\n`);
       context.stderr.write(`${writeLink(found.scenario, {}, context.catalogue)}\n`);
       await write(context.stdout, exportScenario(found.scenario, world));
       return accept(1);
     }
-    context.stderr.write(`${triedWords(total, mix.value)}\n`);
+    context.stderr.write(`${describeFruitlessSearch(total, mix.value)}\n`);
     return accept(0);
   },
 };
 
 function readMix({ words: { values } }: Context, scenario: Scenario, world: World): Checked<FaultMix> {
-  const usual = usualMix(scenario, world);
+  const usual = getDefaultFaultMix(scenario, world);
   const everyMs = readWhole('--every-ms', values.get('--every-ms') ?? `${usual.everyMs}`, 1, HOUR_MS);
   if (!everyMs.ok) return everyMs;
   const longestMs = readWhole('--longest-ms', values.get('--longest-ms') ?? `${usual.longestMs}`, 1, HOUR_MS);
   if (!longestMs.ok) return longestMs;
-  const possible = faultKindsOf(scenario, world);
+  const possible = getApplicableFaultKinds(scenario, world);
   const wanted = values.get('--faults')?.split(',') ?? possible;
   const unknown = wanted.find((kind) => !possible.includes(kind as FaultKind));
   if (unknown !== undefined)
-    return refuse('--faults', `--faults names ${show(unknown)}: expected one or more of ${oneOf(possible)}`);
+    return refuse('--faults', `--faults names ${describeValue(unknown)}: expected one or more of ${oneOf(possible)}`);
   const kinds = FAULT_KINDS.filter((kind) => wanted.includes(kind));
   return accept({ kinds, everyMs: everyMs.value, longestMs: longestMs.value });
 }

@@ -1,7 +1,7 @@
 import { runScenario } from '../lab/run.ts';
 import { shrink } from '../lab/shrink.ts';
-import { tookWords } from '../lab/tookWords.ts';
-import { sideOf } from '../scenarios/compare.ts';
+import { describeShrinkResult } from '../lab/tookWords.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
 import { exportScenario } from '../scenarios/scenario.ts';
 import { accept } from '../scenarios/sentences.ts';
 import { type Command, givenPromise, givenScenario, SCENARIO_OPTIONS } from './context.ts';
@@ -20,21 +20,21 @@ export const shrinkCommand: Command = {
     const given = await givenScenario(context);
     if (!given.ok) return given;
     const { world } = given.value;
-    const scenario = sideOf(given.value.scenario, 'first');
+    const scenario = getSideScenario(given.value.scenario, 'first');
     const promised = givenPromise(context, world);
     if (!promised.ok) return promised;
     const wanted = promised.value;
     const runs = readWhole('--runs', context.words.values.get('--runs') ?? '300', 1, RUNS_MOST);
     if (!runs.ok) return runs;
     const promise = wanted ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
-    const shrunk = promise && shrink(scenario, world, promise, { runsMost: runs.value });
+    const shrunk = promise && shrink(scenario, world, promise, { maxRuns: runs.value });
     if (!shrunk) {
       context.stderr.write(
         wanted === undefined ? 'This run breaks no promise.\n' : `This run does not break ${wanted}.\n`,
       );
       return accept(1);
     }
-    context.stderr.write(`${tookWords(shrunk, world).join(' ')}\n`);
+    context.stderr.write(`${describeShrinkResult(shrunk, world).join(' ')}\n`);
     await write(context.stdout, exportScenario(shrunk.scenario, world));
     return accept(0);
   },

@@ -2,8 +2,8 @@ import { availableParallelism } from 'node:os';
 import { runSweep } from '../lab/pool.ts';
 import { isBroken } from '../lab/run.ts';
 import { planSweep, type Variation } from '../lab/sweep.ts';
-import { SEED_MOST } from '../scenarios/change.ts';
-import { accept, refuse, show } from '../scenarios/sentences.ts';
+import { MAX_SEED } from '../scenarios/change.ts';
+import { accept, describeValue, refuse } from '../scenarios/sentences.ts';
 import type { Checked, World } from '../scenarios/types.ts';
 import { type Command, type Context, givenScenario, parameterValue, SCENARIO_OPTIONS } from './context.ts';
 import { readRange, readShard } from './options.ts';
@@ -44,7 +44,7 @@ function readPlan(context: Context, { scenario, world }: { scenario: Parameters<
   const seeds =
     seedsText === undefined
       ? accept({ first: scenario.seed, last: scenario.seed })
-      : readRange('--seeds', seedsText, SEED_MOST);
+      : readRange('--seeds', seedsText, MAX_SEED);
   if (!seeds.ok) return seeds;
   const shard = values.has('--shard') ? readShard('--shard', values.get('--shard')!) : accept({ index: 1, of: 1 });
   if (!shard.ok) return shard;
@@ -69,7 +69,7 @@ function readVariations(world: World, pairs: readonly (readonly [string, string]
       if (values.includes(value.value)) {
         return refuse(
           '--vary',
-          `--vary: parameter ${name} takes ${show(value.value)} twice: expected different values`,
+          `--vary: parameter ${name} takes ${describeValue(value.value)} twice: expected different values`,
         );
       }
       values.push(value.value);

@@ -1,9 +1,9 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { narrate } from '../lab/narrate.ts';
-import { figuresOf, type PromiseResult, resultOf, startRun } from '../lab/run.ts';
-import type { Figure } from '../measures/measure.ts';
-import { sideOf } from '../scenarios/compare.ts';
-import { spoken } from '../scenarios/names.ts';
+import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../lab/run.ts';
+import type { MetricValue } from '../measures/measure.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import { accept } from '../scenarios/sentences.ts';
 import type { World } from '../scenarios/types.ts';
 import { outageOf } from '../worlds/outages.ts';
@@ -23,7 +23,7 @@ export const tellCommand: Command = {
     const given = await givenScenario(context);
     if (!given.ok) return given;
     const { world } = given.value;
-    const scenario = sideOf(given.value.scenario, 'first');
+    const scenario = getSideScenario(given.value.scenario, 'first');
     if (context.words.flags.has('--short')) {
       const captions = narrate(given.value.scenario, world).filter(({ text }) => text !== scenario.watch);
       await write(context.stdout, captions.map(({ atMs, text }) => `${timeColumn(atMs * 1_000)}  ${text}\n`).join(''));
@@ -36,7 +36,7 @@ export const tellCommand: Command = {
         if (sentence !== undefined) lines += `${timeColumn(entry.atMicros)}  ${sentence.text}\n`;
       },
     });
-    const untilMicros = microsOfMs(scenario.untilMs);
+    const untilMicros = msToMicros(scenario.untilMs);
     await write(context.stdout, `${scenario.title} · ${world.title} · seed ${scenario.seed}\n\n`);
     while (simulation.nowMicros < untilMicros) {
       simulation.runUntil(Math.min(untilMicros, simulation.nowMicros + SLICE_MICROS));
@@ -44,9 +44,12 @@ export const tellCommand: Command = {
       lines = '';
       if (told !== '') await write(context.stdout, told);
     }
-    const { promises } = resultOf(simulation, scenario, world, {});
+    const { promises } = getRunResult(simulation, scenario, world, {});
     const ending = `${timeColumn(untilMicros)}  The run ends.\n`;
-    await write(context.stdout, `${ending}\n${counts(figuresOf(simulation, world))}\n${verdicts(promises, world)}`);
+    await write(
+      context.stdout,
+      `${ending}\n${counts(getMetricValues(simulation, world))}\n${verdicts(promises, world)}`,
+    );
     await write(context.stdout, reality(scenario.preset));
     return accept(0);
   },
@@ -60,7 +63,7 @@ function reality(preset: string | undefined): string {
   return `\nWhat was different\n  ${different}\n  ${at}, ${date}: ${report.title}\n  ${report.url}\n`;
 }
 
-function counts(figures: readonly Figure[]): string {
+function counts(figures: readonly MetricValue[]): string {
   const counted = figures.filter(
     ({ unit, value, window }) => unit === 'count' && window !== 'sliding' && value !== undefined,
   );
@@ -71,10 +74,10 @@ function counts(figures: readonly Figure[]): string {
   return `Counts\n${lines.join('')}`;
 }
 
-function verdicts(promises: readonly PromiseResult[], world: World): string {
+function verdicts(promises: readonly InvariantResult[], world: World): string {
   const lines = promises.map((promise) => {
     const title = world.watchers.find((watcher) => watcher.id === promise.id)?.title ?? promise.id;
-    const because = promise.because === undefined ? '' : `: ${spoken(world, promise.because)}`;
+    const because = promise.because === undefined ? '' : `: ${withDisplayNames(world, promise.because)}`;
     const moment = promise.brokenAtMs === undefined ? '' : ` at ${(promise.brokenAtMs / 1000).toFixed(3)} s`;
     const verdict = promise.kept === null ? 'open' : promise.kept ? 'kept' : 'broken';
     return `  ${verdict.padEnd(6)}  ${title}${moment}${because}\n`;

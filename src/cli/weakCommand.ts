@@ -1,9 +1,9 @@
-import { faultMs, SINGLE_FAULTS, type SingleFault } from '../lab/hindsight/singleFault.ts';
-import type { Strip } from '../lab/hindsight/strips.ts';
-import { type Picture, weak } from '../lab/hindsight/weak.ts';
-import { sideOf } from '../scenarios/compare.ts';
-import { spokenFirst } from '../scenarios/names.ts';
-import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { getFaultDurationMs, SINGLE_FAULTS, type SingleFault } from '../lab/hindsight/singleFault.ts';
+import type { VulnerabilityStrip } from '../lab/hindsight/strips.ts';
+import { findVulnerabilities, type VulnerabilityReport } from '../lab/hindsight/weak.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
+import { withDisplayNamesCapitalised } from '../scenarios/names.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
 import { formatCounted, formatDuration, formatShare } from '../words/format.ts';
 import { hindsightOf } from '../worlds/hindsight.ts';
@@ -32,11 +32,11 @@ export const weakCommand: Command = {
     const faults = givenFaults(context);
     if (!faults.ok) return faults;
     const { world } = given.value;
-    const scenario = sideOf(given.value.scenario, 'first');
+    const scenario = getSideScenario(given.value.scenario, 'first');
     if (scenario.rule !== undefined) return refuse('SCENARIO', RULE_CANNOT_ANSWER);
     let isWeak = false;
     for (const fault of faults.value) {
-      const picture = [...weak(scenario, world, fault)].at(-1);
+      const picture = [...findVulnerabilities(scenario, world, fault)].at(-1);
       if (picture === undefined) {
         context.stderr.write('This run keeps no promise.\n');
         return accept(1);
@@ -53,12 +53,17 @@ function givenFaults({ words }: Context): Checked<readonly SingleFault[]> {
   if (wanted === undefined) return accept(SINGLE_FAULTS);
   const fault = SINGLE_FAULTS.find((one) => one === wanted);
   return fault === undefined
-    ? refuse('--fault', `--fault is ${show(wanted)}: expected ${oneOf(SINGLE_FAULTS)}`)
+    ? refuse('--fault', `--fault is ${describeValue(wanted)}: expected ${oneOf(SINGLE_FAULTS)}`)
     : accept([fault]);
 }
 
-function pictureWords({ strips, trials }: Picture, fault: SingleFault, scenario: Scenario, world: World): string {
-  const lasts = formatDuration(1_000 * faultMs(scenario, hindsightOf[world.id]!));
+function pictureWords(
+  { strips, trials }: VulnerabilityReport,
+  fault: SingleFault,
+  scenario: Scenario,
+  world: World,
+): string {
+  const lasts = formatDuration(1_000 * getFaultDurationMs(scenario, hindsightOf[world.id]!));
   const what = `${FAULT_WORDS[fault]} of ${lasts}`;
   if (strips.every(({ stretches }) => stretches.length === 0))
     return `${what} breaks no promise (${formatCounted(trials, 'moment')} tried).\n`;
@@ -66,8 +71,8 @@ function pictureWords({ strips, trials }: Picture, fault: SingleFault, scenario:
 }
 
 /** "Worker 1 · 5% of the time: 3.10–3.20 s, 5.00–5.10 s · No job is lost" */
-function stripWords({ address, stretches }: Strip, { untilMs }: Scenario, world: World): string {
-  const who = spokenFirst(world, address);
+function stripWords({ address, stretches }: VulnerabilityStrip, { untilMs }: Scenario, world: World): string {
+  const who = withDisplayNamesCapitalised(world, address);
   if (stretches.length === 0) return `${who} · breaks nothing`;
   const seconds = (micros: number) => (micros / 1_000_000).toFixed(untilMs < 10_000 ? 3 : 2);
   const weakMicros = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);

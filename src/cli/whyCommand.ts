@@ -1,6 +1,6 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { explain } from '../lab/explain.ts';
-import { accept, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, refuse } from '../scenarios/sentences.ts';
 import { answerInWords, type Thing } from '../telling/why.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { readWhole } from './options.ts';
@@ -20,7 +20,7 @@ export const whyCommand: Command = {
     const at = readWhole('--at', context.words.values.get('--at') ?? String(scenario.untilMs), 0, scenario.untilMs);
     if (!at.ok) return at;
     const word = context.words.values.get('--about');
-    const atMicros = microsOfMs(at.value);
+    const atMicros = msToMicros(at.value);
     const question = { atMicros, knownMicros: atMicros };
     for (const about of thingsOf(word, world.watchers)) {
       const answers = [...explain(scenario, world, { about, ...question })];
@@ -29,7 +29,7 @@ export const whyCommand: Command = {
       await write(context.stdout, `${asked}\n${because.map((text) => `  ${text}\n`).join('')}`);
       return accept(0);
     }
-    const what = word === undefined ? '--about' : `--about ${show(word)}`;
+    const what = word === undefined ? '--about' : `--about ${describeValue(word)}`;
     return refuse(
       '--about',
       `${what} finds nothing to explain at ${at.value} ms: expected a process (worker-1), the number of a job, or a broken promise`,

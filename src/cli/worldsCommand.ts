@@ -1,5 +1,5 @@
-import { commandsOf } from '../scenarios/commands.ts';
-import { ENGINE } from '../scenarios/engine.ts';
+import { getCommands } from '../scenarios/commands.ts';
+import { ENGINE_VERSION } from '../scenarios/engine.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import type { Command } from './context.ts';
@@ -16,7 +16,7 @@ export const worldsCommand: Command = {
       return refuse('worlds', 'the command worlds takes no arguments: expected worlds alone');
     const described = {
       format: 1,
-      engine: ENGINE,
+      engine: ENGINE_VERSION,
       worlds: catalogue.worlds.map(describeWorld),
       presets: catalogue.presets.map(describePreset),
     };
@@ -31,7 +31,7 @@ function describeWorld(world: World) {
     title: world.title,
     teaches: world.teaches,
     parameters: world.parameters,
-    commands: commandsOf(world),
+    commands: getCommands(world),
     roles: world.roles,
     cast: world.cast.map(({ kind, label, countParameter }) => ({ kind, label, countParameter })),
     promises: world.watchers.map(({ id, title, sentence }) => ({ id, title, sentence })),

@@ -1,10 +1,10 @@
-import { leaveOut } from '../lab/leaveOut.ts';
-import { unitsOf } from '../lab/shrink.ts';
+import { deltaDebug } from '../lab/leaveOut.ts';
+import { groupWithRecoveries } from '../lab/shrink.ts';
 import { checksOf, type Exercise } from '../worlds/exercise.ts';
-import { type Decide, decideWith, tryRule, tryScenario, type WithRule } from './grade.ts';
-import type { Attacked, AttackedCheck, BrokenRun } from './news.ts';
-import { RuleMistake } from './ruleMistake.ts';
-import { placeOf } from './tries.ts';
+import { type Decide, decideWith, gradeScenario, gradeSituation, type WithRule } from './grade.ts';
+import type { BrokenRun, StressTestCheck, StressTestProgress } from './news.ts';
+import { RuleCodeError } from './ruleMistake.ts';
+import { getGradingContext } from './tries.ts';
 
 /** Limit on the runs spent shrinking one failing scenario. */
 const MAX_SHRINK_ATTEMPTS = 60;
@@ -13,17 +13,21 @@ const MAX_SHRINK_ATTEMPTS = 60;
  * Stress-tests a rule `runs` times in every situation, plus one with random faults: first with the default seed, then
  * with other seeds and rough conditions. Yields progress after each round. Stops early if the rule throws.
  */
-export async function* attack(exercise: Exercise, withRule: WithRule, runs: number): AsyncGenerator<Attacked, void> {
+export async function* stressTestRule(
+  exercise: Exercise,
+  withRule: WithRule,
+  runs: number,
+): AsyncGenerator<StressTestProgress, void> {
   const { randomFaults } = exercise;
-  let checks: readonly AttackedCheck[] = checksOf(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
+  let checks: readonly StressTestCheck[] = checksOf(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
   let held = 0;
   yield { runs: 0, held, checks, broken: [] };
   for (let run = 0; run < runs; run++) {
     const broken = new Map<string, BrokenRun>();
     let hasStopped = false;
     for (const situation of [...exercise.situations, randomFaults.situation]) {
-      const place = { ...placeOf(situation), ...(run > 0 && { seed: run }) };
-      const tried = await withRule((decide) => tryRule(exercise, situation, decide, place));
+      const place = { ...getGradingContext(situation), ...(run > 0 && { seed: run }) };
+      const tried = await withRule((decide) => gradeSituation(exercise, situation, decide, place));
       const { scenario, mistake } = tried;
       for (const { check, fault } of tried.checks)
         if (fault && !broken.has(check.id)) broken.set(check.id, { scenario, fault, ...(mistake && { mistake }) });
@@ -50,9 +54,9 @@ export async function* attack(exercise: Exercise, withRule: WithRule, runs: numb
 }
 
 /** Throws the rule's own error, if it had one: it is more useful than the counts. */
-export function throwWhereStopped({ checks }: Attacked): void {
+export function throwIfRuleFailed({ checks }: StressTestProgress): void {
   const mistake = checks.find(({ first }) => first?.mistake)?.first?.mistake;
-  if (mistake) throw new RuleMistake(mistake.sentence, mistake.line);
+  if (mistake) throw new RuleCodeError(mistake.sentence, mistake.line);
 }
 
 /**
@@ -61,17 +65,17 @@ export function throwWhereStopped({ checks }: Attacked): void {
  */
 function shrinkBrokenRun(exercise: Exercise, original: BrokenRun, decide: Decide): BrokenRun {
   const { situation } = exercise.randomFaults;
-  const { world } = placeOf(situation);
+  const { world } = getGradingContext(situation);
   const { rule: _, ...plain } = original.scenario;
   let best = original;
   let attempts = 0;
   // Faults after the failure can't have caused it.
-  const earlier = unitsOf(plain.script).filter(([first]) => first!.atMs * 1_000 <= original.fault.atMicros);
+  const earlier = groupWithRecoveries(plain.script).filter(([first]) => first!.atMs * 1_000 <= original.fault.atMicros);
   const stillFails = (units: readonly (typeof earlier)[number][]): boolean => {
     if (++attempts > MAX_SHRINK_ATTEMPTS) return false;
     const fewer = { ...plain, script: units.flat().sort((a, b) => a.atMs - b.atMs) };
     const findFault = (by: Decide) => {
-      const { scenario, checks, mistake } = tryScenario(exercise, situation, fewer, by, world);
+      const { scenario, checks, mistake } = gradeScenario(exercise, situation, fewer, by, world);
       const fault = checks[0]?.fault;
       return fault && !mistake && { scenario, fault };
     };
@@ -80,6 +84,6 @@ function shrinkBrokenRun(exercise: Exercise, original: BrokenRun, decide: Decide
     best = broken;
     return true;
   };
-  if (stillFails(earlier)) leaveOut(earlier, stillFails);
+  if (stillFails(earlier)) deltaDebug(earlier, stillFails);
   return best;
 }

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Json } from '../kernel/types.ts';
 import { startRun } from '../lab/run.ts';
 import { sortedJson } from '../scenarios/json.ts';
@@ -6,23 +6,23 @@ import type { Scenario } from '../scenarios/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
 import { worldOf } from '../worlds/index.ts';
-import { attack, throwWhereStopped } from './attack.ts';
-import { tryRule, type WithRule, writeDown } from './grade.ts';
-import type { Attacked, BrokenRun, CodeNews, CodeWish } from './news.ts';
-import { RuleMistake } from './ruleMistake.ts';
-import { type Engine, readRule } from './sandbox/sandbox.ts';
-import { placeOf, plainTried } from './tries.ts';
+import { stressTestRule, throwIfRuleFailed } from './attack.ts';
+import { createDecisionRecorder, gradeSituation, type WithRule } from './grade.ts';
+import type { BrokenRun, CodeEvent, CodeRequest, StressTestProgress } from './news.ts';
+import { RuleCodeError } from './ruleMistake.ts';
+import { compileRule, type Engine } from './sandbox/sandbox.ts';
+import { getGradingContext, toGradedSituation } from './tries.ts';
 
 const PROGRESS_INTERVAL_MS = 300;
 const MAX_REPLAYED_CALLS = 5_000;
 const MAX_PRINTED_LINES = 50;
 
 /** Runs a learner's code as requested and yields the results. `onQuestion` is called before each call of the rule. */
-export async function* runWish(
-  request: CodeWish,
+export async function* handleCodeRequest(
+  request: CodeRequest,
   engine: Engine,
   onQuestion = () => {},
-): AsyncGenerator<CodeNews, void> {
+): AsyncGenerator<CodeEvent, void> {
   const exercise = exercises.find(({ id }) => id === request.exercise);
   if (exercise === undefined) throw new Error(`there is no exercise ${request.exercise}`);
   const lines: string[] = [];
@@ -32,7 +32,7 @@ export async function* runWish(
   };
   let onPrint = request.do === 'try' ? collectLine : undefined;
   try {
-    const open = readRule(engine, exercise, request.code);
+    const open = compileRule(engine, exercise, request.code);
     const withRule: WithRule = async (use) => {
       const sandbox = await open(onPrint);
       const result = use((question) => {
@@ -49,10 +49,10 @@ export async function* runWish(
         ? gradeAllSituations(exercise, request.code, noted)
         : runStressTest(exercise, request, noted);
       onPrint = undefined;
-      if (await remembers()) throw new RuleMistake(STATEFUL_RULE_MESSAGE);
+      if (await remembers()) throw new RuleCodeError(STATEFUL_RULE_MESSAGE);
     }
   } catch (error) {
-    if (!(error instanceof RuleMistake)) throw error;
+    if (!(error instanceof RuleCodeError)) throw error;
     yield { kind: 'mistake', mistake: error.mistake };
   }
   if (count > 0) yield { kind: 'printed', lines, count };
@@ -64,14 +64,14 @@ async function* recordDecisions(
   exercise: Exercise,
   scenario: Scenario,
   withRule: WithRule,
-): AsyncGenerator<CodeNews, void> {
+): AsyncGenerator<CodeEvent, void> {
   const { recorded, mistake } = await withRule((decide) => {
-    const { decider, recorded } = writeDown(exercise, decide);
+    const { decider, recorded } = createDecisionRecorder(exercise, decide);
     const run = startRun(scenario, worldOf(scenario.world)!, { decider });
     try {
-      run.runUntil(microsOfMs(scenario.untilMs));
+      run.runUntil(msToMicros(scenario.untilMs));
     } catch (error) {
-      if (!(error instanceof RuleMistake)) throw error;
+      if (!(error instanceof RuleCodeError)) throw error;
       return { recorded, mistake: error.mistake };
     }
     return { recorded };
@@ -84,30 +84,30 @@ async function* gradeAllSituations(
   exercise: Exercise,
   code: string,
   withRule: WithRule,
-): AsyncGenerator<CodeNews, void> {
+): AsyncGenerator<CodeEvent, void> {
   for (const situation of exercise.situations) {
-    const tried = await withRule((decide) => tryRule(exercise, situation, decide, placeOf(situation)));
-    yield { kind: 'tried', tried: plainTried(tried, code), ...(tried.mistake && { mistake: tried.mistake }) };
+    const tried = await withRule((decide) => gradeSituation(exercise, situation, decide, getGradingContext(situation)));
+    yield { kind: 'tried', tried: toGradedSituation(tried, code), ...(tried.mistake && { mistake: tried.mistake }) };
   }
 }
 
 async function* runStressTest(
   exercise: Exercise,
-  { code, runs }: Extract<CodeWish, { readonly do: 'attack' }>,
+  { code, runs }: Extract<CodeRequest, { readonly do: 'attack' }>,
   withRule: WithRule,
-): AsyncGenerator<CodeNews, void> {
+): AsyncGenerator<CodeEvent, void> {
   const withCode = (one: BrokenRun): BrokenRun => ({ ...one, scenario: { ...one.scenario, code } });
   let lastProgressMs = Number.NEGATIVE_INFINITY;
-  let last: Attacked | undefined;
-  let broken: Attacked['broken'] = [];
-  const progressEvent = (): CodeNews => {
+  let last: StressTestProgress | undefined;
+  let broken: StressTestProgress['broken'] = [];
+  const progressEvent = (): CodeEvent => {
     const checks = last!.checks.map(({ first, ...check }) => (first ? { ...check, first: withCode(first) } : check));
     return {
       kind: 'attacked',
       attacked: { ...last!, checks, broken: broken.map(([run, one]) => [run, withCode(one)]) },
     };
   };
-  for await (const attacked of attack(exercise, withRule, runs)) {
+  for await (const attacked of stressTestRule(exercise, withRule, runs)) {
     last = attacked;
     broken = [...broken, ...attacked.broken];
     if (performance.now() - lastProgressMs < PROGRESS_INTERVAL_MS) continue;
@@ -116,7 +116,7 @@ async function* runStressTest(
     lastProgressMs = performance.now();
   }
   yield progressEvent();
-  throwWhereStopped(last!);
+  throwIfRuleFailed(last!);
 }
 
 const STATEFUL_RULE_MESSAGE =

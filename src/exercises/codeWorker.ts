@@ -1,13 +1,13 @@
-import { runWish } from './codeRuns.ts';
+import { handleCodeRequest } from './codeRuns.ts';
 import { fetchEngine } from './engine.ts';
-import type { CodeNews, CodeWish } from './news.ts';
+import type { CodeEvent, CodeRequest } from './news.ts';
 
 /* Web Worker that runs a learner's code off the main thread. */
 
-export type ToCodeWorker = { readonly id: number; readonly wish?: CodeWish };
+export type ToCodeWorker = { readonly id: number; readonly wish?: CodeRequest };
 
 /** A message without `news` is a heartbeat. */
-export type FromCodeWorker = { readonly id: number; readonly news?: CodeNews };
+export type FromCodeWorker = { readonly id: number; readonly news?: CodeEvent };
 
 const HEARTBEAT_INTERVAL_MS = 100;
 
@@ -19,11 +19,11 @@ function post(message: FromCodeWorker): void {
   self.postMessage(message);
 }
 
-async function run(id: number, wish: CodeWish): Promise<void> {
+async function run(id: number, wish: CodeRequest): Promise<void> {
   const engine = await fetchEngine();
   const heartbeat = () => performance.now() - lastPostMs > HEARTBEAT_INTERVAL_MS && post({ id });
   if (latestRequestId === id) post({ id });
-  for await (const news of runWish(wish, engine, heartbeat)) {
+  for await (const news of handleCodeRequest(wish, engine, heartbeat)) {
     if (latestRequestId !== id) return;
     post({ id, news });
     // Yield to the event loop: a newer request may be waiting.

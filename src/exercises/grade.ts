@@ -1,25 +1,25 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Json } from '../kernel/types.ts';
-import { withFaults } from '../lab/faults.ts';
+import { addRandomFaults } from '../lab/faults.ts';
 import { recordRun } from '../lab/record.ts';
 import { startRun } from '../lab/run.ts';
-import { withoutChance } from '../lab/shrink.ts';
+import { inlineRandomFaults } from '../lab/shrink.ts';
 import { recordRule } from '../scenarios/recordedRule.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
-import { at, type Fault } from '../telling/entries.ts';
+import { at, type CheckFailure } from '../telling/entries.ts';
 import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type Version } from '../worlds/exercise.ts';
-import type { Mistake } from './ruleMistake.ts';
-import { RuleMistake } from './ruleMistake.ts';
+import type { CodeError } from './ruleMistake.ts';
+import { RuleCodeError } from './ruleMistake.ts';
 
 /**
  * The result of one situation: a scenario that replays the run without the rule's code, and the outcome of each check.
  */
-export type Tried = {
+export type SituationResult = {
   readonly situation: Situation;
   readonly scenario: Scenario;
-  readonly checks: readonly { readonly check: Check; readonly fault: Fault | undefined }[];
+  readonly checks: readonly { readonly check: Check; readonly fault: CheckFailure | undefined }[];
   /** Set if the rule threw. The run then ends just before the error, and every check fails. */
-  readonly mistake?: Mistake;
+  readonly mistake?: CodeError;
 };
 
 /** A rule as a function, whether built in or sandboxed. */
@@ -29,39 +29,44 @@ export type Decide = (question: Json) => Json;
 export type WithRule = <Result>(use: (decide: Decide) => Result) => Promise<Result>;
 
 /** The world and presets for a situation. Without a seed the default run is used; with one, rough conditions. */
-export type Trial = { readonly world: World; readonly library: readonly Scenario[]; readonly seed?: number };
+export type GradingContext = { readonly world: World; readonly library: readonly Scenario[]; readonly seed?: number };
 
 /** Runs one situation with a rule. */
-export function tryRule(exercise: Exercise, situation: Situation, decide: Decide, context: Trial): Tried {
+export function gradeSituation(
+  exercise: Exercise,
+  situation: Situation,
+  decide: Decide,
+  context: GradingContext,
+): SituationResult {
   const { world, library, seed } = context;
   const base = scenarioOf(situation, library, seed);
-  const scenario = situation.faults ? withFaults(base, world, situation.faults) : base;
-  return tryScenario(exercise, situation, withoutChance(scenario, world), decide, world);
+  const scenario = situation.faults ? addRandomFaults(base, world, situation.faults) : base;
+  return gradeScenario(exercise, situation, inlineRandomFaults(scenario, world), decide, world);
 }
 
 /** Grades the given variant of a situation, which may have another seed or script. */
-export function tryScenario(
+export function gradeScenario(
   exercise: Exercise,
   situation: Situation,
   plain: Scenario,
   decide: Decide,
   world: World,
-): Tried {
-  const recording = writeDown(exercise, decide);
+): SituationResult {
+  const recording = createDecisionRecorder(exercise, decide);
   const checks = checksOf(exercise).filter(({ situations }) => situations.includes(situation.id));
   try {
     const run = recordRun(plain, world, recording.decider);
     const scenario = { ...plain, rule: recording.recorded() };
     return { situation, scenario, checks: checks.map((check) => ({ check, fault: check.judge(run) })) };
   } catch (error) {
-    if (!(error instanceof RuleMistake)) throw error;
+    if (!(error instanceof RuleCodeError)) throw error;
     const { scenario, fault } = truncateAtRuleError({ ...plain, rule: recording.recorded() }, world);
     return { situation, scenario, checks: checks.map((check) => ({ check, fault })), mistake: error.mistake };
   }
 }
 
 /** Wraps a rule so that its decisions are recorded in the form that a scenario stores. */
-export function writeDown(
+export function createDecisionRecorder(
   { rule, written = (answer) => answer }: Exercise,
   decide: Decide,
 ): ReturnType<typeof recordRule> {
@@ -69,10 +74,13 @@ export function writeDown(
 }
 
 /** Truncates the scenario to the part that has recorded decisions. */
-function truncateAtRuleError(scenario: Scenario, world: World): { readonly scenario: Scenario; readonly fault: Fault } {
+function truncateAtRuleError(
+  scenario: Scenario,
+  world: World,
+): { readonly scenario: Scenario; readonly fault: CheckFailure } {
   const simulation = startRun(scenario, world);
   try {
-    simulation.runUntil(microsOfMs(scenario.untilMs));
+    simulation.runUntil(msToMicros(scenario.untilMs));
   } catch {
     // Expected: the recorded decisions have run out.
   }
@@ -80,7 +88,7 @@ function truncateAtRuleError(scenario: Scenario, world: World): { readonly scena
   const untilMs = Math.max(1, Math.ceil(atMicros / 1_000) - 1);
   return {
     scenario: { ...scenario, untilMs, script: scenario.script.filter(({ atMs }) => atMs <= untilMs) },
-    fault: { atMicros: microsOfMs(untilMs), because: `Your rule stopped ${at({ atMicros })}.` },
+    fault: { atMicros: msToMicros(untilMs), because: `Your rule stopped ${at({ atMicros })}.` },
   };
 }
 

@@ -1,37 +1,43 @@
 import type { Scenario, World } from '../scenarios/types.ts';
-import type { Fault } from '../telling/entries.ts';
+import type { CheckFailure } from '../telling/entries.ts';
 import { type Situation, versionsOf } from '../worlds/exercise.ts';
 import { exercises } from '../worlds/exercises.ts';
 import { worldOf } from '../worlds/index.ts';
 import { catalogue } from '../worlds/released.ts';
-import { decideWith, type Tried, tryRule } from './grade.ts';
+import { decideWith, gradeSituation, type SituationResult } from './grade.ts';
 
 /** A situation's result as serialisable data: the run with its decisions, and the outcome of each check. */
-export type TriedSituation = {
+export type GradedSituation = {
   readonly situation: string;
   readonly label: string;
   readonly scenario: Scenario;
-  readonly checks: readonly { readonly id: string; readonly title: string; readonly fault: Fault | undefined }[];
+  readonly checks: readonly { readonly id: string; readonly title: string; readonly fault: CheckFailure | undefined }[];
 };
 
-export type Wish = { readonly exercise: string; readonly version: string };
+export type GradeVersionRequest = { readonly exercise: string; readonly version: string };
 
 /** Grades a built-in version of a rule in each situation of its exercise. */
-export function* tryVersion({ exercise: id, version: name }: Wish): Generator<TriedSituation> {
+export function* gradeVersion({ exercise: id, version: name }: GradeVersionRequest): Generator<GradedSituation> {
   const exercise = exercises.find((one) => one.id === id);
   const version = exercise && versionsOf(exercise).find((one) => one.id === name);
   if (exercise === undefined || version === undefined) throw new Error(`there is no version ${name} of ${id}`);
   for (const situation of exercise.situations)
-    yield plainTried(tryRule(exercise, situation, decideWith(version), placeOf(situation)), version.code);
+    yield toGradedSituation(
+      gradeSituation(exercise, situation, decideWith(version), getGradingContext(situation)),
+      version.code,
+    );
 }
 
 /** Looks up the world and the presets for a situation. */
-export function placeOf({ preset: id }: Situation): { readonly world: World; readonly library: readonly Scenario[] } {
+export function getGradingContext({ preset: id }: Situation): {
+  readonly world: World;
+  readonly library: readonly Scenario[];
+} {
   const library = catalogue.presets;
   return { world: worldOf(library.find(({ preset }) => preset === id)!.world)!, library };
 }
 
-export const plainTried = ({ situation, scenario, checks }: Tried, code: string): TriedSituation => ({
+export const toGradedSituation = ({ situation, scenario, checks }: SituationResult, code: string): GradedSituation => ({
   situation: situation.id,
   label: situation.label,
   scenario: { ...scenario, code },

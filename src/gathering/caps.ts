@@ -1,5 +1,5 @@
 /** Resource limits of one server, so that no client can exhaust its memory or CPU. */
-export const CAPS = {
+export const LIVE_LIMITS = {
   gatherings: 500,
   people: 500,
   /** Maximum message length in characters: from the presenter (it may hold a run as a link), and from anyone else. */

@@ -1,40 +1,40 @@
-import { CAPS } from './caps.ts';
-import { Gathering } from './gathering.ts';
+import { LIVE_LIMITS } from './caps.ts';
+import { LiveSession } from './gathering.ts';
 
 /**
  * The live sessions of one server, by name. Any session may be dropped, as in a restart, because its clients re-send
  * their state. So a session without participants is evicted when space is needed.
  */
-export class Gatherings {
-  private readonly byName = new Map<string, Gathering>();
+export class LiveSessionRegistry {
+  private readonly byName = new Map<string, LiveSession>();
 
-  find(name: string): Gathering | undefined {
+  find(name: string): LiveSession | undefined {
     return this.byName.get(name);
   }
 
   /** Returns undefined if the server is full and every session has participants. */
-  begin(name: string, boot: string, nowMs: number): Gathering | undefined {
-    if (!this.hasPlace()) return undefined;
-    if (this.byName.size >= CAPS.gatherings) this.byName.delete(this.firstWithoutPeople()!);
-    const session = new Gathering(boot, nowMs);
+  create(name: string, boot: string, nowMs: number): LiveSession | undefined {
+    if (!this.hasCapacity()) return undefined;
+    if (this.byName.size >= LIVE_LIMITS.gatherings) this.byName.delete(this.findEmptySession()!);
+    const session = new LiveSession(boot, nowMs);
     this.byName.set(name, session);
     return session;
   }
 
-  hasPlace(): boolean {
-    return this.byName.size < CAPS.gatherings || this.firstWithoutPeople() !== undefined;
+  hasCapacity(): boolean {
+    return this.byName.size < LIVE_LIMITS.gatherings || this.findEmptySession() !== undefined;
   }
 
   /** Called a few times a second: updates each session and deletes expired ones. */
-  count(nowMs: number): void {
+  tick(nowMs: number): void {
     for (const [name, session] of this.byName) {
-      session.count(nowMs);
-      if (session.isOver(nowMs)) this.byName.delete(name);
+      session.tick(nowMs);
+      if (session.isExpired(nowMs)) this.byName.delete(name);
     }
   }
 
-  private firstWithoutPeople(): string | undefined {
-    for (const [name, { here }] of this.byName) if (here === 0) return name;
+  private findEmptySession(): string | undefined {
+    for (const [name, { participantCount: here }] of this.byName) if (here === 0) return name;
     return undefined;
   }
 }

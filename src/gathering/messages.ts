@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { STAGE_VIEWS } from '../scenarios/stageView.ts';
-import { CAPS } from './caps.ts';
+import { LIVE_LIMITS } from './caps.ts';
 
 /*
  * The messages between presenter, participants and server. All network input is validated here, and an invalid message
@@ -10,7 +10,7 @@ import { CAPS } from './caps.ts';
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const nonNegativeNumber = v.pipe(v.number(), v.finite(), v.minValue(0));
 /** A run as a link; the link parser validates its content. */
-const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(CAPS.lead));
+const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(LIVE_LIMITS.lead));
 
 /** Whitespace, control characters and bidirectional overrides. */
 const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
@@ -61,7 +61,7 @@ const view = v.strictObject({
  * server being asked, the question's number in the run, and the question, which is opaque to this server.
  */
 const votes = v.strictObject({
-  servers: v.record(v.string(), v.array(sanitizedText(CAPS.name))),
+  servers: v.record(v.string(), v.array(sanitizedText(LIVE_LIMITS.name))),
   asked: v.optional(v.strictObject({ voter: v.string(), number: nonNegativeInteger, question: v.looseObject({}) })),
 });
 
@@ -86,8 +86,8 @@ const presenterUpdate = v.strictObject({
 
 /** Text answers by field id. */
 const sentences = v.pipe(
-  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(CAPS.sentence)),
-  v.check((fields) => Object.keys(fields).length <= CAPS.sentences),
+  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(LIVE_LIMITS.sentence)),
+  v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.sentences),
 );
 
 /** A participant's exercise result: checks passed, stress test runs passed, and a run to replay. */
@@ -102,7 +102,7 @@ const tried = v.strictObject({
 
 /** A participant's update. */
 const participantUpdate = v.strictObject({
-  name: v.optional(sanitizedText(CAPS.name)),
+  name: v.optional(sanitizedText(LIVE_LIMITS.name)),
   /** The question, and the index of the chosen answer. */
   bet: v.optional(v.strictObject({ ask, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
   sentences: v.optional(sentences),
@@ -115,51 +115,51 @@ const participantUpdate = v.strictObject({
  */
 const press = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
 
-export type RunOnWall = v.InferOutput<typeof run>;
-export type PlaceOnWall = v.InferOutput<typeof place>;
-export type ViewOnWall = v.InferOutput<typeof view>;
-export type ClockOnWall = v.InferOutput<typeof clock>;
-export type VotesOnWall = v.InferOutput<typeof votes>;
-export type Led = v.InferOutput<typeof presenterUpdate>;
-export type Said = v.InferOutput<typeof participantUpdate>;
-export type Tried = v.InferOutput<typeof tried>;
-export type Press = v.InferOutput<typeof press>;
+export type PresenterRun = v.InferOutput<typeof run>;
+export type PresenterLocation = v.InferOutput<typeof place>;
+export type PresenterView = v.InferOutput<typeof view>;
+export type PresenterClock = v.InferOutput<typeof clock>;
+export type PresenterVotes = v.InferOutput<typeof votes>;
+export type PresenterUpdate = v.InferOutput<typeof presenterUpdate>;
+export type ParticipantUpdate = v.InferOutput<typeof participantUpdate>;
+export type ExerciseScore = v.InferOutput<typeof tried>;
+export type RemoteAction = v.InferOutput<typeof press>;
 
 /** The reply to a participant: their assigned name and remaining cooldown. */
-export type Answered = { readonly name: string; readonly waitMs: number };
+export type ParticipantReply = { readonly name: string; readonly waitMs: number };
 
 /** A queued action. `by` is the participant's name, absent for the presenter's phone. */
-export type Pressed = { readonly number: number; readonly press: Press; readonly by?: string };
+export type QueuedAction = { readonly number: number; readonly press: RemoteAction; readonly by?: string };
 
 /** Presenter only: the number of participants, and of bets on each answer to the current question. */
-export type Counts = { readonly here: number; readonly ask: string; readonly bets: readonly number[] };
+export type BetCounts = { readonly here: number; readonly ask: string; readonly bets: readonly number[] };
 
 /** Presenter only: anonymous text answers by field id. */
-export type Sentences = { readonly [field: string]: readonly string[] };
+export type TextAnswers = { readonly [field: string]: readonly string[] };
 
 /** Presenter only: a participant's or pair's latest result, with the server time of the change. */
-export type OnBoard = Tried & { readonly name: string; readonly atMs: number };
+export type ScoreboardEntry = ExerciseScore & { readonly name: string; readonly atMs: number };
 
 /** One line of the update stream: the latest value of each topic that the listener has not received. */
-export type News = {
+export type SessionUpdate = {
   /** The resume cursor for reconnecting. Its prefix changes when the server restarts. */
   readonly heard: string;
-  readonly run?: RunOnWall;
-  readonly place?: PlaceOnWall;
-  readonly view?: ViewOnWall;
-  readonly clock?: ClockOnWall;
+  readonly run?: PresenterRun;
+  readonly place?: PresenterLocation;
+  readonly view?: PresenterView;
+  readonly clock?: PresenterClock;
   readonly isOpen?: boolean;
   readonly deed?: string;
-  readonly votes?: VotesOnWall;
+  readonly votes?: PresenterVotes;
   /** Presenter's page only: the names of the connected participants. */
   readonly people?: readonly string[];
-  readonly counts?: Counts;
-  readonly sentences?: Sentences;
-  readonly board?: readonly OnBoard[];
+  readonly counts?: BetCounts;
+  readonly sentences?: TextAnswers;
+  readonly board?: readonly ScoreboardEntry[];
   /** Presenter's page only: the join addresses (best first), and the key for the presenter's phone. */
   readonly ways?: { readonly addresses: readonly string[]; readonly notesKey: string };
   /** Presenter's page only: unacknowledged actions. */
-  readonly presses?: readonly Pressed[];
+  readonly presses?: readonly QueuedAction[];
   /** Presenter's phone only. */
   readonly notes?: { readonly [name: string]: unknown };
 };
@@ -176,6 +176,6 @@ const createParser =
   };
 
 /** These parsers return undefined for an invalid message. */
-export const readLed = createParser<Led>(presenterUpdate);
-export const readSaid = createParser<Said>(participantUpdate);
-export const readPress = createParser<Press>(press);
+export const parsePresenterUpdate = createParser<PresenterUpdate>(presenterUpdate);
+export const parseParticipantUpdate = createParser<ParticipantUpdate>(participantUpdate);
+export const parseRemoteAction = createParser<RemoteAction>(press);

@@ -1,4 +1,4 @@
-import { CAPS } from './caps.ts';
+import { LIVE_LIMITS } from './caps.ts';
 
 /** Default names: short, distinct when read aloud, and not personal names. */
 const ANIMALS =
@@ -9,11 +9,11 @@ const ANIMALS =
 /** Appends a number, truncating the name so that the result stays within the length limit. */
 function withSuffix(name: string, round: number): string {
   const number = ` (${round})`;
-  return `${[...name].slice(0, CAPS.name - number.length).join('')}${number}`;
+  return `${[...name].slice(0, LIVE_LIMITS.name - number.length).join('')}${number}`;
 }
 
 /** Returns an unused name: the preferred one, numbered if it is taken, or an animal if there is no preference. */
-export function freeName(preferred: string, taken: ReadonlySet<string>): string {
+export function pickUniqueName(preferred: string, taken: ReadonlySet<string>): string {
   const candidates = preferred === '' ? ANIMALS : [preferred];
   for (let round = 1; ; round++) {
     const free = candidates.map((one) => (round === 1 ? one : withSuffix(one, round))).find((one) => !taken.has(one));

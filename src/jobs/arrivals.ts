@@ -7,7 +7,7 @@ import type { ArrivalParams } from './arrivalParameters.ts';
  * The inter-arrival time before the `nth` job of one of `sources` producers that share the rate. Undefined if the rate
  * is zero. `sourceNumber` counts from 1.
  */
-export function gapMicros(
+export function interArrivalMicros(
   parameters: Pick<ArrivalParams, 'arrivalRatePerSecond' | 'arrivals' | 'burstSize'>,
   nth: number,
   sourceNumber: number,

@@ -1,6 +1,6 @@
 import { getDataOrDisk, getProcess } from '../kernel/processLookup.ts';
 import type { WorldView } from '../kernel/types.ts';
-import { type JobPlace, type JobThere, times } from '../measures/jobPlaces.ts';
+import { formatTimes, type JobLocation, type ListedJob } from '../measures/jobPlaces.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 
@@ -11,12 +11,12 @@ export const hasResult =
     getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.has(id) === true;
 
 /** The jobs that have a result, the latest first. */
-export function doneJobs(view: WorldView<JobsWorld>): JobPlace {
+export function doneJobs(view: WorldView<JobsWorld>): JobLocation {
   const store = getDataOrDisk(getProcess(view, RESULT_STORE));
-  const jobs = [...(store?.recent ?? [])].reverse().map((row): JobThere => {
+  const jobs = [...(store?.recent ?? [])].reverse().map((row): ListedJob => {
     const words = [
-      ...(row.times > 1 ? [`done ${times(row.times)}`] : []),
-      ...(row.recognised > 0 ? [`duplicate ignored ${times(row.recognised)}`] : []),
+      ...(row.times > 1 ? [`done ${formatTimes(row.times)}`] : []),
+      ...(row.recognised > 0 ? [`duplicate ignored ${formatTimes(row.recognised)}`] : []),
     ];
     return { id: row.itemId, who: row.by, words: words.join('; ') };
   });

@@ -1,6 +1,6 @@
 import { getProcess } from '../kernel/processLookup.ts';
 import type { Micros } from '../kernel/types.ts';
-import type { Watcher } from '../promises/promise.ts';
+import type { Checker } from '../promises/promise.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 
@@ -8,11 +8,11 @@ type Violation = { readonly atMicros: Micros; readonly entryId: number; readonly
 type State = { readonly first: Violation | undefined; readonly count: number };
 
 /** No job has more than one effect. It reads the ledger, not what the result store reports. */
-export const eachJobTakesEffectOnce: Watcher<State, JobsWorld, 'effectApplied'> = {
+export const eachJobTakesEffectOnce: Checker<State, JobsWorld, 'effectApplied'> = {
   id: 'eachJobTakesEffectOnce',
   title: 'Each job takes effect once',
   sentence: 'No job is stored twice in the results.',
-  hears: ['effectApplied'],
+  entryKinds: ['effectApplied'],
   start: { first: undefined, count: 0 },
   step: (state, entry, view) => {
     const { itemId } = entry.data;

@@ -1,7 +1,7 @@
-import { parseAddress, spokenAddress } from '../kernel/addresses.ts';
+import { formatAddress, parseAddress } from '../kernel/addresses.ts';
 import type { Address } from '../kernel/types.ts';
-import { hueOfItem } from '../stage/parts/hue.ts';
-import type { Standing } from '../stage/spaceTime/laneWorld.ts';
+import { getItemHue } from '../stage/parts/hue.ts';
+import type { LaneStatus } from '../stage/spaceTime/laneWorld.ts';
 
 /** Display names by process kind, matching the labels in the scene. */
 const SHORT_NAMES: { readonly [kind: string]: string } = {
@@ -15,17 +15,17 @@ const SHORT_NAMES: { readonly [kind: string]: string } = {
 
 /** "worker 2", "queue". */
 export const shortName = (address: Address): string =>
-  SHORT_NAMES[parseAddress(address).kind] ?? spokenAddress(address).replace('-', ' ');
+  SHORT_NAMES[parseAddress(address).kind] ?? formatAddress(address).replace('-', ' ');
 
 /** "S1" for server 1. Undefined if the address is not of this kind. */
-export const initialOf = (kind: string, address: Address): string | undefined => {
+export const abbreviateAddress = (kind: string, address: Address): string | undefined => {
   const parts = parseAddress(address);
   return parts.kind === kind ? `${kind.charAt(0).toUpperCase()}${parts.number}` : undefined;
 };
 
 /** A worker's lane status: its current job, in the job's hue. */
-export const workOn = (jobId: number | undefined): Standing | undefined =>
-  jobId === undefined ? undefined : { says: [`job ${jobId}`, String(jobId)], hue: hueOfItem(jobId) };
+export const getWorkingStatus = (jobId: number | undefined): LaneStatus | undefined =>
+  jobId === undefined ? undefined : { says: [`job ${jobId}`, String(jobId)], hue: getItemHue(jobId) };
 
-export const JOB = { face: { form: 'card', job: { id: 1 } }, says: 'a job on its way' } as const;
-export const ANSWER = { face: { form: 'dot', isCourtesy: true, isHollow: true }, says: 'answer' } as const;
+export const JOB_LEGEND_ENTRY = { face: { form: 'card', job: { id: 1 } }, says: 'a job on its way' } as const;
+export const ANSWER_LEGEND_ENTRY = { face: { form: 'dot', isCourtesy: true, isHollow: true }, says: 'answer' } as const;

@@ -1,4 +1,4 @@
-import type { RulePlace } from '../machines/ruled.ts';
+import type { RuleHook } from '../machines/ruled.ts';
 import { isObject, type JsonObject } from '../scenarios/json.ts';
 
 /*
@@ -28,9 +28,9 @@ export type OnResultAnswer =
   /** Ignores the result as a duplicate. */
   | { readonly do: 'ignore' };
 
-export const ON_RESULT: RulePlace<OnResultAnswer> = {
+export const ON_RESULT: RuleHook<OnResultAnswer> = {
   name: 'onResult',
-  refuse(decision) {
+  validate(decision) {
     const { do: what, key }: JsonObject = isObject(decision) ? decision : {};
     return what === 'ignore' || (what === 'save' && typeof key === 'string')
       ? undefined
@@ -39,4 +39,4 @@ export const ON_RESULT: RulePlace<OnResultAnswer> = {
 };
 
 /** The delivery that an attempt belongs to. */
-export const deliveryOf = (attempt: string): string => attempt.slice(0, attempt.lastIndexOf('.'));
+export const getDeliveryId = (attempt: string): string => attempt.slice(0, attempt.lastIndexOf('.'));

@@ -1,9 +1,9 @@
 import { parseAddress } from '../kernel/addresses.ts';
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../machines/typedMachine.ts';
 import { BROKER } from './addresses.ts';
-import { gapMicros } from './arrivals.ts';
+import { interArrivalMicros } from './arrivals.ts';
 import {
   type ImportedJobs,
   NEW_PRODUCER,
@@ -12,7 +12,7 @@ import {
   type ProducerDisk,
   type ProducerSpec,
 } from './producer.ts';
-import { fateOf } from './recordedJobs.ts';
+import { sampleJobOutcomes } from './recordedJobs.ts';
 import { type ImageWorkItem, makeImageWorkItem } from './workItem.ts';
 
 type Event = BaseEvent<ProducerSpec>;
@@ -59,7 +59,7 @@ function getMicrosToNextArrival({ made, record }: ProducerDisk, env: Env): Micro
   if (record !== undefined)
     return Math.max(0, record.jobs[getPosition(nth, env) - 1]!.arrivedMicros - env.elapsedMicros);
   const draw = () => env.fate(`arrivals:${address}:${nth}`);
-  return gapMicros(parameters, nth, parseAddress(address).number!, parameters.producers, draw);
+  return interArrivalMicros(parameters, nth, parseAddress(address).number!, parameters.producers, draw);
 }
 
 function nextArrivalTimer(disk: ProducerDisk, env: Env): Effect {
@@ -109,7 +109,7 @@ function importedItem(id: number, position: number, { jobs, odds }: ImportedJobs
     imageName: job.name ?? '',
     size: 1,
     poison: false,
-    recorded: fateOf(id, job, odds, env),
+    recorded: sampleJobOutcomes(id, job, odds, env),
   };
 }
 
@@ -131,7 +131,7 @@ function persistAndSubmit(producer: ProducerData, disk: ProducerDisk, item: Imag
 function submitEffects({ item, tries }: PendingJob, env: Env): readonly Effect[] {
   return [
     { kind: 'send', to: BROKER, message: { kind: 'submit', key: `${item.id}.${tries}`, item, tries } },
-    { kind: 'startTimer', name: `answer:${item.id}`, afterMicros: microsOfMs(env.parameters.submitTimeoutMs) },
+    { kind: 'startTimer', name: `answer:${item.id}`, afterMicros: msToMicros(env.parameters.submitTimeoutMs) },
   ];
 }
 

@@ -1,6 +1,6 @@
 import type { ArrivalParams } from './arrivalParameters.ts';
 import type { ProducerFact, SubmitCommand, SubmitReply, SubmitRequest } from './messages.ts';
-import type { Odds, RecordedJob } from './recordedJobs.ts';
+import type { AttemptStatistics, RecordedJob } from './recordedJobs.ts';
 import type { ImageWorkItem, WorkItemParams } from './workItem.ts';
 
 export type ProducerParams = ArrivalParams & WorkItemParams;
@@ -20,7 +20,7 @@ export type ProducerSpec = {
 export type PendingJob = { readonly item: ImageWorkItem; readonly tries: number };
 
 /** The jobs of an imported log. */
-export type ImportedJobs = { readonly jobs: readonly RecordedJob[]; readonly odds: Odds };
+export type ImportedJobs = { readonly jobs: readonly RecordedJob[]; readonly odds: AttemptStatistics };
 
 /** The counters are persisted, so that job ids are not reused after a restart. */
 export type ProducerDisk = {

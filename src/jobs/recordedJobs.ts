@@ -1,6 +1,6 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Env, Micros } from '../kernel/types.ts';
-import { neverSucceed } from '../records/neverSucceed.ts';
+import { fitPoisonModel } from '../records/neverSucceed.ts';
 
 /*
  * Jobs imported from the log of a real queue. Each job carries its own recorded outcomes, so no process needs the whole
@@ -52,7 +52,7 @@ const END_BY_SYMBOL: { readonly [sign: string]: RecordedEnd } = {
 
 const parseNumbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
 
-export function readRecord(record: RecordText): readonly RecordedJob[] {
+export function parseRecordedJobs(record: RecordText): readonly RecordedJob[] {
   const works = parseNumbers(record.works);
   const waits = record.waits === undefined ? undefined : parseNumbers(record.waits);
   const workers = record.workers === undefined ? undefined : parseNumbers(record.workers);
@@ -71,13 +71,13 @@ export function readRecord(record: RecordText): readonly RecordedJob[] {
       attemptIndex += 1;
       return {
         worker: workers?.[attemptIndex - 1] ?? 0,
-        startMicros: microsOfMs(startMs),
-        workMicros: microsOfMs(workMs),
+        startMicros: msToMicros(startMs),
+        workMicros: msToMicros(workMs),
         end,
       };
     });
     const name = names?.[index];
-    return { arrivedMicros: microsOfMs(arrivedMs), attempts, ...(name !== undefined && { name }) };
+    return { arrivedMicros: msToMicros(arrivedMs), attempts, ...(name !== undefined && { name }) };
   });
 }
 
@@ -85,7 +85,7 @@ export function readRecord(record: RecordText): readonly RecordedJob[] {
 type AttemptOutcome = { readonly workMicros: Micros; readonly fails: boolean };
 
 /** The outcomes that an imported job carries. */
-export type RecordedFate = {
+export type RecordedOutcomes = {
   /** All attempts as recorded. */
   readonly asItWas: readonly RecordedAttempt[];
   /** The outcome of each attempt, whenever it runs: first the job's recorded ones, then samples from the whole log. */
@@ -98,7 +98,7 @@ const getAttemptOutcomes = ({ attempts }: RecordedJob): readonly AttemptOutcome[
   );
 
 /** Statistics for sampling attempts that the log doesn't contain. */
-export type Odds = {
+export type AttemptStatistics = {
   /** The attempts of all jobs that eventually succeeded. */
   readonly pool: readonly AttemptOutcome[];
   /** The probability that a job never succeeds, indexed by its number of failed attempts. */
@@ -108,14 +108,14 @@ export type Odds = {
 /** The maximum number of attempts sampled for a job. After that, the last one repeats. */
 const MAX_SAMPLED_ATTEMPTS = 8;
 
-export function oddsOf(jobs: readonly RecordedJob[]): Odds {
+export function computeAttemptStatistics(jobs: readonly RecordedJob[]): AttemptStatistics {
   const all = jobs.map(getAttemptOutcomes).filter(({ length }) => length > 0);
   const tries = all.map((ended) => ({
     failures: ended.filter(({ fails }) => fails).length,
     isDone: ended.at(-1)!.fails === false,
   }));
   const done = all.filter((_, attemptIndex) => tries[attemptIndex]!.isDone);
-  const isBroken = neverSucceed(tries);
+  const isBroken = fitPoisonModel(tries);
   const maxFailures = tries.reduce((a, { failures }) => Math.max(a, failures), 0);
   return {
     pool: (done.length === 0 ? all : done).flat(),
@@ -127,7 +127,12 @@ export function oddsOf(jobs: readonly RecordedJob[]): Odds {
  * A job that succeeded in the log succeeds again with the same duration. Any other job either never succeeds, with a
  * probability estimated from the log, or gets further attempts sampled from the successful jobs.
  */
-export function fateOf(id: number, job: RecordedJob, { pool, broken }: Odds, env: Pick<Env, 'fate'>): RecordedFate {
+export function sampleJobOutcomes(
+  id: number,
+  job: RecordedJob,
+  { pool, broken }: AttemptStatistics,
+  env: Pick<Env, 'fate'>,
+): RecordedOutcomes {
   const own = [...getAttemptOutcomes(job)];
   const isOpen = own.at(-1)?.fails !== false && pool.length > 0;
   if (isOpen && env.fate(`job:${id}:broken`) < broken[own.length]!)

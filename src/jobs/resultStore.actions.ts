@@ -1,9 +1,9 @@
-import { ruled } from '../machines/ruled.ts';
+import { askLearnerRule } from '../machines/ruled.ts';
 import type { EffectOf, EventOf, ResultOf } from '../machines/typedMachine.ts';
 import type { ResultStoreFact } from './messages.ts';
-import { deliveryOf, ON_RESULT } from './onResult.ts';
+import { getDeliveryId, ON_RESULT } from './onResult.ts';
 import { EMPTY_RESULT_STORE, type LedgerRow, type ResultStoreData, type ResultStoreSpec } from './resultStore.ts';
-import { customersNameOfPhoto } from './workItem.ts';
+import { getCustomerPhotoName } from './workItem.ts';
 
 type Result = ResultOf<ResultStoreSpec>;
 
@@ -28,8 +28,8 @@ export function applyResult(
     message: { kind: 'stored', key: about, about, itemId },
   };
   const previous = store.ledger.get(itemId);
-  const decision = ruled(env, ON_RESULT, () => ({
-    result: { job: String(itemId), delivery: deliveryOf(about), worker: by, photo: customersNameOfPhoto(itemId) },
+  const decision = askLearnerRule(env, ON_RESULT, () => ({
+    result: { job: String(itemId), delivery: getDeliveryId(about), worker: by, photo: getCustomerPhotoName(itemId) },
     album: { saved: store.saved },
   }));
   const isIgnored = decision ? decision.do === 'ignore' : previous !== undefined && env.parameters.idempotent === true;

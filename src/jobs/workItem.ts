@@ -1,6 +1,6 @@
 import { sample } from '../kernel/distributions.ts';
 import type { Env, Micros } from '../kernel/types.ts';
-import type { RecordedFate } from './recordedJobs.ts';
+import type { RecordedOutcomes } from './recordedJobs.ts';
 
 /** A piece of work with a number that never changes. (`IWorkItem` in the workshop's C# series.) */
 export type WorkItem = {
@@ -21,7 +21,7 @@ export type ImageWorkItem = WorkItem & {
   /** A broken file: it can never succeed, until a fix is deployed. */
   readonly poison: boolean;
   /** The job's outcomes from an imported log, if any. */
-  readonly recorded?: RecordedFate;
+  readonly recorded?: RecordedOutcomes;
 };
 
 export type ItemSize = 'constant' | 'exponential' | 'heavyTailed';
@@ -50,8 +50,8 @@ export function makeImageWorkItem(id: number, env: Env<WorkItemParams>): ImageWo
   return {
     id,
     attempts: 0,
-    imageName: nameOfPhoto(id),
-    size: sizeOf(id, itemSize, env),
+    imageName: getPhotoName(id),
+    size: sampleJobSize(id, itemSize, env),
     operation: OPERATIONS[id % OPERATIONS.length]!,
     poison: poisonItems.includes(id) || env.fate(`job:${id}:poison`) < poisonProbability,
   };
@@ -60,13 +60,13 @@ export function makeImageWorkItem(id: number, env: Env<WorkItemParams>): ImageWo
 const getPhotoSubject = (id: number): string => SUBJECTS[id % SUBJECTS.length]!;
 
 /** "wedding-1.jpg". */
-export const nameOfPhoto = (id: number): string => `${getPhotoSubject(id)}-${id}.jpg`;
+export const getPhotoName = (id: number): string => `${getPhotoSubject(id)}-${id}.jpg`;
 
 /** "wedding.jpg": what the customer called it. Others may have a photo of that name, too. */
-export const customersNameOfPhoto = (id: number): string => `${getPhotoSubject(id)}.jpg`;
+export const getCustomerPhotoName = (id: number): string => `${getPhotoSubject(id)}.jpg`;
 
 /** A job's amount of work, as a multiple of the mean. Drawn from the job's own stream. */
-export function sizeOf(id: number, kind: ItemSize, env: Env): number {
+export function sampleJobSize(id: number, kind: ItemSize, env: Env): number {
   const u = () => env.fate(`job:${id}:size`);
   switch (kind) {
     case 'exponential':
@@ -87,4 +87,4 @@ export function attemptFails(id: number, attempt: number, probability: number, e
 export const TRANSIENT_REASON = 'the attempt failed by chance';
 
 /** The queue cannot tell whether the worker crashed, is slow or is paused. */
-export const VISIBILITY_RAN_OUT = 'the visibility timeout ran out';
+export const VISIBILITY_TIMEOUT_REASON = 'the visibility timeout ran out';

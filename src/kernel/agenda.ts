@@ -10,7 +10,7 @@ const MIN_COMPACTION_SIZE = 1_024;
  * A binary min-heap ordered by (at, seq), with lazy deletion: a cancelled entry stays until it reaches the top, where
  * the caller skips it. Entries are immutable, so a copy of the array is a snapshot.
  */
-export class Agenda<T extends Scheduled> {
+export class EventQueue<T extends Scheduled> {
   private heap: T[];
   /** The time of each entry, in a parallel array: entries are polymorphic, so reading `at` from them is slower. */
   private ats: number[];
@@ -24,7 +24,7 @@ export class Agenda<T extends Scheduled> {
   }
 
   /** Whether the queue has doubled since the last compaction. This keeps the amortised cost of compaction low. */
-  get isCrowded(): boolean {
+  get needsCompaction(): boolean {
     return this.heap.length >= Math.max(MIN_COMPACTION_SIZE, 2 * this.retained);
   }
 

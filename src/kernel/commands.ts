@@ -1,9 +1,9 @@
 import { crash, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
 import { isKernelCommand, type KernelCommand } from './kernelCommand.ts';
 import { delayMessage, dropMessage } from './mail.ts';
-import { setParameter, tell } from './processes.ts';
+import { notifyProcess, setParameter } from './processes.ts';
 import type { Run } from './run.ts';
-import { microsOfMs } from './time.ts';
+import { msToMicros } from './time.ts';
 import type { Address, Command, Micros, Rule } from './types.ts';
 
 type CommandWith<Verb> = Extract<KernelCommand, { do: Verb }>;
@@ -58,19 +58,19 @@ export function performCommand(run: Run, command: Command, causeId: number): str
     case 'delay':
       return command.message === undefined
         ? awaitMessage(run, command, causeId)
-        : delayMessage(run, command.message, microsOfMs(command.byMs), causeId);
+        : delayMessage(run, command.message, msToMicros(command.byMs), causeId);
   }
 }
 
 function optionalMicros(ms: number | undefined): Micros | undefined {
-  return ms === undefined ? undefined : microsOfMs(ms);
+  return ms === undefined ? undefined : msToMicros(ms);
 }
 
 /** Resolves an address or a role to the address of a current process. */
 function resolve(run: Run, target: string): Address | undefined {
-  if (run.bodies.has(target)) return target;
+  if (run.slots.has(target)) return target;
   const resolved = run.world.resolveRole(target, run.view, () => commandDraw(run));
-  return resolved !== undefined && run.bodies.has(resolved) ? resolved : undefined;
+  return resolved !== undefined && run.slots.has(resolved) ? resolved : undefined;
 }
 
 function commandDraw(run: Run): number {
@@ -100,7 +100,7 @@ function partition(run: Run, command: CommandWith<'partition'>, causeId: number)
   // Reserve explicit addresses before resolving roles.
   const taken = new Set<Address>();
   for (const target of named.flat()) {
-    if (!run.bodies.has(target)) continue;
+    if (!run.slots.has(target)) continue;
     if (taken.has(target)) return `${target} is named twice`;
     taken.add(target);
   }
@@ -112,9 +112,9 @@ function partition(run: Run, command: CommandWith<'partition'>, causeId: number)
     }
     const members: Address[] = [];
     for (const target of side) {
-      const address = run.bodies.has(target) ? target : resolveUnused(run, target, taken);
+      const address = run.slots.has(target) ? target : resolveUnused(run, target, taken);
       if (address === undefined) return noTargetReason(target);
-      if (!run.bodies.has(target) && taken.has(address)) return `${target} is ${address}, which is named already`;
+      if (!run.slots.has(target) && taken.has(address)) return `${target} is ${address}, which is named already`;
       taken.add(address);
       members.push(address);
     }
@@ -160,7 +160,7 @@ function changeLink(run: Run, command: CommandWith<'cut' | 'slowLink'>, causeId:
     run.rules = [...run.rules, { id, kind: 'cut', from, to, bothWays }];
     run.emit('linkCut', SCRIPT_ADDRESS, causeId, { id, from, to, bothWays });
   } else {
-    const byMicros = microsOfMs(command.byMs);
+    const byMicros = msToMicros(command.byMs);
     run.rules = [...run.rules, { id, kind: 'slowLink', from, to, byMicros, bothWays }];
     run.emit('linkSlowed', SCRIPT_ADDRESS, causeId, { id, from, to, byMicros, bothWays });
   }
@@ -193,7 +193,7 @@ function awaitMessage(run: Run, command: CommandWith<'drop' | 'delay'>, causeId:
   }
   const id = nextRuleId(run, command.do);
   const messageKind = command.kind;
-  const byMicros = command.do === 'delay' ? microsOfMs(command.byMs) : undefined;
+  const byMicros = command.do === 'delay' ? msToMicros(command.byMs) : undefined;
   run.rules = [...run.rules, { id, kind: 'awaitedMessage', messageKind, ...ends, byMicros }];
   run.emit('messageAwaited', SCRIPT_ADDRESS, causeId, { id, messageKind, ...ends, byMicros });
   return undefined;
@@ -225,10 +225,10 @@ function performWorldCommand(run: Run, command: Command, causeId: number): strin
   const outcome = run.world.perform(command, run.view, () => commandDraw(run));
   if ('missed' in outcome) return outcome.missed;
   for (const { to, command: delivered } of outcome.deliver) {
-    const slot = run.bodies.get(to);
+    const slot = run.slots.get(to);
     if (slot === undefined) return noTargetReason(to);
     if (slot.status === 'crashed') return `${to} is down`;
-    tell(run, slot, { type: 'commanded', command: delivered }, 'commanded', causeId, { command: delivered });
+    notifyProcess(run, slot, { type: 'commanded', command: delivered }, 'commanded', causeId, { command: delivered });
   }
   return outcome.thenCrash === undefined ? undefined : crash(run, outcome.thenCrash, causeId);
 }

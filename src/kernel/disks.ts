@@ -1,10 +1,15 @@
-import type { Body, PendingSync } from './body.ts';
+import type { PendingSync, ProcessSlot } from './body.ts';
 import { invariant } from './invariant.ts';
 import type { Run } from './run.ts';
 import type { Address, Effect, Micros } from './types.ts';
 
 /** Starts a disk write. Returns true if it is pending, and false if the data is already durable. */
-export function write(run: Run, slot: Body, { disk, then }: Effect & { kind: 'persist' }, causeId: number): boolean {
+export function startDiskWrite(
+  run: Run,
+  slot: ProcessSlot,
+  { disk, then }: Effect & { kind: 'persist' },
+  causeId: number,
+): boolean {
   const { address, slowFactor } = slot;
   slot.drawForDisk ??= createDiskRandom(run, address);
   const durationMicros = Math.round(run.world.diskSyncMicros(address, run.parameters, slot.drawForDisk) * slowFactor);
@@ -15,7 +20,7 @@ export function write(run: Run, slot: Body, { disk, then }: Effect & { kind: 'pe
   const last = slot.syncs.at(-1)?.due ?? 0;
   const sync = { seq: ++run.seq, due: Math.max(last, run.nowMicros + durationMicros), disk, then, causeId };
   slot.syncs.push(sync);
-  run.agenda.add({ at: sync.due, seq: sync.seq, what: 'sync', address });
+  run.eventQueue.add({ at: sync.due, seq: sync.seq, what: 'sync', address });
   return true;
 }
 
@@ -25,7 +30,7 @@ function createDiskRandom(run: Run, address: Address): () => number {
 }
 
 /** Completes the oldest pending write. */
-export function completeWrite(slot: Body, seq: number): PendingSync {
+export function completeWrite(slot: ProcessSlot, seq: number): PendingSync {
   const sync = slot.syncs.shift();
   invariant(sync !== undefined && sync.seq === seq, 'disk writes completed out of order');
   slot.disk = sync.disk;
@@ -33,12 +38,12 @@ export function completeWrite(slot: Body, seq: number): PendingSync {
 }
 
 /** Reschedules all pending writes, preserving their order. */
-export function retimeWrites(run: Run, slot: Body, mapRemaining: (remainingMicros: Micros) => Micros): void {
+export function rescheduleWrites(run: Run, slot: ProcessSlot, mapRemaining: (remainingMicros: Micros) => Micros): void {
   const { nowMicros } = run;
   slot.syncs = slot.syncs.map((sync) => ({
     ...sync,
     seq: ++run.seq,
     due: nowMicros + mapRemaining(sync.due - nowMicros),
   }));
-  for (const { seq, due } of slot.syncs) run.agenda.add({ at: due, seq, what: 'sync', address: slot.address });
+  for (const { seq, due } of slot.syncs) run.eventQueue.add({ at: due, seq, what: 'sync', address: slot.address });
 }

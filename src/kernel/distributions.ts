@@ -24,7 +24,7 @@ function standardNormal(u: () => number): number {
 }
 
 /** How many draws one sample takes. */
-export function drawsOf(distribution: Distribution): 0 | 1 | 2 {
+export function getDrawCount(distribution: Distribution): 0 | 1 | 2 {
   switch (distribution.kind) {
     case 'constant':
       return 0;
@@ -82,7 +82,7 @@ function errorFunction(x: number): number {
 }
 
 /** The mean in microseconds, unrounded, as needed by closed-form queueing formulas. */
-export function meanOf(distribution: Distribution): number {
+export function distributionMean(distribution: Distribution): number {
   switch (distribution.kind) {
     case 'constant':
       return distribution.micros;

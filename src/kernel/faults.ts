@@ -1,18 +1,18 @@
-import { handleHeld } from './arrivals.ts';
-import type { Body } from './body.ts';
-import { ownDuration, skewed, trueDuration } from './clock.ts';
-import { retimeWrites } from './disks.ts';
-import { lose } from './mail.ts';
-import { boot, remove } from './processes.ts';
+import { handleMailboxItem } from './arrivals.ts';
+import type { ProcessSlot } from './body.ts';
+import { skewClock, toLocalDuration, toTrueDuration } from './clock.ts';
+import { rescheduleWrites } from './disks.ts';
+import { dropInFlight } from './mail.ts';
+import { boot, removeProcess } from './processes.ts';
 import type { Run } from './run.ts';
-import { retime } from './timers.ts';
+import { rescheduleTimers } from './timers.ts';
 import type { Address, Micros } from './types.ts';
 
 /* Fault injection for processes. Each function returns a reason if the fault could not be applied. */
 
 /** Discards volatile state, timers, pending disk writes and the mailbox. The disk survives. */
 export function crash(run: Run, address: Address, causeId: number): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   if (slot.status === 'crashed') return `${address} is down already`;
   const held = slot.mailbox;
   setStatus(run, slot, 'crashed');
@@ -21,14 +21,14 @@ export function crash(run: Run, address: Address, causeId: number): string | und
   slot.mailbox = [];
   slot.syncs = [];
   const id = run.emit('crashed', address, causeId, {});
-  for (const item of held) if (item.what === 'message') lose(run, item.flightSeq, 'recipientDown', id);
-  if (slot.leaving) remove(run, slot, id);
+  for (const item of held) if (item.what === 'message') dropInFlight(run, item.flightSeq, 'recipientDown', id);
+  if (slot.leaving) removeProcess(run, slot, id);
   return undefined;
 }
 
 /** Boots a crashed process from its disk. */
 export function restart(run: Run, address: Address, causeId: number): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   if (slot.status !== 'crashed') return `${address} is not down`;
   setStatus(run, slot, 'up');
   boot(run, slot, 'restarted', causeId);
@@ -37,7 +37,7 @@ export function restart(run: Run, address: Address, causeId: number): string | u
 
 /** Suspends the process until `resume`, without notifying it. Messages and timers wait in its mailbox. */
 export function pause(run: Run, address: Address, forMicros: Micros | undefined, causeId: number): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   if (slot.status !== 'up') return `${address} is ${slot.status === 'crashed' ? 'down' : 'paused already'}`;
   setStatus(run, slot, 'paused');
   if (forMicros !== undefined) slot.pausedUntilMicros = run.nowMicros + forMicros;
@@ -47,13 +47,13 @@ export function pause(run: Run, address: Address, forMicros: Micros | undefined,
 }
 
 export function resume(run: Run, address: Address, causeId: number): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   if (slot.status !== 'paused') return `${address} is not paused`;
   setStatus(run, slot, 'up');
   const waiting = slot.mailbox;
   slot.mailbox = [];
   const id = run.emit('resumed', address, causeId, { waited: waiting.length });
-  for (const held of waiting) handleHeld(run, slot, held, id);
+  for (const held of waiting) handleMailboxItem(run, slot, held, id);
   return undefined;
 }
 
@@ -64,11 +64,11 @@ export function skew(
   ratePpm: number | undefined,
   causeId: number,
 ): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   const before = slot.clock;
-  slot.clock = skewed(before, run.nowMicros, offsetMs, ratePpm);
+  slot.clock = skewClock(before, run.nowMicros, offsetMs, ratePpm);
   if (slot.clock.ratePpm !== before.ratePpm)
-    retime(run, slot, (remaining) => trueDuration(slot.clock, ownDuration(before, remaining)));
+    rescheduleTimers(run, slot, (remaining) => toTrueDuration(slot.clock, toLocalDuration(before, remaining)));
   run.emit('skewed', address, causeId, { offsetMs, ratePpm });
   return undefined;
 }
@@ -81,26 +81,26 @@ export function slow(
   forMicros: Micros | undefined,
   causeId: number,
 ): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   const before = slot.slowFactor;
   slot.slowFactor = factor;
   const stretch = (remaining: Micros) => Math.round((remaining * factor) / before);
-  retime(run, slot, stretch, ({ work }) => work);
-  retimeWrites(run, slot, stretch);
+  rescheduleTimers(run, slot, stretch, ({ work }) => work);
+  rescheduleWrites(run, slot, stretch);
   const id = run.emit('slowed', address, causeId, { factor, forMicros });
   slot.slowUntilSeq = forMicros === undefined ? 0 : scheduleFaultEnd(run, 'hasten', address, forMicros, id);
   return undefined;
 }
 
 export function wipeDisk(run: Run, address: Address, causeId: number): string | undefined {
-  const slot = run.bodyAt(address);
+  const slot = run.getSlot(address);
   if (slot.status !== 'crashed') return `${address} is not down, and a disk can only be wiped while its owner is`;
   slot.disk = undefined;
   run.emit('diskWiped', address, causeId, {});
   return undefined;
 }
 
-function setStatus(run: Run, slot: Body, status: Body['status']): void {
+function setStatus(run: Run, slot: ProcessSlot, status: ProcessSlot['status']): void {
   slot.status = status;
   slot.statusSinceMicros = run.nowMicros;
   slot.pausedUntilMicros = undefined;
@@ -116,6 +116,6 @@ function scheduleFaultEnd(
   causeId: number,
 ): number {
   const seq = ++run.seq;
-  run.agenda.add({ at: run.nowMicros + afterMicros, seq, what, address, causeId });
+  run.eventQueue.add({ at: run.nowMicros + afterMicros, seq, what, address, causeId });
   return seq;
 }

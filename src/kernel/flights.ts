@@ -1,7 +1,7 @@
 import type { InFlight } from './types.ts';
 
 /** A snapshot of the in-flight messages, with their sequence numbers in a parallel array. */
-export type FlightList = { readonly seqs: readonly number[]; readonly flights: readonly InFlight[] };
+export type InFlightSnapshot = { readonly seqs: readonly number[]; readonly flights: readonly InFlight[] };
 
 /** The arrays are compacted once there are this many gaps, and more gaps than messages. */
 const MIN_GAPS_TO_COMPACT = 16;
@@ -10,7 +10,7 @@ const MIN_GAPS_TO_COMPACT = 16;
  * In-flight messages by sequence number. Sequence numbers only increase, so the arrays stay sorted; a delivered message
  * leaves a gap. A `Map` that gains and loses a key on every event would rehash constantly.
  */
-export class Flights {
+export class InFlightMessages {
   size: number;
   private readonly seqs: number[];
   private readonly slots: (InFlight | undefined)[];
@@ -18,7 +18,7 @@ export class Flights {
   private end: number;
   private list: readonly InFlight[] | undefined;
 
-  constructor({ seqs, flights }: FlightList = { seqs: [], flights: [] }) {
+  constructor({ seqs, flights }: InFlightSnapshot = { seqs: [], flights: [] }) {
     this.seqs = seqs.slice();
     this.slots = flights.slice();
     this.size = flights.length;
@@ -28,7 +28,7 @@ export class Flights {
   /** `seq` must be greater than all earlier ones. */
   add(seq: number, flight: InFlight): void {
     const gaps = this.end - this.size;
-    if (gaps >= MIN_GAPS_TO_COMPACT && gaps > this.size) this.closeGaps();
+    if (gaps >= MIN_GAPS_TO_COMPACT && gaps > this.size) this.compact();
     this.seqs[this.end] = seq;
     this.slots[this.end++] = flight;
     this.size++;
@@ -36,13 +36,13 @@ export class Flights {
   }
 
   get(seq: number): InFlight | undefined {
-    const index = this.placeOf(seq);
+    const index = this.indexOf(seq);
     return index < 0 ? undefined : this.slots[index];
   }
 
   /** Replaces an in-flight message. `undefined` removes it. */
   replace(seq: number, flight: InFlight | undefined): void {
-    const index = this.placeOf(seq);
+    const index = this.indexOf(seq);
     if (index < 0 || this.slots[index] === undefined) return;
     this.slots[index] = flight;
     if (flight === undefined) this.size--;
@@ -52,18 +52,18 @@ export class Flights {
   /** In sequence order. The array is cached until the messages change. */
   all(): readonly InFlight[] {
     if (this.list === undefined) {
-      this.closeGaps();
+      this.compact();
       this.list = this.slots.slice(0, this.end) as InFlight[];
     }
     return this.list;
   }
 
-  copy(): FlightList {
+  copy(): InFlightSnapshot {
     const flights = this.all();
     return { seqs: this.seqs.slice(0, this.end), flights };
   }
 
-  private placeOf(seq: number): number {
+  private indexOf(seq: number): number {
     const { seqs } = this;
     let low = 0;
     let high = this.end - 1;
@@ -77,7 +77,7 @@ export class Flights {
     return -1;
   }
 
-  private closeGaps(): void {
+  private compact(): void {
     const { seqs, slots, end } = this;
     let kept = 0;
     for (let index = 0; index < end; index++) {

@@ -5,4 +5,4 @@
  * spread. V8 gives spread copies, and copies of those copies, a new hidden class each time. A spread of twelve fields
  * is then ten times slower (measured: 490 ns against 40 ns), and code that reads the copies slows down too.
  */
-export type Fresh<T> = { -readonly [field in keyof T]: T[field] };
+export type MutableCopy<T> = { -readonly [field in keyof T]: T[field] };

@@ -2,7 +2,7 @@
 export { addressOf, compareAddresses, parseAddress } from './addresses.ts';
 export { TRUE_RATE_PPM } from './clock.ts';
 export { SCRIPT_ADDRESS } from './commands.ts';
-export { exhausted, InvariantBroken, invariant } from './invariant.ts';
+export { assertNever, InvariantError, invariant } from './invariant.ts';
 export {
   createSimulation,
   ROOT_CAUSE,
@@ -10,5 +10,5 @@ export {
   type SimulationOptions,
   type Snapshot,
 } from './simulation.ts';
-export { MICROS_PER_MS, MICROS_PER_SECOND, microsOfMs, microsOfSeconds, msOfMicros } from './time.ts';
+export { MICROS_PER_MS, MICROS_PER_SECOND, microsToMs, msToMicros, secondsToMicros } from './time.ts';
 export type * from './types.ts';

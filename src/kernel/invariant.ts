@@ -1,13 +1,13 @@
 /** Asserts a condition. For programming errors, never for user input. */
 export function invariant(condition: unknown, message: string): asserts condition {
-  if (!condition) throw new InvariantBroken(message);
+  if (!condition) throw new InvariantError(message);
 }
 
-export class InvariantBroken extends Error {
-  override name = 'InvariantBroken';
+export class InvariantError extends Error {
+  override name = 'InvariantError';
 }
 
 /** Exhaustiveness check for a `switch`. */
-export function exhausted(value: never): never {
-  throw new InvariantBroken(`not handled: ${JSON.stringify(value)}`);
+export function assertNever(value: never): never {
+  throw new InvariantError(`not handled: ${JSON.stringify(value)}`);
 }

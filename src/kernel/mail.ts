@@ -1,17 +1,17 @@
-import type { Body } from './body.ts';
+import type { ProcessSlot } from './body.ts';
 import { cancelDelivery } from './due.ts';
-import { awaitedBy, calmDelay, decideFate } from './network.ts';
+import { decideDelivery, findAwaitedRule, sampleReliableDelay } from './network.ts';
 import { hashSubject } from './random.ts';
 import type { Run } from './run.ts';
 import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, InFlight, Message, Micros } from './types.ts';
 
 /** Sends a message. The network drops it immediately, or schedules one or two deliveries. */
-export function send(run: Run, sender: Body, to: Address, message: Message, causeId: number): void {
+export function send(run: Run, sender: ProcessSlot, to: Address, message: Message, causeId: number): void {
   const from = sender.address;
   const id = run.emit('messageSent', from, causeId, { to, message });
   const { nowMicros, rules } = run;
-  const link = run.ways.between(sender, to, run.parameters);
+  const link = run.links.between(sender, to, run.parameters);
   const isReliable = rules.length === 0 && link.isReliable;
   if (isReliable && link.fixedDelayMicros !== undefined) {
     const dueMicros = nowMicros + link.fixedDelayMicros;
@@ -19,18 +19,18 @@ export function send(run: Run, sender: Body, to: Address, message: Message, caus
     return;
   }
   const { kind, key } = message;
-  const stream = run.ways.streamOf(link, kind);
+  const stream = run.links.getStream(link, kind);
   // A keyed message draws from its own substream of its kind's stream.
   const subject = key === undefined ? stream.hash : hashSubject(`${stream.name}:${key}`);
   const counter = key === undefined && link.fixedDelayMicros === undefined ? stream.drawn++ : 0;
   if (isReliable) {
-    const dueMicros = nowMicros + calmDelay(link.conditions, run.seed, subject, counter);
+    const dueMicros = nowMicros + sampleReliableDelay(link.conditions, run.seed, subject, counter);
     scheduleDelivery(run, { id, copy: 0, from, to, message, sentMicros: nowMicros, dueMicros, held: false });
     return;
   }
   const awaited = applyAwaitedRule(run, from, to, message, id);
   if (awaited !== undefined && awaited.byMicros === undefined) return;
-  const fate = decideFate(run.rules, link.conditions, from, to, run.seed, subject, counter);
+  const fate = decideDelivery(run.rules, link.conditions, from, to, run.seed, subject, counter);
   if ('dropped' in fate) {
     run.emit('messageDropped', to, id, { from, message, messageId: id, reason: fate.dropped, rule: fate.rule });
     return;
@@ -51,7 +51,7 @@ function applyAwaitedRule(
   message: Message,
   messageId: number,
 ): AwaitedMessage | undefined {
-  const rule = awaitedBy(run.rules, from, to, message.kind);
+  const rule = findAwaitedRule(run.rules, from, to, message.kind);
   if (rule === undefined) return undefined;
   const { id, byMicros } = rule;
   run.rules = run.rules.filter((other) => other !== rule);
@@ -62,27 +62,27 @@ function applyAwaitedRule(
 
 function scheduleDelivery(run: Run, flight: InFlight): void {
   const seq = ++run.seq;
-  run.flights.add(seq, flight);
-  run.agenda.add({ at: flight.dueMicros, seq, what: 'delivery', flight });
+  run.inFlight.add(seq, flight);
+  run.eventQueue.add({ at: flight.dueMicros, seq, what: 'delivery', flight });
 }
 
 /** Removes a message from the in-flight set. */
-export function land(run: Run, flightSeq: number): void {
-  run.flights.replace(flightSeq, undefined);
+export function removeInFlight(run: Run, flightSeq: number): void {
+  run.inFlight.replace(flightSeq, undefined);
 }
 
 /** Drops an in-flight message and records why. */
-export function lose(run: Run, flightSeq: number, reason: DropReason, causeId: number, rule?: string): void {
-  const flight = run.flights.get(flightSeq);
+export function dropInFlight(run: Run, flightSeq: number, reason: DropReason, causeId: number, rule?: string): void {
+  const flight = run.inFlight.get(flightSeq);
   if (flight === undefined) return;
-  land(run, flightSeq);
+  removeInFlight(run, flightSeq);
   const { from, message, id } = flight;
   run.emit('messageDropped', flight.to, causeId, { from, message, messageId: id, reason, rule });
 }
 
 /** The copies of a message that have not arrived yet. */
 function findCopies(run: Run, messageId: number): readonly (readonly [seq: number, InFlight])[] {
-  const { seqs, flights } = run.flights.copy();
+  const { seqs, flights } = run.inFlight.copy();
   return flights.flatMap((flight, index) =>
     flight.id === messageId && !flight.held ? [[seqs[index]!, flight] as const] : [],
   );
@@ -94,7 +94,7 @@ export function dropMessage(run: Run, messageId: number, causeId: number): strin
   if (copies.length === 0) return `message ${messageId} is not on its way`;
   for (const [seq] of copies) {
     cancelDelivery(run, seq);
-    lose(run, seq, 'byHand', causeId);
+    dropInFlight(run, seq, 'byHand', causeId);
   }
   return undefined;
 }
@@ -104,7 +104,7 @@ export function delayMessage(run: Run, messageId: number, byMicros: Micros, caus
   if (copies.length === 0) return `message ${messageId} is not on its way`;
   for (const [seq, flight] of copies) {
     cancelDelivery(run, seq);
-    land(run, seq);
+    removeInFlight(run, seq);
     scheduleDelivery(run, { ...flight, dueMicros: flight.dueMicros + byMicros });
     run.emit('messageDelayed', flight.to, causeId, { messageId, byMicros });
   }

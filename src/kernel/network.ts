@@ -1,6 +1,6 @@
 import { sample, sampleUniform } from './distributions.ts';
-import { exhausted } from './invariant.ts';
-import { drawOf, type SubjectHash } from './random.ts';
+import { assertNever } from './invariant.ts';
+import { drawFromHash, type SubjectHash } from './random.ts';
 import type { DropReason } from './trace.ts';
 import type { Address, AwaitedMessage, Distribution, LinkConditions, Micros, Rule } from './types.ts';
 
@@ -8,12 +8,12 @@ import type { Address, AwaitedMessage, Distribution, LinkConditions, Micros, Rul
 const DRAWS_PER_MESSAGE = 16;
 
 /** What the network does to a message: drop it, or deliver one or two copies, each with its own delay. */
-export type Fate =
+export type DeliveryOutcome =
   | { readonly dropped: DropReason; readonly rule?: string }
   | { readonly delaysMicros: readonly Micros[] };
 
 /** The first rule that blocks messages from `from` to `to`, if any. */
-export function blockedBy(rules: readonly Rule[], from: Address, to: Address): Rule | undefined {
+export function findBlockingRule(rules: readonly Rule[], from: Address, to: Address): Rule | undefined {
   for (const rule of rules) {
     switch (rule.kind) {
       case 'partition': {
@@ -29,7 +29,7 @@ export function blockedBy(rules: readonly Rule[], from: Address, to: Address): R
       case 'awaitedMessage':
         break;
       default:
-        exhausted(rule);
+        assertNever(rule);
     }
   }
   return undefined;
@@ -39,7 +39,7 @@ export function blockedBy(rules: readonly Rule[], from: Address, to: Address): R
 export const areConnected = (rules: readonly Rule[], one: Address, other: Address): boolean =>
   rules.length === 0 ||
   one === other ||
-  (blockedBy(rules, one, other) === undefined && blockedBy(rules, other, one) === undefined);
+  (findBlockingRule(rules, one, other) === undefined && findBlockingRule(rules, other, one) === undefined);
 
 function getExtraDelay(rules: readonly Rule[], from: Address, to: Address): Micros {
   let micros = 0;
@@ -52,7 +52,7 @@ function appliesToLink(rule: Rule & { kind: 'cut' | 'slowLink' }, from: Address,
 }
 
 /** The oldest one-shot rule that matches the message, if any. */
-export function awaitedBy(
+export function findAwaitedRule(
   rules: readonly Rule[],
   from: Address,
   to: Address,
@@ -68,22 +68,27 @@ export function awaitedBy(
 }
 
 /** Fast path for the usual case: the latency of a link with no rules, loss or duplication. */
-export function calmDelay({ latency }: LinkConditions, seed: number, subject: SubjectHash, counter: number): Micros {
+export function sampleReliableDelay(
+  { latency }: LinkConditions,
+  seed: number,
+  subject: SubjectHash,
+  counter: number,
+): Micros {
   const first = counter * DRAWS_PER_MESSAGE + 2;
-  if (latency.kind === 'uniform') return sampleUniform(latency, drawOf(seed, subject, first));
+  if (latency.kind === 'uniform') return sampleUniform(latency, drawFromHash(seed, subject, first));
   return sampleFrom(latency, seed, subject, first);
 }
 
 function sampleFrom(latency: Distribution, seed: number, subject: SubjectHash, first: number): Micros {
   let next = first;
-  return sample(latency, () => drawOf(seed, subject, next++));
+  return sample(latency, () => drawFromHash(seed, subject, next++));
 }
 
 /**
  * Decides a message's outcome in a fixed order: cut and partition, loss, duplication, delay. `subject` and `counter`
  * identify the message, so its draws don't depend on other traffic.
  */
-export function decideFate(
+export function decideDelivery(
   rules: readonly Rule[],
   conditions: LinkConditions,
   from: Address,
@@ -91,11 +96,11 @@ export function decideFate(
   seed: number,
   subject: SubjectHash,
   counter: number,
-): Fate {
-  const block = rules.length === 0 ? undefined : blockedBy(rules, from, to);
+): DeliveryOutcome {
+  const block = rules.length === 0 ? undefined : findBlockingRule(rules, from, to);
   if (block !== undefined) return { dropped: block.kind === 'partition' ? 'partitioned' : 'cut', rule: block.id };
   let next = counter * DRAWS_PER_MESSAGE;
-  const u = () => drawOf(seed, subject, next++);
+  const u = () => drawFromHash(seed, subject, next++);
   if (conditions.lossProbability > 0 && u() < conditions.lossProbability) return { dropped: 'lost' };
   next = counter * DRAWS_PER_MESSAGE + 1;
   const isDuplicated = conditions.duplicationProbability > 0 && u() < conditions.duplicationProbability;

@@ -56,15 +56,15 @@ export class PersistentDeque<T> implements Iterable<T> {
     if (this.size === 1) return [this.front as T, emptyDeque<T>()];
     if (this.head !== undefined) {
       const rest = new PersistentDeque(this.size - 1, this.head.next, this.middle, this.offset, this.tail);
-      return [this.head.value, rest.turned()];
+      return [this.head.value, rest.rebalance()];
     }
     const value = this.middle[this.offset] as T;
     const rest = new PersistentDeque(this.size - 1, undefined, this.middle, this.offset + 1, this.tail);
-    return [value, rest.turned()];
+    return [value, rest.rebalance()];
   }
 
   /** Restores the invariant, and releases popped items. */
-  private turned(): PersistentDeque<T> {
+  private rebalance(): PersistentDeque<T> {
     if (this.head === undefined && this.offset === this.middle.length) return dequeOf(this.tailItems());
     if (this.offset >= MIN_DEAD_SLOTS_TO_COMPACT && this.offset * 2 > this.middle.length) {
       return new PersistentDeque(this.size, this.head, this.middle.slice(this.offset), 0, this.tail);

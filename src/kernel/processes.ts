@@ -1,24 +1,24 @@
 import { compareAddresses } from './addresses.ts';
-import { type Body, newBody } from './body.ts';
-import { write } from './disks.ts';
-import { envOf } from './environments.ts';
-import { exhausted } from './invariant.ts';
-import { lose, send } from './mail.ts';
+import { createProcessSlot, type ProcessSlot } from './body.ts';
+import { startDiskWrite } from './disks.ts';
+import { getProcessEnv } from './environments.ts';
+import { assertNever } from './invariant.ts';
+import { dropInFlight, send } from './mail.ts';
 import type { Run } from './run.ts';
 import { startTimer } from './timers.ts';
 import type { KernelEntryData, KernelEntryKind } from './trace.ts';
 import type { Address, Effect, Fact, Fields, Json, ProcessEvent } from './types.ts';
 
 /** Passes an event to a process and performs the resulting effects. */
-export function handle<Kind extends KernelEntryKind>(
+export function handleEvent<Kind extends KernelEntryKind>(
   run: Run,
-  slot: Body,
+  slot: ProcessSlot,
   event: ProcessEvent,
   entryKind: Kind,
   causeId: number,
   data: KernelEntryData[Kind],
 ): void {
-  const outcome = slot.process.handle(slot.state, event, envOf(run, slot));
+  const outcome = slot.process.handle(slot.state, event, getProcessEnv(run, slot));
   slot.state = outcome.state;
   const id = run.emit(entryKind, slot.address, causeId, data);
   recordStateChange(run, slot, id);
@@ -26,29 +26,29 @@ export function handle<Kind extends KernelEntryKind>(
 }
 
 /** Delivers a non-message event: immediately, or on resume if the process is paused. A crashed process misses it. */
-export function tell<Kind extends KernelEntryKind>(
+export function notifyProcess<Kind extends KernelEntryKind>(
   run: Run,
-  slot: Body,
+  slot: ProcessSlot,
   event: ProcessEvent,
   entryKind: Kind,
   causeId: number,
   data: KernelEntryData[Kind],
 ): void {
-  if (slot.status === 'up') handle(run, slot, event, entryKind, causeId, data);
+  if (slot.status === 'up') handleEvent(run, slot, event, entryKind, causeId, data);
   else if (slot.status === 'paused') slot.mailbox.push({ what: 'event', event, entryKind, causeId, data });
 }
 
 /** Starts a process from its disk contents. */
-export function boot(run: Run, slot: Body, entryKind: 'started' | 'restarted', causeId: number): void {
+export function boot(run: Run, slot: ProcessSlot, entryKind: 'started' | 'restarted', causeId: number): void {
   slot.stateName = '';
-  const outcome = slot.process.boot(slot.disk, envOf(run, slot));
+  const outcome = slot.process.boot(slot.disk, getProcessEnv(run, slot));
   slot.state = outcome.state;
   const id = run.emit(entryKind, slot.address, causeId, { process: slot.program });
   recordStateChange(run, slot, id);
   performEffects(run, slot, outcome.effects, id);
 }
 
-function recordStateChange(run: Run, slot: Body, causeId: number): void {
+function recordStateChange(run: Run, slot: ProcessSlot, causeId: number): void {
   const state = slot.process.stateName(slot.state);
   if (state === slot.stateName) return;
   const from = slot.stateName;
@@ -57,7 +57,7 @@ function recordStateChange(run: Run, slot: Body, causeId: number): void {
 }
 
 /** Performs effects in order. Stops as soon as the process has left. */
-function performEffects(run: Run, slot: Body, effects: readonly Effect[], causeId: number): void {
+function performEffects(run: Run, slot: ProcessSlot, effects: readonly Effect[], causeId: number): void {
   let syncedIds: number[] | undefined;
   for (const effect of effects) {
     switch (effect.kind) {
@@ -71,11 +71,11 @@ function performEffects(run: Run, slot: Body, effects: readonly Effect[], causeI
         slot.timers.delete(effect.name);
         break;
       case 'persist': {
-        const takesTime = write(run, slot, effect, causeId);
+        const takesTime = startDiskWrite(run, slot, effect, causeId);
         if (takesTime) break;
         const id = run.emit('diskSynced', slot.address, causeId, {});
         performEffects(run, slot, effect.then, id);
-        if (!run.isHere(slot)) return;
+        if (!run.isPresent(slot)) return;
         if (slot.process.hearsDiskSynced === true) {
           syncedIds ??= [];
           syncedIds.push(id);
@@ -83,18 +83,19 @@ function performEffects(run: Run, slot: Body, effects: readonly Effect[], causeI
         break;
       }
       case 'note':
-        if (run.isHeard(effect.fact.kind)) run.emit(effect.fact.kind, slot.address, causeId, getFactData(effect.fact));
+        if (run.hasListeners(effect.fact.kind))
+          run.emit(effect.fact.kind, slot.address, causeId, getFactData(effect.fact));
         else run.lastId++;
         break;
       case 'set':
         setParameter(run, effect.parameter, effect.value, causeId, slot.address);
-        if (!run.isHere(slot)) return;
+        if (!run.isPresent(slot)) return;
         break;
       case 'leave':
-        remove(run, slot, causeId);
+        removeProcess(run, slot, causeId);
         return;
       default:
-        exhausted(effect);
+        assertNever(effect);
     }
   }
   if (syncedIds !== undefined) for (const id of syncedIds) notifySynced(run, slot, id);
@@ -105,61 +106,61 @@ function getFactData({ kind: _, ...data }: Fact): Fields {
 }
 
 /** Performs the effects that were waiting for a write to become durable. */
-export function afterSync(run: Run, slot: Body, then: readonly Effect[], syncedId: number): void {
+export function afterSync(run: Run, slot: ProcessSlot, then: readonly Effect[], syncedId: number): void {
   performEffects(run, slot, then, syncedId);
   if (slot.process.hearsDiskSynced === true) notifySynced(run, slot, syncedId);
 }
 
-function notifySynced(run: Run, slot: Body, syncedId: number): void {
-  if (run.isHere(slot)) handle(run, slot, { type: 'diskSynced' }, 'diskSyncHeard', syncedId, {});
+function notifySynced(run: Run, slot: ProcessSlot, syncedId: number): void {
+  if (run.isPresent(slot)) handleEvent(run, slot, { type: 'diskSynced' }, 'diskSyncHeard', syncedId, {});
 }
 
 /** Changes a parameter, notifies the subscribed processes, and reconciles the cast. */
 export function setParameter(run: Run, name: string, value: Json, causeId: number, by: Address): void {
   run.parameters = { ...run.parameters, [name]: value };
   const id = run.emit('parameterChanged', by, causeId, { name, value });
-  const subscribers = run.world.parameterHearers(name);
+  const subscribers = run.world.parameterSubscribers(name);
   for (const address of run.addresses) {
-    const slot = run.bodies.get(address);
+    const slot = run.slots.get(address);
     if (slot !== undefined && subscribers.includes(slot.kind))
-      tell(run, slot, { type: 'parameterChanged', name }, 'parameterHeard', id, { name });
+      notifyProcess(run, slot, { type: 'parameterChanged', name }, 'parameterHeard', id, { name });
   }
-  admit(run, id);
+  reconcileCast(run, id);
 }
 
 /** Starts the cast members that are missing, and asks processes that are no longer in the cast to leave. */
-export function admit(run: Run, causeId: number, disks?: ReadonlyMap<Address, unknown>): void {
+export function reconcileCast(run: Run, causeId: number, disks?: ReadonlyMap<Address, unknown>): void {
   const cast = run.world.cast(run.parameters).toSorted((a, b) => compareAddresses(a.address, b.address));
   const wanted = new Set(cast.map(({ address }) => address));
-  const added: Body[] = [];
+  const added: ProcessSlot[] = [];
   for (const member of cast) {
     const { address } = member;
-    const present = run.bodies.get(address);
+    const present = run.slots.get(address);
     if (present !== undefined) present.leaving = false;
     else {
-      const slot = newBody(member, run.nowMicros, disks?.get(address));
-      run.bodies.set(address, slot);
+      const slot = createProcessSlot(member, run.nowMicros, disks?.get(address));
+      run.slots.set(address, slot);
       added.push(slot);
     }
   }
-  run.reorder();
+  run.reindex();
   for (const slot of added) boot(run, slot, 'started', causeId);
   for (const address of run.addresses) {
-    const slot = run.bodies.get(address);
+    const slot = run.slots.get(address);
     if (slot === undefined || wanted.has(address) || slot.leaving) continue;
     slot.leaving = true;
-    if (slot.status === 'crashed') remove(run, slot, causeId);
-    else tell(run, slot, { type: 'leaveRequested' }, 'leaveRequested', causeId, {});
+    if (slot.status === 'crashed') removeProcess(run, slot, causeId);
+    else notifyProcess(run, slot, { type: 'leaveRequested' }, 'leaveRequested', causeId, {});
   }
 }
 
 /** Removes a process. If it is still in the cast, or is back in it, a new one starts immediately. */
-export function remove(run: Run, slot: Body, causeId: number): void {
-  if (!run.isHere(slot)) return;
-  run.bodies.delete(slot.address);
-  run.reorder();
+export function removeProcess(run: Run, slot: ProcessSlot, causeId: number): void {
+  if (!run.isPresent(slot)) return;
+  run.slots.delete(slot.address);
+  run.reindex();
   const id = run.emit('left', slot.address, causeId, {});
-  for (const held of slot.mailbox) if (held.what === 'message') lose(run, held.flightSeq, 'recipientDown', id);
+  for (const held of slot.mailbox) if (held.what === 'message') dropInFlight(run, held.flightSeq, 'recipientDown', id);
   slot.mailbox = [];
-  if (!slot.leaving) admit(run, id);
+  if (!slot.leaving) reconcileCast(run, id);
 }

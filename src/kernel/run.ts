@@ -1,12 +1,12 @@
 import { compareAddresses } from './addresses.ts';
-import { Agenda } from './agenda.ts';
-import type { Due } from './body.ts';
-import { type Body, BodyView, copyBody } from './body.ts';
-import { type FlightList, Flights } from './flights.ts';
+import { EventQueue } from './agenda.ts';
+import type { ScheduledEvent } from './body.ts';
+import { copyProcessSlot, type ProcessSlot, ProcessSlotView } from './body.ts';
+import { InFlightMessages, type InFlightSnapshot } from './flights.ts';
 import { FoldRunner } from './fold.ts';
 import { type Digest, digestEntry, digestHex, startDigest } from './hash.ts';
 import { invariant } from './invariant.ts';
-import { draw, drawOf } from './random.ts';
+import { draw, drawFromHash } from './random.ts';
 import { type Stream, type StreamCounts, Streams } from './streams.ts';
 import type { KernelEntryData, KernelEntryKind } from './trace.ts';
 import type {
@@ -23,7 +23,7 @@ import type {
   TraceEntry,
   WorldView,
 } from './types.ts';
-import { Ways } from './ways.ts';
+import { LinkCache } from './ways.ts';
 
 /** The kind of a world's fact, which the kernel knows only as `string`. A literal doesn't fit, so it must be a kernel kind. */
 type FactKind<Kind extends string> = string extends Kind ? Kind : never;
@@ -50,9 +50,9 @@ export type RunSnapshot = {
   readonly seq: number;
   readonly lastId: number;
   readonly parameters: Parameters;
-  readonly bodies: readonly Body[];
-  readonly agenda: readonly Due[];
-  readonly flights: FlightList;
+  readonly slots: readonly ProcessSlot[];
+  readonly eventQueue: readonly ScheduledEvent[];
+  readonly inFlight: InFlightSnapshot;
   readonly rules: readonly Rule[];
   readonly streams: StreamCounts;
   readonly digest: Digest | undefined;
@@ -65,7 +65,7 @@ export class Run {
   readonly seed: number;
   readonly decider: Decider | undefined;
   readonly streams = new Streams();
-  readonly ways: Ways;
+  readonly links: LinkCache;
   readonly view: WorldView = new RunView(this);
   readonly folds: FoldRunner;
   private readonly onEntry: RunOptions['onEntry'];
@@ -79,12 +79,12 @@ export class Run {
   lastId = 0;
   parameters: Parameters;
   rules: readonly Rule[] = [];
-  agenda = new Agenda<Due>();
-  bodies = new Map<Address, Body>();
+  eventQueue = new EventQueue<ScheduledEvent>();
+  slots = new Map<Address, ProcessSlot>();
   /** The addresses of the current processes, in natural order. */
   addresses: readonly Address[] = [];
-  flights = new Flights();
-  views = new Map<Address, BodyView>();
+  inFlight = new InFlightMessages();
+  views = new Map<Address, ProcessSlotView>();
   private digest: Digest | undefined;
 
   constructor({ world, parameters, seed, folds = [], decider, onEntry, hash }: RunOptions) {
@@ -92,7 +92,7 @@ export class Run {
     this.seed = seed;
     this.parameters = parameters;
     this.decider = decider;
-    this.ways = new Ways(world, this.streams);
+    this.links = new LinkCache(world, this.streams);
     this.folds = new FoldRunner(folds);
     this.onEntry = onEntry;
     this.digest = hash === true ? startDigest() : undefined;
@@ -118,7 +118,7 @@ export class Run {
   }
 
   /** Whether anything consumes entries of this kind. If not, they need not be built. */
-  isHeard(kind: string): boolean {
+  hasListeners(kind: string): boolean {
     return this.digest !== undefined || this.onEntry !== undefined || this.folds.listeners(kind).length > 0;
   }
 
@@ -129,36 +129,36 @@ export class Run {
   }
 
   nextDraw(stream: Stream): number {
-    return drawOf(this.seed, stream.hash, stream.drawn++);
+    return drawFromHash(this.seed, stream.hash, stream.drawn++);
   }
 
   /** A subject's single draw, which is the same for every caller. */
   readonly fate = (subject: string): number => draw(this.seed, subject, 0);
 
-  bodyAt(address: Address): Body {
-    const slot = this.bodies.get(address);
+  getSlot(address: Address): ProcessSlot {
+    const slot = this.slots.get(address);
     if (slot === undefined) invariant(false, `nobody is at ${address}`);
     return slot;
   }
 
   /** Whether the process has neither left nor been replaced. */
-  isHere(slot: Body): boolean {
-    return this.bodies.get(slot.address) === slot;
+  isPresent(slot: ProcessSlot): boolean {
+    return this.slots.get(slot.address) === slot;
   }
 
   /** Rebuilds `addresses` and `views`. Call it after adding or removing a process. */
-  reorder(): void {
-    this.addresses = [...this.bodies.keys()].sort(compareAddresses);
-    this.views = new Map(this.addresses.map((address) => [address, new BodyView(this.bodies.get(address)!)]));
+  reindex(): void {
+    this.addresses = [...this.slots.keys()].sort(compareAddresses);
+    this.views = new Map(this.addresses.map((address) => [address, new ProcessSlotView(this.slots.get(address)!)]));
   }
 
   snapshot(): RunSnapshot {
     const { nowMicros, lastEventMicros, eventCount, seq, lastId, parameters, rules, digest } = this;
     return {
       ...{ nowMicros, lastEventMicros, eventCount, seq, lastId, parameters, rules, digest },
-      bodies: [...this.bodies.values()].map(copyBody),
-      agenda: this.agenda.copy(),
-      flights: this.flights.copy(),
+      slots: [...this.slots.values()].map(copyProcessSlot),
+      eventQueue: this.eventQueue.copy(),
+      inFlight: this.inFlight.copy(),
       streams: this.streams.copy(),
       folds: this.folds.copy(),
     };
@@ -173,12 +173,12 @@ export class Run {
     this.parameters = snapshot.parameters;
     this.rules = snapshot.rules;
     this.digest = snapshot.digest;
-    this.bodies = new Map(snapshot.bodies.map((slot) => [slot.address, copyBody(slot)]));
-    this.agenda = new Agenda(snapshot.agenda);
-    this.flights = new Flights(snapshot.flights);
+    this.slots = new Map(snapshot.slots.map((slot) => [slot.address, copyProcessSlot(slot)]));
+    this.eventQueue = new EventQueue(snapshot.eventQueue);
+    this.inFlight = new InFlightMessages(snapshot.inFlight);
     this.streams.restore(snapshot.streams);
     this.folds.restore(snapshot.folds);
-    this.reorder();
+    this.reindex();
   }
 }
 
@@ -198,7 +198,7 @@ class RunView implements WorldView {
     return this.run.views.get(address);
   }
   inFlight(): readonly InFlight[] {
-    return this.run.flights.all();
+    return this.run.inFlight.all();
   }
   rules(): readonly Rule[] {
     return this.run.rules;

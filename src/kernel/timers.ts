@@ -1,6 +1,6 @@
-import type { Body, Timer } from './body.ts';
-import { trueDuration } from './clock.ts';
-import { sweep } from './due.ts';
+import type { ProcessSlot, Timer } from './body.ts';
+import { toTrueDuration } from './clock.ts';
+import { compactEventQueue } from './due.ts';
 import { invariant } from './invariant.ts';
 import type { Run } from './run.ts';
 import type { Effect, Micros } from './types.ts';
@@ -8,7 +8,7 @@ import type { Effect, Micros } from './types.ts';
 /** Starts a timer on the process's own clock. Work timers are stretched by its slow factor. */
 export function startTimer(
   run: Run,
-  slot: Body,
+  slot: ProcessSlot,
   { name, afterMicros, work }: Effect & { kind: 'startTimer' },
   causeId: number,
 ): void {
@@ -20,16 +20,16 @@ export function startTimer(
     slot,
     name,
     run.nowMicros,
-    run.nowMicros + trueDuration(slot.clock, localMicros),
+    run.nowMicros + toTrueDuration(slot.clock, localMicros),
     work === true,
     causeId,
   );
 }
 
 /** Reschedules running timers, except those that are already due and waiting for a resume. */
-export function retime(
+export function rescheduleTimers(
   run: Run,
-  slot: Body,
+  slot: ProcessSlot,
   mapRemaining: (remainingMicros: Micros) => Micros,
   matches: (timer: Timer) => boolean = () => true,
 ): void {
@@ -42,7 +42,7 @@ export function retime(
 
 function setTimer(
   run: Run,
-  slot: Body,
+  slot: ProcessSlot,
   name: string,
   startedMicros: Micros,
   at: Micros,
@@ -58,6 +58,6 @@ function setTimer(
   const timer: Timer = { at, seq, what: 'timer', address, name, startedMicros, dueMicros: at, work, causeId, standIn };
   slot.timers.set(name, timer);
   if (standIn !== undefined) return;
-  run.agenda.add(timer);
-  sweep(run);
+  run.eventQueue.add(timer);
+  compactEventQueue(run);
 }

@@ -1,13 +1,13 @@
 import { createSimulation, type Simulation } from '../kernel/simulation.ts';
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
-import type { Watcher } from '../promises/promise.ts';
-import { deciderOf } from '../scenarios/recordedRule.ts';
+import type { Checker } from '../promises/promise.ts';
+import { getRecordedDecider } from '../scenarios/recordedRule.ts';
 import { toKernelScript } from '../scenarios/scenario.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 
 /** Which invariant was violated, when and why. */
-export type Break = { readonly promise: string; readonly atMs: number; readonly because: string };
+export type InvariantViolation = { readonly promise: string; readonly atMs: number; readonly because: string };
 
 /** How many times the verdicts are polled during a run. */
 const VERDICT_POLLS = 40;
@@ -16,7 +16,11 @@ const VERDICT_POLLS = 40;
  * Runs a scenario with only the given invariants' checkers, and stops at the first violation. Returns undefined if
  * there is none.
  */
-export function breakOf(scenario: Scenario, world: World, ...invariantIds: readonly string[]): Break | undefined {
+export function findViolation(
+  scenario: Scenario,
+  world: World,
+  ...invariantIds: readonly string[]
+): InvariantViolation | undefined {
   const checkers = world.watchers.filter(({ id }) => invariantIds.includes(id));
   if (checkers.length === 0) return undefined;
   const simulation = createSimulation({
@@ -25,18 +29,18 @@ export function breakOf(scenario: Scenario, world: World, ...invariantIds: reado
     seed: scenario.seed,
     script: toKernelScript(scenario, world),
     start: scenario.start,
-    decider: deciderOf(scenario),
+    decider: getRecordedDecider(scenario),
     folds: checkers,
   });
-  return firstBreak(simulation, checkers, microsOfMs(scenario.untilMs));
+  return runUntilViolation(simulation, checkers, msToMicros(scenario.untilMs));
 }
 
 /** Continues a simulation until a checker reports a violation, and returns the earliest one. */
-export function firstBreak(
+export function runUntilViolation(
   simulation: Simulation,
-  checkers: readonly Watcher[],
+  checkers: readonly Checker[],
   untilMicros: Micros,
-): Break | undefined {
+): InvariantViolation | undefined {
   const fromMicros = simulation.nowMicros;
   for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
     simulation.runUntil(fromMicros + Math.round(((untilMicros - fromMicros) * poll) / VERDICT_POLLS));
@@ -44,7 +48,7 @@ export function firstBreak(
     const broken = checkers.flatMap(({ id, verdict }) => {
       const result = verdict(simulation.foldState(id), ending);
       return result.kind === 'broken'
-        ? [{ promise: id, atMs: msOfMicros(result.atMicros), because: result.because }]
+        ? [{ promise: id, atMs: microsToMs(result.atMicros), because: result.because }]
         : [];
     });
     if (broken.length > 0) return broken.reduce((one, other) => (other.atMs < one.atMs ? other : one));

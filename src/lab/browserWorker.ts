@@ -1,7 +1,7 @@
 import { worldOf } from '../worlds/index.ts';
-import { serveJobs, type ToWorker } from './worker.ts';
+import { type AnalysisRequest, createWorkerHandler } from './worker.ts';
 
 /* The entry point of the analysis Web Worker. Start it as a module worker. */
 
-const serve = serveJobs(worldOf, (message) => self.postMessage(message));
-self.addEventListener('message', (event: MessageEvent<ToWorker>) => serve(event.data));
+const serve = createWorkerHandler(worldOf, (message) => self.postMessage(message));
+self.addEventListener('message', (event: MessageEvent<AnalysisRequest>) => serve(event.data));

@@ -1,11 +1,11 @@
-import { msOfMicros } from '../kernel/time.ts';
+import { microsToMs } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
-import { longestMs } from '../scenarios/commands.ts';
-import { mergeScripts, sideOf } from '../scenarios/compare.ts';
+import { getMaxRunMs } from '../scenarios/commands.ts';
+import { getSideScenario, mergeScripts } from '../scenarios/compare.ts';
 import type { Scenario, SideName, World } from '../scenarios/types.ts';
 import { type Answer, type Cure, type Question, why } from '../telling/why.ts';
 import { reasonsOf } from '../worlds/told.ts';
-import { recordOnce } from './recordOnce.ts';
+import { recordRunCached } from './recordOnce.ts';
 
 /**
  * Answers a "Why?" question. Yields the explanation first, then again with a remedy if a second run confirms one.
@@ -17,9 +17,13 @@ export function* explain(
   question: Question,
   side: SideName = 'first',
 ): Generator<Answer> {
-  const scenario = sideOf(fullScenario, side);
-  const untilMs = Math.min(scenario.untilMs, msOfMicros(question.knownMicros));
-  const explanation = why(question, recordOnce({ ...scenario, untilMs }, world), reasonsOf[world.id] ?? { entry: {} });
+  const scenario = getSideScenario(fullScenario, side);
+  const untilMs = Math.min(scenario.untilMs, microsToMs(question.knownMicros));
+  const explanation = why(
+    question,
+    recordRunCached({ ...scenario, untilMs }, world),
+    reasonsOf[world.id] ?? { entry: {} },
+  );
   if (explanation === undefined) return;
   yield explanation.answer;
   // Remedies for a violated invariant come from the hindsight search instead.
@@ -28,19 +32,19 @@ export function* explain(
   if (scenario.rule !== undefined) return;
   const withRemedy = explanation.withRemedy((cure) => {
     const { knownMicros } = question;
-    const other = cure && cured(scenario, cure, knownMicros);
-    return recordOnce(other ?? { ...scenario, untilMs: getRemedyEndMs(scenario, msOfMicros(knownMicros)) }, world);
+    const other = cure && applyCure(scenario, cure, knownMicros);
+    return recordRunCached(other ?? { ...scenario, untilMs: getRemedyEndMs(scenario, microsToMs(knownMicros)) }, world);
   });
   if (withRemedy !== explanation.answer) yield withRemedy;
 }
 
 /** Applies a remedy as the UI does: changed parameters, or a command just after the time of the question. */
-export function cured({ script, ...scenario }: Scenario, { set, act }: Cure, knownMicros: Micros): Scenario {
+export function applyCure({ script, ...scenario }: Scenario, { set, act }: Cure, knownMicros: Micros): Scenario {
   if (act === undefined) return { ...scenario, script, parameters: { ...scenario.parameters, ...set } };
-  const atMs = msOfMicros(knownMicros + 1);
+  const atMs = microsToMs(knownMicros + 1);
   return { ...scenario, untilMs: getRemedyEndMs(scenario, atMs), script: mergeScripts(script, [{ atMs, ...act }]) };
 }
 
 /** Gives a remedy the run's original length to show an effect. */
 const getRemedyEndMs = ({ untilMs }: Pick<Scenario, 'untilMs'>, atMs: number): number =>
-  Math.min(Math.ceil(atMs) + untilMs, longestMs(untilMs));
+  Math.min(Math.ceil(atMs) + untilMs, getMaxRunMs(untilMs));

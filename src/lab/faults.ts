@@ -1,12 +1,12 @@
 import { parseAddress } from '../kernel/addresses.ts';
 import { draw } from '../kernel/random.ts';
 import type { Address, Command } from '../kernel/types.ts';
-import { commandsOf } from '../scenarios/commands.ts';
+import { getCommands } from '../scenarios/commands.ts';
 import { FAULT_KINDS, type FaultKind, type FaultMix } from '../scenarios/faultMix.ts';
 import { faultTimes } from '../scenarios/faultTimes.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
 
-export const FAULT_WORDS: { readonly [kind in FaultKind]: string } = {
+export const FAULT_KIND_LABELS: { readonly [kind in FaultKind]: string } = {
   crash: 'crashes',
   pause: 'pauses',
   partition: 'network partitions',
@@ -29,20 +29,20 @@ const ANY_TARGET_PROBABILITY = 0.25;
 /** A clock runs at most 20% slow or 25% fast, and is at most a minute off: no lease survives more. */
 const CLOCK_RATE_RANGE_PPM = [800_000, 1_250_000] as const;
 const MAX_CLOCK_OFFSET_MS = 60_000;
-export const RIGHT_CLOCK = { ratePpm: 1_000_000, offsetMs: 0 };
+export const NO_CLOCK_SKEW = { ratePpm: 1_000_000, offsetMs: 0 };
 
 /** The kinds of fault that can happen in a scenario. */
-export function faultKindsOf(scenario: Scenario, world: World): readonly FaultKind[] {
+export function getApplicableFaultKinds(scenario: Scenario, world: World): readonly FaultKind[] {
   const kinds = new Set(world.kernel.cast(scenario.parameters).map(({ address }) => parseAddress(address).kind));
-  const verbs = commandsOf(world).filter(({ on }) => on === undefined || on.some((kind) => kinds.has(kind)));
+  const verbs = getCommands(world).filter(({ on }) => on === undefined || on.some((kind) => kinds.has(kind)));
   return FAULT_KINDS.filter((kind) => verbs.some((verb) => verb.do === kind));
 }
 
 /** All applicable fault kinds, with intervals and durations scaled to the run's length. */
-export function usualMix(scenario: Scenario, world: World): FaultMix {
+export function getDefaultFaultMix(scenario: Scenario, world: World): FaultMix {
   const { untilMs } = scenario;
   return {
-    kinds: faultKindsOf(scenario, world),
+    kinds: getApplicableFaultKinds(scenario, world),
     everyMs: roundToOneDigit(untilMs / 12),
     longestMs: roundToOneDigit(untilMs / 3),
   };
@@ -56,7 +56,7 @@ const roundToOneDigit = (ms: number): number => Math.max(1, Math.round(Number(ms
  * leaves the other faults unchanged. Faults target replicated processes and their links; a crash may target any
  * process.
  */
-export function withFaults(scenario: Scenario, world: World, { kinds, everyMs, longestMs }: FaultMix): Scenario {
+export function addRandomFaults(scenario: Scenario, world: World, { kinds, everyMs, longestMs }: FaultMix): Scenario {
   const { parameters, seed, untilMs } = scenario;
   const cast = world.kernel.cast(parameters);
   const replicatedKinds = new Set(world.cast.flatMap(({ kind, countParameter }) => (countParameter ? [kind] : [])));
@@ -156,7 +156,7 @@ const FAULT_GENERATORS: { readonly [kind in FaultKind]: (draws: FaultContext) =>
     const offsetMs = Math.round((2 * random() - 1) * MAX_CLOCK_OFFSET_MS);
     return [
       { do: 'skew', target, ratePpm, offsetMs },
-      { do: 'skew', target, ...RIGHT_CLOCK },
+      { do: 'skew', target, ...NO_CLOCK_SKEW },
     ];
   },
   outage: () => [{ do: 'outage' }, { do: 'recover' }],

@@ -3,7 +3,10 @@
  * Transactions on Software Engineering 28(2), 2002): it tries removing halves, then quarters, and so on. No single item
  * can be removed from the result. To stop early with the best result so far, let `isEnough` return false from then on.
  */
-export function leaveOut<Item>(items: readonly Item[], isEnough: (kept: readonly Item[]) => boolean): readonly Item[] {
+export function deltaDebug<Item>(
+  items: readonly Item[],
+  isEnough: (kept: readonly Item[]) => boolean,
+): readonly Item[] {
   if (items.length === 0 || isEnough([])) return [];
   let kept = items;
   let parts = 2;

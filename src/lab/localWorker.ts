@@ -1,6 +1,6 @@
 import type { World } from '../scenarios/types.ts';
-import type { LabWorker } from './pool.ts';
-import { type FromWorker, serveJobs, type ToWorker } from './worker.ts';
+import type { AnalysisWorker } from './pool.ts';
+import { type AnalysisRequest, type AnalysisResponse, createWorkerHandler } from './worker.ts';
 
 /**
  * An in-process worker that runs jobs one at a time on the current thread. Used in tests, where no real worker is
@@ -10,15 +10,15 @@ import { type FromWorker, serveJobs, type ToWorker } from './worker.ts';
 export function createLocalWorker(
   getWorld: (id: string) => World | undefined,
   defer: (task: () => void) => void = (task) => void Promise.resolve().then(task),
-): LabWorker {
-  let listener: (message: FromWorker) => void = () => {};
+): AnalysisWorker {
+  let listener: (message: AnalysisResponse) => void = () => {};
   let isStopped = false;
-  const serve = serveJobs(getWorld, (message) => {
+  const serve = createWorkerHandler(getWorld, (message) => {
     if (!isStopped) listener(message);
   });
   return {
     aheadCount: 1,
-    post(message: ToWorker) {
+    post(message: AnalysisRequest) {
       defer(() => {
         if (!isStopped) serve(message);
       });

@@ -1,21 +1,24 @@
 import type { TraceEntry } from '../kernel/types.ts';
-import { SIDES, sideOf } from '../scenarios/compare.ts';
-import { spoken } from '../scenarios/names.ts';
+import { getSideScenario, SIDES } from '../scenarios/compare.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
 import { type Caption, captionsOf } from '../telling/commentator.ts';
 import { differencesAsCaptions, inOneVoice } from '../telling/oneVoice.ts';
 import { differenceOf, linesOf } from '../worlds/told.ts';
-import { recordOnce } from './recordOnce.ts';
+import { recordRunCached } from './recordOnce.ts';
 import { startRun } from './run.ts';
 
 /** Runs a scenario, or both sides of a comparison, and returns the captions shown at this playback speed. */
 export function narrate(scenario: Scenario, world: World, speed = scenario.speed): readonly Caption[] {
   const { compare } = scenario;
-  if (compare === undefined) return narrateRun(recordOnce(scenario, world), speed);
-  const [first, second] = SIDES.map((side) => recordOnce(sideOf(scenario, side), world)) as [RecordedRun, RecordedRun];
+  if (compare === undefined) return narrateRun(recordRunCached(scenario, world), speed);
+  const [first, second] = SIDES.map((side) => recordRunCached(getSideScenario(scenario, side), world)) as [
+    RecordedRun,
+    RecordedRun,
+  ];
   const differences =
-    differenceOf[world.id]?.(first.entries, second.entries, (one) => spoken(world, String(one))) ?? [];
+    differenceOf[world.id]?.(first.entries, second.entries, (one) => withDisplayNames(world, String(one))) ?? [];
   const captions = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
   return inOneVoice(captions, compare, speed, differencesAsCaptions(differences, scenario, speed));
 }

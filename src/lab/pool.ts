@@ -1,13 +1,13 @@
 import type { SweepLine, SweepPlan } from './sweep.ts';
-import type { FromWorker, ToWorker } from './worker.ts';
+import type { AnalysisRequest, AnalysisResponse } from './worker.ts';
 
 /** A worker on any platform. The CLI and the app supply the implementations. */
-export interface LabWorker {
+export interface AnalysisWorker {
   /** The maximum number of jobs assigned at once, including the running one. Defaults to `DEFAULT_QUEUE_DEPTH`. */
   readonly aheadCount?: number;
-  post(message: ToWorker): void;
+  post(message: AnalysisRequest): void;
   /** Called once, before anything is posted. */
-  listen(onMessage: (message: FromWorker) => void, onError: (because: string) => void): void;
+  listen(onMessage: (message: AnalysisResponse) => void, onError: (because: string) => void): void;
   stop(): void;
 }
 
@@ -20,17 +20,17 @@ const DEFAULT_QUEUE_DEPTH = 3;
  */
 const MAX_BUFFERED_RESULTS = 1_024;
 
-export type SharedWork<Line> = {
+export type PoolWork<Line> = {
   /** The first message to each worker. */
-  readonly open: ToWorker;
+  readonly open: AnalysisRequest;
   readonly count: number;
-  readonly jobAt: (index: number) => ToWorker;
+  readonly jobAt: (index: number) => AnalysisRequest;
   /** Extracts a job's result from a message. Returns undefined for other messages. */
-  readonly lineIn: (message: FromWorker) => { readonly index: number; readonly line: Line } | undefined;
+  readonly getResult: (message: AnalysisResponse) => { readonly index: number; readonly line: Line } | undefined;
 };
 
 export type PoolOptions<Line> = {
-  readonly createWorker: () => LabWorker;
+  readonly createWorker: () => AnalysisWorker;
   /** At least 1. */
   readonly workerCount: number;
   /** Called with every result in job order. If it returns a promise, later results wait for it. */
@@ -44,12 +44,12 @@ export const runSweep = (
   { jobs, scenario, hash, verdictsOnly }: SweepPlan,
   options: PoolOptions<SweepLine>,
 ): Promise<void> =>
-  shareOut(
+  runInPool(
     {
       open: { kind: 'open', scenario, hash, verdictsOnly },
       count: jobs.length,
       jobAt: (index) => ({ kind: 'job', job: jobs[index]! }),
-      lineIn: (message) => (message.kind === 'done' ? message : undefined),
+      getResult: (message) => (message.kind === 'done' ? message : undefined),
     },
     options,
   );
@@ -57,8 +57,8 @@ export const runSweep = (
 /**
  * Distributes jobs over a worker pool. Resolves after the last result is reported, and rejects on the first failure.
  */
-export async function shareOut<Line>(work: SharedWork<Line>, options: PoolOptions<Line>): Promise<void> {
-  const workers: LabWorker[] = [];
+export async function runInPool<Line>(work: PoolWork<Line>, options: PoolOptions<Line>): Promise<void> {
+  const workers: AnalysisWorker[] = [];
   try {
     await new Promise<void>((resolve, reject) => coordinate(work, options, workers, resolve, reject));
   } finally {
@@ -67,15 +67,15 @@ export async function shareOut<Line>(work: SharedWork<Line>, options: PoolOption
 }
 
 function coordinate<Line>(
-  { open, count, jobAt, lineIn }: SharedWork<Line>,
+  { open, count, jobAt, getResult: lineIn }: PoolWork<Line>,
   options: PoolOptions<Line>,
-  workers: LabWorker[],
+  workers: AnalysisWorker[],
   resolve: () => void,
   reject: (error: unknown) => void,
 ): void {
   const finished = new Map<number, Line>();
   /** The number of jobs assigned to each worker. */
-  const load = new Map<LabWorker, number>();
+  const load = new Map<AnalysisWorker, number>();
   let nextJob = 0;
   let nextLine = 0;
   let isFlushing = false;
@@ -86,9 +86,9 @@ function coordinate<Line>(
    * The least loaded worker with spare capacity. Near the end, jobs aren't queued ahead, so that any free worker can
    * take them.
    */
-  const nextWorker = (): LabWorker | undefined => {
+  const nextWorker = (): AnalysisWorker | undefined => {
     const isNearEnd = count - nextJob < workers.length * DEFAULT_QUEUE_DEPTH;
-    let found: LabWorker | undefined;
+    let found: AnalysisWorker | undefined;
     for (const worker of workers) {
       const capacity = isNearEnd ? 1 : (worker.aheadCount ?? DEFAULT_QUEUE_DEPTH);
       if (load.get(worker)! < capacity && (found === undefined || load.get(worker)! < load.get(found)!)) found = worker;

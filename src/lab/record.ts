@@ -1,4 +1,4 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Address, Decider, Micros, TraceEntry } from '../kernel/types.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
@@ -18,7 +18,7 @@ type Loss = {
 export function recordRun(scenario: Scenario, world: World, decider?: Decider): RecordedRun {
   const trace: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { decider, onEntry: (entry) => trace.push(entry) });
-  simulation.runUntil(microsOfMs(scenario.untilMs));
+  simulation.runUntil(msToMicros(scenario.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const broken = world.watchers.flatMap(({ id, title, verdict }) => {
     const result = verdict(simulation.foldState(id), ending);

@@ -11,7 +11,7 @@ type CacheEntry = { readonly text: string; readonly world: World; readonly run: 
 let cache: readonly CacheEntry[] = [];
 
 /** `recordRun` with an LRU cache, since users often ask several questions about one run. */
-export function recordOnce(scenario: Scenario, world: World): RecordedRun {
+export function recordRunCached(scenario: Scenario, world: World): RecordedRun {
   const text = JSON.stringify(scenario);
   const isSame = (entry: CacheEntry) => entry.text === text && entry.world === world;
   const latest = cache.find(isSame) ?? { text, world, run: recordRun(scenario, world) };

@@ -1,9 +1,9 @@
 import { createSimulation, type Simulation } from '../kernel/simulation.ts';
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { Decider, Json, TraceEntry, WorldView } from '../kernel/types.ts';
-import type { Figure } from '../measures/measure.ts';
+import type { MetricValue } from '../measures/measure.ts';
 import type { Verdict } from '../promises/promise.ts';
-import { deciderOf } from '../scenarios/recordedRule.ts';
+import { getRecordedDecider } from '../scenarios/recordedRule.ts';
 import { toKernelScript } from '../scenarios/scenario.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 
@@ -17,7 +17,7 @@ export type RunOptions = {
 };
 
 /** An invariant's final verdict. `kept` is null if it is undecided, and `because` says why. */
-export type PromiseResult = {
+export type InvariantResult = {
   readonly id: string;
   readonly kept: boolean | null;
   readonly brokenAtMs?: number;
@@ -28,7 +28,7 @@ export type PromiseResult = {
  * Final metric values by id. A metric with one window is a plain number (null if nothing was measured); otherwise there
  * is one number per window: `{ "run": 1.9, "sliding": 2.4 }`.
  */
-export type MeasureResults = {
+export type MetricResults = {
   readonly [figure: string]: number | null | { readonly [window: string]: number | null };
 };
 
@@ -46,8 +46,8 @@ export type RunResult = {
   readonly endedAtMs: number;
   readonly events: number;
   readonly hash: string | null;
-  readonly promises: readonly PromiseResult[];
-  readonly measures: MeasureResults;
+  readonly promises: readonly InvariantResult[];
+  readonly measures: MetricResults;
   readonly final: { readonly processes: { readonly [address: string]: FinalProcess } };
 };
 
@@ -59,7 +59,7 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
     seed: scenario.seed,
     script: toKernelScript(scenario, world),
     start: scenario.start,
-    decider: options.decider ?? deciderOf(scenario),
+    decider: options.decider ?? getRecordedDecider(scenario),
     folds: [...world.watchers, ...world.measures],
     ...(options.onEntry && { onEntry: options.onEntry }),
     hash: options.hash === true,
@@ -69,60 +69,64 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
 /** Runs a validated scenario to its end. Deterministic: the same scenario gives a bit-identical result. */
 export function runScenario(scenario: Scenario, world: World, options: RunOptions = {}): RunResult {
   const simulation = startRun(scenario, world, options);
-  simulation.runUntil(microsOfMs(scenario.untilMs));
-  return resultOf(simulation, scenario, world, options);
+  simulation.runUntil(msToMicros(scenario.untilMs));
+  return getRunResult(simulation, scenario, world, options);
 }
 
 /** The run's result at the simulation's current time. */
-export function resultOf(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
-  return { scenario, ...outcomeOf(simulation, world, options), final: { processes: getFinalProcesses(simulation) } };
+export function getRunResult(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
+  return {
+    scenario,
+    ...getRunOutcome(simulation, world, options),
+    final: { processes: getFinalProcesses(simulation) },
+  };
 }
 
 /** Like `getRunResult`, without the scenario and the process data. */
-export function outcomeOf(
+export function getRunOutcome(
   simulation: Simulation,
   world: World,
   options: RunOptions,
 ): Omit<RunResult, 'scenario' | 'final'> {
   return {
-    endedAtMs: msOfMicros(simulation.nowMicros),
+    endedAtMs: microsToMs(simulation.nowMicros),
     events: simulation.eventCount,
     hash: options.hash === true ? simulation.hash() : null,
     promises: getInvariantResults(simulation, world),
-    measures: toMetricResults(figuresOf(simulation, world)),
+    measures: toMetricResults(getMetricValues(simulation, world)),
   };
 }
 
 /** All current metric values, in the order of the world's metrics. */
-export function figuresOf(simulation: Simulation, world: World): readonly Figure[] {
+export function getMetricValues(simulation: Simulation, world: World): readonly MetricValue[] {
   return world.measures.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
 }
 
-export function isBroken(result: { readonly promises: readonly PromiseResult[] }): boolean {
+export function isBroken(result: { readonly promises: readonly InvariantResult[] }): boolean {
   return result.promises.some((invariant) => invariant.kept === false);
 }
 
-function getInvariantResults(simulation: Simulation, world: World): readonly PromiseResult[] {
+function getInvariantResults(simulation: Simulation, world: World): readonly InvariantResult[] {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   return world.watchers.map((checker) => {
     return toInvariantResult(checker.id, checker.verdict(simulation.foldState(checker.id), ending));
   });
 }
 
-function toInvariantResult(id: string, verdict: Verdict): PromiseResult {
+function toInvariantResult(id: string, verdict: Verdict): InvariantResult {
   switch (verdict.kind) {
     case 'kept':
       return { id, kept: true };
     case 'broken':
-      return { id, kept: false, brokenAtMs: msOfMicros(verdict.atMicros), because: verdict.because };
+      return { id, kept: false, brokenAtMs: microsToMs(verdict.atMicros), because: verdict.because };
     case 'pending':
     case 'unknown':
       return { id, kept: null, because: verdict.because };
   }
 }
 
-function toMetricResults(metricValues: readonly Figure[]): MeasureResults {
-  const byId = new Map<string, Figure[]>();
+function toMetricResults(metricValues: readonly MetricValue[]): MetricResults {
+  const byId = new Map<string, MetricValue[]>();
   for (const figure of metricValues) byId.set(figure.id, [...(byId.get(figure.id) ?? []), figure]);
   const results: { [figure: string]: number | null | { [window: string]: number | null } } = {};
   for (const [id, windows] of byId) {

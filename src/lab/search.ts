@@ -1,12 +1,12 @@
 import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
-import { breakOf } from './breaking.ts';
-import { withFaults } from './faults.ts';
-import { type ShrinkOptions, type Shrunk, shrink } from './shrink.ts';
-import { tookWords } from './tookWords.ts';
+import { findViolation } from './breaking.ts';
+import { addRandomFaults } from './faults.ts';
+import { type ShrinkOptions, type ShrinkResult, shrink } from './shrink.ts';
+import { describeShrinkResult } from './tookWords.ts';
 
 /** The invariants to target, and the faults to inject. */
-export type Attack = {
+export type FuzzTarget = {
   /** Invariant ids. Violating any one of them is enough. */
   readonly promises: readonly string[];
   readonly mix: FaultMix;
@@ -16,15 +16,15 @@ export type Attack = {
  * Runs a scenario with one seed and its random faults. If an invariant is violated, returns the shrunk scenario, with a
  * summary of what causes the violation as its `watch` text.
  */
-export function attack(
+export function fuzzWithSeed(
   scenario: Scenario,
   world: World,
-  { promises, mix }: Attack,
+  { promises, mix }: FuzzTarget,
   seed: number,
   options: ShrinkOptions = {},
-): Shrunk | undefined {
-  const faulty = withFaults({ ...scenario, seed }, world, mix);
-  const violation = breakOf(faulty, world, ...promises);
+): ShrinkResult | undefined {
+  const faulty = addRandomFaults({ ...scenario, seed }, world, mix);
+  const violation = findViolation(faulty, world, ...promises);
   const found = violation && shrink(faulty, world, violation.promise, { ...options, isRandom: true });
-  return found && { ...found, scenario: { ...found.scenario, watch: tookWords(found, world)[0]! } };
+  return found && { ...found, scenario: { ...found.scenario, watch: describeShrinkResult(found, world)[0]! } };
 }

@@ -1,15 +1,15 @@
 import type { Parameters } from '../kernel/types.ts';
 import { sortedJson } from '../scenarios/json.ts';
-import { defaultsOf } from '../scenarios/parameters.ts';
+import { getDefaultParameters } from '../scenarios/parameters.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
-import { type Break, breakOf } from './breaking.ts';
-import { RIGHT_CLOCK } from './faults.ts';
-import { leaveOut } from './leaveOut.ts';
+import { findViolation, type InvariantViolation } from './breaking.ts';
+import { NO_CLOCK_SKEW } from './faults.ts';
+import { deltaDebug } from './leaveOut.ts';
 
 /** A minimised scenario that violates the same invariant. */
-export type Shrunk = {
+export type ShrinkResult = {
   readonly scenario: Scenario;
-  readonly broke: Break;
+  readonly broke: InvariantViolation;
   /** The number of actions before shrinking, including random faults. `actions` is the number after. */
   readonly actionsBefore: number;
   readonly actions: number;
@@ -34,7 +34,7 @@ const RECOVERY_VERBS: { readonly [verb: string]: string } = {
 };
 
 export type ShrinkOptions = {
-  readonly runsMost?: number;
+  readonly maxRuns?: number;
   /** Checked before each run. Once it is true, the best result so far is returned. */
   readonly isOver?: () => boolean;
   /** An extra condition on candidates. For an exercise: that a correct solution survives the run. */
@@ -59,14 +59,14 @@ export function shrink(
   world: World,
   promise: string,
   options: ShrinkOptions = {},
-): Shrunk | undefined {
-  const { runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
+): ShrinkResult | undefined {
+  const { maxRuns: runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
   let runs = 0;
   let isPartial = false;
-  let best = withoutChance(stripTeachingContent(original), world);
-  let broke = breakOf(best, world, promise);
+  let best = inlineRandomFaults(stripTeachingContent(original), world);
+  let broke = findViolation(best, world, promise);
   if (broke === undefined) return undefined;
-  const actionsBefore = unitsOf(best.script).length;
+  const actionsBefore = groupWithRecoveries(best.script).length;
 
   /** Accepts the candidate if it still violates the invariant. */
   const tryCandidate = (other: Scenario): boolean => {
@@ -75,7 +75,7 @@ export function shrink(
       return false;
     }
     runs++;
-    const found = breakOf(other, world, promise);
+    const found = findViolation(other, world, promise);
     if (found === undefined || !isFair(other)) return false;
     const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
     best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
@@ -85,17 +85,17 @@ export function shrink(
 
   tryCandidate(best);
   const isRandom = options.isRandom === true || best.script.length > original.script.length;
-  leaveOut(unitsOf(best.script), (groups) => tryCandidate({ ...best, script: toScript(groups) }));
+  deltaDebug(groupWithRecoveries(best.script), (groups) => tryCandidate({ ...best, script: toScript(groups) }));
   reduceCounts(world, () => best, tryCandidate);
   const changed = changedSettings(best, world);
-  leaveOut(changed, (kept) => tryCandidate({ ...best, parameters: withDefaults(best, world, kept) }));
+  deltaDebug(changed, (kept) => tryCandidate({ ...best, parameters: withDefaults(best, world, kept) }));
   if (isRandom && best.script.length <= MAX_ENTRIES_TO_ROUND) roundTimes(() => best, tryCandidate);
 
   return {
     scenario: best,
     broke,
     actionsBefore,
-    actions: unitsOf(best.script).length,
+    actions: groupWithRecoveries(best.script).length,
     settings: changedSettings(best, world).filter((name) => !getCountParameters(world).includes(name)),
     runs,
     isPartial,
@@ -123,7 +123,7 @@ function stripTeachingContent({
 }
 
 /** Turns the world's random faults into explicit script entries. */
-export function withoutChance(scenario: Scenario, world: World): Scenario {
+export function inlineRandomFaults(scenario: Scenario, world: World): Scenario {
   const faults = world.randomFaults?.(scenario.parameters, scenario.seed) ?? [];
   if (faults.length === 0) return scenario;
   return {
@@ -142,10 +142,10 @@ const hasIndirectTarget = ({ do: verb, target }: ScenarioEntry): boolean =>
   verb === 'partition' || (typeof target === 'string' && !/\d$/.test(target));
 
 /** `skew` both introduces and corrects clock errors, so the values tell them apart. */
-const introducesSkew = ({ do: verb, ratePpm = RIGHT_CLOCK.ratePpm, offsetMs = 0 }: ScenarioEntry): boolean =>
-  verb === 'skew' && (ratePpm !== RIGHT_CLOCK.ratePpm || offsetMs !== 0);
+const introducesSkew = ({ do: verb, ratePpm = NO_CLOCK_SKEW.ratePpm, offsetMs = 0 }: ScenarioEntry): boolean =>
+  verb === 'skew' && (ratePpm !== NO_CLOCK_SKEW.ratePpm || offsetMs !== 0);
 
-export function unitsOf(script: readonly ScenarioEntry[]): readonly ActionGroup[] {
+export function groupWithRecoveries(script: readonly ScenarioEntry[]): readonly ActionGroup[] {
   const taken = new Set<ScenarioEntry>();
   return script.flatMap((entry, index) => {
     if (taken.has(entry)) return [];
@@ -185,14 +185,14 @@ function reduceCounts(world: World, getBest: () => Scenario, tryCandidate: (othe
 }
 
 function changedSettings({ parameters }: Scenario, world: World): readonly string[] {
-  const defaults = defaultsOf(world);
+  const defaults = getDefaultParameters(world);
   return Object.keys(parameters).filter((name) => sortedJson(parameters[name]) !== sortedJson(defaults[name]));
 }
 
 /** Resets all parameters to their defaults, except `kept` and the counts. */
 function withDefaults({ parameters }: Scenario, world: World, kept: readonly string[]): Parameters {
   const stays = [...kept, ...getCountParameters(world)];
-  return { ...defaultsOf(world), ...Object.fromEntries(stays.map((name) => [name, parameters[name]!])) };
+  return { ...getDefaultParameters(world), ...Object.fromEntries(stays.map((name) => [name, parameters[name]!])) };
 }
 
 /** Rounds times and durations for readability, preserving the order of the entries. */

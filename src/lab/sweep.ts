@@ -1,10 +1,10 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import { checkScenario } from '../scenarios/schema.ts';
 import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
-import { type MeasureResults, outcomeOf, type PromiseResult, startRun } from './run.ts';
+import { getRunOutcome, type InvariantResult, type MetricResults, startRun } from './run.ts';
 
 const MAX_RUNS = 1_000_000;
 
@@ -20,7 +20,7 @@ export type Shard = { readonly index: number; readonly of: number };
 /**
  * One run of a sweep: the scenario with a seed and parameter overrides. `index` is its position in the output, from 0.
  */
-export type Job = { readonly index: number; readonly seed: number; readonly vary: Parameters };
+export type SweepJob = { readonly index: number; readonly seed: number; readonly vary: Parameters };
 
 /** One run's line in the sweep output. */
 export type SweepLine = {
@@ -29,8 +29,8 @@ export type SweepLine = {
   readonly endedAtMs: number;
   readonly events: number;
   readonly hash: string | null;
-  readonly promises: readonly PromiseResult[];
-  readonly measures: MeasureResults;
+  readonly promises: readonly InvariantResult[];
+  readonly measures: MetricResults;
 };
 
 export type SweepPlan = {
@@ -38,7 +38,7 @@ export type SweepPlan = {
   readonly hash: boolean;
   /** Check only the invariants, and skip the metrics. */
   readonly verdictsOnly?: boolean | undefined;
-  readonly jobs: readonly Job[];
+  readonly jobs: readonly SweepJob[];
 };
 
 /**
@@ -68,7 +68,7 @@ export function planSweep(
   }
   const first = Math.floor(((shard.index - 1) * total) / shard.of);
   const end = Math.floor((shard.index * total) / shard.of);
-  const jobs: Job[] = [];
+  const jobs: SweepJob[] = [];
   for (let position = first; position < end; position++) {
     const seed = seeds.first + Math.floor(position / combinations.length);
     jobs.push({ index: position - first, seed, vary: combinations[position % combinations.length]! });
@@ -85,9 +85,9 @@ function combine(vary: readonly Variation[]): readonly Parameters[] {
 }
 
 /** Runs one job of a sweep. Pure. */
-export function runJob(scenario: Scenario, job: Job, world: World, hash: boolean): SweepLine {
+export function runSweepJob(scenario: Scenario, job: SweepJob, world: World, hash: boolean): SweepLine {
   const varied = { ...scenario, seed: job.seed, parameters: { ...scenario.parameters, ...job.vary } };
   const simulation = startRun(varied, world, { hash });
-  simulation.runUntil(microsOfMs(varied.untilMs));
-  return { seed: job.seed, vary: job.vary, ...outcomeOf(simulation, world, { hash }) };
+  simulation.runUntil(msToMicros(varied.untilMs));
+  return { seed: job.seed, vary: job.vary, ...getRunOutcome(simulation, world, { hash }) };
 }

@@ -1,20 +1,20 @@
-import { commandWords } from '../scenarios/commandWords.ts';
+import { formatCommand } from '../scenarios/commandWords.ts';
 import type { FaultMix } from '../scenarios/faultMix.ts';
-import { valueWords } from '../scenarios/parameterWords.ts';
+import { formatParameterValue } from '../scenarios/parameterWords.ts';
 import type { World } from '../scenarios/types.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import { FAULT_WORDS } from './faults.ts';
-import { type Shrunk, unitsOf } from './shrink.ts';
+import { FAULT_KIND_LABELS } from './faults.ts';
+import { groupWithRecoveries, type ShrinkResult } from './shrink.ts';
 
 /** More actions than this are counted, not listed. */
 const MAX_LISTED_ACTIONS = 4;
 
 /** Describes a shrunk scenario in sentences: its actions, process counts and settings. */
-export function tookWords(shrunk: Shrunk, world: World): readonly string[] {
+export function describeShrinkResult(shrunk: ShrinkResult, world: World): readonly string[] {
   const { scenario, actions, actionsBefore, settings } = shrunk;
-  const steps = unitsOf(scenario.script).map(([first]) => {
+  const steps = groupWithRecoveries(scenario.script).map(([first]) => {
     const { atMs, ...command } = first!;
-    const words = commandWords(command, world);
+    const words = formatCommand(command, world);
     return `${words.charAt(0).toLowerCase()}${words.slice(1)}, at ${formatDuration(atMs * 1_000)}`;
   });
   const of = actions === actionsBefore ? `${actions}` : `${actions} of ${actionsBefore}`;
@@ -24,7 +24,7 @@ export function tookWords(shrunk: Shrunk, world: World): readonly string[] {
       : `It takes ${of} ${actionsBefore === 1 ? 'action' : 'actions'}${actions > MAX_LISTED_ACTIONS ? '' : `: ${steps.join('; ')}`}.`;
   const needed = settings.map((name) => {
     const parameter = world.parameters.find((one) => one.name === name)!;
-    return `${parameter.label}: ${valueWords(parameter, scenario.parameters[name]!)}`;
+    return `${parameter.label}: ${formatParameterValue(parameter, scenario.parameters[name]!)}`;
   });
   return [
     taken,
@@ -35,7 +35,7 @@ export function tookWords(shrunk: Shrunk, world: World): readonly string[] {
 }
 
 /** "1 worker and 2 coordinators are enough." */
-function describeCast({ scenario }: Shrunk, world: World): readonly string[] {
+function describeCast({ scenario }: ShrinkResult, world: World): readonly string[] {
   const counts = world.cast.flatMap(({ label, countParameter }) => {
     const count = countParameter === undefined ? undefined : scenario.parameters[countParameter];
     return typeof count === 'number' && count > 0 ? [`${count} ${label}${count === 1 ? '' : 's'}`] : [];
@@ -46,10 +46,10 @@ function describeCast({ scenario }: Shrunk, world: World): readonly string[] {
 }
 
 /** Describes a search that found no violation, without implying that none exists. */
-export function triedWords(runs: number, { kinds, everyMs, longestMs }: FaultMix): string {
+export function describeFruitlessSearch(runs: number, { kinds, everyMs, longestMs }: FaultMix): string {
   const count = formatCounted(runs, 'run');
   if (kinds.length === 0) return `No promise broke in ${count} without faults.`;
-  const faults = `${kinds.map((kind) => FAULT_WORDS[kind]).join(', ')}`;
+  const faults = `${kinds.map((kind) => FAULT_KIND_LABELS[kind]).join(', ')}`;
   const times = `about one every ${formatDuration(everyMs * 1_000)}, each for at most ${formatDuration(longestMs * 1_000)}`;
   return `Nothing broke in ${count} with random faults (${faults}; ${times}). Another run may still break it.`;
 }

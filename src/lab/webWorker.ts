@@ -1,10 +1,10 @@
-import type { LabWorker } from './pool.ts';
-import type { FromWorker, ToWorker } from './worker.ts';
+import type { AnalysisWorker } from './pool.ts';
+import type { AnalysisRequest, AnalysisResponse } from './worker.ts';
 
 /** The subset of the browser's `Worker` that the pool uses. */
 export interface WebWorkerLike {
-  postMessage(message: ToWorker): void;
-  addEventListener(type: 'message', listener: (event: { readonly data: FromWorker }) => void): void;
+  postMessage(message: AnalysisRequest): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: AnalysisResponse }) => void): void;
   addEventListener(type: 'error', listener: (event: { readonly message?: string }) => void): void;
   terminate(): void;
 }
@@ -13,7 +13,7 @@ export interface WebWorkerLike {
  * Adapts a Web Worker that runs `browserWorker.ts` for the pool. The caller creates it, since this layer can't use
  * browser APIs.
  */
-export function wrapWebWorker(worker: WebWorkerLike): LabWorker {
+export function wrapWebWorker(worker: WebWorkerLike): AnalysisWorker {
   return {
     post: (message) => worker.postMessage(message),
     listen(onMessage, onError) {

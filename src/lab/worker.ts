@@ -1,23 +1,28 @@
-import { sideOf } from '../scenarios/compare.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
 import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, SideName, World } from '../scenarios/types.ts';
 import type { Caption } from '../telling/commentator.ts';
 import type { Answer, Question } from '../telling/why.ts';
 import { explain } from './explain.ts';
-import type { RowEnd } from './hindsight/lateChanges.ts';
-import { findIn, type Part } from './hindsight/parts.ts';
-import { lateShownOf, rowsShownOf, type ShownLate, type ShownRow } from './hindsight/shownRow.ts';
-import { type ShownStrip, shownStrips } from './hindsight/shownStrips.ts';
+import type { FixDeadline } from './hindsight/lateChanges.ts';
+import { createSearchPartRunner, type SearchPart } from './hindsight/parts.ts';
+import {
+  createFixViewBuilder,
+  createPartialFixViewBuilder,
+  type FixView,
+  type PartialFixView,
+} from './hindsight/shownRow.ts';
+import { toStripViews, type VulnerabilityStripView } from './hindsight/shownStrips.ts';
 import type { SingleFault } from './hindsight/singleFault.ts';
-import { weak } from './hindsight/weak.ts';
+import { findVulnerabilities } from './hindsight/weak.ts';
 import { narrate } from './narrate.ts';
-import { attack } from './search.ts';
+import { fuzzWithSeed } from './search.ts';
 import { shrink } from './shrink.ts';
-import { type Job, runJob, type SweepLine } from './sweep.ts';
-import { tookWords } from './tookWords.ts';
+import { runSweepJob, type SweepJob, type SweepLine } from './sweep.ts';
+import { describeShrinkResult } from './tookWords.ts';
 
 /** A request to a worker. `job` needs an earlier `open`, and `part` an earlier `search`; the others stand alone. */
-export type ToWorker =
+export type AnalysisRequest =
   | {
       readonly kind: 'open';
       readonly scenario: Scenario;
@@ -25,7 +30,7 @@ export type ToWorker =
       /** Skips the metrics, which is faster. */
       readonly verdictsOnly?: boolean | undefined;
     }
-  | { readonly kind: 'job'; readonly job: Job }
+  | { readonly kind: 'job'; readonly job: SweepJob }
   /** Computes a run's captions at a playback speed. */
   | { readonly kind: 'narrate'; readonly scenario: Scenario; readonly speed: number; readonly id: number }
   /** Answers a "Why?" question. */
@@ -52,7 +57,7 @@ export type ToWorker =
       readonly kind: 'late';
       readonly scenario: Scenario;
       readonly promise: string;
-      readonly rows: readonly RowEnd[];
+      readonly rows: readonly FixDeadline[];
       readonly id: number;
     }
   /** Finds the periods in which a single fault violates an invariant. */
@@ -68,34 +73,37 @@ export type ToWorker =
     };
 
 /** A worker's result or failure. */
-export type FromWorker =
+export type AnalysisResponse =
   | { readonly kind: 'done'; readonly index: number; readonly line: SweepLine }
   | { readonly kind: 'failed'; readonly because: string }
-  | { readonly kind: 'searched'; readonly index: number; readonly line: Part<ShownRow> }
+  | { readonly kind: 'searched'; readonly index: number; readonly line: SearchPart<FixView> }
   /** In the order of the request's `rows`. */
-  | { readonly kind: 'late'; readonly id: number; readonly late: readonly (ShownLate | undefined)[] }
+  | { readonly kind: 'late'; readonly id: number; readonly late: readonly (PartialFixView | undefined)[] }
   /** The vulnerable periods found so far. `isWhole` marks the final message. */
   | {
       readonly kind: 'weak';
       readonly id: number;
-      readonly strips: readonly ShownStrip[];
+      readonly strips: readonly VulnerabilityStripView[];
       readonly isWhole: boolean;
     }
   | { readonly kind: 'told'; readonly id: number; readonly captions: readonly Caption[] }
   /** Sent for each refinement; `isWhole` marks the final message. `answer` is undefined if there is no explanation. */
   | { readonly kind: 'explained'; readonly id: number; readonly answer: Answer | undefined; readonly isWhole: boolean }
   /** The shrunk scenario and its description. Undefined if the invariant holds. */
-  | { readonly kind: 'shrunk'; readonly id: number; readonly short: ShortRun | undefined }
+  | { readonly kind: 'shrunk'; readonly id: number; readonly short: ShrunkRun | undefined }
   /** Like `shrunk`, with the violation's reason as the first sentence. */
-  | { readonly kind: 'attacked'; readonly id: number; readonly short: ShortRun | undefined };
+  | { readonly kind: 'attacked'; readonly id: number; readonly short: ShrunkRun | undefined };
 
-export type ShortRun = { readonly scenario: Scenario; readonly words: readonly string[] };
+export type ShrunkRun = { readonly scenario: Scenario; readonly words: readonly string[] };
 
 /** Creates a worker's message handler, independent of the transport. */
-export function serveJobs(getWorld: (id: string) => World | undefined, post: (message: FromWorker) => void) {
+export function createWorkerHandler(
+  getWorld: (id: string) => World | undefined,
+  post: (message: AnalysisResponse) => void,
+) {
   let opened: { scenario: Scenario; world: World; hash: boolean } | undefined;
-  let search: ((partIndex: number) => Part<ShownRow>) | undefined;
-  return (message: ToWorker): void => {
+  let search: ((partIndex: number) => SearchPart<FixView>) | undefined;
+  return (message: AnalysisRequest): void => {
     try {
       if (message.kind === 'open') {
         const world = getWorld(message.scenario.world);
@@ -122,7 +130,10 @@ export function serveJobs(getWorld: (id: string) => World | undefined, post: (me
       if (message.kind === 'search') {
         const { scenario, promise } = message;
         const world = getWorld(scenario.world)!;
-        const [find, toView] = [findIn(scenario, world, promise), rowsShownOf(scenario, world)];
+        const [find, toView] = [
+          createSearchPartRunner(scenario, world, promise),
+          createFixViewBuilder(scenario, world),
+        ];
         search = (partIndex) => {
           const { isRule, rows } = find(partIndex);
           return { isRule, rows: rows.map(toView) };
@@ -136,15 +147,19 @@ export function serveJobs(getWorld: (id: string) => World | undefined, post: (me
       }
       if (message.kind === 'late') {
         const { scenario, promise, rows, id } = message;
-        post({ kind: 'late', id, late: rows.map(lateShownOf(scenario, getWorld(scenario.world)!, promise)) });
+        post({
+          kind: 'late',
+          id,
+          late: rows.map(createPartialFixViewBuilder(scenario, getWorld(scenario.world)!, promise)),
+        });
         return;
       }
       if (message.kind === 'weak') {
         const { scenario, fault, id } = message;
         const world = getWorld(scenario.world);
-        let strips: readonly ShownStrip[] = [];
-        for (const report of world === undefined ? [] : weak(scenario, world, fault)) {
-          strips = shownStrips(report.strips, world!);
+        let strips: readonly VulnerabilityStripView[] = [];
+        for (const report of world === undefined ? [] : findVulnerabilities(scenario, world, fault)) {
+          strips = toStripViews(report.strips, world!);
           post({ kind: 'weak', id, strips, isWhole: false });
         }
         post({ kind: 'weak', id, strips, isWhole: true });
@@ -153,20 +168,24 @@ export function serveJobs(getWorld: (id: string) => World | undefined, post: (me
       if (message.kind === 'shrink') {
         const { scenario, side, promise, id } = message;
         const world = getWorld(scenario.world);
-        const shrunk = world && shrink(sideOf(scenario, side), world, promise);
-        post({ kind: 'shrunk', id, short: shrunk && { scenario: shrunk.scenario, words: tookWords(shrunk, world) } });
+        const shrunk = world && shrink(getSideScenario(scenario, side), world, promise);
+        post({
+          kind: 'shrunk',
+          id,
+          short: shrunk && { scenario: shrunk.scenario, words: describeShrinkResult(shrunk, world) },
+        });
         return;
       }
       if (message.kind === 'attack') {
         const { scenario, promises, mix, seed, id } = message;
         const world = getWorld(scenario.world);
-        const found = world && attack(scenario, world, { promises, mix }, seed);
-        const words = found && [found.broke.because, ...tookWords(found, world)];
+        const found = world && fuzzWithSeed(scenario, world, { promises, mix }, seed);
+        const words = found && [found.broke.because, ...describeShrinkResult(found, world)];
         post({ kind: 'attacked', id, short: found && { scenario: found.scenario, words: words! } });
         return;
       }
       if (opened === undefined) throw new Error('a job came before its scenario');
-      const line = runJob(opened.scenario, message.job, opened.world, opened.hash);
+      const line = runSweepJob(opened.scenario, message.job, opened.world, opened.hash);
       post({ kind: 'done', index: message.job.index, line });
     } catch (error) {
       const seed = message.kind === 'job' ? `seed ${message.job.seed}: ` : '';

@@ -21,7 +21,7 @@ export type Goal<W extends WorldTypes = WorldTypes> = {
 };
 
 /** The parameters chosen in the Implement stage, by name. */
-export type Chosen = Parameters;
+export type ChosenSettings = Parameters;
 
 /** A task to choose settings that keep the invariants (Implement), and to run them over many seeds (Test). */
 export type Challenge<W extends WorldTypes = WorldTypes> = {
@@ -41,7 +41,12 @@ export type Challenge<W extends WorldTypes = WorldTypes> = {
 };
 
 /** Builds a goal's scenario from its preset and the chosen settings. */
-export function scenarioOfGoal(challenge: Challenge, goal: Goal, preset: Scenario, chosen: Chosen): Scenario {
+export function createGoalScenario(
+  challenge: Challenge,
+  goal: Goal,
+  preset: Scenario,
+  chosen: ChosenSettings,
+): Scenario {
   const fixedNames = [...challenge.choices, ...Object.keys(goal.changes ?? {})];
   const situation = {
     ...preset,
@@ -55,24 +60,24 @@ export function scenarioOfGoal(challenge: Challenge, goal: Goal, preset: Scenari
 }
 
 /** Builds one run of the Test stage: the goal's scenario with rough conditions and the given seed. */
-export function scenarioOfTest(
+export function createTestScenario(
   challenge: Challenge,
   goal: Goal,
   preset: Scenario,
-  chosen: Chosen,
+  chosen: ChosenSettings,
   seed: number,
 ): Scenario {
-  const base = scenarioOfGoal(challenge, goal, preset, chosen);
+  const base = createGoalScenario(challenge, goal, preset, chosen);
   return { ...base, seed, parameters: { ...base.parameters, ...challenge.roughConditions } };
 }
 
 /** Whether the invariant held; false for an unknown id. */
-export function isKept(result: RunResult, invariantId: string): boolean {
+export function invariantHeld(result: RunResult, invariantId: string): boolean {
   return result.promises.some(({ id, kept }) => id === invariantId && kept !== false);
 }
 
 /** A metric over the whole run; NaN if it is missing, so that an unknown id never passes a check. */
-export function figure(result: RunResult, id: string): number {
+export function getRunMetric(result: RunResult, id: string): number {
   const value = result.measures[id];
   if (typeof value === 'number') return value;
   return (typeof value === 'object' ? value?.run : undefined) ?? Number.NaN;

@@ -1,7 +1,7 @@
-import type { Happening } from './lesson.ts';
+import type { Contingency } from './lesson.ts';
 
 /** What the facilitator does before any workshop. */
-export const preparation: readonly string[] = [
+export const preparationSteps: readonly string[] = [
   'The day before, open the workshop on the laptop that projects. Play its first run, and write the rule of Implement yourself.',
   'In the room, start the page on that laptop with “npm run live”. Everyone scans its QR code, and their phones follow the wall.',
   'The menu above the lesson’s cards opens your notes in a second window. A QR code there brings them to your own phone.',
@@ -10,14 +10,14 @@ export const preparation: readonly string[] = [
 ];
 
 /** What to do when the network fails. */
-export const withoutNetwork: readonly string[] = [
+export const offlineTips: readonly string[] = [
   'The wall plays on: the page needs no network once it is loaded.',
   'The room bets with fingers: on three, everyone shows answer 1, 2 or 3. Then they call out what to break.',
   'For Implement, several people share a laptop that had opened the page before. Otherwise write the rule together, on the wall.',
 ];
 
 /** Troubleshooting tips for every workshop; each run sheet adds its own. */
-export const happenings: readonly Happening[] = [
+export const commonContingencies: readonly Contingency[] = [
   { when: 'Nobody bets', then: '“There is no prize, and no name on your bet.” Then play at once.' },
   { when: 'Everybody is right', then: '“Who can explain it to someone who isn’t?” Then skip the next question.' },
   { when: 'A pair is stuck', then: '“Which check is the first red one? Watch only that run.”' },

@@ -37,13 +37,13 @@ export type CardRun = {
 };
 
 /** An analysis of a run: what would have kept an invariant, or where a fault does harm. */
-export type CardAsk = CardRun & { readonly promise?: string; readonly fault?: 'crash' | 'pause' | 'cut' };
+export type CardAnalysis = CardRun & { readonly promise?: string; readonly fault?: 'crash' | 'pause' | 'cut' };
 
 /** A free-text input. The answer is saved in the browser under `id`, so ids must not change. */
 export type TextField = { readonly id: string; readonly ask: string };
 
 /** A collapsed group of cards. */
-export type MoreCards = { readonly title: string; readonly cards: readonly Card[] };
+export type CollapsedCards = { readonly title: string; readonly cards: readonly Card[] };
 
 /**
  * One unit of a lesson. `say` and `notes` use the syntax of `markup.ts`. The fields are rendered in the order declared
@@ -71,28 +71,28 @@ export type Card = {
   /** Id of the exercise whose rule is stress-tested in a hundred runs with faults. */
   readonly attack?: string;
   readonly runs?: readonly CardRun[];
-  readonly asks?: readonly CardAsk[];
-  readonly more?: readonly MoreCards[];
+  readonly asks?: readonly CardAnalysis[];
+  readonly more?: readonly CollapsedCards[];
   /** Facilitator notes for the whole section. */
   readonly notes?: string;
 };
 
-export type StageWords = {
+export type StageContent = {
   readonly cards: readonly Card[];
   /** Optional material beyond the planned time. */
-  readonly deeper?: readonly MoreCards[];
+  readonly deeper?: readonly CollapsedCards[];
 };
 
 /** A lesson's content, and the data that its cards refer to. */
-export type LessonWords = {
-  readonly stages: { readonly [stage in StageId]: StageWords };
-  readonly questions: readonly RoomQuestion[];
+export type LessonContent = {
+  readonly stages: { readonly [stage in StageId]: StageContent };
+  readonly questions: readonly DiscussionQuestion[];
   /** The settings to choose with sliders. */
   readonly challenge?: Challenge;
   /** Our terms beside those that people may already know; `beside` names their source. */
   readonly names?: { readonly beside: string; readonly pairs: readonly NamePair[] };
   /** In a custom lesson: the content of the workshop that each card was taken from. */
-  readonly from?: ReadonlyMap<Card, LessonWords>;
+  readonly from?: ReadonlyMap<Card, LessonContent>;
 };
 
 /** A workshop. Its `id` appears in links. */
@@ -117,13 +117,13 @@ export type Lesson = {
     readonly notesLink: string | undefined;
   };
   /** Lazily loads the content. */
-  readonly loadWords: () => Promise<{ readonly words: LessonWords }>;
+  readonly loadWords: () => Promise<{ readonly words: LessonContent }>;
   /** Lazily loads the facilitator's schedule, which only the notes use. */
   readonly loadRunSheet: () => Promise<RunSheet>;
 };
 
 /** A discussion question, with the misconception that it targets and a note for the facilitator. */
-export type RoomQuestion = {
+export type DiscussionQuestion = {
   /** One-based, within the lesson. */
   readonly n: number;
   readonly question: string;
@@ -155,14 +155,14 @@ export type RunSheetRow = {
 };
 
 /** Something that can happen in a workshop, and how to respond. */
-export type Happening = { readonly when: string; readonly then: string };
+export type Contingency = { readonly when: string; readonly then: string };
 
 /** The facilitator's printable plan. */
 export type RunSheet = {
   readonly runSheet: readonly RunSheetRow[];
-  readonly questions: readonly RoomQuestion[];
+  readonly questions: readonly DiscussionQuestion[];
   /** Specific to this workshop; `facilitating.ts` has the common ones. */
-  readonly happenings: readonly Happening[];
+  readonly happenings: readonly Contingency[];
   /** A shorter schedule, for a talk or a team meeting. */
   readonly shortSheet?: readonly RunSheetRow[];
 };

@@ -1,25 +1,25 @@
 /** Inline content: plain or marked-up text. */
-export type Piece =
+export type InlineNode =
   | string
-  | { readonly is: 'strong' | 'em'; readonly pieces: readonly Piece[] }
+  | { readonly is: 'strong' | 'em'; readonly pieces: readonly InlineNode[] }
   | { readonly is: 'code'; readonly text: string }
   /** `to` is a URL or a concept id. */
-  | { readonly is: 'link'; readonly to: string; readonly pieces: readonly Piece[]; readonly typed: string }
+  | { readonly is: 'link'; readonly to: string; readonly pieces: readonly InlineNode[]; readonly typed: string }
   /**
    * A value from the scenario: `{servers}`, `{script.pause.atMs}`; or from another preset, with its id as a prefix:
    * `{naive.seed}`.
    */
   | { readonly is: 'number'; readonly of: string; readonly typed: string };
 
-export type Block =
-  | { readonly is: 'paragraph'; readonly pieces: readonly Piece[] }
-  | { readonly is: 'list'; readonly items: readonly (readonly Piece[])[] };
+export type MarkupBlock =
+  | { readonly is: 'paragraph'; readonly pieces: readonly InlineNode[] }
+  | { readonly is: 'list'; readonly items: readonly (readonly InlineNode[])[] };
 
 /** As in Markdown, an asterisk next to a space is literal. */
 const INLINE_PATTERN =
   /\*\*(?=\S)(?<strong>.+?)(?<=\S)\*\*(?!\*)|\*(?=[^\s*])(?<em>.+?)(?<=\S)\*|`(?<code>[^`]+)`|\[(?<words>[^[\]]+)\]\((?<to>[^\s()]+)\)|\{(?<of>[\w.-]+(?: as \w+)?)\}/su;
 
-function parseInline(text: string): readonly Piece[] {
+function parseInline(text: string): readonly InlineNode[] {
   const match = INLINE_PATTERN.exec(text);
   if (match === null) return text === '' ? [] : [text];
   const { strong, em, code, words, to, of } = match.groups!;
@@ -35,7 +35,7 @@ function parseInline(text: string): readonly Piece[] {
 function toInlineNode(
   { strong, em, code, words, to, of }: { readonly [group: string]: string | undefined },
   typed: string,
-): Piece {
+): InlineNode {
   if (strong !== undefined) return { is: 'strong', pieces: parseInline(strong) };
   if (em !== undefined) return { is: 'em', pieces: parseInline(em) };
   if (code !== undefined) return { is: 'code', text: code };
@@ -49,9 +49,9 @@ const LIST_ITEM_PATTERN = /^ {0,3}[-*] +(?=\S)/;
  * Parses a card's text: paragraphs separated by blank lines, lists of lines starting with `- `, and inline
  * `**strong**`, `*em*`, `` `code` ``, `[text](URL or concept)` and `{scenario values}`. Anything else is literal text.
  */
-export function readMarkup(text: string): readonly Block[] {
-  return text.split(/\n\s*\n/).flatMap((part): readonly Block[] => {
-    const blocks: Block[] = [];
+export function parseMarkup(text: string): readonly MarkupBlock[] {
+  return text.split(/\n\s*\n/).flatMap((part): readonly MarkupBlock[] => {
+    const blocks: MarkupBlock[] = [];
     const lines: string[] = [];
     const flush = () => {
       const words = lines.splice(0).join('\n').trim();
@@ -74,12 +74,15 @@ export function readMarkup(text: string): readonly Block[] {
 }
 
 /** Strips the markup. `formatValue` resolves scenario values. */
-export function plainWords(pieces: readonly Piece[], formatValue: (of: string, typed: string) => string): string {
+export function markupToPlainText(
+  pieces: readonly InlineNode[],
+  formatValue: (of: string, typed: string) => string,
+): string {
   return pieces
     .map((piece) => {
       if (typeof piece === 'string') return piece;
       if (piece.is === 'code') return piece.text;
-      return piece.is === 'number' ? formatValue(piece.of, piece.typed) : plainWords(piece.pieces, formatValue);
+      return piece.is === 'number' ? formatValue(piece.of, piece.typed) : markupToPlainText(piece.pieces, formatValue);
     })
     .join('');
 }

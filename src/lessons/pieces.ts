@@ -1,7 +1,7 @@
-import type { Card, Lesson, LessonWords } from './lesson.ts';
+import type { Card, Lesson, LessonContent } from './lesson.ts';
 
 /** A workshop's run with all the cards about it: the unit that custom lessons import. */
-export type Piece = {
+export type LessonSection = {
   /**
    * The id of its first card, or else its run's preset (only if unmodified, because the same id opens the preset
    * itself). Custom lessons store it, so it must not change.
@@ -26,7 +26,7 @@ function groupCards(cards: readonly Card[]): readonly Card[][] {
 }
 
 /** A group without an id is importable only if it has an unmodified run. */
-function toSection(cards: readonly Card[], stage: string): readonly Piece[] {
+function toSection(cards: readonly Card[], stage: string): readonly LessonSection[] {
   const { id, heading } = cards[0]!;
   const [run] = cards.flatMap(({ runs = [] }) => runs);
   if (id !== undefined) return [{ id, title: heading ?? run?.label ?? stage, cards }];
@@ -34,13 +34,16 @@ function toSection(cards: readonly Card[], stage: string): readonly Piece[] {
 }
 
 /** Lists a workshop's sections, unique by id: the main path first, then the optional material. */
-export function piecesOf({ stages }: Pick<Lesson, 'stages'>, words: Pick<LessonWords, 'stages'>): readonly Piece[] {
+export function getLessonSections(
+  { stages }: Pick<Lesson, 'stages'>,
+  words: Pick<LessonContent, 'stages'>,
+): readonly LessonSection[] {
   const stageContents = stages.map(({ id, title }) => ({ title, ...words.stages[id] }));
   const all = [
     ...stageContents.map(({ title, cards }) => ({ title, cards })),
     ...stageContents.flatMap(({ title, deeper = [] }) => deeper.map(({ cards }) => ({ title, cards }))),
   ];
-  const sections = new Map<string, Piece>();
+  const sections = new Map<string, LessonSection>();
   for (const { title, cards } of all)
     for (const section of groupCards(cards).flatMap((group) => toSection(group, title)))
       if (!sections.has(section.id)) sections.set(section.id, section);

@@ -3,25 +3,25 @@ import { formatNumber, formatShare } from '../words/format.ts';
 
 /** How a value is formatted. By default, inferred from the unit suffix of the parameter's name. */
 const VALUE_FORMATS = ['percent', 'duration', 'perSecond', 'number', 'list', 'word'] as const;
-export type ValueForm = (typeof VALUE_FORMATS)[number];
+export type ValueFormat = (typeof VALUE_FORMATS)[number];
 
 /**
  * A parsed `{…}` placeholder: a value of the card's own run (`servers`, `seed`, `script.pause.atMs`), or of another
  * preset whose id is the prefix (`naive.itemCount`). A suffix such as `as number` selects the format.
  */
-export type NumberNamed = {
+export type ValueReference = {
   readonly preset?: string | undefined;
   /**
    * One of `seed`, `untilMs`, `parameters.<name>`, `script.<verb>.atMs` (its first occurrence), `script.<verb>.<field>`
    * (a field of that command, such as `value`) or `script.<verb>..<verb>` (the time between the two).
    */
   readonly of: string;
-  readonly as?: ValueForm | undefined;
+  readonly as?: ValueFormat | undefined;
 };
 
 const ROOT_PATH_PATTERN = /^(?:seed$|untilMs$|parameters\.|script\.)/;
 
-export function numberNamed(text: string): NumberNamed {
+export function parseValueReference(text: string): ValueReference {
   const [path = '', form] = text.split(' as ');
   const as = VALUE_FORMATS.find((one) => one === form);
   const dot = path.indexOf('.');
@@ -38,7 +38,7 @@ export function numberNamed(text: string): NumberNamed {
  * Formats a scenario's value: `formatScenarioValue(naive, 'parameters.failureProbability')` → "30%"; undefined if it is
  * missing. The scenario must come from the catalogue, so that its parameters are complete.
  */
-export function valueWords(scenario: Scenario, of: string, as?: ValueForm): string | undefined {
+export function formatScenarioValue(scenario: Scenario, of: string, as?: ValueFormat): string | undefined {
   const value = lookUp(scenario, of);
   return value === undefined || value === null ? undefined : formatValue(value, as ?? inferFormat(of));
 }
@@ -59,14 +59,14 @@ function lookUp(scenario: Scenario, of: string): Json | undefined {
 }
 
 /** Infers the format from the name's unit suffix. */
-function inferFormat(of: string): ValueForm {
+function inferFormat(of: string): ValueFormat {
   if (of.endsWith('Ms') || of.includes('..')) return 'duration';
   if (of.endsWith('PerSecond')) return 'perSecond';
   if (of.endsWith('Probability') || of.endsWith('Share')) return 'percent';
   return 'number';
 }
 
-function formatValue(value: Json, form: ValueForm): string {
+function formatValue(value: Json, form: ValueFormat): string {
   if (Array.isArray(value)) return formatList(value.map(String));
   if (typeof value !== 'number' || form === 'word' || form === 'list') return String(value);
   switch (form) {

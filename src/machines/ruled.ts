@@ -1,17 +1,17 @@
 import type { Env, Json } from '../kernel/types.ts';
 
 /** A hook at which a learner's rule can override a decision. */
-export type RulePlace<Decision extends Json> = {
+export type RuleHook<Decision extends Json> = {
   readonly name: string;
   /** Returns undefined for a valid decision, otherwise what was expected: "retryNow(), retryAfter(ms) or giveUp()". */
-  refuse(decision: Json): string | undefined;
+  validate(decision: Json): string | undefined;
   readonly decision?: Decision;
 };
 
 /** Asks the learner's rule for a decision. Returns undefined if the run has no rule for this hook. */
-export function ruled<Decision extends Json>(
+export function askLearnerRule<Decision extends Json>(
   { decider }: Pick<Env, 'decider'>,
-  { name, refuse }: RulePlace<Decision>,
+  { name, validate: refuse }: RuleHook<Decision>,
   question: () => Json,
 ): Decision | undefined {
   if (decider?.rule !== name) return undefined;
@@ -22,7 +22,7 @@ export function ruled<Decision extends Json>(
 }
 
 /** A hook whose decision is a boolean. */
-export const yesOrNo = (name: string): RulePlace<boolean> => ({
+export const booleanRuleHook = (name: string): RuleHook<boolean> => ({
   name,
-  refuse: (decision) => (typeof decision === 'boolean' ? undefined : 'true or false'),
+  validate: (decision) => (typeof decision === 'boolean' ? undefined : 'true or false'),
 });

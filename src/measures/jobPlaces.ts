@@ -1,7 +1,7 @@
 import type { Address, Command, Micros } from '../kernel/types.ts';
 
 /** A job as listed in a location. */
-export type JobThere = {
+export type ListedJob = {
   readonly id: number;
   readonly isPoison?: boolean;
   /** The process that holds the job. */
@@ -17,23 +17,23 @@ export type JobThere = {
 export type JobAction = { readonly label: string; readonly command: Command };
 
 /** A location of jobs, such as "In flight" or "Dead letters". */
-export type JobPlace = {
+export type JobLocation = {
   readonly title: string;
   readonly count: number;
   /** The first `MAX_LISTED_JOBS` jobs. */
-  readonly jobs: readonly JobThere[];
+  readonly jobs: readonly ListedJob[];
   /** Actions on all the jobs in this location. */
   readonly actions?: readonly JobAction[];
 };
 
-export const JOBS_LISTED = 24;
+export const MAX_LISTED_JOBS = 24;
 
 /** The jobs that may be in a location, before deduplication. */
-export type Candidates = {
+export type LocationCandidates = {
   readonly title: string;
   /** A job that is a candidate in several locations goes to the one with the highest rank. */
   readonly rank: number;
-  readonly jobs: readonly JobThere[];
+  readonly jobs: readonly ListedJob[];
   readonly actions?: readonly JobAction[];
   /** The number of further jobs whose ids are no longer tracked. */
   readonly unnamed?: number;
@@ -45,29 +45,32 @@ export type Candidates = {
  * Assigns each job to one location, although a queue, a worker and the store may all hold a copy. Jobs for which
  * `isDone` is true are omitted.
  */
-export function inOnePlace(locations: readonly Candidates[], isDone: (id: number) => boolean): readonly JobPlace[] {
+export function assignJobLocations(
+  locations: readonly LocationCandidates[],
+  isDone: (id: number) => boolean,
+): readonly JobLocation[] {
   const taken = new Set<number>();
-  const assigned = new Map<Candidates, readonly JobThere[]>();
+  const assigned = new Map<LocationCandidates, readonly ListedJob[]>();
   for (const location of locations.toSorted((a, b) => b.rank - a.rank))
     assigned.set(
       location,
       location.jobs.filter(({ id }) => !taken.has(id) && !isDone(id) && taken.add(id)),
     );
-  return locations.flatMap((location): readonly JobPlace[] => {
+  return locations.flatMap((location): readonly JobLocation[] => {
     const { title, actions, unnamed = 0, isRare } = location;
     const jobs = assigned.get(location)!;
     const count = jobs.length + unnamed;
     if (isRare && count === 0) return [];
-    return [{ title, count, jobs: jobs.slice(0, JOBS_LISTED), ...(actions && { actions }) }];
+    return [{ title, count, jobs: jobs.slice(0, MAX_LISTED_JOBS), ...(actions && { actions }) }];
   });
 }
 
-export function times(count: number): string {
+export function formatTimes(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
 /** The lost jobs, newest first. `jobs` may list fewer than `count`. */
-export const lostJobs = (count: number, jobs: readonly JobThere[]): Candidates => ({
+export const lostJobs = (count: number, jobs: readonly ListedJob[]): LocationCandidates => ({
   title: 'Lost',
   rank: 1,
   jobs: jobs.toReversed(),

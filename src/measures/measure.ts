@@ -1,15 +1,15 @@
 import type { EntryKind, Fold, Micros, WorldTypes, WorldView } from '../kernel/types.ts';
-import type { JobPlace } from './jobPlaces.ts';
+import type { JobLocation } from './jobPlaces.ts';
 
-export type FigureUnit = 'count' | 'perSecond' | 'ms' | 'ratio' | 'share';
+export type MetricUnit = 'count' | 'perSecond' | 'ms' | 'ratio' | 'share';
 
 /** One number with its label. `value` is undefined if nothing was measured yet (an average over no jobs). */
-export type Figure = {
+export type MetricValue = {
   /** The name in the CLI: `completions`, `timeInSystemP95Ms`. */
   readonly id: string;
   /** The name in the UI: "Completed". */
   readonly label: string;
-  readonly unit: FigureUnit;
+  readonly unit: MetricUnit;
   readonly value: number | undefined;
   /** The time that it covers: the whole run so far, the sliding window, or this instant. */
   readonly window: 'run' | 'sliding' | 'now';
@@ -22,7 +22,7 @@ export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'du
 export type Series = {
   readonly id: string;
   readonly label: string;
-  readonly unit: FigureUnit;
+  readonly unit: MetricUnit;
   readonly tone: Tone;
   /** Sample k stands for the bucket that ends at (k + 1) × stepMicros. */
   readonly stepMicros: Micros;
@@ -51,12 +51,12 @@ export type Band = {
 };
 
 /** A fold that computes metric values and time series from the trace. */
-export interface Measure<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
+export interface Metric<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
   extends Fold<S, W, Kind> {
-  figures(state: S, nowMicros: Micros): readonly Figure[];
+  figures(state: S, nowMicros: Micros): readonly MetricValue[];
   series?(state: S): readonly ChartSeries[];
   /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
   bands?(state: S): readonly Band[];
   /** Where the jobs are at an instant, in the order in which jobs pass through the locations. */
-  jobPlaces?(view: WorldView<W>, state: S): readonly JobPlace[];
+  jobPlaces?(view: WorldView<W>, state: S): readonly JobLocation[];
 }

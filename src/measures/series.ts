@@ -1,13 +1,13 @@
 import type { ChunkedVector } from '../kernel/chunkedVector.ts';
-import { MICROS_PER_SECOND, msOfMicros } from '../kernel/time.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
-import type { ChartSeries, FigureUnit, Tone } from './measure.ts';
+import type { ChartSeries, MetricUnit, Tone } from './measure.ts';
 
 /** A chart of the values at the end of each bucket. */
 export type Chart<Bucket> = {
   /** The question that the chart answers. */
   readonly title: string;
-  readonly unit: FigureUnit;
+  readonly unit: MetricUnit;
   readonly lines: readonly Line<Bucket>[];
 };
 
@@ -18,7 +18,7 @@ type Line<Bucket> = { readonly id: string; readonly label: string; readonly tone
 );
 
 /** Returns a function from the closed buckets to chart series, memoised until another bucket closes. */
-export function chartsOver<Bucket>(
+export function createSeriesSelector<Bucket>(
   /** Rates are averaged over `rateBuckets` buckets. */
   { stepMicros, rateBuckets }: { readonly stepMicros: Micros; readonly rateBuckets: number },
   getCharts: (buckets: readonly Bucket[]) => readonly Chart<Bucket>[],
@@ -45,6 +45,6 @@ export function chartsOver<Bucket>(
   };
 }
 
-export function inMs(micros: Micros | undefined): number | undefined {
-  return micros === undefined ? undefined : msOfMicros(micros);
+export function optionalMicrosToMs(micros: Micros | undefined): number | undefined {
+  return micros === undefined ? undefined : microsToMs(micros);
 }

@@ -2,7 +2,7 @@ import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
 import type { Address, Micros } from '../kernel/types.ts';
 
 /** A period with a leader that a majority can follow, or without one. It lasts until the next one begins. */
-export type Spell = {
+export type LeadershipPeriod = {
   readonly fromMicros: Micros;
   readonly leader: Address | undefined;
   readonly term: number;
@@ -13,22 +13,22 @@ export type Spell = {
 export type MomentKind = 'election' | 'leader' | 'stepDown' | 'commit' | 'refusal' | 'drop' | 'fault';
 
 /** A moment that the timeline marks. If several things happen at the same moment, only the first one counts. */
-export type TapeMark = { readonly atMicros: Micros; readonly kind: MomentKind };
+export type TimelineMarker = { readonly atMicros: Micros; readonly kind: MomentKind };
 
 /** The leadership periods and key moments of a run, for the timeline. */
-export type Tape = {
-  readonly spells: ChunkedVector<Spell>;
-  readonly moments: ChunkedVector<TapeMark>;
+export type LeadershipTimeline = {
+  readonly spells: ChunkedVector<LeadershipPeriod>;
+  readonly moments: ChunkedVector<TimelineMarker>;
   readonly commitIndex: number;
 };
 
-export const EMPTY_TAPE: Tape = {
+export const EMPTY_LEADERSHIP_TIMELINE: LeadershipTimeline = {
   spells: emptyVector(),
   moments: emptyVector(),
   commitIndex: 0,
 };
 
 /** Appends a marker, unless there is already one at the same time. */
-export function addMoment(tape: Tape, moment: TapeMark): Tape {
+export function addMoment(tape: LeadershipTimeline, moment: TimelineMarker): LeadershipTimeline {
   return tape.moments.last?.atMicros === moment.atMicros ? tape : { ...tape, moments: tape.moments.append(moment) };
 }

@@ -1,11 +1,11 @@
 import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
 import type { EntryOf, Micros, WorldWith } from '../kernel/types.ts';
-import type { Band, Measure } from './measure.ts';
+import type { Band, Metric } from './measure.ts';
 
 /** A fault that lasts for a while: a network partition, a cut link, a process that has crashed or is paused. */
 type FaultPeriod = Band & { readonly kind: 'split' | 'cut' | 'paused' | 'down' };
 
-export type Troubles = {
+export type FaultPeriods = {
   /** Faults that have ended, in the order in which they ended. */
   readonly over: ChunkedVector<FaultPeriod>;
   /** Active faults, by key. */
@@ -34,18 +34,18 @@ const KINDS = [
 type Kind = (typeof KINDS)[number];
 
 /** Tracks all fault periods as timeline bands, with the same labels in every world. */
-export const troubles: Measure<Troubles, FaultWorld, Kind> = {
+export const faultPeriodsMetric: Metric<FaultPeriods, FaultWorld, Kind> = {
   id: 'troubles',
-  hears: KINDS,
+  entryKinds: KINDS,
   start: { over: emptyVector(), lasting: new Map() },
   step,
   figures: () => [],
   bands: ({ over, lasting }) => [...over, ...lasting.values()].sort((a, b) => a.fromMicros - b.fromMicros),
 };
 
-function step(state: Troubles, { kind, address, atMicros, data }: EntryOf<FaultWorld, Kind>): Troubles {
+function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<FaultWorld, Kind>): FaultPeriods {
   const disk = `disk ${address}`;
-  const begin = (key: string, what: FaultPeriod['kind'], words: string, ...short: readonly string[]): Troubles => {
+  const begin = (key: string, what: FaultPeriod['kind'], words: string, ...short: readonly string[]): FaultPeriods => {
     // A process that crashes is no longer paused, and its disk no longer hangs.
     const { over, lasting } = end(kind === 'crashed' ? end(state, disk, atMicros) : state, key, atMicros);
     const period: FaultPeriod = {
@@ -82,7 +82,7 @@ function step(state: Troubles, { kind, address, atMicros, data }: EntryOf<FaultW
   }
 }
 
-function end(state: Troubles, key: string, toMicros: Micros): Troubles {
+function end(state: FaultPeriods, key: string, toMicros: Micros): FaultPeriods {
   const period = state.lasting.get(key);
   if (period === undefined) return state;
   const lasting = new Map(state.lasting);

@@ -14,7 +14,7 @@ export type Durations = {
   readonly recent: PersistentDeque<{ readonly atMicros: Micros; readonly micros: Micros }>;
 };
 
-export function noDurations(): Durations {
+export function emptyDurations(): Durations {
   return { run: emptyHistogram(), sliding: emptyHistogram(), recent: emptyDeque() };
 }
 
@@ -27,7 +27,7 @@ export function addDuration(durations: Durations, atMicros: Micros, micros: Micr
 }
 
 /** Removes the durations that are no longer in the window at `nowMicros`. */
-export function slide(durations: Durations, nowMicros: Micros): Durations {
+export function slideWindow(durations: Durations, nowMicros: Micros): Durations {
   let { sliding, recent } = durations;
   for (;;) {
     const oldest = recent.front;

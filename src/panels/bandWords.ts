@@ -1,7 +1,7 @@
 import type { Micros } from '../kernel/types.ts';
 import type { Band } from '../measures/measure.ts';
 import type { Frame } from '../playback/types.ts';
-import { spoken, spokenFirst } from '../scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../scenarios/names.ts';
 import type { World } from '../scenarios/types.ts';
 import { formatDuration } from '../ui/index.ts';
 
@@ -13,6 +13,6 @@ export function bandsOf(world: World, frame: Frame): readonly Band[] {
 /** "Nobody leads for 305 ms: server 1 crashed." */
 export function bandWords(world: World, { fromMicros, toMicros, words, because }: Band, nowMicros: Micros): string {
   const time = ` for ${formatDuration((toMicros ?? nowMicros) - fromMicros)}${toMicros === undefined ? ' so far' : ''}`;
-  const reason = because === undefined ? '' : `: ${spoken(world, because)}`;
-  return `${spokenFirst(world, words)}${toMicros === fromMicros ? '' : time}${reason}.`;
+  const reason = because === undefined ? '' : `: ${withDisplayNames(world, because)}`;
+  return `${withDisplayNamesCapitalised(world, words)}${toMicros === fromMicros ? '' : time}${reason}.`;
 }

@@ -1,20 +1,20 @@
-import type { LabWorker } from '../lab/pool.ts';
+import type { AnalysisWorker } from '../lab/pool.ts';
 import { wrapWebWorker } from '../lab/webWorker.ts';
-import type { FromWorker, ToWorker } from '../lab/worker.ts';
+import type { AnalysisRequest, AnalysisResponse } from '../lab/worker.ts';
 
-type Wish = ToWorker extends infer Message
+type Wish = AnalysisRequest extends infer Message
   ? Message extends { readonly id: number }
     ? Omit<Message, 'id'>
     : never
   : never;
-type Hear = (message: FromWorker) => void;
+type Hear = (message: AnalysisResponse) => void;
 
 /** What tells and explains runs beside the page: one worker for all. */
-let worker: LabWorker | undefined;
+let worker: AnalysisWorker | undefined;
 let count = 0;
 const hearers = new Map<number, Hear>();
 
-function hear(message: FromWorker): void {
+function hear(message: AnalysisResponse): void {
   if ('id' in message) hearers.get(message.id)?.(message);
   else if (message.kind === 'failed') fail(message.because);
 }
@@ -28,16 +28,16 @@ function fail(because: string): void {
   for (const one of waiting) one({ kind: 'failed', because });
 }
 
-let make = (): LabWorker =>
+let make = (): AnalysisWorker =>
   wrapWebWorker(new Worker(new URL('../lab/browserWorker.ts', import.meta.url), { type: 'module' }));
 
 /** Only tests bring their own, which work in this thread. */
-export function workWith(other: () => LabWorker): void {
+export function workWith(other: () => AnalysisWorker): void {
   make = other;
   worker = undefined;
 }
 
-export const newLabWorker = (): LabWorker => make();
+export const newLabWorker = (): AnalysisWorker => make();
 
 /** Half the machine: the other half draws the page. */
 export const workerCount = (): number => Math.max(1, Math.min(4, Math.floor((navigator.hardwareConcurrency ?? 2) / 2)));
@@ -50,7 +50,7 @@ export function askLab(wish: Wish, onAnswer: Hear): () => void {
   }
   const id = ++count;
   hearers.set(id, onAnswer);
-  worker.post({ ...wish, id } as ToWorker);
+  worker.post({ ...wish, id } as AnalysisRequest);
   return () => hearers.delete(id);
 }
 
@@ -58,6 +58,6 @@ export function askLab(wish: Wish, onAnswer: Hear): () => void {
 export function askOwnLab(wish: Wish, onAnswer: Hear): () => void {
   const own = make();
   own.listen(onAnswer, (because) => onAnswer({ kind: 'failed', because }));
-  own.post({ ...wish, id: ++count } as ToWorker);
+  own.post({ ...wish, id: ++count } as AnalysisRequest);
   return own.stop;
 }

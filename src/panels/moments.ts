@@ -1,12 +1,12 @@
 import type { Micros } from '../kernel/types.ts';
-import type { Tape } from '../measures/tape.ts';
+import type { LeadershipTimeline } from '../measures/tape.ts';
 import type { Session } from '../playback/session.ts';
 import type { Frame } from '../playback/types.ts';
 
 /** Where no moment is known yet, the run is carried on until one comes, and at most so far. */
 const LOOK_AHEAD_MOST_MICROS: Micros = 3_000_000;
 
-const tapeOf = (frame: Frame): Tape | undefined => frame.fold<Tape | undefined>('termTape');
+const tapeOf = (frame: Frame): LeadershipTimeline | undefined => frame.fold<LeadershipTimeline | undefined>('termTape');
 
 /** Whether this run notes moments that are worth a look. */
 export function hasMoments(frame: Frame): boolean {

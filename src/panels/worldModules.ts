@@ -1,12 +1,12 @@
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import type { LaneWorld } from '../stage/spaceTime/laneWorld.ts';
-import type { StageWorld } from '../stage/stageWorld.ts';
+import type { SceneDescription } from '../stage/stageWorld.ts';
 import { type LazyModule, lazyModule } from '../ui/index.ts';
 import { catalogueLoaders, laneLoaders, stageLoaders } from '../worlds/parts.ts';
 import { worldIndex } from '../worlds/worldIndex.ts';
 
 /** A world with its library, and how it is drawn. */
-export type LoadedWorld = { readonly catalogue: Catalogue; readonly drawing: StageWorld & LaneWorld };
+export type LoadedWorld = { readonly catalogue: Catalogue; readonly drawing: SceneDescription & LaneWorld };
 
 /** `name` is for the loading and error messages. */
 export type WorldModule = LazyModule<LoadedWorld> & { readonly name: string };

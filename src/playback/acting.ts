@@ -1,8 +1,8 @@
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { Micros, Parameters } from '../kernel/types.ts';
 import { checkChange } from '../scenarios/change.ts';
-import { longestMs } from '../scenarios/commands.ts';
-import { sideOf, withParameter, withSeed } from '../scenarios/compare.ts';
+import { getMaxRunMs } from '../scenarios/commands.ts';
+import { getSideScenario, withParameter, withSeed } from '../scenarios/compare.ts';
 import { asSentence } from '../scenarios/sentences.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
 import { aftermathMs, roundedUpMs } from './aftermath.ts';
@@ -57,9 +57,9 @@ export function actingOn(deck: Deck): Acting {
   /** Where the run ends if something is done at this instant: late enough to show what comes of it. */
   function endAfter(atMicros: Micros): number {
     const { opened, current } = recording;
-    const endMs = msOfMicros(atMicros) + aftermathMs(playhead.moment.view, opened.untilMs);
+    const endMs = microsToMs(atMicros) + aftermathMs(playhead.moment.view, opened.untilMs);
     const { untilMs } = current.scenario;
-    return endMs <= untilMs ? untilMs : Math.min(longestMs(untilMs), roundedUpMs(endMs, opened.untilMs));
+    return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundedUpMs(endMs, opened.untilMs));
   }
 
   /** Changes an entry in place. Where its instant was executed already, this is a branch. */
@@ -94,7 +94,7 @@ export function actingOn(deck: Deck): Acting {
       const atMicros = Math.ceil(soonest / stepMicros) * stepMicros;
       // A round ends when it ends, whatever a hand does in it.
       const untilMs = stepMicros > 1 ? current.scenario.untilMs : endAfter(atMicros);
-      if (atMicros > microsOfMs(untilMs)) {
+      if (atMicros > msToMicros(untilMs)) {
         deck.store.setState({ notice: RUN_HAS_ENDED });
         return;
       }
@@ -122,7 +122,7 @@ export function actingOn(deck: Deck): Acting {
       const { scenario } = current;
       const isFromTheStart =
         isAtFrontierZero() || world.parameters.find((one) => one.name === name)?.changes === 'restart';
-      const { parameters } = isFromTheStart ? sideOf(scenario, side) : playhead.moment.view;
+      const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.moment.view;
       if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
       if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
       const freed = followedIn(world, parameters)

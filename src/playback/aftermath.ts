@@ -1,4 +1,4 @@
-import { msOfMicros } from '../kernel/time.ts';
+import { microsToMs } from '../kernel/time.ts';
 import type { Micros, WorldView } from '../kernel/types.ts';
 
 /**
@@ -9,7 +9,7 @@ export function aftermathMs(view: WorldView, ownLengthMs: number): number {
   const due: readonly Micros[] = view
     .addresses()
     .flatMap((address) => view.process(address)?.timers.map(({ dueMicros }) => dueMicros) ?? []);
-  const longestMs = msOfMicros(Math.max(0, ...due.map((micros) => micros - view.nowMicros)));
+  const longestMs = microsToMs(Math.max(0, ...due.map((micros) => micros - view.nowMicros)));
   return Math.min(ownLengthMs, Math.max(ownLengthMs / 2, longestMs + ownLengthMs / 4));
 }
 

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
 import type { Scenario, Stop } from '../scenarios/types.ts';
 import { type Journey, Playhead } from './playhead.ts';
@@ -72,7 +72,7 @@ export class Deck {
 
   /** A run that opens at a remark says it. */
   readonly sayRemark = (): void => {
-    const here = this.state.stops.find(({ when }) => 'atMs' in when && microsOfMs(when.atMs) === this.playhead.micros);
+    const here = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
     if (here !== undefined) this.standFor(here);
   };
 

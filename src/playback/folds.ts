@@ -1,8 +1,8 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { KernelEntryKind } from '../kernel/trace.ts';
 import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../kernel/types.ts';
 import { sortedJson } from '../scenarios/json.ts';
-import { spoken } from '../scenarios/names.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { ScenarioEntry, SideName } from '../scenarios/types.ts';
 import type { Frame, SessionState } from './types.ts';
 
@@ -23,7 +23,7 @@ type Commands = {
 
 const commands: Fold<Commands, WorldTypes, KernelEntryKind> = {
   id: 'commands',
-  hears: [
+  entryKinds: [
     'commandGiven',
     'commandMissed',
     'crashed',
@@ -48,7 +48,7 @@ const commands: Fold<Commands, WorldTypes, KernelEntryKind> = {
 
 /** Whether a command is what this entry of a script gave. */
 export function isGivenBy({ atMs, ...command }: ScenarioEntry, given: Given): boolean {
-  return microsOfMs(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
+  return msToMicros(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
 }
 
 const DROPS_KEPT = 40;
@@ -58,7 +58,7 @@ type Drops = readonly KernelEntry<'messageDropped'>[];
 /** The last 40 `messageDropped` entries, oldest first, so that the stage can show where a message broke. */
 const recentDropsFold: Fold<Drops, WorldTypes, 'messageDropped'> = {
   id: 'recentDrops',
-  hears: ['messageDropped'],
+  entryKinds: ['messageDropped'],
   start: [],
   step: (state, entry) => [...state.slice(-(DROPS_KEPT - 1)), entry],
 };
@@ -86,5 +86,5 @@ export function missedSentence(
   reason: string,
 ) {
   const where = scenario.compare === undefined ? '' : ` in “${scenario.compare[side].label}”`;
-  return `Nothing happened${where}: ${spoken(world, reason)}.`;
+  return `Nothing happened${where}: ${withDisplayNames(world, reason)}.`;
 }

@@ -1,7 +1,7 @@
 import type { Micros, WorldView } from '../kernel/types.ts';
-import type { Figure, Series } from '../measures/measure.ts';
+import type { MetricValue, Series } from '../measures/measure.ts';
 import type { Verdict } from '../promises/promise.ts';
-import { spoken } from '../scenarios/names.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { World } from '../scenarios/types.ts';
 import type { RunView } from './history.ts';
 import type { Frame, PromiseLamp } from './types.ts';
@@ -16,7 +16,7 @@ export class MomentFrame implements Frame {
   readonly entryCount: number;
   readonly view: WorldView;
   private readonly states: ReadonlyMap<string, unknown>;
-  private knownFigures: ReadonlyMap<string, Figure> | undefined;
+  private knownFigures: ReadonlyMap<string, MetricValue> | undefined;
   private knownPromises: readonly PromiseLamp[] | undefined;
 
   constructor(
@@ -31,7 +31,7 @@ export class MomentFrame implements Frame {
     this.states = new Map(foldIds.map((id) => [id, moment.foldState(id)]));
   }
 
-  get figures(): ReadonlyMap<string, Figure> {
+  get figures(): ReadonlyMap<string, MetricValue> {
     this.knownFigures ??= new Map(
       this.world.measures.flatMap((measure) =>
         measure.figures(this.states.get(measure.id), this.atMicros).map((figure) => [figure.id, figure] as const),
@@ -63,5 +63,5 @@ export class MomentFrame implements Frame {
 
 /** A promise's reason as people read it: with names, not addresses. */
 function named(world: World, verdict: Verdict): Verdict {
-  return 'because' in verdict ? { ...verdict, because: spoken(world, verdict.because) } : verdict;
+  return 'because' in verdict ? { ...verdict, because: withDisplayNames(world, verdict.because) } : verdict;
 }

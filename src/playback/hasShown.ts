@@ -1,10 +1,10 @@
-import type { Shown } from '../scenarios/types.ts';
+import type { RunCondition } from '../scenarios/types.ts';
 import type { Mark, SessionState } from './types.ts';
 
 type Run = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;
 
 /** Whether a run shows something at the visible moment. Only the end of a run shows that a promise was kept. */
-export function hasShown(shown: Shown, run: Run): boolean {
+export function hasShown(shown: RunCondition, run: Run): boolean {
   const { after, figure, promise, is = 'broken', min = -Infinity, max = Infinity } = shown;
   if (after !== undefined && lastAction(after, run) === undefined) return false;
   if (figure !== undefined) {

@@ -15,7 +15,7 @@ type Course = {
 /** What happened to whom, so that two runs can be compared without their traces. */
 export const course: Fold<Course> = {
   id: 'course',
-  hears: 'everything',
+  entryKinds: 'everything',
   start: { digest: 0, steps: emptyVector() },
   step({ digest, steps }, { kind, address, atMicros, data }) {
     const due = Math.floor(atMicros / STEP_MICROS);

@@ -1,8 +1,8 @@
 import { invariant } from '../kernel/invariant.ts';
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Fold, Micros } from '../kernel/types.ts';
-import { sideOf } from '../scenarios/compare.ts';
-import { deciderOf } from '../scenarios/recordedRule.ts';
+import { getSideScenario } from '../scenarios/compare.ts';
+import { getRecordedDecider } from '../scenarios/recordedRule.ts';
 import { toKernelScript } from '../scenarios/scenario.ts';
 import type { Scenario, SideName, World } from '../scenarios/types.ts';
 import { playbackFolds } from './folds.ts';
@@ -51,11 +51,11 @@ export class Recording {
   }
 
   get untilMicros(): Micros {
-    return microsOfMs(this.current.scenario.untilMs);
+    return msToMicros(this.current.scenario.untilMs);
   }
 
   get openingMicros(): Micros {
-    return this.inBounds(microsOfMs(this.current.scenario.opensAtMs ?? 0));
+    return this.inBounds(msToMicros(this.current.scenario.opensAtMs ?? 0));
   }
 
   inBounds(micros: Micros): Micros {
@@ -64,7 +64,7 @@ export class Recording {
 
   record(whole: Scenario): History {
     const { world } = this;
-    const scenario = sideOf(whole, this.side);
+    const scenario = getSideScenario(whole, this.side);
     const beside = whole.compare === undefined ? [] : [course];
     const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...beside];
     requireDistinctIds(folds);
@@ -74,7 +74,7 @@ export class Recording {
       seed: scenario.seed,
       script: toKernelScript(scenario, world),
       start: scenario.start,
-      decider: deciderOf(scenario),
+      decider: getRecordedDecider(scenario),
       folds,
       tell: world.tell,
       now: this.now,
@@ -84,8 +84,8 @@ export class Recording {
 
   /** Goes on with another scenario of the same world: from the first difference where that is in the script, else anew. */
   adopt(next: OwnedScenario): void {
-    const before = sideOf(this.current.scenario, this.side);
-    const after = sideOf(next.scenario, this.side);
+    const before = getSideScenario(this.current.scenario, this.side);
+    const after = getSideScenario(next.scenario, this.side);
     this.current = { scenario: next.scenario, own: next.own, off: next.off };
     const isSameStart =
       before.seed === after.seed &&
@@ -112,7 +112,7 @@ export class Recording {
 
   /** Forgets the run, not the script. */
   restart(): void {
-    this.history.branch(0, toKernelScript(sideOf(this.current.scenario, this.side), this.world));
+    this.history.branch(0, toKernelScript(getSideScenario(this.current.scenario, this.side), this.world));
   }
 
   /** The run as it is now, to be kept as Run A. */

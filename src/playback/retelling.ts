@@ -3,7 +3,7 @@ import { BEFORE_BOOT, type History, type OnEntry } from './history.ts';
 import type { Session } from './session.ts';
 
 /** What somebody makes of a stretch of the run while it is told again. */
-export type Hearer = { readonly hear: OnEntry };
+export type Hearer = { readonly addEntry: OnEntry };
 
 type Stretch<Heard> = {
   readonly heard: Heard;
@@ -50,7 +50,7 @@ export class Retelling<Heard extends Hearer> {
         const next = Math.min(end, stretch.event + EVENTS_AT_ONCE);
         stretch.event = history.replay(stretch.event, next, (entry, view) => {
           stretch.lastMicros = entry.atMicros;
-          stretch.heard.hear(entry, view);
+          stretch.heard.addEntry(entry, view);
         });
       }
       if (stretch.lastMicros > toMicros) return true;

@@ -1,4 +1,4 @@
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { Command, Micros } from '../kernel/types.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
 
@@ -36,7 +36,7 @@ function ofAll(scenario: Scenario, all: readonly Entry[]): OwnedScenario {
 }
 
 export function momentOf(entry: ScenarioEntry): Micros {
-  return microsOfMs(entry.atMs);
+  return msToMicros(entry.atMs);
 }
 
 /**
@@ -48,7 +48,7 @@ export function withAction(
   atMicros: Micros,
   command: Command,
 ): OwnedScenario & { readonly index: number; readonly left: number } {
-  const action: Entry = { entry: { atMs: msOfMicros(atMicros), ...command }, own: true, isOn: true };
+  const action: Entry = { entry: { atMs: microsToMs(atMicros), ...command }, own: true, isOn: true };
   const all = allOf(state);
   const before = all.filter(({ entry }) => momentOf(entry) <= atMicros);
   const after = all.filter(({ entry }) => momentOf(entry) > atMicros);

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
 import type { Stop } from '../scenarios/types.ts';
 import { hasShown } from './hasShown.ts';
@@ -38,4 +38,4 @@ export class Stopping {
 }
 
 const timed = (stops: readonly Stop[]): readonly TimedStop[] =>
-  stops.flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: microsOfMs(stop.when.atMs) }] : []));
+  stops.flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: msToMicros(stop.when.atMs) }] : []));

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { sortedJson } from '../scenarios/json.ts';
 import type { Scenario, Stop } from '../scenarios/types.ts';
 import { firstDifference } from './scripts.ts';
@@ -17,7 +17,7 @@ const writtenFor = new WeakMap<Stop, Scenario>();
 function isSameUntil({ when }: Stop, one: Scenario, other: Scenario): boolean {
   if (!('atMs' in when)) return true;
   if (beginningOf(one) !== beginningOf(other)) return false;
-  return microsOfMs(when.atMs) < (firstDifference(one.script, other.script) ?? Number.POSITIVE_INFINITY);
+  return msToMicros(when.atMs) < (firstDifference(one.script, other.script) ?? Number.POSITIVE_INFINITY);
 }
 
 /** Notes for which run each new remark is written: the present one. Those that stood there were written for the run as it came. */

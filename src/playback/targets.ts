@@ -1,4 +1,4 @@
-import { spoken } from '../scenarios/names.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
 import { hitCommandsOf, isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
@@ -35,11 +35,11 @@ export function whyNotTheSame(first: Shown, second: Shown): string | undefined {
     if (here === undefined && there !== undefined) return missedSentence(first, 'second', there);
     const [a, b] = [first, second].map(({ frame }) => hitBy(entry, frame));
     if (a === undefined || b === undefined || a === b) continue;
-    const role = spoken(world, targetOf(entry))
+    const role = withDisplayNames(world, targetOf(entry))
       .replaceAll('-', ' ')
       .replace(/^(any|an?|the) /, '');
     const { compare } = scenario;
-    return `Each run has its own ${role}: ${spoken(world, a)} in “${compare.first.label}”, ${spoken(world, b)} in “${compare.second.label}”.`;
+    return `Each run has its own ${role}: ${withDisplayNames(world, a)} in “${compare.first.label}”, ${withDisplayNames(world, b)} in “${compare.second.label}”.`;
   }
   return undefined;
 }

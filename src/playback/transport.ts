@@ -1,5 +1,5 @@
-import { MICROS_PER_MS, msOfMicros } from '../kernel/time.ts';
-import { longestMs } from '../scenarios/commands.ts';
+import { MICROS_PER_MS, microsToMs } from '../kernel/time.ts';
+import { getMaxRunMs } from '../scenarios/commands.ts';
 import { type Deck, FRAME_MS, GOES_ON } from './deck.ts';
 import { boundedSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';
@@ -88,7 +88,7 @@ export function transportOf(deck: Deck): Transport {
     goOn() {
       const { current, opened } = recording;
       const { scenario } = current;
-      const untilMs = Math.min(longestMs(scenario.untilMs), scenario.untilMs + opened.untilMs);
+      const untilMs = Math.min(getMaxRunMs(scenario.untilMs), scenario.untilMs + opened.untilMs);
       if (untilMs > scenario.untilMs) {
         recording.adopt({ ...current, scenario: { ...scenario, untilMs } });
         deck.show({ playing: true, notice: undefined });
@@ -112,7 +112,7 @@ export function transportOf(deck: Deck): Transport {
       const isReached = target === from || playhead.comeTo(target, withinMs);
       playhead.carryMicros = isReached ? wanted - whole : 0;
       if (!isReached && playhead.isHalted(target)) return deck.show(playhead.halted());
-      const measured = isReached ? speed : msOfMicros(playhead.micros - from) / wallMs;
+      const measured = isReached ? speed : microsToMs(playhead.micros - from) / wallMs;
       const smoothed = effectiveSpeed + (measured - effectiveSpeed) * SPEED_SMOOTHING;
       const isEnd = isReached && (timed !== undefined || target === until);
       const isFull = isReached && smoothed > speed * 0.98;

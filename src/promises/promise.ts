@@ -10,17 +10,20 @@ export type Verdict =
   | { readonly kind: 'unknown'; readonly because: string };
 
 /** The state of a run at the moment of a verdict. */
-export type Ending<W extends WorldTypes = WorldTypes> = { readonly atMicros: Micros; readonly view: WorldView<W> };
+export type VerdictContext<W extends WorldTypes = WorldTypes> = {
+  readonly atMicros: Micros;
+  readonly view: WorldView<W>;
+};
 
 /**
  * Checks one invariant over the trace, with a read-only view of processes and disks. The same checker drives the UI's
  * indicator, tests, the grader and the search for violations.
  */
-export interface Watcher<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
+export interface Checker<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
   extends Fold<S, W, Kind> {
   /** A short name for the UI: "No job is lost". */
   readonly title: string;
   /** The invariant in one plain sentence. */
   readonly sentence: string;
-  verdict(state: S, ending: Ending<W>): Verdict;
+  verdict(state: S, ending: VerdictContext<W>): Verdict;
 }

@@ -1,42 +1,42 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { formatDuration } from '../words/format.ts';
-import type { Cells } from './cells.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
-import type { Columns } from './meanings.ts';
-import { withoutRepeats } from './repeats.ts';
-import { seenLast, withUsualEnds } from './snapshots.ts';
+import type { CellReader } from './cells.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
+import type { ColumnMapping } from './meanings.ts';
+import { removeDuplicates } from './repeats.ts';
+import { fillMissingEnds, keepLatestSnapshots } from './snapshots.ts';
 import type { Row, Table } from './table.ts';
 
 /** Parses a table that has one row per attempt. */
-export function attemptsOfRows(
+export function parseAttemptRows(
   table: Table,
-  columns: Columns,
-  cells: Cells,
+  columns: ColumnMapping,
+  cells: CellReader,
   warnings: string[],
-): readonly FoundAttempt[] {
+): readonly ParsedAttempt[] {
   const readTimes = (row: Row) => {
-    const startedMs = cells.moment('started', row);
-    const endedMs = cells.moment('ended', row);
+    const startedMs = cells.timestamp('started', row);
+    const endedMs = cells.timestamp('ended', row);
     const hasBothTimes = startedMs !== undefined && endedMs !== undefined;
-    const durationMs = hasBothTimes || columns.lasted === undefined ? undefined : cells.lastedMs(row);
+    const durationMs = hasBothTimes || columns.lasted === undefined ? undefined : cells.durationMs(row);
     if (durationMs === undefined) return { startedMs, endedMs };
     return startedMs === undefined
       ? { startedMs: endedMs === undefined ? undefined : endedMs - durationMs, endedMs }
       : { startedMs, endedMs: startedMs + durationMs };
   };
-  const parsed = table.rows.map((row): FoundAttempt => {
+  const parsed = table.rows.map((row): ParsedAttempt => {
     const job = cells.text('job', row);
-    if (job === '') throw cells.refusal(row, `${cells.name('job')} is empty: expected the id of a job.`);
+    if (job === '') throw cells.error(row, `${cells.name('job')} is empty: expected the id of a job.`);
     const { startedMs, endedMs } = readTimes(row);
     if (startedMs !== undefined && endedMs !== undefined && endedMs < startedMs)
-      throw cells.refusal(
+      throw cells.error(
         row,
-        `the job ends ${formatDuration(microsOfMs(startedMs - endedMs))} before it starts. Do ${cells.name('started')} and ${cells.name('ended')} have the same time zone?`,
+        `the job ends ${formatDuration(msToMicros(startedMs - endedMs))} before it starts. Do ${cells.name('started')} and ${cells.name('ended')} have the same time zone?`,
       );
     const count = Number.parseInt(cells.text('attempt', row), 10);
     return {
       job,
-      arrivedMs: cells.moment('arrived', row),
+      arrivedMs: cells.timestamp('arrived', row),
       startedMs,
       endedMs,
       worker: cells.text('worker', row) || undefined,
@@ -44,10 +44,10 @@ export function attemptsOfRows(
       end: cells.end(row, endedMs !== undefined),
     };
   });
-  const unique = withoutRepeats(
+  const unique = removeDuplicates(
     parsed,
     {
-      factsOf: (attempt) => [
+      getKey: (attempt) => [
         attempt.job,
         attempt.startedMs,
         attempt.endedMs,
@@ -55,10 +55,10 @@ export function attemptsOfRows(
         attempt.end,
         attempt.count,
       ],
-      momentOf: ({ arrivedMs, startedMs, endedMs }) => arrivedMs ?? startedMs ?? endedMs,
-      isOnce: ({ startedMs, endedMs }) => endedMs !== startedMs,
+      getTime: ({ arrivedMs, startedMs, endedMs }) => arrivedMs ?? startedMs ?? endedMs,
+      isUnique: ({ startedMs, endedMs }) => endedMs !== startedMs,
     },
     warnings,
   );
-  return withUsualEnds(seenLast(unique, warnings), warnings);
+  return fillMissingEnds(keepLatestSnapshots(unique, warnings), warnings);
 }

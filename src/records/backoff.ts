@@ -1,5 +1,5 @@
 import type { Parameters } from '../kernel/types.ts';
-import type { Course } from './courses.ts';
+import type { TimelineAttempt } from './courses.ts';
 import { median } from './median.ts';
 
 const MIN_SAMPLES = 3;
@@ -16,8 +16,8 @@ const MAX_RELATIVE_UNCERTAINTY = 0.5;
  * overtakes the others and starts as soon as a worker is free.
  */
 function estimateRejoinTime(
-  { startMs, readyMs }: Course,
-  firstAttempts: readonly Course[],
+  { startMs, readyMs }: TimelineAttempt,
+  firstAttempts: readonly TimelineAttempt[],
   betweenMs: number,
 ): readonly [earliest: number, latest: number] | undefined {
   let [low, high] = [0, firstAttempts.length];
@@ -46,7 +46,11 @@ const percentile20 = (waits: readonly number[]): number =>
   waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 5)]!;
 
 /** The typical delay before the nth retry; undefined if there are too few samples. */
-function estimateRetryDelayMs(retry: number, attempts: readonly Course[], betweenMs: number): number | undefined {
+function estimateRetryDelayMs(
+  retry: number,
+  attempts: readonly TimelineAttempt[],
+  betweenMs: number,
+): number | undefined {
   const firstAttempts = attempts.filter((attempt) => attempt.retry === 0);
   const waits = attempts.flatMap((attempt) => {
     const joined =
@@ -64,7 +68,7 @@ function estimateRetryDelayMs(retry: number, attempts: readonly Course[], betwee
 }
 
 /** Infers the retry strategy and its backoff parameters. `betweenMs` is the gap between two jobs of a worker. */
-export function backoffOf(attempts: readonly Course[], betweenMs: number): Parameters {
+export function inferBackoff(attempts: readonly TimelineAttempt[], betweenMs: number): Parameters {
   const second = estimateRetryDelayMs(2, attempts, betweenMs) ?? 0;
   // If the file has only later attempts, use them for the first retry too.
   const first = estimateRetryDelayMs(1, attempts, betweenMs) ?? second;

@@ -1,16 +1,22 @@
-import { damageOf, isMoment } from './dates.ts';
-import { tellEvents } from './eventWords.ts';
-import { type Bid, bidsOf, type Columns, type Meaning, MOMENTS } from './meanings.ts';
+import { diagnoseTimestamp, isTimestamp } from './dates.ts';
+import { looksLikeEvents } from './eventWords.ts';
+import {
+  type ColumnMapping,
+  type ColumnRole,
+  getRoleCandidates,
+  type RoleCandidate,
+  TIMESTAMP_ROLES,
+} from './meanings.ts';
 import type { Table } from './table.ts';
 
 /** A column, as shown to the user for confirmation. */
 export type Column = {
   readonly name: string;
-  readonly meaning: Meaning | undefined;
+  readonly meaning: ColumnRole | undefined;
   /** The first three distinct values. */
   readonly values: readonly string[];
   /** The roles that fit its values. */
-  readonly mayMean: readonly Meaning[];
+  readonly mayMean: readonly ColumnRole[];
 };
 
 const SAMPLE_SIZE = 200;
@@ -25,21 +31,21 @@ function sampleValues(table: Table, column: number): readonly string[] {
   return values;
 }
 
-function possibleRoles(values: readonly string[]): readonly Meaning[] {
+function possibleRoles(values: readonly string[]): readonly ColumnRole[] {
   if (values.length === 0) return [];
-  const timestamps = values.filter((value) => isMoment(value) || damageOf(value) !== undefined);
-  if (timestamps.length >= values.length / 2) return MOMENTS;
+  const timestamps = values.filter((value) => isTimestamp(value) || diagnoseTimestamp(value) !== undefined);
+  if (timestamps.length >= values.length / 2) return TIMESTAMP_ROLES;
   const isNumber = values.every((value) => /^\d/.test(value));
   return isNumber ? ['job', 'attempt', 'lasted', 'worker', 'outcome'] : ['job', 'worker', 'outcome', 'event'];
 }
 
-type ColumnCandidate = Bid & { readonly column: number };
+type ColumnCandidate = RoleCandidate & { readonly column: number };
 /** Sample values for each column. */
 type ColumnSamples = readonly (readonly string[])[];
 
 /** Assigns roles greedily, best rank first. */
-function assignRoles(candidates: readonly ColumnCandidate[]): Columns {
-  const found: { [meaning in Meaning]?: number } = {};
+function assignRoles(candidates: readonly ColumnCandidate[]): ColumnMapping {
+  const found: { [meaning in ColumnRole]?: number } = {};
   const taken = new Set<number>();
   for (const { meaning, column } of candidates.toSorted((a, b) => a.rank - b.rank)) {
     if (found[meaning] !== undefined || taken.has(column)) continue;
@@ -53,36 +59,37 @@ function assignRoles(candidates: readonly ColumnCandidate[]): Columns {
 const NESTED_FIELD_PENALTY = 100;
 
 /** Detects each column's role from its name, provided that its values fit. */
-export function columnsOf(table: Table): Columns {
+export function detectColumns(table: Table): ColumnMapping {
   const values = table.head.map((_, column) => sampleValues(table, column));
   const { innerFrom = table.head.length } = table;
   const candidates = table.head.flatMap((name, column) =>
-    bidsOf(name).map(({ meaning, rank }) => ({
+    getRoleCandidates(name).map(({ meaning, rank }) => ({
       meaning,
       rank: column < innerFrom ? rank : rank + NESTED_FIELD_PENALTY,
       column,
     })),
   );
   const agreeing = candidates.filter(
-    ({ meaning, column }) => possibleRoles(values[column]!).includes(meaning) || isErrorText(table.head[column]!),
+    ({ meaning, column }) => possibleRoles(values[column]!).includes(meaning) || isErrorColumn(table.head[column]!),
   );
   const agreed = assignRoles(dropConstantWorkerColumns(agreeing, values));
   // If no timestamp parses, ignore the values: an error about the bad timestamp helps more than one about a missing
   // column.
-  const found = MOMENTS.some((meaning) => agreed[meaning] !== undefined) ? agreed : assignRoles(candidates);
+  const found = TIMESTAMP_ROLES.some((meaning) => agreed[meaning] !== undefined) ? agreed : assignRoles(candidates);
   return asEventColumns(found, findEventColumn(candidates, found, values), innerFrom) ?? asAttemptColumns(found);
 }
 
 /** Finds the event type column. Others with a similar name may hold an error message or a job type. */
 function findEventColumn(
   candidates: readonly ColumnCandidate[],
-  { job }: Columns,
+  { job }: ColumnMapping,
   values: ColumnSamples,
 ): number | undefined {
-  const named = (meaning: Meaning) =>
+  const named = (meaning: ColumnRole) =>
     candidates.filter((candidate) => candidate.meaning === meaning).sort((a, b) => a.rank - b.rank);
-  return [...named('event'), ...named('outcome')].find(({ column }) => column !== job && tellEvents(values[column]!))
-    ?.column;
+  return [...named('event'), ...named('outcome')].find(
+    ({ column }) => column !== job && looksLikeEvents(values[column]!),
+  )?.column;
 }
 
 /**
@@ -103,10 +110,10 @@ function dropConstantWorkerColumns(
 }
 
 /** Whether the name suggests a column of error messages, which is empty on success. */
-export const isErrorText = (name: string): boolean => /reason|error|exception|fehler/i.test(name);
+export const isErrorColumn = (name: string): boolean => /reason|error|exception|fehler/i.test(name);
 
 /** Interprets the table as one row per event, with a time and an event type. Rows may repeat the job's arrival time. */
-function asEventColumns(found: Columns, event: number | undefined, innerFrom: number): Columns | undefined {
+function asEventColumns(found: ColumnMapping, event: number | undefined, innerFrom: number): ColumnMapping | undefined {
   const { job, worker, lasted, arrived, started = innerFrom, ended = innerFrom } = found;
   const at = found.at ?? arrived;
   if (event === undefined || at === undefined || started < innerFrom || ended < innerFrom) return undefined;
@@ -117,18 +124,18 @@ function asEventColumns(found: Columns, event: number | undefined, innerFrom: nu
  * A generic "timestamp" is the arrival if there is a start or end column. Otherwise it is when the row was written: the
  * end.
  */
-function asAttemptColumns({ event: _, at, ...found }: Columns): Columns {
+function asAttemptColumns({ event: _, at, ...found }: ColumnMapping): ColumnMapping {
   if (at === undefined) return found;
   if (found.started === undefined && found.ended === undefined) return { ...found, ended: at };
   return found.arrived === undefined ? { ...found, arrived: at } : found;
 }
 
-export function describe(table: Table, columns: Columns): readonly Column[] {
+export function describeColumns(table: Table, columns: ColumnMapping): readonly Column[] {
   return table.head.map((name, column) => {
     const values = sampleValues(table, column);
     return {
       name,
-      meaning: (Object.keys(columns) as Meaning[]).find((meaning) => columns[meaning] === column),
+      meaning: (Object.keys(columns) as ColumnRole[]).find((meaning) => columns[meaning] === column),
       values: [...new Set(values)].slice(0, 3),
       mayMean: possibleRoles(values),
     };

@@ -1,7 +1,7 @@
-import type { Log, RecordedAttempt } from './log.ts';
+import type { QueueLog, RecordedAttempt } from './log.ts';
 
 /** An attempt with context from its job's history. */
-export type Course = RecordedAttempt & {
+export type TimelineAttempt = RecordedAttempt & {
   /** 0 for the first attempt at a job. */
   readonly retry: number;
   /** When its job arrived, or the previous attempt ended. */
@@ -13,7 +13,7 @@ export type Course = RecordedAttempt & {
 };
 
 /** All attempts, sorted by start time. */
-export function coursesOf({ jobs }: Log): readonly Course[] {
+export function buildAttemptTimeline({ jobs }: QueueLog): readonly TimelineAttempt[] {
   const timeline = jobs.flatMap(({ arrivedMs, attempts, unseen = 0 }) =>
     attempts.map((attempt, index) => {
       const previous = attempts[index - 1];

@@ -92,7 +92,7 @@ function expandExponent(text: string): string {
 /**
  * Returns Unix milliseconds, or milliseconds since midnight if the text has no date; undefined if it isn't a timestamp.
  */
-export function momentMs(text: string, order: DateOrder = 'day first'): number | undefined {
+export function parseTimestampMs(text: string, order: DateOrder = 'day first'): number | undefined {
   if (text.length > MAX_TIMESTAMP_LENGTH) return undefined;
   const parts = matchParts(text);
   if (parts === undefined) return parseNumericTimestamp(expandExponent(text));
@@ -105,14 +105,14 @@ export function momentMs(text: string, order: DateOrder = 'day first'): number |
 }
 
 /** Whether the text parses as a timestamp in either date order. */
-export const isMoment = (text: string): boolean =>
-  momentMs(text, 'day first') !== undefined || momentMs(text, 'month first') !== undefined;
+export const isTimestamp = (text: string): boolean =>
+  parseTimestampMs(text, 'day first') !== undefined || parseTimestampMs(text, 'month first') !== undefined;
 
 /**
  * Detects the order in dates like `03/04/2026`. It is irrelevant if there is only one date. Returns undefined if it is
  * ambiguous.
  */
-export function dateOrderOf(texts: Iterable<string>): DateOrder | undefined {
+export function detectDateOrder(texts: Iterable<string>): DateOrder | undefined {
   const dates = new Set<string>();
   for (const text of texts) {
     const { a, b, y, mark } = YEAR_LAST.exec(text)?.groups ?? {};
@@ -125,7 +125,7 @@ export function dateOrderOf(texts: Iterable<string>): DateOrder | undefined {
 }
 
 /** Detects a timestamp that a spreadsheet has truncated, and returns advice for exporting it again. */
-export function damageOf(text: string): string | undefined {
+export function diagnoseTimestamp(text: string): string | undefined {
   if (/^\d{1,2}:\d{2}[.,]\d+$/.test(text) || /^\d[.,]\d+e\+\d+$/i.test(text) || /^#+$/.test(text))
     return 'The spreadsheet has shortened it. Give the column the format yyyy-mm-dd hh:mm:ss.000, and save again.';
   return undefined;

@@ -11,7 +11,7 @@ const UNITS: readonly (readonly [ms: number, names: RegExp])[] = [
 const parseUnitMs = (word: string): number | undefined => UNITS.find(([, names]) => names.test(word))?.[0];
 
 /** The unit in a column's name, in milliseconds: `duration_ms`, `Dauer (s)`, `elapsedSeconds`. */
-export function unitMsIn(name: string): number | undefined {
+export function detectUnitMs(name: string): number | undefined {
   // Hangfire's duration field is in milliseconds.
   if (name === 'PerformanceDuration') return 1;
   const words = name
@@ -29,7 +29,7 @@ const MAX_DURATION_MS = 31 * 86_400_000;
  * Parses `0.42`, `420 ms` or `00:00:01.5`. Returns undefined if it isn't a duration, and `'unit'` if its unit is
  * unknown.
  */
-export function durationMs(text: string, unitMs: number | undefined): number | 'unit' | undefined {
+export function parseDurationMs(text: string, unitMs: number | undefined): number | 'unit' | undefined {
   const clock = /^(\d{1,3}):(\d{2}):(\d{2}(?:[.,]\d+)?)$/.exec(text);
   if (clock) return ((Number(clock[1]) * 60 + Number(clock[2])) * 60 + Number(clock[3]!.replace(',', '.'))) * 1_000;
   const [, value, word] = /^(\d+(?:[.,]\d+)?(?:e[+-]?\d{1,2})?)\s*([a-zµμ]*)$/i.exec(text) ?? [];

@@ -1,6 +1,6 @@
-export type Happening = 'arrived' | 'received' | 'delayed' | 'started' | 'done' | 'failed';
+export type JobEventType = 'arrived' | 'received' | 'delayed' | 'started' | 'done' | 'failed';
 
-const KEYWORDS: readonly (readonly [Happening, string])[] = [
+const KEYWORDS: readonly (readonly [JobEventType, string])[] = [
   [
     'arrived',
     'enqueued queued queueing queuing created arrived sent submitted published publish send pushed waiting pending available eingang eingegangen',
@@ -42,7 +42,7 @@ const UNAMBIGUOUS_WORD = /^(?:enqueued|queued|started|starting|processing)$/;
 const NEGATION = /^(?:not|never|no|without)$/;
 
 /** The keyword need not be first: compare `Thumbnail 4711 failed, trying again` with `processing thumbnail 4711`. */
-function classifySentence(sentence: string): Happening | undefined {
+function classifySentence(sentence: string): JobEventType | undefined {
   const words = sentence
     .toLowerCase()
     .split(/[:,;(!]|\.(?:\s|$)/, 1)[0]!
@@ -58,7 +58,7 @@ function classifySentence(sentence: string): Happening | undefined {
 }
 
 /** Classifies a status or message, ignoring a job prefix: `Task resize[4711] succeeded in 0.2s`, `completed.` */
-export function happeningOf(text: string): Happening | 'nothing' | undefined {
+export function parseEventType(text: string): JobEventType | 'nothing' | undefined {
   const said = text
     .slice(0, MAX_SCANNED_LENGTH)
     .normalize('NFKC')
@@ -71,8 +71,8 @@ export function happeningOf(text: string): Happening | 'nothing' | undefined {
  * Whether the values are events rather than final statuses. In a table of jobs, nearly all values are "done" or
  * "failed".
  */
-export function tellEvents(words: readonly string[]): boolean {
-  const known = words.map(happeningOf).filter((one) => one !== undefined && one !== 'nothing');
+export function looksLikeEvents(words: readonly string[]): boolean {
+  const known = words.map(parseEventType).filter((one) => one !== undefined && one !== 'nothing');
   const ends = known.filter((one) => one === 'done' || one === 'failed').length;
   return known.length > 0 && ends <= 0.75 * known.length;
 }

@@ -1,26 +1,26 @@
-import { show } from '../scenarios/sentences.ts';
+import { describeValue } from '../scenarios/sentences.ts';
 import { formatCounted } from '../words/format.ts';
-import type { Cells } from './cells.ts';
-import type { Happening } from './eventWords.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
+import type { CellReader } from './cells.ts';
+import type { JobEventType } from './eventWords.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
 import { LoggedJob } from './loggedJob.ts';
-import type { Columns } from './meanings.ts';
-import { withoutRepeats } from './repeats.ts';
+import type { ColumnMapping } from './meanings.ts';
+import { removeDuplicates } from './repeats.ts';
 import type { Row, Table } from './table.ts';
-import { Unreadable } from './unreadable.ts';
+import { LogParseError } from './unreadable.ts';
 
-type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly happening: Happening };
+type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly happening: JobEventType };
 
-const END_EVENTS: readonly Happening[] = ['done', 'failed'];
+const END_EVENTS: readonly JobEventType[] = ['done', 'failed'];
 
 /** Parses one event per row and sorts them by time. Some programs list the newest first. */
-function parseEvents(table: Table, cells: Cells, warnings: string[]): readonly Event[] {
+function parseEvents(table: Table, cells: CellReader, warnings: string[]): readonly Event[] {
   const events: Event[] = [];
   const unknown: Row[] = [];
   for (const row of table.rows) {
-    const atMs = cells.moment('at', row);
+    const atMs = cells.timestamp('at', row);
     const job = cells.text('job', row);
-    const happening = cells.happening(row);
+    const happening = cells.eventType(row);
     if (atMs === undefined || job === '' || happening === 'nothing') continue;
     if (happening === undefined) unknown.push(row);
     else events.push({ row, atMs, job, happening });
@@ -29,20 +29,20 @@ function parseEvents(table: Table, cells: Cells, warnings: string[]): readonly E
   const word = firstUnknown && cells.text('event', firstUnknown);
   // A log without end events is accepted if all its words are known: the queue may be stuck.
   if (events.length === 0 || (unknown.length > 0 && !events.some(({ happening }) => END_EVENTS.includes(happening))))
-    throw new Unreadable(
+    throw new LogParseError(
       'columns',
       `${cells.name('event')} never says that a job ended: expected words such as done, completed or failed.`,
       word === undefined ? undefined : { about: 'word', word, answers: ['arrived', 'started', 'done', 'failed'] },
     );
   if (unknown.length > 0)
     warnings.push(
-      `We don’t know what ${show(word)} means, and leave out ${formatCounted(unknown.length, 'row')} with such words.`,
+      `We don’t know what ${describeValue(word)} means, and leave out ${formatCounted(unknown.length, 'row')} with such words.`,
     );
-  const unique = withoutRepeats(
+  const unique = removeDuplicates(
     events,
     {
-      factsOf: ({ row, atMs, job, happening }) => [atMs, job, happening, cells.text('worker', row)],
-      momentOf: ({ atMs }) => atMs,
+      getKey: ({ row, atMs, job, happening }) => [atMs, job, happening, cells.text('worker', row)],
+      getTime: ({ atMs }) => atMs,
     },
     warnings,
   );
@@ -51,17 +51,17 @@ function parseEvents(table: Table, cells: Cells, warnings: string[]): readonly E
 }
 
 /** Builds attempts from a table with one row per job event: arrival, start or end. */
-export function attemptsOfEvents(
+export function parseEventRows(
   table: Table,
-  columns: Columns,
-  cells: Cells,
+  columns: ColumnMapping,
+  cells: CellReader,
   warnings: string[],
-): readonly FoundAttempt[] {
+): readonly ParsedAttempt[] {
   const events = parseEvents(table, cells, warnings);
   const hasDuration = columns.lasted !== undefined;
   const startEvent = hasDuration || events.some(({ happening }) => happening === 'started') ? 'started' : 'received';
   const jobs = new Map<string, LoggedJob>();
-  const attempts: FoundAttempt[] = [];
+  const attempts: ParsedAttempt[] = [];
   for (const { row, atMs, job, happening } of events) {
     const worker = cells.text('worker', row) || undefined;
     const end = happening === 'done' || happening === 'failed' ? happening : undefined;
@@ -69,17 +69,17 @@ export function attemptsOfEvents(
     let logged = jobs.get(job);
     // An id may be reused for a new job once the old one is done.
     if (logged === undefined || (isArrival && logged.isDone)) {
-      logged?.leave();
+      logged?.finish();
       logged = new LoggedJob(job, attempts);
       jobs.set(job, logged);
     }
-    const arrivedMs = isArrival ? atMs : cells.moment('arrived', row);
-    if (happening === 'delayed' || (isArrival && logged.hasArrived)) logged.comeBack(atMs);
+    const arrivedMs = isArrival ? atMs : cells.timestamp('arrived', row);
+    if (happening === 'delayed' || (isArrival && logged.hasArrived)) logged.requeue(atMs);
     if (arrivedMs !== undefined) logged.arrive(arrivedMs);
     if (happening === startEvent) logged.start({ atMs, worker });
-    else if (end !== undefined) logged.end(atMs, worker, end, () => (hasDuration ? cells.lastedMs(row) : undefined));
-    logged.see(atMs);
+    else if (end !== undefined) logged.end(atMs, worker, end, () => (hasDuration ? cells.durationMs(row) : undefined));
+    logged.markSeen(atMs);
   }
-  for (const logged of jobs.values()) logged.leave();
+  for (const logged of jobs.values()) logged.finish();
   return attempts;
 }

@@ -1,7 +1,7 @@
 /**
  * An attempt as parsed from the file, or a job not yet attempted. Times are in milliseconds, by the file's own clocks.
  */
-export type FoundAttempt = {
+export type ParsedAttempt = {
   readonly job: string;
   readonly arrivedMs?: number | undefined;
   readonly startedMs?: number | undefined;

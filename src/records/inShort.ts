@@ -1,19 +1,19 @@
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { Log } from './log.ts';
-import { neverSucceed } from './neverSucceed.ts';
+import type { QueueLog } from './log.ts';
+import { fitPoisonModel } from './neverSucceed.ts';
 
 /** The number of jobs whose last attempt did not succeed. */
-export const lostIn = ({ jobs }: Log): number =>
+export const countFailedJobs = ({ jobs }: QueueLog): number =>
   jobs.filter(({ attempts }) => attempts.length > 0 && attempts.at(-1)!.end !== 'done').length;
 
 /** Estimates how many of the failed jobs would fail on every further attempt. */
-function estimatePoisonJobs({ jobs }: Log): number {
+function estimatePoisonJobs({ jobs }: QueueLog): number {
   const outcomes = jobs.flatMap(({ attempts }) => {
     const failures = attempts.filter(({ end }) => end === 'failed').length;
     const isDone = attempts.at(-1)?.end === 'done';
     return failures > 0 || isDone ? [{ failures, isDone }] : [];
   });
-  const poisonProbability = neverSucceed(outcomes);
+  const poisonProbability = fitPoisonModel(outcomes);
   return Math.round(
     outcomes.reduce((sum, { failures, isDone }) => sum + (isDone ? 0 : poisonProbability(failures)), 0),
   );
@@ -25,9 +25,9 @@ const describePoisonJobs = (poison: number, lost: number): string =>
     : `About ${poison} of them would hardly succeed at a later attempt: look at what is in them. Later attempts might have saved the others.`;
 
 /** Summarises a log in a few sentences. */
-export function inShort(log: Log): string {
+export function summarizeLog(log: QueueLog): string {
   const { jobs, workers, lengthMs } = log;
-  const lost = lostIn(log);
+  const lost = countFailedJobs(log);
   const poison = estimatePoisonJobs(log);
   const open = jobs.filter(({ attempts }) => attempts.length === 0).length;
   return [

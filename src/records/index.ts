@@ -1,9 +1,9 @@
-export type { Choices } from './cells.ts';
+export type { ImportChoices } from './cells.ts';
 export type { Column } from './columns.ts';
-export type { Log } from './log.ts';
-export { type Meaning, meanings } from './meanings.ts';
-export { type Reading, type Refusal, readLog } from './readLog.ts';
-export { scenarioOf, type Wishes } from './scenario.ts';
-export { settingsOf } from './settings.ts';
-export type { Question } from './unreadable.ts';
-export { isTooLarge, worstHour } from './worstHour.ts';
+export type { QueueLog } from './log.ts';
+export { type ColumnRole, columnRoleLabels } from './meanings.ts';
+export { type LogParseFailure, type ParsedLog, readLog } from './readLog.ts';
+export { createScenarioFromLog, type LogScenarioOptions } from './scenario.ts';
+export { inferSettings } from './settings.ts';
+export type { ImportQuestion } from './unreadable.ts';
+export { extractWorstHour, isLogTooLarge } from './worstHour.ts';

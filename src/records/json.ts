@@ -1,7 +1,7 @@
 import { formatCounted } from '../words/format.ts';
 import { isTrace } from './spans.ts';
 import type { Table } from './table.ts';
-import { Unreadable } from './unreadable.ts';
+import { LogParseError } from './unreadable.ts';
 
 type Entry = { readonly line: number; readonly value: unknown };
 export type Entries = {
@@ -40,7 +40,7 @@ function parseJsonLines(text: string): Entries {
     const value = tryParseJson(content);
     if (isObject(value)) return { line, value };
     const hint = line === lines.at(-1)!.line ? ' Was the file cut off?' : '';
-    throw new Unreadable(`line ${line}`, `Line ${line} is no whole object of JSON.${hint}`);
+    throw new LogParseError(`line ${line}`, `Line ${line} is no whole object of JSON.${hint}`);
   });
   const others = lines.length - objects.length;
   const odd = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
@@ -51,7 +51,7 @@ function parseJsonLines(text: string): Entries {
 export const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*[{\]])/.test(text) || /^\{".*\}\s*$/m.test(text);
 
 /** Parses JSON Lines or an array of objects. */
-export function entriesOf(text: string): Entries {
+export function parseJsonEntries(text: string): Entries {
   const whole = tryParseJson(text);
   const list = findObjectArray(whole);
   if (list) return { counts: 'Entry', entries: list.map((value, index) => ({ line: index + 1, value })) };
@@ -71,7 +71,7 @@ function* flattenFields(entry: unknown): Generator<readonly [name: string, value
 }
 
 /** Converts JSON entries to a table with one column per field. */
-export function tableOfEntries({ entries, counts, odd }: Entries): Table {
+export function entriesToTable({ entries, counts, odd }: Entries): Table {
   const columns = new Map<string, number>();
   const filled = entries.map(({ line, value }) => {
     const cells: string[] = [];
@@ -88,7 +88,7 @@ export function tableOfEntries({ entries, counts, odd }: Entries): Table {
 }
 
 /** Adds a column for each field of cells that hold JSON, such as `Data` in Hangfire's tables. */
-export function withInnerFields(table: Table): Table {
+export function expandJsonColumns(table: Table): Table {
   const jsonColumns = table.head.flatMap((_, column) =>
     table.rows.slice(0, 50).some(({ cells }) => cells[column]?.startsWith('{"')) ? [column] : [],
   );
@@ -97,7 +97,7 @@ export function withInnerFields(table: Table): Table {
     line,
     value: Object.assign({}, ...jsonColumns.map((column) => tryParseJson(cells[column]!)).filter(isObject)),
   }));
-  const inner = tableOfEntries({ entries, counts: table.counts });
+  const inner = entriesToTable({ entries, counts: table.counts });
   const rows = table.rows.map((row, index) => ({ ...row, cells: [...row.cells, ...inner.rows[index]!.cells] }));
   return { ...table, head: [...table.head, ...inner.head], innerFrom: table.head.length, rows };
 }

@@ -1,14 +1,14 @@
 import type { Outage } from './outages.ts';
 
 /** An attempt's outcome. `failedInOutage`: nearly everything failed at that time, so it says nothing about the job. */
-export type End = 'done' | 'failed' | 'failedInOutage' | 'unknown';
+export type AttemptOutcome = 'done' | 'failed' | 'failedInOutage' | 'unknown';
 
 export type RecordedAttempt = {
   /** One-based worker number. */
   readonly worker: number;
   readonly startMs: number;
   readonly workMs: number;
-  readonly end: End;
+  readonly end: AttemptOutcome;
 };
 
 export type RecordedJob = {
@@ -23,7 +23,7 @@ export type RecordedJob = {
 export type LostWorker = { readonly worker: number; readonly atMs: number; readonly backMs: number | undefined };
 
 /** A queue's history, with jobs in order of arrival. Times are whole milliseconds since the first arrival. */
-export type Log = {
+export type QueueLog = {
   readonly jobs: readonly RecordedJob[];
   /** Worker names from the file. A worker that runs two jobs at once is listed twice. */
   readonly workers: readonly string[];

@@ -1,15 +1,15 @@
 import { formatCounted } from '../words/format.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
-import { type FoundJob, jobsOf } from './jobs.ts';
-import type { End, Log } from './log.ts';
-import { lostIn } from './lostWorkers.ts';
-import { type Outage, outagesIn } from './outages.ts';
-import { follow, type Started } from './started.ts';
-import { Unreadable } from './unreadable.ts';
-import { Workers } from './workers.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
+import { buildJobs, type ParsedJob } from './jobs.ts';
+import type { AttemptOutcome, QueueLog } from './log.ts';
+import { findLostWorkers } from './lostWorkers.ts';
+import { detectOutages, type Outage } from './outages.ts';
+import { resolveOverlap, type StartedAttempt } from './started.ts';
+import { LogParseError } from './unreadable.ts';
+import { WorkerAssignment } from './workers.ts';
 
 /** Detects the timestamps' resolution: minutes, seconds or finer. Excel drops what its cell format doesn't show. */
-function detectPrecisionMs(jobs: readonly FoundJob[]): number {
+function detectPrecisionMs(jobs: readonly ParsedJob[]): number {
   const attempts = jobs.flatMap((job) => job.attempts);
   const isWhole = (unitMs: number) =>
     attempts.length > 5 &&
@@ -18,15 +18,15 @@ function detectPrecisionMs(jobs: readonly FoundJob[]): number {
 }
 
 /** Assigns each attempt to a worker, and resolves overlaps with earlier attempts. */
-function assignWorkers(inOrder: readonly Started[], precisionMs: number, warnings: string[]): Workers {
-  const workers = new Workers(precisionMs);
-  const lastAttemptByJob = new Map<number, Started>();
+function assignWorkers(inOrder: readonly StartedAttempt[], precisionMs: number, warnings: string[]): WorkerAssignment {
+  const workers = new WorkerAssignment(precisionMs);
+  const lastAttemptByJob = new Map<number, StartedAttempt>();
   let overlapCount = 0;
   for (const attempt of inOrder) {
     const before = lastAttemptByJob.get(attempt.job);
-    if (before !== undefined && follow(attempt, before, precisionMs)) overlapCount++;
+    if (before !== undefined && resolveOverlap(attempt, before, precisionMs)) overlapCount++;
     lastAttemptByJob.set(attempt.job, attempt);
-    workers.place(attempt);
+    workers.assign(attempt);
   }
   if (overlapCount > 0)
     warnings.push(
@@ -37,19 +37,19 @@ function assignWorkers(inOrder: readonly Started[], precisionMs: number, warning
   return workers;
 }
 
-const endOrInfinity = ({ endMs = Number.POSITIVE_INFINITY }: Started): number => endMs;
+const endOrInfinity = ({ endMs = Number.POSITIVE_INFINITY }: StartedAttempt): number => endMs;
 
-function getOutcome({ startMs, endMs, end }: Started, outages: readonly Outage[]): End {
+function getOutcome({ startMs, endMs, end }: StartedAttempt, outages: readonly Outage[]): AttemptOutcome {
   if (endMs === undefined || end === undefined) return 'unknown';
   const isInOutage = outages.some(({ fromMs, toMs }) => startMs >= fromMs && startMs < toMs);
   return end === 'failed' && isInOutage ? 'failedInOutage' : end;
 }
 
 /** Builds the queue's history from parsed attempts, appending to `warnings`. */
-export function logOf(parsed: readonly FoundAttempt[], warnings: string[]): Log {
-  const jobs = jobsOf(parsed, warnings);
+export function buildLog(parsed: readonly ParsedAttempt[], warnings: string[]): QueueLog {
+  const jobs = buildJobs(parsed, warnings);
   if (jobs.length === 0)
-    throw new Unreadable('file', 'No job in this file has a time: expected when jobs arrive, start and end.');
+    throw new LogParseError('file', 'No job in this file has a time: expected when jobs arrive, start and end.');
   const precisionMs = detectPrecisionMs(jobs);
   if (precisionMs > 1)
     warnings.push(
@@ -59,15 +59,15 @@ export function logOf(parsed: readonly FoundAttempt[], warnings: string[]): Log 
   const zeroMs = jobs[0]!.arrivedMs;
   const toRelativeMs = (ms: number) => Math.round(ms - zeroMs);
   const started = jobs.map(({ attempts }, job) =>
-    attempts.map(({ startedMs, endedMs, worker, end }): Started => {
+    attempts.map(({ startedMs, endedMs, worker, end }): StartedAttempt => {
       return { job, startMs: toRelativeMs(startedMs!), endMs: endedMs && toRelativeMs(endedMs), worker, end };
     }),
   );
   // Of attempts with the same rounded start time, the shortest must have run first.
   const inOrder = started.flat().sort((a, b) => a.startMs - b.startMs || endOrInfinity(a) - endOrInfinity(b) || 0);
   const workers = assignWorkers(inOrder, precisionMs, warnings);
-  const lostWorkers = lostIn(started, workers, warnings);
-  const outages = outagesIn(
+  const lostWorkers = findLostWorkers(started, workers, warnings);
+  const outages = detectOutages(
     inOrder.flatMap(({ job, startMs, endMs, end }) =>
       endMs === undefined ? [] : [{ job, startMs, workMs: endMs - startMs, isFailed: end === 'failed' }],
     ),
@@ -76,7 +76,7 @@ export function logOf(parsed: readonly FoundAttempt[], warnings: string[]): Log 
     name,
     arrivedMs: toRelativeMs(arrivedMs),
     attempts: started[index]!.map((attempt) => ({
-      worker: workers.numberOf(attempt),
+      worker: workers.getWorkerNumber(attempt),
       startMs: attempt.startMs,
       workMs: (attempt.endMs ?? attempt.startMs) - attempt.startMs,
       end: getOutcome(attempt, outages),

@@ -1,4 +1,4 @@
-import type { FoundAttempt } from './foundAttempt.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
 
 type OpenAttempt = { readonly atMs: number; readonly worker: string | undefined };
 
@@ -7,14 +7,14 @@ export class LoggedJob {
   /** The time of the job's latest event: a lower bound for an unlogged start. */
   private seenMs: number | undefined;
   private open: readonly OpenAttempt[] = [];
-  private isTried = false;
+  private hasAttempts = false;
   isDone = false;
 
   private arrivedMs: number | undefined;
 
   constructor(
     private readonly job: string,
-    private readonly attempts: FoundAttempt[],
+    private readonly attempts: ParsedAttempt[],
   ) {}
 
   get hasArrived(): boolean {
@@ -22,7 +22,7 @@ export class LoggedJob {
   }
 
   /** Fails the open attempts. Some queues log only that the job is waiting again, not that it failed. */
-  comeBack(atMs: number): void {
+  requeue(atMs: number): void {
     for (const { worker } of this.open) this.end(atMs, worker, 'failed', () => undefined);
   }
 
@@ -30,7 +30,7 @@ export class LoggedJob {
     this.arrivedMs ??= atMs;
   }
 
-  see(atMs: number): void {
+  markSeen(atMs: number): void {
     this.seenMs = atMs;
   }
 
@@ -53,15 +53,15 @@ export class LoggedJob {
   }
 
   /** Closes the open attempts when the log or the job ends. */
-  leave(): void {
+  finish(): void {
     for (const attempt of this.open) this.close(attempt, {});
-    if (!this.isTried) this.close(undefined, {});
+    if (!this.hasAttempts) this.close(undefined, {});
   }
 
-  private close(attempt: OpenAttempt | undefined, known: Partial<FoundAttempt>): void {
+  private close(attempt: OpenAttempt | undefined, known: Partial<ParsedAttempt>): void {
     const { job, arrivedMs, seenMs: notBeforeMs } = this;
     this.attempts.push({ job, arrivedMs, startedMs: attempt?.atMs, notBeforeMs, worker: attempt?.worker, ...known });
     this.open = this.open.filter((one) => one !== attempt);
-    this.isTried = true;
+    this.hasAttempts = true;
   }
 }

@@ -1,8 +1,8 @@
 import { formatCounted } from '../words/format.ts';
 import type { LostWorker } from './log.ts';
 import { median } from './median.ts';
-import type { Started } from './started.ts';
-import type { Workers } from './workers.ts';
+import type { StartedAttempt } from './started.ts';
+import type { WorkerAssignment } from './workers.ts';
 
 /** Beyond this, assume that the log omits end times, not that workers crashed. */
 const MAX_INFERRED_CRASHES = 100;
@@ -12,23 +12,23 @@ const MAX_INFERRED_CRASHES = 100;
  * job's attempts. If there are too many, they are instead ended in place: after the median duration, or when the worker
  * moved on.
  */
-export function lostIn(
-  jobs: readonly (readonly Started[])[],
-  workers: Workers,
+export function findLostWorkers(
+  jobs: readonly (readonly StartedAttempt[])[],
+  workers: WorkerAssignment,
   warnings: string[],
 ): readonly LostWorker[] {
   const medianMs = median(jobs.flat().flatMap(({ startMs, endMs }) => (endMs === undefined ? [] : [endMs - startMs])));
   const lost = jobs.flatMap((attempts) =>
     attempts.flatMap((one, index) => {
       const next = attempts[index + 1];
-      const backMs = workers.after(one)?.startMs;
+      const backMs = workers.getNextAttempt(one)?.startMs;
       if (one.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
       const goneMs = Math.min(one.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
       return [{ one, next, goneMs, backMs }];
     }),
   );
   if (lost.length <= MAX_INFERRED_CRASHES)
-    return lost.map(({ one, goneMs, backMs }) => ({ worker: workers.numberOf(one), atMs: goneMs, backMs }));
+    return lost.map(({ one, goneMs, backMs }) => ({ worker: workers.getWorkerNumber(one), atMs: goneMs, backMs }));
   for (const { one, next, goneMs } of lost) {
     one.endMs = Math.min(goneMs, next?.startMs ?? goneMs);
     one.end = next === undefined ? 'done' : 'failed';

@@ -1,5 +1,5 @@
 /** The roles that a column can have, with their labels. `event` and `at` apply to tables with one row per event. */
-export const meanings = {
+export const columnRoleLabels = {
   job: 'Job',
   attempt: 'Number of the attempt',
   arrived: 'Arrived',
@@ -12,15 +12,15 @@ export const meanings = {
   at: 'When it happened',
 } as const;
 
-export type Meaning = keyof typeof meanings;
+export type ColumnRole = keyof typeof columnRoleLabels;
 
 /** The column index for each role. */
-export type Columns = { readonly [meaning in Meaning]?: number };
+export type ColumnMapping = { readonly [meaning in ColumnRole]?: number };
 
-export const MOMENTS: readonly Meaning[] = ['arrived', 'started', 'ended', 'at'];
+export const TIMESTAMP_ROLES: readonly ColumnRole[] = ['arrived', 'started', 'ended', 'at'];
 
 /** Common column names for each role, best match first: lower case, letters only. */
-const KNOWN_NAMES: { readonly [meaning in Meaning]: string } = {
+const KNOWN_NAMES: { readonly [meaning in ColumnRole]: string } = {
   job: 'jobid taskid messageid msgid jid uuid requestid id job auftrag auftragsnummer task message',
   attempt:
     'attempt attempts attemptnumber attemptsmade deliverycount receivecount approximatereceivecount retrycount retries try versuch',
@@ -59,7 +59,7 @@ const normalizeName = (name: string): string =>
 
 const RANKS = new Map(
   Object.entries(KNOWN_NAMES).map(([meaning, names]) => [
-    meaning as Meaning,
+    meaning as ColumnRole,
     new Map(names.split(' ').map((name, rank) => [name, rank])),
   ]),
 );
@@ -67,10 +67,10 @@ const RANKS = new Map(
 /** No known name is longer, but a title above the table may be. */
 const MAX_NAME_LENGTH = 60;
 
-export type Bid = { readonly meaning: Meaning; readonly rank: number };
+export type RoleCandidate = { readonly meaning: ColumnRole; readonly rank: number };
 
 /** The roles that a column's name suggests. Rank 0 is the best match. */
-export function bidsOf(name: string): readonly Bid[] {
+export function getRoleCandidates(name: string): readonly RoleCandidate[] {
   if (name.length > MAX_NAME_LENGTH) return [];
   const word = normalizeName(name);
   return [...RANKS].flatMap(([meaning, ranks]) => {

@@ -1,4 +1,4 @@
-import { DAY_MS, momentMs } from './dates.ts';
+import { DAY_MS, parseTimestampMs } from './dates.ts';
 import type { Row } from './table.ts';
 
 /* Many workers log only the time of day. Rows are in order, so a large jump means that midnight was crossed. */
@@ -17,8 +17,8 @@ const SAMPLE_SIZE = 50;
 const MAX_JUMP_SHARE = 0.1;
 
 /** Returns a function that assigns a day to a row's date-less times. `columns` are the timestamp columns. */
-export function daysOf(rows: readonly Row[], columns: readonly number[]): (ms: number, row: Row) => number {
-  const firstTimestamp = ({ cells }: Row) => columns.flatMap((column) => momentMs(cells[column]!) ?? [])[0];
+export function createDayResolver(rows: readonly Row[], columns: readonly number[]): (ms: number, row: Row) => number {
+  const firstTimestamp = ({ cells }: Row) => columns.flatMap((column) => parseTimestampMs(cells[column]!) ?? [])[0];
   if (!rows.slice(0, SAMPLE_SIZE).some((row) => hasNoDate(firstTimestamp(row) ?? DAY_MS))) return (ms) => ms;
   const first = rows.map(firstTimestamp);
   const known = first.filter((ms) => ms !== undefined);

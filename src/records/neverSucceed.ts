@@ -1,5 +1,5 @@
 /** A job's outcome, excluding attempts during outages. */
-export type Tries = { readonly failures: number; readonly isDone: boolean };
+export type JobOutcome = { readonly failures: number; readonly isDone: boolean };
 
 /** Far more than needed to converge. */
 const EM_ITERATIONS = 60;
@@ -15,7 +15,7 @@ const power = (base: number, exponent: number): number => {
  * jobs that fail at random to the log, by expectation maximisation. Single attempts can't tell the two apart, so
  * without retries all failures count as random.
  */
-export function neverSucceed(jobs: readonly Tries[]): (failures: number) => number {
+export function fitPoisonModel(jobs: readonly JobOutcome[]): (failures: number) => number {
   const givenUp = jobs.filter(({ isDone }) => !isDone);
   let poisonShare = givenUp.filter(({ failures }) => failures > 1).length / Math.max(1, jobs.length);
   let failureRate = 0.5;

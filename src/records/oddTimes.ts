@@ -1,9 +1,9 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
-import { Unreadable } from './unreadable.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
+import { LogParseError } from './unreadable.ts';
 
-type Jobs = readonly (readonly FoundAttempt[])[];
+type Jobs = readonly (readonly ParsedAttempt[])[];
 
 const QUARTER_HOUR_MS = 900_000;
 const minimum = (values: readonly number[]): number =>
@@ -22,7 +22,10 @@ function checkZones(waits: readonly number[], warnings: string[]): void {
   const describeOffset = (which: string) =>
     `Every job starts ${hours} ${hours === 1 ? 'hour' : 'hours'} ${which} it arrives.`;
   if (quarters < 0)
-    throw new Unreadable('columns', `${describeOffset('before')} The two columns seem to have different time zones.`);
+    throw new LogParseError(
+      'columns',
+      `${describeOffset('before')} The two columns seem to have different time zones.`,
+    );
   warnings.push(`${describeOffset('after')} Do the two columns have different time zones?`);
 }
 
@@ -34,7 +37,7 @@ function checkArrivals(jobs: Jobs, warnings: string[]): void {
   const early = waits.filter((wait) => wait < 0);
   if (early.length > 0)
     warnings.push(
-      `${formatCounted(early.length, 'job starts', 'jobs start')} up to ${formatDuration(microsOfMs(-minimum(early)))} too early, before the arrival. Two clocks differ, so we move the arrival.`,
+      `${formatCounted(early.length, 'job starts', 'jobs start')} up to ${formatDuration(msToMicros(-minimum(early)))} too early, before the arrival. Two clocks differ, so we move the arrival.`,
     );
   const lacking = jobs.filter((attempts) => attempts.every(({ arrivedMs }) => arrivedMs === undefined)).length;
   if (lacking === jobs.length)
@@ -46,7 +49,7 @@ function checkArrivals(jobs: Jobs, warnings: string[]): void {
 }
 
 /** For each job, the number of attempts missing from the file: many programs keep only the last one and a counter. */
-export function unseenIn(jobs: Jobs): readonly number[] {
+export function countMissingAttempts(jobs: Jobs): readonly number[] {
   const counts = jobs.map((attempts) =>
     attempts.flatMap(({ startedMs, count }) => (startedMs === undefined ? [] : (count ?? []))),
   );
@@ -58,7 +61,7 @@ export function unseenIn(jobs: Jobs): readonly number[] {
 }
 
 function checkCounts(jobs: Jobs, warnings: string[]): void {
-  const short = unseenIn(jobs).filter((unseen) => unseen > 0).length;
+  const short = countMissingAttempts(jobs).filter((unseen) => unseen > 0).length;
   if (short > 0)
     warnings.push(
       `The file has only the last attempt of ${formatCounted(short, 'job')}. How long the earlier ones took is not known.`,

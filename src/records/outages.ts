@@ -10,7 +10,7 @@ export type Outage = {
   readonly failAfterMs: number;
 };
 
-export type Tried = {
+export type AttemptSample = {
   /** The job's index. */
   readonly job: number;
   readonly startMs: number;
@@ -29,10 +29,11 @@ const RATE_IN_OUTAGE = 0.9;
 /** A half-open range of attempt indexes. */
 type IndexRange = { readonly from: number; readonly to: number };
 
-const getFailures = (attempts: readonly Tried[]): readonly Tried[] => attempts.filter(({ isFailed }) => isFailed);
+const getFailures = (attempts: readonly AttemptSample[]): readonly AttemptSample[] =>
+  attempts.filter(({ isFailed }) => isFailed);
 
 /** Returns each attempt's log-likelihood ratio for an outage, given the baseline failure rate. */
-function createScorer(baselineRate: number): (attempt: Tried) => number {
+function createScorer(baselineRate: number): (attempt: AttemptSample) => number {
   const rate = Math.min(0.8, Math.max(0.01, baselineRate));
   const [failureScore, successScore] = [log(RATE_IN_OUTAGE / rate), log((1 - RATE_IN_OUTAGE) / (1 - rate))];
   return ({ isFailed }) => (isFailed ? failureScore : successScore);
@@ -40,9 +41,9 @@ function createScorer(baselineRate: number): (attempt: Tried) => number {
 
 /** Finds the range with the most evidence (Kadane's maximum subarray); undefined if it is below the threshold. */
 function findBestRange(
-  attempts: readonly Tried[],
+  attempts: readonly AttemptSample[],
   { from, to }: IndexRange,
-  score: (attempt: Tried) => number,
+  score: (attempt: AttemptSample) => number,
 ): IndexRange | undefined {
   let [sum, start, bestSum] = [0, from, MIN_LOG_LIKELIHOOD_RATIO];
   let best: IndexRange | undefined;
@@ -56,9 +57,9 @@ function findBestRange(
 
 /** Recursively finds all ranges that look like outages, in order. */
 function findCandidates(
-  attempts: readonly Tried[],
+  attempts: readonly AttemptSample[],
   part: IndexRange,
-  score: (attempt: Tried) => number,
+  score: (attempt: AttemptSample) => number,
 ): readonly IndexRange[] {
   if (part.to - part.from < MIN_ATTEMPTS) return [];
   const found = findBestRange(attempts, part, score);
@@ -74,7 +75,7 @@ function findCandidates(
 const typicalDuration = (durations: readonly number[]): number =>
   median(durations) || Math.round(durations.reduce((sum, workMs) => sum + workMs, 0) / durations.length);
 
-function toOutage(attempts: readonly Tried[], { from, to }: IndexRange): Outage {
+function toOutage(attempts: readonly AttemptSample[], { from, to }: IndexRange): Outage {
   const inside = attempts.slice(from, to);
   const failed = getFailures(inside);
   const lastMs = failed.at(-1)!.startMs;
@@ -88,7 +89,7 @@ function toOutage(attempts: readonly Tried[], { from, to }: IndexRange): Outage 
 }
 
 /** Detects outages among attempts sorted by start. Candidates are confirmed against the failure rate outside them. */
-export function outagesIn(attempts: readonly Tried[]): readonly Outage[] {
+export function detectOutages(attempts: readonly AttemptSample[]): readonly Outage[] {
   const initialScore = createScorer(Math.min(0.3, getFailures(attempts).length / attempts.length / 2));
   const found = findCandidates(attempts, { from: 0, to: attempts.length }, initialScore);
   const outside = attempts.filter((_, index) => !found.some(({ from, to }) => index >= from && index < to));

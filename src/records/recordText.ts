@@ -1,11 +1,11 @@
-import type { End, Log } from './log.ts';
+import type { AttemptOutcome, QueueLog } from './log.ts';
 
 /**
  * A log as a scenario stores it: one string per column, with space-separated numbers and times in milliseconds.
  * `arrivals` are deltas from the previous arrival; `waits` are measured from the arrival or the end of the previous
  * attempt.
  */
-export type RecordText = {
+export type EncodedRecord = {
   readonly arrivals: string;
   readonly attempts: string;
   readonly waits: string;
@@ -15,7 +15,7 @@ export type RecordText = {
   readonly names?: string;
 };
 
-const OUTCOME_SYMBOLS: { readonly [end in End]: string } = {
+const OUTCOME_SYMBOLS: { readonly [end in AttemptOutcome]: string } = {
   done: '.',
   failed: '!',
   failedInOutage: '~',
@@ -25,7 +25,7 @@ const OUTCOME_SYMBOLS: { readonly [end in End]: string } = {
 /** The largest nine-digit value, longer than any run. */
 const MAX_ENCODED_MS = 999_999_999;
 
-export function recordText({ jobs }: Log, keepNames: boolean): RecordText {
+export function encodeRecord({ jobs }: QueueLog, keepNames: boolean): EncodedRecord {
   const attempts = jobs.flatMap((job) =>
     job.attempts.map((attempt, index) => {
       const previous = job.attempts[index - 1];

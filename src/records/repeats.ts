@@ -2,19 +2,19 @@ import { formatCounted } from '../words/format.ts';
 
 type DedupeOptions<Item> = {
   /** The values that identify an item. */
-  readonly factsOf: (item: Item) => readonly unknown[];
-  readonly momentOf: (item: Item) => number | undefined;
+  readonly getKey: (item: Item) => readonly unknown[];
+  readonly getTime: (item: Item) => number | undefined;
   /** Whether an identical item is always a duplicate. */
-  readonly isOnce?: (item: Item) => boolean;
+  readonly isUnique?: (item: Item) => boolean;
 };
 
 /**
  * Removes the duplicate rows of a file to which exports are appended. An identical row is a duplicate if the log's time
  * has changed in between; otherwise the two may be separate attempts in the same second.
  */
-export function withoutRepeats<Item>(
+export function removeDuplicates<Item>(
   items: readonly Item[],
-  { factsOf, momentOf, isOnce = () => false }: DedupeOptions<Item>,
+  { getKey: factsOf, getTime: momentOf, isUnique: isOnce = () => false }: DedupeOptions<Item>,
   warnings: string[],
 ): readonly Item[] {
   const seen = new Map<string, number>();

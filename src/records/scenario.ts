@@ -1,12 +1,12 @@
 import type { Parameters } from '../kernel/types.ts';
 import { DAY_MS } from '../scenarios/commands.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
-import type { Log, LostWorker } from './log.ts';
+import type { LostWorker, QueueLog } from './log.ts';
 import { median } from './median.ts';
 import type { Outage } from './outages.ts';
-import { recordText } from './recordText.ts';
+import { encodeRecord } from './recordText.ts';
 
-export type Wishes = {
+export type LogScenarioOptions = {
   readonly title?: string;
   /** Include the file's job ids. Off by default, so that they stay out of links. */
   readonly keepNames?: boolean;
@@ -27,7 +27,7 @@ function crashToScript({ worker, atMs, backMs }: LostWorker): readonly ScenarioE
   return backMs === undefined ? [crash] : [crash, { atMs: Math.max(atMs, backMs - 1), do: 'restart', target }];
 }
 
-const maxAttemptCount = ({ jobs }: Log): number =>
+const maxAttemptCount = ({ jobs }: QueueLog): number =>
   jobs.reduce((max, { attempts }) => Math.max(max, attempts.length), 1);
 
 const END_PADDING_MS = 2_000;
@@ -35,10 +35,10 @@ const MAX_SPEED = 1_000;
 const TARGET_PLAYBACK_MS = 90_000;
 
 /** Builds a `work-queue` scenario that replays the log until the user changes something. */
-export function scenarioOf(
-  log: Log,
+export function createScenarioFromLog(
+  log: QueueLog,
   settings: Parameters,
-  { title = 'Your queue', keepNames = false, hasDeadLetters = false }: Wishes = {},
+  { title = 'Your queue', keepNames = false, hasDeadLetters = false }: LogScenarioOptions = {},
 ): Scenario {
   const untilMs = Math.min(DAY_MS, Math.ceil((log.lengthMs + END_PADDING_MS) / 1_000) * 1_000);
   const script = [...log.outages.flatMap(outageToScript), ...log.lostWorkers.flatMap(crashToScript)];
@@ -58,6 +58,6 @@ export function scenarioOf(
       asRecorded: true,
     },
     script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),
-    start: { record: recordText(log, keepNames) },
+    start: { record: encodeRecord(log, keepNames) },
   };
 }

@@ -1,7 +1,7 @@
 import type { Parameters } from '../kernel/types.ts';
-import { backoffOf } from './backoff.ts';
-import { type Course, coursesOf } from './courses.ts';
-import type { Log } from './log.ts';
+import { inferBackoff } from './backoff.ts';
+import { buildAttemptTimeline, type TimelineAttempt } from './courses.ts';
+import type { QueueLog } from './log.ts';
 import { median } from './median.ts';
 
 /** Gaps between jobs are capped at this multiple of the median: longer ones are pauses or deployments. */
@@ -9,8 +9,8 @@ const OUTLIER_FACTOR = 20;
 const MIN_SAMPLES = 5;
 
 /** A worker's mean gap between jobs while others are waiting: the round trip to the queue. */
-function betweenJobsMs(timeline: readonly Course[], precisionMs: number): number {
-  const last = new Map<number, Course>();
+function betweenJobsMs(timeline: readonly TimelineAttempt[], precisionMs: number): number {
+  const last = new Map<number, TimelineAttempt>();
   const gaps: number[] = [];
   for (const one of timeline) {
     const previous = last.get(one.worker);
@@ -28,7 +28,7 @@ function betweenJobsMs(timeline: readonly Course[], precisionMs: number): number
  * Infers how long the queue hid the jobs of lost workers. A delay shorter than the longest job means that the queue
  * noticed a broken connection, and is ignored.
  */
-function visibilityTimeoutMs({ jobs }: Log, longestMs: number): number {
+function visibilityTimeoutMs({ jobs }: QueueLog, longestMs: number): number {
   const hidden = jobs.flatMap(({ attempts }) =>
     attempts.slice(1).flatMap((one, index) => {
       const previous = attempts[index]!;
@@ -43,7 +43,7 @@ function visibilityTimeoutMs({ jobs }: Log, longestMs: number): number {
  * The highest attempt count of any job, or 0 if no job was given up. Attempts of lost workers are excluded, as in many
  * queues. A job that failed near the end of the file may still be retried, after a longer delay than any so far.
  */
-function maxAttempts({ jobs, lengthMs }: Log, timeline: readonly Course[]): number {
+function maxAttempts({ jobs, lengthMs }: QueueLog, timeline: readonly TimelineAttempt[]): number {
   const longestPauseMs = timeline.reduce(
     (a, one) => (one.retry > 0 && !one.isCutOff ? Math.max(a, one.startMs - one.readyMs) : a),
     0,
@@ -64,8 +64,8 @@ function maxAttempts({ jobs, lengthMs }: Log, timeline: readonly Course[]): numb
 const clamp = (min: number, value: number, max: number): number => Math.min(max, Math.max(min, value));
 
 /** Infers the `work-queue` parameters that produced the log, as far as possible. */
-export function settingsOf(log: Log): Parameters {
-  const timeline = coursesOf(log);
+export function inferSettings(log: QueueLog): Parameters {
+  const timeline = buildAttemptTimeline(log);
   const betweenMs = betweenJobsMs(timeline, log.precisionMs);
   const durations = timeline.flatMap(({ end, workMs }) => (end === 'done' ? [workMs] : []));
   const longestMs = durations.reduce((a, b) => Math.max(a, b), 0);
@@ -74,7 +74,7 @@ export function settingsOf(log: Log): Parameters {
     workers: Math.max(1, log.workers.length),
     itemCount: log.jobs.length,
     // With rounded timestamps, waits below their resolution can't be detected.
-    ...backoffOf(timeline, Math.max(betweenMs, log.precisionMs / 10, 1)),
+    ...inferBackoff(timeline, Math.max(betweenMs, log.precisionMs / 10, 1)),
     maxAttempts: maxAttempts(log, timeline),
     processingMs: clamp(1, Math.round(meanMs), 600_000),
     visibilityTimeoutMs: Math.min(43_200_000, visibilityTimeoutMs(log, longestMs)),

@@ -1,6 +1,6 @@
 import { formatCounted } from '../words/format.ts';
-import { withoutUnseen } from './exportGaps.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
+import { dropJobsLostInGaps } from './exportGaps.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
 import { median } from './median.ts';
 
 /*
@@ -11,8 +11,8 @@ import { median } from './median.ts';
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** Maps each attempt to the start of its job's next attempt. */
-function nextStarts(attempts: readonly FoundAttempt[]): ReadonlyMap<FoundAttempt, number> {
-  const next = new Map<FoundAttempt, number>();
+function nextStarts(attempts: readonly ParsedAttempt[]): ReadonlyMap<ParsedAttempt, number> {
+  const next = new Map<ParsedAttempt, number>();
   const after = new Map<string, number>();
   for (const attempt of attempts.toSorted((a, b) => (b.startedMs ?? 0) - (a.startedMs ?? 0))) {
     if (attempt.startedMs === undefined) continue;
@@ -23,16 +23,16 @@ function nextStarts(attempts: readonly FoundAttempt[]): ReadonlyMap<FoundAttempt
 }
 
 /** Keeps only the last snapshot of each attempt. An unfinished attempt counts as failed if the next one has started. */
-export function seenLast(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
-  const getKey = ({ job, startedMs }: FoundAttempt) => `${startedMs} ${job}`;
-  const last = new Map<string, FoundAttempt>();
+export function keepLatestSnapshots(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
+  const getKey = ({ job, startedMs }: ParsedAttempt) => `${startedMs} ${job}`;
+  const last = new Map<string, ParsedAttempt>();
   for (const attempt of attempts)
     if (attempt.endedMs !== undefined || last.get(getKey(attempt))?.endedMs === undefined)
       last.set(getKey(attempt), attempt);
   const seen = attempts.filter((attempt) => attempt.endedMs !== undefined || last.get(getKey(attempt)) === attempt);
   if (seen.length === attempts.length) return attempts;
   const next = nextStarts(seen);
-  return withoutUnseen(
+  return dropJobsLostInGaps(
     seen.map((attempt) =>
       attempt.endedMs === undefined && next.get(attempt)! < NEVER ? { ...attempt, end: 'failed' } : attempt,
     ),
@@ -41,11 +41,11 @@ export function seenLast(attempts: readonly FoundAttempt[], warnings: string[]):
 }
 
 /** Gives the median duration to attempts that have an outcome but no end time. */
-export function withUsualEnds(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
+export function fillMissingEnds(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
   const lacking = attempts.filter(
     (attempt) => attempt.startedMs !== undefined && attempt.endedMs === undefined && attempt.end,
   );
-  const getDurations = (wanted?: FoundAttempt['end']) =>
+  const getDurations = (wanted?: ParsedAttempt['end']) =>
     attempts.flatMap(({ startedMs, endedMs, end }) =>
       startedMs === undefined || endedMs === undefined || (wanted && end !== wanted) ? [] : [endedMs - startedMs],
     );

@@ -88,7 +88,7 @@ function getResources(value: unknown): readonly Json[] | undefined {
 
 export const isTrace = (value: unknown): boolean => getResources(value) !== undefined;
 
-export function spansOf(values: readonly unknown[]): readonly Span[] {
+export function parseSpans(values: readonly unknown[]): readonly Span[] {
   return values
     .flatMap((value) => getResources(value) ?? [])
     .flatMap((one) => {

@@ -1,5 +1,5 @@
 /** A started attempt. Its times are adjusted in place to remove overlaps caused by rounding. */
-export type Started = {
+export type StartedAttempt = {
   /** The job's index. */
   readonly job: number;
   startMs: number;
@@ -11,10 +11,10 @@ export type Started = {
 
 /** Tolerance for clock and rounding errors. With coarse timestamps, it is twice their resolution instead. */
 const ROUNDING_MS = 25;
-export const slackOf = (precisionMs: number): number => (precisionMs === 1 ? ROUNDING_MS : 2 * precisionMs);
+export const getToleranceMs = (precisionMs: number): number => (precisionMs === 1 ? ROUNDING_MS : 2 * precisionMs);
 
 /** Delays an attempt's start. With coarse timestamps the end is equally uncertain, so the duration is preserved. */
-export function startLater(attempt: Started, startMs: number, precisionMs: number): void {
+export function delayStart(attempt: StartedAttempt, startMs: number, precisionMs: number): void {
   if (startMs <= attempt.startMs) return;
   if (attempt.endMs !== undefined)
     attempt.endMs = precisionMs === 1 ? Math.max(attempt.endMs, startMs) : attempt.endMs + startMs - attempt.startMs;
@@ -25,10 +25,10 @@ export function startLater(attempt: Started, startMs: number, precisionMs: numbe
  * Orders an attempt after its job's previous one. If the job was redelivered while that one was still running, ends it
  * there as failed and returns true.
  */
-export function follow(attempt: Started, previous: Started, precisionMs: number): boolean {
+export function resolveOverlap(attempt: StartedAttempt, previous: StartedAttempt, precisionMs: number): boolean {
   const readyMs = previous.endMs ?? previous.startMs;
-  const isRedelivered = readyMs > attempt.startMs + slackOf(precisionMs);
-  startLater(attempt, isRedelivered ? previous.startMs : readyMs, precisionMs);
+  const isRedelivered = readyMs > attempt.startMs + getToleranceMs(precisionMs);
+  delayStart(attempt, isRedelivered ? previous.startMs : readyMs, precisionMs);
   if (!isRedelivered) return false;
   previous.endMs = attempt.startMs;
   previous.end = 'failed';

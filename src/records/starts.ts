@@ -1,27 +1,27 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
 import { median } from './median.ts';
-import { Unreadable } from './unreadable.ts';
+import { LogParseError } from './unreadable.ts';
 
 /**
  * Some programs log the end of a failed attempt but not its start. Assumes the median duration, or less if the worker
  * was still busy with another job.
  */
-export function withStarts(attempts: readonly FoundAttempt[], warnings: string[]): readonly FoundAttempt[] {
+export function fillMissingStarts(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
   const lacking = attempts.filter(({ startedMs, endedMs }) => startedMs === undefined && endedMs !== undefined).length;
   if (lacking === 0) return attempts;
   const durations = attempts.flatMap(({ startedMs, endedMs }) =>
     startedMs === undefined || endedMs === undefined ? [] : [endedMs - startedMs],
   );
   if (durations.length === 0)
-    throw new Unreadable(
+    throw new LogParseError(
       'columns',
       'The file says when jobs end, but not when they start: expected a column with the start or the duration.',
     );
   const medianMs = median(durations);
   warnings.push(
-    `${formatCounted(lacking, 'attempt has', 'attempts have')} an end but no start. We take the usual time, ${formatDuration(microsOfMs(medianMs))}.`,
+    `${formatCounted(lacking, 'attempt has', 'attempts have')} an end but no start. We take the usual time, ${formatDuration(msToMicros(medianMs))}.`,
   );
   const freeMs = new Map<string | undefined, number>();
   return attempts

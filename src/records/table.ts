@@ -1,8 +1,8 @@
 import { dsvFormat } from 'd3-dsv';
 import { formatCounted } from '../words/format.ts';
-import { isMoment } from './dates.ts';
-import { bidsOf } from './meanings.ts';
-import { Unreadable } from './unreadable.ts';
+import { isTimestamp } from './dates.ts';
+import { getRoleCandidates } from './meanings.ts';
+import { LogParseError } from './unreadable.ts';
 
 /** `line` is where the row begins in the file. */
 export type Row = { readonly line: number; readonly cells: readonly string[] };
@@ -52,7 +52,7 @@ function parseRows(text: string, separator: string, firstLine: number): readonly
 const HEADER_SEARCH_ROWS = 20;
 
 const looksLikeHeader = (cells: readonly string[]): boolean =>
-  cells.filter((cell) => bidsOf(cell).length > 0).length >= 2;
+  cells.filter((cell) => getRoleCandidates(cell).length > 0).length >= 2;
 
 /**
  * Finds the header row, which may follow a title. Without known column names, it is the row before the first timestamp.
@@ -61,21 +61,21 @@ function findHeaderIndex(rows: readonly Row[]): number {
   const first = rows.slice(0, HEADER_SEARCH_ROWS);
   const named = first.findIndex(({ cells }) => looksLikeHeader(cells));
   if (named >= 0) return named;
-  return first.findIndex(({ cells }) => cells.some(isMoment)) - 1;
+  return first.findIndex(({ cells }) => cells.some(isTimestamp)) - 1;
 }
 
 /** Fits a row to the header's width. Some programs end each row with an extra separator. */
 function fitRow({ line, cells }: Row, head: readonly string[]): Row {
   const width = head.findLastIndex((name) => name !== '') + 1;
   if (cells.length < width || cells.slice(head.length).some((cell) => cell !== ''))
-    throw new Unreadable(
+    throw new LogParseError(
       `line ${line}`,
       `Line ${line} has ${formatCounted(cells.length, 'cell')}: expected ${width}, one for each column.`,
     );
   return cells.length === head.length ? { line, cells } : { line, cells: head.map((_, column) => cells[column] ?? '') };
 }
 
-export function tableOf(text: string): Table {
+export function parseTable(text: string): Table {
   // Excel's `sep=` hint.
   const named = /^sep=(.)\r?\n/i.exec(text);
   const body = named ? text.slice(named[0].length) : text;
@@ -86,14 +86,14 @@ export function tableOf(text: string): Table {
   // Lines and commas alone don't make a table: require known column names, or timestamps and a constant width.
   const isTable =
     looksLikeHeader(head) ||
-    (data.slice(0, HEADER_SEARCH_ROWS).some(({ cells }) => cells.some(isMoment)) &&
+    (data.slice(0, HEADER_SEARCH_ROWS).some(({ cells }) => cells.some(isTimestamp)) &&
       data.every(({ cells }) => cells.length === head.length));
   if (!isTable)
-    throw new Unreadable(
+    throw new LogParseError(
       'file',
       'This is no log that we can read: expected a table, lines of JSON, OpenTelemetry, or what a worker of Celery, Sidekiq or RQ prints.',
     );
   // Appended exports repeat the header.
-  const dataRows = data.filter(({ cells }) => !looksLikeHeader(cells) || cells.some(isMoment));
+  const dataRows = data.filter(({ cells }) => !looksLikeHeader(cells) || cells.some(isTimestamp));
   return { head, rows: dataRows.map((row) => fitRow(row, head)), counts: 'Line' };
 }

@@ -1,4 +1,4 @@
-import { Unreadable } from './unreadable.ts';
+import { LogParseError } from './unreadable.ts';
 
 const startsWith = (bytes: Uint8Array, ...signature: readonly number[]): boolean =>
   signature.every((byte, index) => bytes[index] === byte);
@@ -24,17 +24,18 @@ const DECORATION = /[^\P{Cc}\s]\[[\d;]*m|^```.*$/gmu;
 /** Non-breaking spaces, which browsers write before "PM". */
 const NON_BREAKING_SPACES = /[\u00a0\u202f]/g;
 
-export function textOf(file: Uint8Array | string): string {
+export function decodeLogText(file: Uint8Array | string): string {
   if (typeof file !== 'string') {
     if (startsWith(file, 0x50, 0x4b))
-      throw new Unreadable('file', 'This is an Excel workbook or a ZIP file. Save the sheet as CSV, and open that.');
-    if (startsWith(file, 0x1f, 0x8b)) throw new Unreadable('file', 'This file is compressed (gzip). Unpack it first.');
+      throw new LogParseError('file', 'This is an Excel workbook or a ZIP file. Save the sheet as CSV, and open that.');
+    if (startsWith(file, 0x1f, 0x8b))
+      throw new LogParseError('file', 'This file is compressed (gzip). Unpack it first.');
   }
   const text = (typeof file === 'string' ? file : decode(file))
     .replace(/^\ufeff/, '')
     .replace(DECORATION, '')
     .replace(NON_BREAKING_SPACES, ' ')
     .replaceAll('\0', '');
-  if (text.trim() === '') throw new Unreadable('file', 'The file is empty.');
+  if (text.trim() === '') throw new LogParseError('file', 'The file is empty.');
   return text;
 }

@@ -1,7 +1,7 @@
-import { show } from '../scenarios/sentences.ts';
-import type { FoundAttempt } from './foundAttempt.ts';
-import { type Span, spansOf } from './spans.ts';
-import { Unreadable } from './unreadable.ts';
+import { describeValue } from '../scenarios/sentences.ts';
+import type { ParsedAttempt } from './foundAttempt.ts';
+import { parseSpans, type Span } from './spans.ts';
+import { LogParseError } from './unreadable.ts';
 
 function mostCommon(names: readonly string[]): string {
   const counts = new Map<string, number>();
@@ -32,18 +32,19 @@ function traceOrigins(sends: readonly Span[], processSpans: readonly Span[]) {
 }
 
 /** A "send" is the arrival of a job, and each "process" an attempt. */
-export function attemptsOfTraces(values: readonly unknown[], warnings: string[]): readonly FoundAttempt[] {
-  const spans = spansOf(values);
+export function parseTraceAttempts(values: readonly unknown[], warnings: string[]): readonly ParsedAttempt[] {
+  const spans = parseSpans(values);
   const processSpans = spans.filter(({ kind }) => kind === 'process');
   if (processSpans.length === 0)
-    throw new Unreadable(
+    throw new LogParseError(
       'file',
       'No span in this file says that a message was processed: expected spans with messaging.operation.type "process".',
     );
   const queues = processSpans.map((one) => one.queue);
   const queue = mostCommon(queues);
   const others = new Set(queues).size - 1;
-  if (others > 0) warnings.push(`We read the queue ${show(queue)}, and leave out ${others} with fewer messages.`);
+  if (others > 0)
+    warnings.push(`We read the queue ${describeValue(queue)}, and leave out ${others} with fewer messages.`);
   warnings.push('If only some messages were traced, the real queue was longer.');
 
   const isInQueue = (one: Span) => one.queue === queue;
@@ -52,7 +53,7 @@ export function attemptsOfTraces(values: readonly unknown[], warnings: string[])
     processSpans,
   );
   const tried = new Set<Span>();
-  const attempts = processSpans.filter(isInQueue).map((work): FoundAttempt => {
+  const attempts = processSpans.filter(isInQueue).map((work): ParsedAttempt => {
     const origin = originOf(work);
     if (origin) tried.add(origin);
     return {

@@ -1,7 +1,7 @@
-import { type Started, slackOf, startLater } from './started.ts';
-import { Unreadable } from './unreadable.ts';
+import { delayStart, getToleranceMs, type StartedAttempt } from './started.ts';
+import { LogParseError } from './unreadable.ts';
 
-type Worker = { readonly name: string; freeMs: number; last?: Started };
+type Worker = { readonly name: string; freeMs: number; last?: StartedAttempt };
 
 /** The most that the stage can show. */
 const MAX_WORKERS = 100;
@@ -10,40 +10,40 @@ const MAX_WORKERS = 100;
  * Assigns attempts to workers. A worker that runs two jobs at once counts as two. If the file names none, workers are
  * added as needed.
  */
-export class Workers {
+export class WorkerAssignment {
   private readonly all: Worker[] = [];
   private readonly byName = new Map<string, Worker[]>();
-  private readonly of = new Map<Started, Worker>();
+  private readonly workerByAttempt = new Map<StartedAttempt, Worker>();
   private ordered: readonly Worker[] | undefined;
-  private readonly nexts = new Map<Started, Started>();
+  private readonly nextByAttempt = new Map<StartedAttempt, StartedAttempt>();
 
   constructor(private readonly precisionMs: number) {}
 
   /** Assigns an attempt to a worker. Call it in order of start time. */
-  place(attempt: Started): void {
-    const worker = this.freeFor(attempt) ?? this.added(attempt.worker ?? '');
-    if (worker.last?.endMs !== undefined) startLater(attempt, worker.freeMs, this.precisionMs);
-    if (worker.last !== undefined) this.nexts.set(worker.last, attempt);
+  assign(attempt: StartedAttempt): void {
+    const worker = this.findFreeWorker(attempt) ?? this.addWorker(attempt.worker ?? '');
+    if (worker.last?.endMs !== undefined) delayStart(attempt, worker.freeMs, this.precisionMs);
+    if (worker.last !== undefined) this.nextByAttempt.set(worker.last, attempt);
     worker.last = attempt;
     // An attempt occupies at least 1 ms, so that zero-length attempts stay ordered.
     worker.freeMs = Math.max(attempt.endMs ?? Number.POSITIVE_INFINITY, attempt.startMs + 1);
-    this.of.set(attempt, worker);
+    this.workerByAttempt.set(attempt, worker);
   }
 
-  private freeFor({ worker, startMs }: Started): Worker | undefined {
+  private findFreeWorker({ worker, startMs }: StartedAttempt): Worker | undefined {
     const same = this.byName.get(worker ?? '') ?? [];
     const free = same.find(({ freeMs }) => freeMs <= startMs);
     if (free !== undefined) return free;
     // Millisecond durations with whole-second timestamps make consecutive jobs seem to overlap.
-    const latestMs = startMs + (worker === undefined ? this.precisionMs : slackOf(this.precisionMs));
+    const latestMs = startMs + (worker === undefined ? this.precisionMs : getToleranceMs(this.precisionMs));
     const soon = same.find(({ freeMs }) => freeMs <= latestMs && same.every((other) => freeMs <= other.freeMs));
     // A worker that starts a new attempt without ending its last one has lost that one.
     return soon ?? (worker === undefined ? undefined : same.find(({ last }) => last?.endMs === undefined));
   }
 
-  private added(name: string): Worker {
+  private addWorker(name: string): Worker {
     if (this.all.length === MAX_WORKERS)
-      throw new Unreadable(
+      throw new LogParseError(
         'columns',
         `More than ${MAX_WORKERS} workers are at work in this file: expected at most ${MAX_WORKERS}.`,
       );
@@ -54,8 +54,8 @@ export class Workers {
     return worker;
   }
 
-  numberOf(attempt: Started): number {
-    return this.inOrder.indexOf(this.of.get(attempt)!) + 1;
+  getWorkerNumber(attempt: StartedAttempt): number {
+    return this.inOrder.indexOf(this.workerByAttempt.get(attempt)!) + 1;
   }
 
   /** If all names end in numbers, workers are sorted by them: “worker-3” is worker 3. */
@@ -68,8 +68,8 @@ export class Workers {
   }
 
   /** The same worker's next attempt. */
-  after(attempt: Started): Started | undefined {
-    return this.nexts.get(attempt);
+  getNextAttempt(attempt: StartedAttempt): StartedAttempt | undefined {
+    return this.nextByAttempt.get(attempt);
   }
 
   get names(): readonly string[] {

@@ -1,11 +1,11 @@
 import { DAY_MS, HOUR_MS } from '../scenarios/commands.ts';
-import type { Log, RecordedAttempt, RecordedJob } from './log.ts';
+import type { QueueLog, RecordedAttempt, RecordedJob } from './log.ts';
 
 /** The limits of one run. */
 const MAX_JOBS = 20_000;
 const MAX_RUN_MS = DAY_MS;
 
-export const isTooLarge = ({ jobs, lengthMs }: Log): boolean => lengthMs > MAX_RUN_MS || jobs.length > MAX_JOBS;
+export const isLogTooLarge = ({ jobs, lengthMs }: QueueLog): boolean => lengthMs > MAX_RUN_MS || jobs.length > MAX_JOBS;
 
 /** A shorter wait is only delivery latency. */
 const NO_WAIT_MS = 50;
@@ -47,7 +47,7 @@ function clipAttempt(one: RecordedAttempt, zeroMs: number): RecordedAttempt {
 /**
  * Cuts a large log down to its most congested hour. An earlier, unfinished job arrives when its next attempt starts.
  */
-export function worstHour(log: Log): Log {
+export function extractWorstHour(log: QueueLog): QueueLog {
   const worst = findWorstHourStart(log.jobs);
   const from = findEmptyQueueBefore(log.jobs, worst);
   const zeroMs = log.jobs[from]!.arrivedMs;

@@ -1,9 +1,9 @@
 import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
-import { commandsOf } from './commands.ts';
+import { getCommands } from './commands.ts';
 import { mergeScripts } from './compare.ts';
 import { isList, sortedJson } from './json.ts';
-import { parameterOf } from './parameters.ts';
+import { findParameter } from './parameters.ts';
 import { readParameterText } from './parameterText.ts';
 import type { FieldDescription, ScenarioEntry, World } from './types.ts';
 
@@ -24,7 +24,7 @@ export function writeParameters(world: World, parameters: Parameters): string | 
 }
 
 function parameterText(world: World, name: string, value: Json): string | undefined {
-  const description = parameterOf(world, name);
+  const description = findParameter(world, name);
   if (!description.ok) return undefined;
   const text = Array.isArray(value) ? (value.length === 0 ? 'none' : value.join('~')) : String(value);
   const parsed = /^[A-Za-z0-9_.~-]+$/.test(text) ? readParameterText(description.value, text) : undefined;
@@ -43,7 +43,7 @@ export function writeActions(world: World, entries: readonly ScenarioEntry[]): s
 }
 
 function actionText(world: World, entry: ScenarioEntry): string | undefined {
-  const verb = commandsOf(world).find((command) => command.do === entry.do);
+  const verb = getCommands(world).find((command) => command.do === entry.do);
   if (verb === undefined) return undefined;
   const fields: string[] = [];
   if (isKernelCommand(entry) && entry.do === 'set') {
@@ -76,7 +76,7 @@ function fieldText(field: FieldDescription, value: Json): string | undefined {
  * The entries that were added to a script, or undefined if anything else changed. Added entries must follow existing
  * entries with the same time.
  */
-export function addedTo(
+export function getAddedEntries(
   before: readonly ScenarioEntry[],
   after: readonly ScenarioEntry[],
 ): readonly ScenarioEntry[] | undefined {

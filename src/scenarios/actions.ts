@@ -1,8 +1,8 @@
 import type { Json, Parameters } from '../kernel/types.ts';
-import { commandsOf } from './commands.ts';
-import { parameterOf } from './parameters.ts';
+import { getCommands } from './commands.ts';
+import { findParameter } from './parameters.ts';
 import { numberOrText, readParameterText } from './parameterText.ts';
-import { accept, refuse, show } from './sentences.ts';
+import { accept, describeValue, refuse } from './sentences.ts';
 import { readTaps } from './taps.ts';
 import type { Checked, FieldDescription, RawEntry, World } from './types.ts';
 
@@ -22,9 +22,10 @@ export function readParameters(world: World, text: string): Checked<Parameters> 
   const values: { [name: string]: Json } = {};
   for (const part of text.split(',')) {
     const colon = part.indexOf(':');
-    if (colon < 1) return refuse('set', `the link's set holds ${show(part)}: expected name:value, e.g. workers:4`);
+    if (colon < 1)
+      return refuse('set', `the link's set holds ${describeValue(part)}: expected name:value, e.g. workers:4`);
     const name = part.slice(0, colon);
-    const description = parameterOf(world, name, 'set');
+    const description = findParameter(world, name, 'set');
     if (!description.ok) return refuse('set', `the link's set: ${description.problem.sentence}`);
     if (Object.hasOwn(values, name)) return refuse('set', `the link's set names ${name} twice: expected it once`);
     const value = readParameterText(description.value, part.slice(colon + 1), `the link's set: parameter ${name}`);
@@ -47,7 +48,10 @@ export function readActions(world: World, text: string): Checked<readonly RawEnt
     if (!action.ok) return action;
     const { atMs } = action.value;
     if (atMs < lastMs) {
-      return refuse('do', `the link's do holds ${show(part)} after ${lastMs} ms: expected actions in order of time`);
+      return refuse(
+        'do',
+        `the link's do holds ${describeValue(part)} after ${lastMs} ms: expected actions in order of time`,
+      );
     }
     lastMs = atMs;
     actions.push(action.value);
@@ -60,12 +64,12 @@ function readAction(world: World, part: string): Checked<RawEntry> {
   if (match === null) {
     return refuse(
       'do',
-      `the link's do holds ${show(part)}: expected command:target@milliseconds, e.g. crash:worker-2@3000`,
+      `the link's do holds ${describeValue(part)}: expected command:target@milliseconds, e.g. crash:worker-2@3000`,
     );
   }
   const [, name = '', fieldsText, atText] = match;
   const action: { atMs: number; [key: string]: Json } = { atMs: Number(atText), do: name };
-  const verb = commandsOf(world).find((command) => command.do === name);
+  const verb = getCommands(world).find((command) => command.do === name);
   // Pass an unknown verb through: scenario validation suggests the closest match.
   if (verb === undefined || fieldsText === undefined) return accept(action);
   if (name === 'set') return readSet(world, action, fieldsText);
@@ -78,7 +82,7 @@ function readAction(world: World, part: string): Checked<RawEntry> {
     const field = verb.fields.find((candidate) => candidate.name === fieldName);
     if (fieldName === undefined || field === undefined) {
       const names = verb.fields.map((candidate) => candidate.name).join(', ');
-      return refuse('do', `the link's do: ${name} has no field for ${show(text)}: expected ${names}`);
+      return refuse('do', `the link's do: ${name} has no field for ${describeValue(text)}: expected ${names}`);
     }
     if (action[fieldName] !== undefined) {
       return refuse('do', `the link's do: ${name} says ${fieldName} twice: expected it once`);
@@ -92,7 +96,7 @@ function readSet(world: World, action: RawEntry, text: string): Checked<RawEntry
   const equals = text.indexOf('=');
   const name = text.slice(0, equals);
   if (equals < 1) return refuse('do', `the link's do holds set:${text}: expected set:name=value`);
-  const description = parameterOf(world, name, 'do');
+  const description = findParameter(world, name, 'do');
   if (!description.ok) return refuse('do', `the link's do: ${description.problem.sentence}`);
   const value = readParameterText(description.value, text.slice(equals + 1), `the link's do: parameter ${name}`);
   return value.ok ? accept({ ...action, parameter: name, value: value.value }) : value;

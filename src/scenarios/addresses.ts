@@ -1,5 +1,5 @@
 import type { Address, Json, Parameters } from '../kernel/types.ts';
-import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
 import type { CastDescription, Checked, World } from './types.ts';
 
 /** In a partition, stands for every process not named on another side. */
@@ -50,7 +50,7 @@ export function checkTarget(world: World, value: Json | undefined, label: string
     return part.countParameter === undefined ? part.kind : `${part.kind}-1 to ${part.kind}-${getMaxCount(world, part)}`;
   });
   const expected = `expected ${oneOf([...addresses, ...roles])}`;
-  return refuse(where, `${label} is ${show(value)}: ${expected}${suggestTarget(world, value, roles)}`);
+  return refuse(where, `${label} is ${describeValue(value)}: ${expected}${suggestTarget(world, value, roles)}`);
 }
 
 function suggestTarget(world: World, value: Json | undefined, roles: readonly string[]): string {

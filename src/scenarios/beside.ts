@@ -1,4 +1,4 @@
-import { SIDES, sideOf } from './compare.ts';
+import { getSideScenario, SIDES } from './compare.ts';
 import { sortedJson } from './json.ts';
 import type { Scenario, ScenarioEntry, Side, SideName } from './types.ts';
 
@@ -11,8 +11,8 @@ export function sideBySide(
   other: Scenario,
   labels: { readonly [side in SideName]: string } = { first: one.title, second: other.title },
 ): Scenario {
-  const first = sideOf(one, 'first');
-  const second = sideOf(other, 'first');
+  const first = getSideScenario(one, 'first');
+  const second = getSideScenario(other, 'first');
   const parameters = Object.entries(second.parameters).filter(
     ([name, value]) => sortedJson(value) !== sortedJson(first.parameters[name]),
   );
@@ -35,13 +35,13 @@ export function sideBySide(
   const scenario = withSharedScript(subtractEntries(first.script, subtractEntries(first.script, second.script)));
   // Factoring out shared entries can reorder simultaneous ones. In that case, share nothing.
   const isExact = [first, second].every(
-    ({ script }, index) => sortedJson(sideOf(scenario, SIDES[index]!).script) === sortedJson(script),
+    ({ script }, index) => sortedJson(getSideScenario(scenario, SIDES[index]!).script) === sortedJson(script),
   );
   return isExact ? scenario : withSharedScript([]);
 }
 
 /** Whether two scenarios can be compared side by side. */
-export const fitBeside = (first: Scenario, second: Scenario): boolean =>
+export const areComparable = (first: Scenario, second: Scenario): boolean =>
   first.world === second.world && sortedJson(first.start) === sortedJson(second.start);
 
 const createSide = (label: string, script: readonly ScenarioEntry[], rest: Partial<Side>): Side => ({

@@ -1,9 +1,9 @@
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 import { decodeBase64url, encodeBase64url } from './base64url.ts';
-import { blobLengthOf, checksumOf } from './checksum.ts';
+import { computeChecksum, parseBlobLength } from './checksum.ts';
 import { isObject, type JsonObject } from './json.ts';
 import { parseJson } from './jsonReading.ts';
-import { accept, refuse, show } from './sentences.ts';
+import { accept, describeValue, refuse } from './sentences.ts';
 import type { Checked } from './types.ts';
 
 /**
@@ -34,7 +34,7 @@ export function encodeBlob(content: JsonObject, covered: string): string {
     json += ' ';
     blob = compress(json);
   }
-  return `${BLOB_FORMATS[needsFormat2(content) ? 1 : 0]}.${checksumOf(`${covered}|${blob}`, blob.length)}.${blob}`;
+  return `${BLOB_FORMATS[needsFormat2(content) ? 1 : 0]}.${computeChecksum(`${covered}|${blob}`, blob.length)}.${blob}`;
 }
 
 function compress(json: string): string {
@@ -53,7 +53,7 @@ export function decodeBlob(d: string, covered: string): Checked<JsonObject> {
   }
   if (!(BLOB_FORMATS as readonly string[]).includes(version)) return refuseCorrupted();
   if (checksum === undefined || sent === undefined || sent === '') return refuseTruncated('its end is missing');
-  const length = blobLengthOf(checksum);
+  const length = parseBlobLength(checksum);
   if (length === undefined || more.length > 0) return refuseCorrupted();
   // Trailing dashes or underscores come from the text around the link.
   const blob = /^[-_]+$/.test(sent.slice(length)) ? sent.slice(0, length) : sent;
@@ -62,7 +62,7 @@ export function decodeBlob(d: string, covered: string): Checked<JsonObject> {
   if (blob.length > length) {
     return refuse('d', `the link has ${blob.length - length} characters too many at its end. ${RETRY_HINT}`);
   }
-  if (checksum !== checksumOf(`${covered}|${blob}`, blob.length)) return refuseCorrupted();
+  if (checksum !== computeChecksum(`${covered}|${blob}`, blob.length)) return refuseCorrupted();
   const bytes = decodeBase64url(blob);
   if (bytes === undefined) return refuse('d', "the link's d is not canonical base64url. It was not made by Lockstep");
   return readContent(bytes);
@@ -88,7 +88,8 @@ function readContent(bytes: Uint8Array): Checked<JsonObject> {
   }
   const parsed = parseJson(text, "the link's d");
   if (!parsed.ok) return parsed;
-  if (!isObject(parsed.value)) return refuse('d', `the link's d holds ${show(parsed.value)}: expected an object`);
+  if (!isObject(parsed.value))
+    return refuse('d', `the link's d holds ${describeValue(parsed.value)}: expected an object`);
   return accept(parsed.value);
 }
 

@@ -1,5 +1,5 @@
 import type { Json } from '../kernel/types.ts';
-import { commandsOf } from './commands.ts';
+import { getCommands } from './commands.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import type { Scenario, ScenarioEntry, World } from './types.ts';
 
@@ -16,7 +16,7 @@ export function canonicalScenario(scenario: Scenario, world: World): Scenario {
 }
 
 function canonicalEntry(entry: ScenarioEntry, world: World): ScenarioEntry {
-  const verb = commandsOf(world).find((command) => command.do === entry.do);
+  const verb = getCommands(world).find((command) => command.do === entry.do);
   const fields = verb?.fields.map((field) => field.name) ?? [];
   return orderKeys(entry, ['atMs', 'do', ...fields]);
 }

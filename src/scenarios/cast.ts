@@ -4,7 +4,7 @@ import { getNumberParameter } from './parameters.ts';
 import type { CastDescription } from './types.ts';
 
 /** Returns a function that expands the cast descriptions into processes for given parameters. */
-export const membersUnder =
+export const createCastResolver =
   (cast: readonly CastDescription[]) =>
   (parameters: Parameters): readonly CastMember[] =>
     cast.flatMap((part) => {

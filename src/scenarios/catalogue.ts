@@ -1,5 +1,5 @@
-import { defaultsOf } from './parameters.ts';
-import { accept, didYouMean, refuse, show } from './sentences.ts';
+import { getDefaultParameters } from './parameters.ts';
+import { accept, describeValue, didYouMean, refuse } from './sentences.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
 /**
@@ -13,7 +13,7 @@ export function makeCatalogue(worlds: readonly World[], library: readonly Scenar
   const presets = library.map((scenario) => {
     const world = worlds.find((candidate) => candidate.id === scenario.world);
     if (world === undefined) return scenario;
-    return { ...scenario, parameters: { ...defaultsOf(world), ...scenario.parameters } };
+    return { ...scenario, parameters: { ...getDefaultParameters(world), ...scenario.parameters } };
   });
   return { worlds, presets };
 }
@@ -30,7 +30,7 @@ export function findWorld(catalogue: Catalogue, id: unknown): Checked<World> {
 
 /** The error for an unknown world. `ids` are the valid ones. */
 export function refuseWorld(id: unknown, ids: readonly string[]) {
-  return refuse('world', `world is ${show(id)}: expected ${ids.join(' or ')}${didYouMean(id, ids)}`);
+  return refuse('world', `world is ${describeValue(id)}: expected ${ids.join(' or ')}${didYouMean(id, ids)}`);
 }
 
 /** Looks up a preset by id. The error suggests the closest match. */
@@ -45,10 +45,10 @@ export function findPreset(catalogue: Catalogue, id: unknown): Checked<Scenario>
 
 /** The error for an unknown preset. `ids` are the valid ones. */
 export function refusePreset(id: unknown, ids: readonly string[]) {
-  return refuse('preset', `there is no scenario ${show(id)} in the library${didYouMean(id, ids)}`);
+  return refuse('preset', `there is no scenario ${describeValue(id)} in the library${didYouMean(id, ids)}`);
 }
 
 /** The preset that a scenario is based on, if any. */
-export function presetOf(catalogue: Catalogue, scenario: Scenario): Scenario | undefined {
+export function getBasePreset(catalogue: Catalogue, scenario: Scenario): Scenario | undefined {
   return catalogue.presets.find((candidate) => candidate.preset === scenario.preset);
 }

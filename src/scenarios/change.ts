@@ -1,16 +1,16 @@
 import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Fields, Json, Parameters } from '../kernel/types.ts';
 import { checkTarget, countProcesses, REST } from './addresses.ts';
-import { checkTogether, commandsOf, HOUR_MS } from './commands.ts';
-import { SIDES, sideOf } from './compare.ts';
+import { checkFieldCombination, getCommands, HOUR_MS } from './commands.ts';
+import { getSideScenario, SIDES } from './compare.ts';
 import { isList } from './json.ts';
-import { checkParameter, fillParameters, parameterOf } from './parameters.ts';
-import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
+import { checkParameter, fillParameters, findParameter } from './parameters.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
 import type { Checked, CommandDescription, FieldDescription, Scenario, ScenarioEntry, World } from './types.ts';
 
-export const SEED_MOST = 4_294_967_295;
+export const MAX_SEED = 4_294_967_295;
 
-export const ENTRIES_MOST = 2_000;
+export const MAX_SCRIPT_ENTRIES = 2_000;
 
 const MAX_PROCESSES = 128;
 
@@ -25,21 +25,21 @@ const MAX_TEXT_LENGTH = 80;
  */
 export function checkChange(world: World, scenario: Scenario): Checked<true> {
   if (scenario.compare !== undefined) {
-    const sides = SIDES.map((side) => checkChange(world, sideOf(scenario, side)));
+    const sides = SIDES.map((side) => checkChange(world, getSideScenario(scenario, side)));
     return sides.find(({ ok }) => !ok) ?? accept(true);
   }
   const parameters = fillParameters(world, scenario.parameters);
   if (!parameters.ok) return parameters;
-  const processCount = checkCrowd(world, parameters.value, 'parameters', 'the parameters make');
+  const processCount = checkProcessCount(world, parameters.value, 'parameters', 'the parameters make');
   if (!processCount.ok) return processCount;
   const count = scenario.script.length;
-  if (count > ENTRIES_MOST)
-    return refuse('script', `the script has ${count} entries: expected at most ${ENTRIES_MOST}`);
+  if (count > MAX_SCRIPT_ENTRIES)
+    return refuse('script', `the script has ${count} entries: expected at most ${MAX_SCRIPT_ENTRIES}`);
   const script = checkScript(world, scenario, parameters.value);
   return script.ok ? accept(true) : script;
 }
 
-export function checkCrowd(world: World, parameters: Parameters, where: string, label: string): Checked<true> {
+export function checkProcessCount(world: World, parameters: Parameters, where: string, label: string): Checked<true> {
   const count = countProcesses(world, parameters);
   if (count <= MAX_PROCESSES) return accept(true);
   return refuse(where, `${label} ${count} processes: expected at most ${MAX_PROCESSES}`);
@@ -61,7 +61,7 @@ export function checkScript(world: World, shaped: Scripted, parameters: Paramete
     if (!entry.ok) return entry;
     if (isKernelCommand(entry.value) && entry.value.do === 'set') {
       now[entry.value.parameter] = entry.value.value;
-      const processCount = checkCrowd(world, now, where, `${label} makes`);
+      const processCount = checkProcessCount(world, now, where, `${label} makes`);
       if (!processCount.ok) return processCount;
     }
     entries.push(entry.value);
@@ -74,7 +74,7 @@ function checkEntryTime(raw: Fields, untilMs: number, lastMs: number, where: str
   const path = `${where}.atMs`;
   if (typeof atMs !== 'number' || !(atMs >= 0) || !/^[0-9]+(?:\.[0-9]{1,3})?$/.test(String(atMs))) {
     const expected = 'expected milliseconds from 0, with at most three decimals';
-    return refuse(path, `${label}, atMs is ${show(atMs)}: ${expected}`);
+    return refuse(path, `${label}, atMs is ${describeValue(atMs)}: ${expected}`);
   }
   if (atMs > untilMs) {
     return refuse(path, `${label}, atMs is ${atMs}: expected at most ${untilMs}, the end of the run (untilMs)`);
@@ -93,17 +93,17 @@ export function checkCommand(
   where: string,
   label: string,
 ): Checked<ScenarioEntry> {
-  const verbs = commandsOf(world);
+  const verbs = getCommands(world);
   const verb = verbs.find((candidate) => candidate.do === raw.do);
   if (verb === undefined) {
     const names = verbs.map((candidate) => candidate.do);
     const suggestion = didYouMean(raw.do, names) || `: expected ${oneOf(names, 40)}`;
-    return refuse(`${where}.do`, `${label}: there is no command ${show(raw.do)}${suggestion}`);
+    return refuse(`${where}.do`, `${label}: there is no command ${describeValue(raw.do)}${suggestion}`);
   }
   const known = ['atMs', 'do', ...verb.fields.map((field) => field.name)];
   for (const key of Object.keys(raw)) {
     if (!known.includes(key)) {
-      return refuse(where, `${label} (${verb.do}) has the unknown key ${show(key)}${didYouMean(key, known)}`);
+      return refuse(where, `${label} (${verb.do}) has the unknown key ${describeValue(key)}${didYouMean(key, known)}`);
     }
   }
   const fields: { [name: string]: Json } = {};
@@ -122,7 +122,7 @@ export function checkCommand(
     fields[field.name] = checked.value;
   }
   const entry: ScenarioEntry = { atMs, do: verb.do, ...fields };
-  const conflict = checkTogether(entry);
+  const conflict = checkFieldCombination(entry);
   if (conflict !== undefined) return refuse(where, `${label} (${verb.do}) ${conflict}`);
   return checkSetTime(world, entry, where, label);
 }
@@ -153,20 +153,20 @@ function checkField(
       return checkNumber(field, value, where, label);
     case 'boolean':
       if (typeof value === 'boolean') return accept(value);
-      return refuse(where, `${label} is ${show(value)}: expected true or false`);
+      return refuse(where, `${label} is ${describeValue(value)}: expected true or false`);
     case 'text':
       if (typeof value === 'string' && isPlainText(value)) return accept(value);
-      return refuse(where, `${label} is ${show(value)}: expected text of 1 to ${MAX_TEXT_LENGTH} characters`);
+      return refuse(where, `${label} is ${describeValue(value)}: expected text of 1 to ${MAX_TEXT_LENGTH} characters`);
     case 'sides':
       return checkSides(world, value, where, label);
     case 'parameterName': {
-      const description = parameterOf(world, value, where);
+      const description = findParameter(world, value, where);
       if (description.ok) return accept(description.value.name);
       return refuse(where, `${label}: ${description.problem.sentence}`);
     }
     case 'value': {
       const named = verb.fields.find((other) => other.kind === 'parameterName');
-      const description = parameterOf(world, named === undefined ? undefined : raw[named.name], where);
+      const description = findParameter(world, named === undefined ? undefined : raw[named.name], where);
       if (!description.ok) return description;
       const checked = checkParameter(description.value, value, `${label} of ${description.value.name}`);
       return checked.ok ? checked : refuse(where, checked.problem.sentence);
@@ -174,7 +174,7 @@ function checkField(
     case 'item':
       if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= MAX_ITEM_ID)
         return accept(value);
-      return refuse(where, `${label} is ${show(value)}: expected a job number from 1 to ${MAX_ITEM_ID}`);
+      return refuse(where, `${label} is ${describeValue(value)}: expected a job number from 1 to ${MAX_ITEM_ID}`);
   }
 }
 
@@ -186,7 +186,7 @@ function checkNumber(field: FieldDescription, value: Json | undefined, where: st
     return accept(value);
   }
   const noun = isInteger ? 'a whole number' : 'a number';
-  return refuse(where, `${label} is ${show(value)}: expected ${noun} from ${min} to ${max}`);
+  return refuse(where, `${label} is ${describeValue(value)}: expected ${noun} from ${min} to ${max}`);
 }
 
 function isPlainText(value: string): boolean {
@@ -196,7 +196,7 @@ function isPlainText(value: string): boolean {
 function checkSides(world: World, value: Json | undefined, where: string, label: string): Checked<Json> {
   const isLists = isList(value) && value.every(isList) && value.every((side) => side.length > 0);
   if (!isLists || value.length < 2 || value.length > MAX_PROCESSES) {
-    return refuse(where, `${label} is ${show(value)}: expected two or more lists of addresses, roles or rest`);
+    return refuse(where, `${label} is ${describeValue(value)}: expected two or more lists of addresses, roles or rest`);
   }
   const seen = new Set<string>();
   for (const [index, side] of value.entries()) {

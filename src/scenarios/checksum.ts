@@ -7,7 +7,7 @@ const HASH_LENGTH = 7;
  * distinguishes a truncated link from a corrupted one.
  * Source: Fowler, Noll, Vo; http://www.isthe.com/chongo/tech/comp/fnv/
  */
-export function checksumOf(text: string, blobLength: number): string {
+export function computeChecksum(text: string, blobLength: number): string {
   return fnv1a(text) + blobLength.toString(36);
 }
 
@@ -22,7 +22,7 @@ function fnv1a(text: string): string {
 }
 
 /** The blob length stored in a checksum, or undefined if the checksum is malformed. */
-export function blobLengthOf(checksum: string): number | undefined {
+export function parseBlobLength(checksum: string): number | undefined {
   return /^[0-9a-z]{7}[1-9a-z][0-9a-z]{0,3}$/.test(checksum)
     ? Number.parseInt(checksum.slice(HASH_LENGTH), 36)
     : undefined;

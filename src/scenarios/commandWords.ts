@@ -1,26 +1,27 @@
 import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Command } from '../kernel/types.ts';
 import { formatDuration } from '../words/format.ts';
-import { commandsOf } from './commands.ts';
+import { getCommands } from './commands.ts';
 import { isList } from './json.ts';
-import { spoken } from './names.ts';
-import { valueWords } from './parameterWords.ts';
+import { withDisplayNames } from './names.ts';
+import { formatParameterValue } from './parameterWords.ts';
 import type { World } from './types.ts';
 
 /** A short label for a command, used on the timeline and in the script: "Crash worker 2", "Failure rate: 50%". */
-export function commandWords(command: Command, world: World): string {
+export function formatCommand(command: Command, world: World): string {
   if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
-    if (parameter !== undefined) return `${parameter.label}: ${valueWords(parameter, command.value)}`;
+    if (parameter !== undefined) return `${parameter.label}: ${formatParameterValue(parameter, command.value)}`;
   }
-  const label = commandsOf(world).find((description) => description.do === command.do)?.label ?? command.do;
+  const label = getCommands(world).find((description) => description.do === command.do)?.label ?? command.do;
   const parts: string[] = [];
-  if (typeof command.target === 'string') parts.push(targetWords(command.target, world));
+  if (typeof command.target === 'string') parts.push(formatTarget(command.target, world));
   if (typeof command.kind === 'string') parts.push(command.kind);
   const ends = [command.from, command.to].map((end) => (typeof end === 'string' ? end : 'anyone'));
-  if (ends.some((end) => end !== 'anyone')) parts.push(spoken(world, ends.join(' – ')));
+  if (ends.some((end) => end !== 'anyone')) parts.push(withDisplayNames(world, ends.join(' – ')));
   const { sides } = command;
-  if (isList(sides) && sides.every(isList)) parts.push(spoken(world, sides.map((side) => side.join(', ')).join(' | ')));
+  if (isList(sides) && sides.every(isList))
+    parts.push(withDisplayNames(world, sides.map((side) => side.join(', ')).join(' | ')));
   if (typeof command.item === 'number') parts.push(`job ${command.item}`);
   if (typeof command.ratePerSecond === 'number') parts.push(`${command.ratePerSecond} a second`);
   if (typeof command.factor === 'number') parts.push(`× ${command.factor}`);
@@ -30,8 +31,8 @@ export function commandWords(command: Command, world: World): string {
 }
 
 /** Formats an address or role: "worker 2", "the leader", "any worker". */
-export function targetWords(target: string, world: World): string {
-  if (!world.roles.some(({ name }) => name === target)) return spoken(world, target);
+export function formatTarget(target: string, world: World): string {
+  if (!world.roles.some(({ name }) => name === target)) return withDisplayNames(world, target);
   const role = target.replaceAll('-', ' ');
   return role.startsWith('any ') ? role : `the ${role}`;
 }

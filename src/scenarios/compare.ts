@@ -8,7 +8,7 @@ export const SIDES: readonly SideName[] = ['first', 'second'];
  * The scenario of one side of a comparison: the base with that side's overrides. The side's script is merged into the
  * base script, so base entries, including the user's actions, apply to both sides.
  */
-export function sideOf(scenario: Scenario, side: SideName): Scenario {
+export function getSideScenario(scenario: Scenario, side: SideName): Scenario {
   const { compare, ...base } = scenario;
   const own = compare?.[side];
   if (own === undefined) return scenario;

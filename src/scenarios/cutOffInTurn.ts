@@ -4,7 +4,7 @@ import type { Address, WorldView } from '../kernel/types.ts';
  * The order in which a ring's members are cut off: those already isolated (or else `first`), then their neighbours
  * clockwise.
  */
-export function cutOffInTurn(
+export function getCutOffOrder(
   ring: readonly Address[],
   view: WorldView,
   first: Address | undefined,

@@ -12,7 +12,7 @@ function detectEncoding([first, second]: Uint8Array): string {
  * Decodes a file as UTF-8, or as UTF-16, which PowerShell 5 writes. Legacy ("ANSI") encodings are ambiguous, so they
  * are rejected with the line of the first invalid byte.
  */
-export function textOfBytes(bytes: Uint8Array, name: string): Checked<string> {
+export function decodeText(bytes: Uint8Array, name: string): Checked<string> {
   const encoding = detectEncoding(bytes);
   try {
     return accept(new TextDecoder(encoding, { fatal: true }).decode(bytes));

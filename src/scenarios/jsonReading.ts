@@ -1,6 +1,6 @@
 import type { Json } from '../kernel/types.ts';
-import { DEPTH_MOST, isDangerousKey, VALUES_MOST } from './plainCopy.ts';
-import { accept, refuse, show } from './sentences.ts';
+import { isDangerousKey, MAX_JSON_DEPTH, MAX_JSON_VALUES } from './plainCopy.ts';
+import { accept, describeValue, refuse } from './sentences.ts';
 import type { Checked } from './types.ts';
 
 class JsonSyntaxError extends Error {
@@ -19,7 +19,7 @@ class JsonSyntaxError extends Error {
  */
 export function parseJson(text: string, name = 'the text'): Checked<Json> {
   try {
-    return accept(new Reader(text).whole());
+    return accept(new Reader(text).parse());
   } catch (error) {
     if (!(error instanceof JsonSyntaxError)) throw error;
     const { line, column } = getLineAndColumn(text, error.offset);
@@ -44,20 +44,20 @@ class Reader {
 
   constructor(private readonly text: string) {}
 
-  whole(): Json {
+  parse(): Json {
     // Some editors write a byte order mark.
     if (this.text.charCodeAt(0) === 0xfeff) this.at = 1;
-    this.space();
+    this.skipWhitespace();
     if (this.at >= this.text.length) this.fail('it is empty: expected JSON');
     const value = this.value(1);
-    this.space();
+    this.skipWhitespace();
     if (this.at < this.text.length) this.fail('there is more text after the end: expected nothing');
     return value;
   }
 
   private value(depth: number): Json {
     this.values += 1;
-    if (this.values > VALUES_MOST) this.fail(`more than ${VALUES_MOST} values: expected fewer`);
+    if (this.values > MAX_JSON_VALUES) this.fail(`more than ${MAX_JSON_VALUES} values: expected fewer`);
     const first = this.text[this.at];
     if (first === '{') return this.object(depth);
     if (first === '[') return this.list(depth);
@@ -75,22 +75,22 @@ class Reader {
     this.checkDepth(depth);
     const result: { [key: string]: Json } = {};
     this.at += 1;
-    this.space();
+    this.skipWhitespace();
     if (this.skip('}')) return result;
     for (;;) {
-      if (this.text[this.at] !== '"') this.fail(`${this.found()}: expected a key in double quotes`);
+      if (this.text[this.at] !== '"') this.fail(`${this.describeNext()}: expected a key in double quotes`);
       const keyAt = this.at;
       const key = this.string();
-      if (isDangerousKey(key)) this.fail(`the key ${show(key)} is not allowed`, keyAt);
-      if (Object.hasOwn(result, key)) this.fail(`the key ${show(key)} appears twice: expected it once`, keyAt);
-      this.space();
-      if (!this.skip(':')) this.fail(`${this.found()}: expected a colon after the key`);
-      this.space();
+      if (isDangerousKey(key)) this.fail(`the key ${describeValue(key)} is not allowed`, keyAt);
+      if (Object.hasOwn(result, key)) this.fail(`the key ${describeValue(key)} appears twice: expected it once`, keyAt);
+      this.skipWhitespace();
+      if (!this.skip(':')) this.fail(`${this.describeNext()}: expected a colon after the key`);
+      this.skipWhitespace();
       result[key] = this.value(depth + 1);
-      this.space();
+      this.skipWhitespace();
       if (this.skip('}')) return result;
-      if (!this.skip(',')) this.fail(`${this.found()}: expected a comma or the closing brace`);
-      this.space();
+      if (!this.skip(',')) this.fail(`${this.describeNext()}: expected a comma or the closing brace`);
+      this.skipWhitespace();
     }
   }
 
@@ -98,19 +98,19 @@ class Reader {
     this.checkDepth(depth);
     const result: Json[] = [];
     this.at += 1;
-    this.space();
+    this.skipWhitespace();
     if (this.skip(']')) return result;
     for (;;) {
       result.push(this.value(depth + 1));
-      this.space();
+      this.skipWhitespace();
       if (this.skip(']')) return result;
-      if (!this.skip(',')) this.fail(`${this.found()}: expected a comma or the closing bracket`);
-      this.space();
+      if (!this.skip(',')) this.fail(`${this.describeNext()}: expected a comma or the closing bracket`);
+      this.skipWhitespace();
     }
   }
 
   private checkDepth(depth: number): void {
-    if (depth > DEPTH_MOST) this.fail(`it is nested more than ${DEPTH_MOST} deep: expected less`);
+    if (depth > MAX_JSON_DEPTH) this.fail(`it is nested more than ${MAX_JSON_DEPTH} deep: expected less`);
   }
 
   private string(): string {
@@ -125,14 +125,14 @@ class Reader {
   private number(): number {
     NUMBER.lastIndex = this.at;
     const match = NUMBER.exec(this.text);
-    if (match === null) this.fail(`${this.found()}: expected a value`);
+    if (match === null) this.fail(`${this.describeNext()}: expected a value`);
     const value = Number(match[0]);
     if (!Number.isFinite(value)) this.fail('this number is too large to hold');
     this.at = NUMBER.lastIndex;
     return value;
   }
 
-  private space(): void {
+  private skipWhitespace(): void {
     WHITESPACE.lastIndex = this.at;
     WHITESPACE.exec(this.text);
     this.at = WHITESPACE.lastIndex;
@@ -144,9 +144,9 @@ class Reader {
     return true;
   }
 
-  private found(): string {
+  private describeNext(): string {
     const character = this.text[this.at];
-    return character === undefined ? 'the text ends here' : `found ${show(character)}`;
+    return character === undefined ? 'the text ends here' : `found ${describeValue(character)}`;
   }
 
   private fail(what: string, offset = this.at): never {

@@ -6,12 +6,12 @@ import { accept } from './sentences.ts';
 import type { Checked } from './types.ts';
 
 export {
-  LINK_CHARACTERS_MOST,
   type LinkClass,
   type LinkView,
   linkClass,
+  MAX_LINK_LENGTH,
   type OpenedLink,
-  readLooks,
+  parseAppearance,
   THEMES,
 } from './linkForm.ts';
 export { writeLink } from './linkPacking.ts';

@@ -1,15 +1,15 @@
 import { isAddress } from './addresses.ts';
 import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
-import { SEED_MOST } from './change.ts';
+import { MAX_SEED } from './change.ts';
 import { withSeed } from './compare.ts';
-import { ENGINE, isCorrected } from './engine.ts';
-import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
-import { asWritten, isTracker } from './sentLink.ts';
+import { ENGINE_VERSION, isCorrected } from './engine.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
+import { isTracker, normaliseLink } from './sentLink.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
 import type { Checked, Scenario, World } from './types.ts';
 
 /** Longer links are rejected unread. */
-export const LINK_CHARACTERS_MOST = 20_000;
+export const MAX_LINK_LENGTH = 20_000;
 
 export const THEMES = ['light', 'dark', 'projector'] as const;
 
@@ -59,14 +59,14 @@ export type SplitLink = {
   readonly keys: ReadonlyMap<string, string>;
   readonly engine: number;
   /** Unknown query parts after the end of the link, which are ignored. */
-  readonly leftOut: readonly string[];
+  readonly ignored: readonly string[];
 };
 
 /** Splits a link into its keys, after undoing changes made in transit (`normaliseLink.ts`). */
 export function splitLink(text: unknown): Checked<SplitLink> {
-  if (typeof text !== 'string') return refuse('link', `the link is ${show(text)}: expected text`);
-  if (text.length > LINK_CHARACTERS_MOST) {
-    return refuse('link', `the link is ${text.length} characters long: expected at most ${LINK_CHARACTERS_MOST}`);
+  if (typeof text !== 'string') return refuse('link', `the link is ${describeValue(text)}: expected text`);
+  if (text.length > MAX_LINK_LENGTH) {
+    return refuse('link', `the link is ${text.length} characters long: expected at most ${MAX_LINK_LENGTH}`);
   }
   const query = extractQuery(text);
   if (!query.ok) return query;
@@ -95,19 +95,19 @@ export function openPlainLink(link: SplitLink, catalogue: Catalogue): Checked<Op
   const scenario = seed.value === undefined ? preset.value : withSeed(preset.value, seed.value);
   const view = readView(keys, { world: world.value, untilMs: scenario.untilMs });
   if (!view.ok) return view;
-  const notice = noticeOf(link, scenario);
+  const notice = getLinkNotice(link, scenario);
   return accept({ scenario, view: view.value, engine, ...(notice && { notice }) });
 }
 
 /** Parses the appearance settings in the home page's query, as in `#/?theme=projector`. */
-export function readLooks(query: string): Checked<LinkView> {
+export function parseAppearance(query: string): Checked<LinkView> {
   if (query === '') return accept({});
-  const split = splitQuery(query.slice(0, LINK_CHARACTERS_MOST), APPEARANCE_KEYS);
+  const split = splitQuery(query.slice(0, MAX_LINK_LENGTH), APPEARANCE_KEYS);
   return split.ok ? readView(split.value.keys) : split;
 }
 
 function extractQuery(text: string): Checked<string> {
-  const match = /#\/play(?:\?(.*))?$/.exec(asWritten(text));
+  const match = /#\/play(?:\?(.*))?$/.exec(normaliseLink(text));
   if (match === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
   const query = match[1] ?? '';
   if (query === '') return refuse('link', `the link does not name a scenario: expected ${EXAMPLE}`);
@@ -132,7 +132,10 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
         continue;
       }
       if (key === '') return refuse('link', 'the link has an & with nothing behind it: it was cut off. Copy it again');
-      return refuse('link', `the link has the unknown key ${show(key)}: expected ${oneOf(known, 20)}${suggestion}`);
+      return refuse(
+        'link',
+        `the link has the unknown key ${describeValue(key)}: expected ${oneOf(known, 20)}${suggestion}`,
+      );
     }
     const value = part.slice(equals + 1);
     if (equals < 0 || value === '') {
@@ -145,33 +148,33 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
     if (keys.has('d')) return refuse(key, `the link has ${key} after d: expected d to come last. Copy it again`);
     keys.set(key, value);
   }
-  return accept({ keys, leftOut });
+  return accept({ keys, ignored: leftOut });
 }
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
 
 function readEngine(keys: ReadonlyMap<string, string>): Checked<number> {
   const text = keys.get('e');
-  if (text === undefined) return accept(ENGINE);
+  if (text === undefined) return accept(ENGINE_VERSION);
   if (/^[1-9][0-9]{0,5}$/.test(text)) return accept(Number(text));
-  return refuse('e', `the link's e (engine) is ${show(text)}: expected a whole number from 1`);
+  return refuse('e', `the link's e (engine) is ${describeValue(text)}: expected a whole number from 1`);
 }
 
 /** Whether a link changes a run but lacks the closing `e` key, so that it was truncated or written by hand. */
-export const hasNoEnd = ({ keys }: SplitLink): boolean =>
+export const lacksEndMarker = ({ keys }: SplitLink): boolean =>
   !keys.has('e') && RUN_KEYS.some((key) => key !== 's' && keys.has(key));
 
 /** A notice with one sentence for each reason why the run may differ from the sender's, or undefined. */
-export function noticeOf(link: SplitLink, scenario: Scenario): string | undefined {
-  const { engine, leftOut } = link;
+export function getLinkNotice(link: SplitLink, scenario: Scenario): string | undefined {
+  const { engine, ignored: leftOut } = link;
   const sentences: string[] = [];
-  if (hasNoEnd(link))
+  if (lacksEndMarker(link))
     sentences.push(
       'This link was cut off on the way or written by hand, so this may not be the run that you were meant to see.',
     );
   if (leftOut.length > 0)
-    sentences.push(`The end of this link says nothing to this version: ${show(leftOut.join('&'))}.`);
-  if (engine > ENGINE)
+    sentences.push(`The end of this link says nothing to this version: ${describeValue(leftOut.join('&'))}.`);
+  if (engine > ENGINE_VERSION)
     sentences.push(
       'This link was made with a newer version of Lockstep, so the run may turn out differently than what the sender saw.',
     );
@@ -184,15 +187,15 @@ export function noticeOf(link: SplitLink, scenario: Scenario): string | undefine
 export function readSeed(keys: ReadonlyMap<string, string>): Checked<number | undefined> {
   const text = keys.get('r');
   if (text === undefined) return accept(undefined);
-  if (/^(?:0|[1-9][0-9]{0,9})$/.test(text) && Number(text) <= SEED_MOST) return accept(Number(text));
-  return refuse('r', `the link's r (seed) is ${show(text)}: expected a whole number from 0 to ${SEED_MOST}`);
+  if (/^(?:0|[1-9][0-9]{0,9})$/.test(text) && Number(text) <= MAX_SEED) return accept(Number(text));
+  return refuse('r', `the link's r (seed) is ${describeValue(text)}: expected a whole number from 0 to ${MAX_SEED}`);
 }
 
 /** The error for a link that names no scenario. */
-export const refuseNameless = () => refuse('s', `the link does not name a scenario: expected ${EXAMPLE}`);
+export const refuseMissingScenario = () => refuse('s', `the link does not name a scenario: expected ${EXAMPLE}`);
 
 /** A time in milliseconds, with at most three decimals. */
-export const MS = /^[0-9]{1,10}(?:\.[0-9]{1,3})?$/;
+export const MS_PATTERN = /^[0-9]{1,10}(?:\.[0-9]{1,3})?$/;
 const ID_PATTERN = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
 
 export function readView(
@@ -203,11 +206,12 @@ export function readView(
   for (const key of VIEW_KEYS) {
     const text = keys.get(key);
     if (text === undefined) continue;
-    const refused = (expected: string) => refuse(key, `the link's ${key} is ${show(text)}: expected ${expected}`);
+    const refused = (expected: string) =>
+      refuse(key, `the link's ${key} is ${describeValue(text)}: expected ${expected}`);
     switch (key) {
       case 't': {
         const untilMs = run?.untilMs ?? 0;
-        if (!MS.test(text) || Number(text) > untilMs)
+        if (!MS_PATTERN.test(text) || Number(text) > untilMs)
           return refused(`milliseconds from 0 to ${untilMs}, the end of the run`);
         view.viewMs = Number(text);
         break;

@@ -1,11 +1,11 @@
-import { addedTo, writeActions, writeParameters } from './actionWriting.ts';
+import { getAddedEntries, writeActions, writeParameters } from './actionWriting.ts';
 import { decodeBlob, encodeBlob } from './blob.ts';
 import { canonicalScenario } from './canonical.ts';
-import { type Catalogue, findWorld, presetOf } from './catalogue.ts';
-import { ENGINE } from './engine.ts';
+import { type Catalogue, findWorld, getBasePreset } from './catalogue.ts';
+import { ENGINE_VERSION } from './engine.ts';
 import { type JsonObject, sortedJson } from './json.ts';
 import { type LinkView, readSeed, type SplitLink, splitLink } from './linkForm.ts';
-import { besideOf, openSplitLink, withChanges } from './linkReading.ts';
+import { compareWithPreset, openSplitLink, withChanges } from './linkReading.ts';
 import { differingParameters, diffFromPreset, isSameScenario } from './scenario.ts';
 import { checkScenario } from './schema.ts';
 import { accept, refuse } from './sentences.ts';
@@ -30,16 +30,16 @@ export function linkTo(scenario: Scenario, view: LinkView, catalogue: Catalogue)
 }
 
 function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string | undefined {
-  const preset = presetOf(catalogue, scenario);
+  const preset = getBasePreset(catalogue, scenario);
   const world = findWorld(catalogue, scenario.world);
   if (preset === undefined || !world.ok) return undefined;
   const vs = findComparedPreset(scenario, preset, catalogue);
-  const base = vs === undefined ? accept(preset) : besideOf(preset, vs, catalogue);
+  const base = vs === undefined ? accept(preset) : compareWithPreset(preset, vs, catalogue);
   if (!base.ok) return undefined;
   const changed = differingParameters(scenario, base.value);
   // Link keys apply to both sides of a comparison.
   const { untilMs, script, ...rest } = diffFromPreset(scenario, withChanges(base.value, changed, scenario.seed));
-  const actions = script === undefined ? [] : addedTo(base.value.script, scenario.script);
+  const actions = script === undefined ? [] : getAddedEntries(base.value.script, scenario.script);
   if (Object.keys(rest).length > 0 || actions === undefined) return undefined;
   if (Object.keys(changed).length > MAX_READABLE_CHANGES) return undefined;
   const set = writeParameters(world.value, changed);
@@ -53,7 +53,7 @@ function readableLink(scenario: Scenario, view: LinkView, catalogue: Catalogue):
     ['set', set],
     ['do', actionsText],
     ...viewParts(view),
-    ['e', String(ENGINE)],
+    ['e', String(ENGINE_VERSION)],
   ]);
   // Use the readable form only if it round-trips to the same scenario.
   const split = splitLink(link);
@@ -68,11 +68,11 @@ function findComparedPreset({ compare }: Scenario, preset: Scenario, { presets }
 }
 
 function blobLink(scenario: Scenario, view: LinkView, catalogue: Catalogue): string {
-  const preset = presetOf(catalogue, scenario);
+  const preset = getBasePreset(catalogue, scenario);
   const world = findWorld(catalogue, scenario.world);
   const s = preset?.preset ?? '';
   const r = String(scenario.seed);
-  const e = String(ENGINE);
+  const e = String(ENGINE_VERSION);
   const content = preset === undefined ? withoutPreset(scenario, world) : diffFromPreset(scenario, preset);
   const parts: readonly Part[] = [
     ['s', s],

@@ -1,21 +1,21 @@
 import { readActions, readParameters } from './actions.ts';
-import { fitBeside, sideBySide } from './beside.ts';
+import { areComparable, sideBySide } from './beside.ts';
 import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
 import { mergeScripts, withParameter, withSeed } from './compare.ts';
 import type { JsonObject } from './json.ts';
 import {
-  hasNoEnd,
-  MS,
-  noticeOf,
+  getLinkNotice,
+  lacksEndMarker,
+  MS_PATTERN,
   type OpenedLink,
   readSeed,
   readView,
-  refuseNameless,
+  refuseMissingScenario,
   type SplitLink,
 } from './linkForm.ts';
 import { diffFromPreset } from './scenario.ts';
 import { checkScenario } from './schema.ts';
-import { accept, refuse, show } from './sentences.ts';
+import { accept, describeValue, refuse } from './sentences.ts';
 import type { Checked, Parameters, Problem, Scenario } from './types.ts';
 
 /* Opens links that modify a preset or contain a whole scenario, and validates them against their world. */
@@ -28,14 +28,14 @@ export function openSplitLink(
 ): Checked<OpenedLink> {
   const { keys, engine } = link;
   const input = content === undefined ? readReadableForm(keys, catalogue) : accept(content);
-  if (!input.ok) return hasNoEnd(link) ? refuseTruncated(input.problem) : input;
+  if (!input.ok) return lacksEndMarker(link) ? refuseTruncated(input.problem) : input;
   const scenario = checkScenario(input.value, catalogue);
   if (!scenario.ok) return refuse('link', `in the link, ${scenario.problem.sentence}`);
   const world = findWorld(catalogue, scenario.value.world);
   if (!world.ok) return world;
   const view = readView(keys, { world: world.value, untilMs: scenario.value.untilMs });
   if (!view.ok) return view;
-  const notice = noticeOf(link, scenario.value);
+  const notice = getLinkNotice(link, scenario.value);
   return accept({ scenario: scenario.value, view: view.value, engine, ...(notice && { notice }) });
 }
 
@@ -49,7 +49,7 @@ function refuseTruncated({ where, sentence }: Problem) {
 
 function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogue): Checked<JsonObject> {
   const s = keys.get('s');
-  if (s === undefined) return refuseNameless();
+  if (s === undefined) return refuseMissingScenario();
   const preset = findPreset(catalogue, s);
   if (!preset.ok) return refuse('s', `the link's s: ${preset.problem.sentence}`);
   const world = findWorld(catalogue, preset.value.world);
@@ -57,15 +57,15 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   const seed = readSeed(keys);
   if (!seed.ok) return seed;
   const until = keys.get('until');
-  if (until !== undefined && !MS.test(until))
-    return refuse('until', `the link's until is ${show(until)}: expected milliseconds`);
+  if (until !== undefined && !MS_PATTERN.test(until))
+    return refuse('until', `the link's until is ${describeValue(until)}: expected milliseconds`);
   const set = keys.get('set');
   const parameters = set === undefined ? accept({}) : readParameters(world.value, set);
   if (!parameters.ok) return parameters;
   const actionsText = keys.get('do');
   const actions = actionsText === undefined ? accept([]) : readActions(world.value, actionsText);
   if (!actions.ok) return actions;
-  const base = keys.has('vs') ? besideOf(preset.value, keys.get('vs')!, catalogue) : preset;
+  const base = keys.has('vs') ? compareWithPreset(preset.value, keys.get('vs')!, catalogue) : preset;
   if (!base.ok) return base;
   const changed = withChanges(base.value, parameters.value, seed.value);
   return accept({
@@ -81,13 +81,13 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
 }
 
 /** The comparison of a preset with another preset of the same world. */
-export function besideOf(preset: Scenario, id: string, catalogue: Catalogue): Checked<Scenario> {
+export function compareWithPreset(preset: Scenario, id: string, catalogue: Catalogue): Checked<Scenario> {
   const other = findPreset(catalogue, id);
   if (!other.ok) return refuse('vs', `the link's vs: ${other.problem.sentence}`);
-  if (fitBeside(preset, other.value)) return accept(sideBySide(preset, other.value));
+  if (areComparable(preset, other.value)) return accept(sideBySide(preset, other.value));
   return refuse(
     'vs',
-    `the link's vs is ${show(id)}: expected a scenario with the same world and start as ${preset.preset}`,
+    `the link's vs is ${describeValue(id)}: expected a scenario with the same world and start as ${preset.preset}`,
   );
 }
 

@@ -6,7 +6,10 @@ import type { ParameterDescription } from './types.ts';
 export type MayBreak<W extends WorldTypes = WorldTypes> = { readonly [Name in ParamName<W>]?: readonly string[] };
 
 /** Adds `mayBreak` to each parameter description listed in the table. */
-export function naming(parameters: readonly ParameterDescription[], table: MayBreak): readonly ParameterDescription[] {
+export function withMayBreak(
+  parameters: readonly ParameterDescription[],
+  table: MayBreak,
+): readonly ParameterDescription[] {
   const names = parameters.map(({ name }) => name);
   const unknown = Object.keys(table).find((name) => !names.includes(name));
   invariant(unknown === undefined, `there is no parameter ${unknown} that could break a promise`);

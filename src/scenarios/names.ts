@@ -9,7 +9,7 @@ const TOKEN = /[A-Za-z][a-z]*(?:-[a-z]+)*(?:-[0-9]+|:[0-9]+)?/g;
  * Replaces the addresses and roles in a text with display names: "worker-1 is down already" → "worker 1 is down
  * already", "broker" → "the queue". JSON and links keep the raw addresses.
  */
-export function spoken(world: HasCast, text: string): string {
+export function withDisplayNames(world: HasCast, text: string): string {
   return text.replace(TOKEN, (token) => {
     const first = token.charAt(0);
     const name = getDisplayName(world, first.toLowerCase() + token.slice(1));
@@ -19,8 +19,8 @@ export function spoken(world: HasCast, text: string): string {
 }
 
 /** Like `withDisplayNames`, but capitalised: "Worker 1", "The queue". */
-export function spokenFirst(world: HasCast, text: string): string {
-  return capitalise(spoken(world, text));
+export function withDisplayNamesCapitalised(world: HasCast, text: string): string {
+  return capitalise(withDisplayNames(world, text));
 }
 
 function capitalise(text: string): string {

@@ -9,7 +9,7 @@ export const onCallPreset = (outage: string): string => `${PREFIX}${outage}`;
 export const isOnCall = ({ preset, compare }: Scenario): boolean =>
   preset?.startsWith(PREFIX) === true && compare === undefined;
 
-export const ACTIONS_MOST = 2;
+export const MAX_ON_CALL_ACTIONS = 2;
 
 /**
  * Turns a scenario that violates an invariant into an on-call round. It has no question, and offers both helpful and

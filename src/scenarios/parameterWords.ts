@@ -5,7 +5,7 @@ import type { ParameterDescription } from './types.ts';
 type Numeric = Extract<ParameterDescription, { kind: 'number' }>;
 
 /** The unit shown after the number in an input field. */
-export function unitWord(parameter: Numeric): string | undefined {
+export function getUnitLabel(parameter: Numeric): string | undefined {
   switch (parameter.unit) {
     case 'ms':
       return 'ms';
@@ -23,7 +23,7 @@ export function unitWord(parameter: Numeric): string | undefined {
 }
 
 /** Formats a parameter value for display: "50%", "2.5 s", "off", "Exponential backoff". */
-export function valueWords(parameter: ParameterDescription, value: Json): string {
+export function formatParameterValue(parameter: ParameterDescription, value: Json): string {
   switch (parameter.kind) {
     case 'number': {
       const number = Number(value);

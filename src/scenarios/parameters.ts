@@ -1,10 +1,10 @@
 import { invariant } from '../kernel/invariant.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
-import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
 
 /** A world's default parameters, in the order of their descriptions. */
-export function defaultsOf(world: World): Parameters {
+export function getDefaultParameters(world: World): Parameters {
   const values: { [name: string]: Json } = {};
   for (const description of world.parameters) values[description.name] = description.default;
   return values;
@@ -18,12 +18,12 @@ export function getNumberParameter(parameters: Parameters, name: string): number
 }
 
 /** Looks up a parameter's description by name. The error suggests the closest match. */
-export function parameterOf(world: World, name: unknown, where = 'parameters'): Checked<ParameterDescription> {
+export function findParameter(world: World, name: unknown, where = 'parameters'): Checked<ParameterDescription> {
   const description = world.parameters.find((candidate) => candidate.name === name);
   if (description !== undefined) return accept(description);
   const names = world.parameters.map((candidate) => candidate.name);
   const suggestion = didYouMean(name, names) || `: expected ${oneOf(names)}`;
-  return refuse(where, `there is no parameter ${show(name)} in the world ${world.id}${suggestion}`);
+  return refuse(where, `there is no parameter ${describeValue(name)} in the world ${world.id}${suggestion}`);
 }
 
 /**
@@ -42,7 +42,7 @@ export function checkParameter(
   label = `parameter ${description.name}`,
 ): Checked<Json> {
   const sentence = (name: string, given: unknown) =>
-    `${name} is ${show(given)}: expected ${describeValidValues(description)}`;
+    `${name} is ${describeValue(given)}: expected ${describeValidValues(description)}`;
   const refused = (hint = '') => refuse(description.name, sentence(label, value) + hint);
   switch (description.kind) {
     case 'number':
@@ -89,9 +89,9 @@ function describeValidValues(description: ParameterDescription): string {
 
 /** Validates the given parameters and fills in defaults for the rest. */
 export function fillParameters(world: World, partial: Parameters): Checked<Parameters> {
-  const values: { [name: string]: Json } = { ...defaultsOf(world) };
+  const values: { [name: string]: Json } = { ...getDefaultParameters(world) };
   for (const [name, value] of Object.entries(partial)) {
-    const description = parameterOf(world, name);
+    const description = findParameter(world, name);
     if (!description.ok) return description;
     const checked = checkParameter(description.value, value);
     if (!checked.ok) return checked;

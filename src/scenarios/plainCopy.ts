@@ -1,13 +1,13 @@
 import type { Json } from '../kernel/types.ts';
 import type { JsonObject } from './json.ts';
-import { accept, didYouMean, refuse, show } from './sentences.ts';
+import { accept, describeValue, didYouMean, refuse } from './sentences.ts';
 import type { Checked } from './types.ts';
 
 /** The maximum nesting of arrays and objects. */
-export const DEPTH_MOST = 32;
+export const MAX_JSON_DEPTH = 32;
 
 /** The maximum number of values, including arrays and objects. Several times what 2,000 script entries need. */
-export const VALUES_MOST = 100_000;
+export const MAX_JSON_VALUES = 100_000;
 
 /** Keys that allow prototype pollution. */
 const DANGEROUS_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
@@ -22,7 +22,7 @@ export function isDangerousKey(key: string): boolean {
  */
 export function plainCopy(input: unknown): Checked<Json> {
   try {
-    const budget = { left: VALUES_MOST };
+    const budget = { left: MAX_JSON_VALUES };
     return accept(copyValue(input, '', 1, budget));
   } catch (error) {
     if (error instanceof NotPlainError) return refuse(error.where, error.message);
@@ -42,22 +42,22 @@ class NotPlainError extends Error {
 
 function copyValue(input: unknown, where: string, depth: number, budget: { left: number }): Json {
   budget.left -= 1;
-  if (budget.left < 0) throw new NotPlainError('', `holds more than ${VALUES_MOST} values: expected fewer`);
+  if (budget.left < 0) throw new NotPlainError('', `holds more than ${MAX_JSON_VALUES} values: expected fewer`);
   if (input === null || typeof input === 'boolean' || typeof input === 'string') return input;
   // Keep NaN and infinities: the field's own validation gives a better error.
   if (typeof input === 'number') return input === 0 ? 0 : input;
-  if (typeof input !== 'object') throw new NotPlainError(where, `is ${show(input)}: expected plain data`);
-  if (depth > DEPTH_MOST) throw new NotPlainError('', `is nested more than ${DEPTH_MOST} deep: expected less`);
+  if (typeof input !== 'object') throw new NotPlainError(where, `is ${describeValue(input)}: expected plain data`);
+  if (depth > MAX_JSON_DEPTH) throw new NotPlainError('', `is nested more than ${MAX_JSON_DEPTH} deep: expected less`);
   if (Array.isArray(input)) {
     if (input.length > budget.left)
-      throw new NotPlainError('', `holds more than ${VALUES_MOST} values: expected fewer`);
+      throw new NotPlainError('', `holds more than ${MAX_JSON_VALUES} values: expected fewer`);
     return Array.from(input, (item, index) => copyValue(item, `${where}[${index}]`, depth + 1, budget));
   }
   const prototype: unknown = Object.getPrototypeOf(input);
   if (prototype !== Object.prototype && prototype !== null) throw new NotPlainError(where, 'is not plain data');
   const result: { [key: string]: Json } = {};
   for (const [key, value] of Object.entries(input)) {
-    if (isDangerousKey(key)) throw new NotPlainError(where, `has the key ${show(key)}, which is not allowed`);
+    if (isDangerousKey(key)) throw new NotPlainError(where, `has the key ${describeValue(key)}, which is not allowed`);
     if (value !== undefined) result[key] = copyValue(value, joinPath(where, key), depth + 1, budget);
   }
   return result;
@@ -65,7 +65,7 @@ function copyValue(input: unknown, where: string, depth: number, budget: { left:
 
 /** Appends a key to an error path, quoting it if it is unusual. */
 function joinPath(where: string, key: string): string {
-  const name = /^[A-Za-z0-9_]{1,40}$/.test(key) ? key : show(key);
+  const name = /^[A-Za-z0-9_]{1,40}$/.test(key) ? key : describeValue(key);
   return where === '' ? name : `${where}.${name}`;
 }
 
@@ -74,7 +74,7 @@ export function unknownKey(object: JsonObject, known: readonly string[], where: 
   for (const key of Object.keys(object)) {
     if (!known.includes(key)) {
       const place = where === '' ? 'the scenario' : where;
-      return refuse(where, `${place} has the unknown key ${show(key)}${didYouMean(key, known)}`);
+      return refuse(where, `${place} has the unknown key ${describeValue(key)}${didYouMean(key, known)}`);
     }
   }
   return undefined;

@@ -20,4 +20,4 @@ export type Preset<W extends WorldTypes = WorldTypes> = Partial<
  * A script entry that makes jobs arrive without limit from then on, so that user actions still have an effect after the
  * question's jobs have settled.
  */
-export const moreComeFrom = (atMs: number) => ({ atMs, do: 'set', parameter: 'itemCount', value: 0 }) as const;
+export const unlimitedJobsFrom = (atMs: number) => ({ atMs, do: 'set', parameter: 'itemCount', value: 0 }) as const;

@@ -2,13 +2,13 @@ import type { Decider, Json } from '../kernel/types.ts';
 import type { RecordedRule, Scenario } from './types.ts';
 
 /** The error message when a modified run needs a decision that was not recorded. */
-export const RULE_HAS_ENDED = 'This run was recorded. To change it, the code must run.';
+export const RECORDING_EXHAUSTED_MESSAGE = 'This run was recorded. To change it, the code must run.';
 
 /** The error that ends a run at a question without a recorded decision. */
-export type OpenQuestion = Error & { readonly question: Json };
+export type UnansweredQuestionError = Error & { readonly question: Json };
 
 /** Replays recorded decisions: each new question gets the next one. */
-export function playRule({ name, decisions }: RecordedRule): Decider {
+export function replayRule({ name, decisions }: RecordedRule): Decider {
   const answers = new Map<string, Json>();
   return {
     rule: name,
@@ -17,7 +17,7 @@ export function playRule({ name, decisions }: RecordedRule): Decider {
       const before = answers.get(key);
       if (before !== undefined) return before;
       if (answers.size === decisions.length)
-        throw Object.assign(new Error(RULE_HAS_ENDED), { question }) satisfies OpenQuestion;
+        throw Object.assign(new Error(RECORDING_EXHAUSTED_MESSAGE), { question }) satisfies UnansweredQuestionError;
       const decision = decisions[answers.size]!;
       answers.set(key, decision);
       return decision;
@@ -45,4 +45,4 @@ export function recordRule(decider: Decider): { readonly decider: Decider; reado
   };
 }
 
-export const deciderOf = ({ rule }: Scenario): Decider | undefined => rule && playRule(rule);
+export const getRecordedDecider = ({ rule }: Scenario): Decider | undefined => rule && replayRule(rule);

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../kernel/time.ts';
+import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters, ScriptEntry } from '../kernel/types.ts';
 import { canonicalScenario } from './canonical.ts';
 import { type JsonObject, sortedJson } from './json.ts';
@@ -18,7 +18,7 @@ export function toKernelScript(scenario: Scenario, world: World): readonly Scrip
 }
 
 function toKernelEntry({ atMs, ...command }: Scenario['script'][number]): ScriptEntry {
-  return { atMicros: microsOfMs(atMs), command };
+  return { atMicros: msToMicros(atMs), command };
 }
 
 /** Deep equality of two scenarios. */
@@ -78,7 +78,7 @@ export function endingAt(scenario: Scenario, untilMs: number): Scenario {
 }
 
 /** The time of the script's first entry with this verb. Throws if there is none. */
-export function momentOf(script: readonly ScenarioEntry[], verb: string): number {
+export function getFirstCommandMs(script: readonly ScenarioEntry[], verb: string): number {
   const entry = script.find((candidate) => candidate.do === verb);
   if (entry === undefined) throw new Error(`the script does not ${verb}`);
   return entry.atMs;

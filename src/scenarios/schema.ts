@@ -1,18 +1,18 @@
 import type { Json, Parameters } from '../kernel/types.ts';
 import { checkTarget } from './addresses.ts';
-import { fitBeside, sideBySide } from './beside.ts';
+import { areComparable, sideBySide } from './beside.ts';
 import { canonicalScenario } from './canonical.ts';
 import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
-import { checkChange, checkCommand, checkCrowd, checkScript } from './change.ts';
-import { commandsOf, HOUR_MS } from './commands.ts';
-import { SIDES, sideOf } from './compare.ts';
+import { checkChange, checkCommand, checkProcessCount, checkScript } from './change.ts';
+import { getCommands, HOUR_MS } from './commands.ts';
+import { getSideScenario, SIDES } from './compare.ts';
 import { isObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import { fillParameters } from './parameters.ts';
 import { plainCopy } from './plainCopy.ts';
-import { accept, didYouMean, oneOf, refuse, show } from './sentences.ts';
-import { checkShape, type Shaped } from './shape.ts';
-import type { Checked, Comparison, Scenario, Shown, World } from './types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
+import { checkShape, type ParsedScenario } from './shape.ts';
+import type { Checked, Comparison, RunCondition, Scenario, World } from './types.ts';
 
 /**
  * Validates an unknown value as a format 1 scenario, and returns it in canonical form with all parameters. If it names
@@ -23,7 +23,10 @@ export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Sce
   const copy = plainCopy(input);
   if (!copy.ok) return copy;
   if (!isObject(copy.value)) {
-    return refuse('', `the scenario is ${show(copy.value)}: expected an object with format, world, seed and untilMs`);
+    return refuse(
+      '',
+      `the scenario is ${describeValue(copy.value)}: expected an object with format, world, seed and untilMs`,
+    );
   }
   const version = checkFormat(copy.value);
   if (!version.ok) return version;
@@ -43,7 +46,7 @@ function checkFormat(input: JsonObject): Checked<true> {
       `format is ${format}, which a newer version of Lockstep wrote: this version reads format 1`,
     );
   }
-  return refuse('format', `format is ${show(format)}: expected 1`);
+  return refuse('format', `format is ${describeValue(format)}: expected 1`);
 }
 
 /** Overlays the given fields on the preset's, or on the defaults if there is no preset. */
@@ -59,7 +62,7 @@ function mergeWithPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonO
   if (!preset.ok) return preset;
   if (given.world !== undefined && given.world !== preset.value.world) {
     const expected = `expected ${preset.value.world}, the world of the scenario ${preset.value.preset}`;
-    return refuse('world', `world is ${show(given.world)}: ${expected}`);
+    return refuse('world', `world is ${describeValue(given.world)}: ${expected}`);
   }
   const inherited: { [key: string]: Json } = {};
   for (const [key, value] of Object.entries(preset.value)) {
@@ -77,7 +80,7 @@ function isOptional(key: string): boolean {
   return !REQUIRED.includes(key) && (SCENARIO_KEYS as readonly string[]).includes(key);
 }
 
-function checkAgainstWorld(shaped: Shaped, catalogue: Catalogue): Checked<Scenario> {
+function checkAgainstWorld(shaped: ParsedScenario, catalogue: Catalogue): Checked<Scenario> {
   const found = findWorld(catalogue, shaped.world);
   if (!found.ok) return found;
   const world = found.value;
@@ -87,7 +90,7 @@ function checkAgainstWorld(shaped: Shaped, catalogue: Catalogue): Checked<Scenar
   if (!start.ok) return start;
   if (shaped.untilMs > HOUR_MS && (shaped.start === undefined || world.startsFromRecords !== true))
     return refuse('untilMs', `untilMs is ${shaped.untilMs}: expected at most ${HOUR_MS}, which is an hour`);
-  const processCount = checkCrowd(world, parameters.value, 'parameters', 'the parameters make');
+  const processCount = checkProcessCount(world, parameters.value, 'parameters', 'the parameters make');
   if (!processCount.ok) return processCount;
   const script = checkScript(world, shaped, parameters.value);
   if (!script.ok) return script;
@@ -115,9 +118,9 @@ function checkComparison(
     const refused = (place: string, sentence: string) => refuse(`${where}.${place}`, `${where}: ${sentence}`);
     const base = preset === undefined ? accept(scenario) : findPreset(catalogue, preset);
     if (!base.ok) return refused('preset', base.problem.sentence);
-    if (!fitBeside(scenario, base.value))
+    if (!areComparable(scenario, base.value))
       return refused('preset', `${preset} has another world or another start: expected a scenario that has the same`);
-    const run = sideOf({ ...base.value, compare: { ...compare, [name]: side } }, name);
+    const run = getSideScenario({ ...base.value, compare: { ...compare, [name]: side } }, name);
     const checked = checkChange(world, { ...run, untilMs: scenario.untilMs });
     if (!checked.ok) return refused(checked.problem.where, checked.problem.sentence);
     runs.push(run);
@@ -132,14 +135,17 @@ function checkComparison(
 function checkStart(world: World, start: Json | undefined, parameters: Parameters): Checked<true> {
   if (start === undefined) return accept(true);
   if (world.checkStart === undefined) {
-    return refuse('start', `start is ${show(start)}: the world ${world.id} takes no given state: leave it out`);
+    return refuse(
+      'start',
+      `start is ${describeValue(start)}: the world ${world.id} takes no given state: leave it out`,
+    );
   }
   const sentence = world.checkStart(start, parameters);
   return sentence === undefined ? accept(true) : refuse('start', sentence);
 }
 
 /** Validates the teaching fields: the names they use must exist, and their times must be within the run. */
-function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Checked<true> {
+function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogue): Checked<true> {
   const times: [string, number][] = [];
   for (const [index, { when, at = [] }] of (shaped.stops ?? []).entries()) {
     for (const [place, target] of at.entries()) {
@@ -182,7 +188,7 @@ function checkTeaching(world: World, shaped: Shaped, catalogue: Catalogue): Chec
   for (const [index, id] of (shaped.actions ?? []).entries()) {
     if (actions.includes(id)) continue;
     const suggestion = didYouMean(id, actions) || `: expected ${oneOf(actions)}`;
-    return refuse(`actions[${index}]`, `actions: there is no action ${show(id)}${suggestion}`);
+    return refuse(`actions[${index}]`, `actions: there is no action ${describeValue(id)}${suggestion}`);
   }
   for (const [index, id] of (shaped.pair ?? []).entries()) {
     const twin = findPreset(catalogue, id);
@@ -195,20 +201,20 @@ function checkInvariantId(world: World, promise: string, where: string): Checked
   const ids = world.watchers.map((watcher) => watcher.id);
   if (ids.includes(promise)) return accept(true);
   const suggestion = didYouMean(promise, ids) || `: expected ${oneOf(ids)}`;
-  return refuse(where, `${where}: there is no promise ${show(promise)}${suggestion}`);
+  return refuse(where, `${where}: there is no promise ${describeValue(promise)}${suggestion}`);
 }
 
-function checkCondition(world: World, { after, figure, promise }: Shown, where: string): Checked<true> {
+function checkCondition(world: World, { after, figure, promise }: RunCondition, where: string): Checked<true> {
   if ((figure === undefined) === (promise === undefined)) {
     return refuse(
       where,
       `${where} names ${figure === undefined ? 'neither figure nor' : 'both figure and'} promise: expected one of them`,
     );
   }
-  const verbs = commandsOf(world).map((command) => command.do);
+  const verbs = getCommands(world).map((command) => command.do);
   if (after !== undefined && !verbs.includes(after)) {
     const suggestion = didYouMean(after, verbs) || `: expected ${oneOf(verbs, 40)}`;
-    return refuse(`${where}.after`, `${where}: there is no command ${show(after)}${suggestion}`);
+    return refuse(`${where}.after`, `${where}: there is no command ${describeValue(after)}${suggestion}`);
   }
   return promise === undefined ? accept(true) : checkInvariantId(world, promise, where);
 }

@@ -7,7 +7,7 @@
 const MAX_ENCODING_LAYERS = 3;
 
 /** Recovers the original link from a text. A trailing `=` or `&` is kept, because it reveals truncation. */
-export function asWritten(text: string): string {
+export function normaliseLink(text: string): string {
   let rest = joinLines(text);
   // A link scanner wraps our URL in a query parameter of its own.
   if (!rest.includes('#')) rest = /[?&]\w+=(https?(?::|%3A)[^&]*)/i.exec(rest)?.[1] ?? rest;

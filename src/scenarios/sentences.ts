@@ -18,7 +18,7 @@ export function asSentence(text: string): string {
 const MAX_SHOWN_LENGTH = 40;
 
 /** Formats a value for an error message: short, on one line, without control characters. */
-export function show(value: unknown): string {
+export function describeValue(value: unknown): string {
   switch (typeof value) {
     case 'string':
       return JSON.stringify(shorten(value));
@@ -51,14 +51,14 @@ export function oneOf(words: readonly string[], maxShown = 12): string {
 
 /** `. Did you mean crash?`, or an empty string if no candidate is close. */
 export function didYouMean(word: unknown, candidates: readonly string[]): string {
-  const closest = typeof word === 'string' ? closestTo(word, candidates) : undefined;
+  const closest = typeof word === 'string' ? findClosestMatch(word, candidates) : undefined;
   return closest === undefined ? '' : `. Did you mean ${closest}?`;
 }
 
 const MAX_SUGGESTION_INPUT_LENGTH = 60;
 
 /** The candidate with the smallest edit distance, if that is small relative to the word's length. */
-export function closestTo(word: string, candidates: readonly string[]): string | undefined {
+export function findClosestMatch(word: string, candidates: readonly string[]): string | undefined {
   if (word.length === 0 || word.length > MAX_SUGGESTION_INPUT_LENGTH) return undefined;
   const wanted = word.toLowerCase();
   let best: string | undefined;

@@ -1,11 +1,11 @@
-import { around, type Box, distance, type Point, union } from './parts/box.ts';
-import { stepsOf } from './parts/transform.ts';
+import { type Box, centredBox, distance, type Point, union } from './parts/box.ts';
+import { parseTransform } from './parts/transform.ts';
 import type { Mark } from './picture.ts';
 
 const boundsCache = new WeakMap<Mark, Box | undefined>();
 
 /** A conservative bounding box of a mark: it may be larger than needed. Undefined for an empty group. */
-export function extentOf(mark: Mark): Box | undefined {
+export function getMarkBounds(mark: Mark): Box | undefined {
   if (boundsCache.has(mark)) return boundsCache.get(mark);
   const own = getUntransformedBounds(mark);
   const { transform } = mark.attributes;
@@ -26,13 +26,13 @@ function getUntransformedBounds({ tag, attributes, text = '', marks = [] }: Mark
   const line = stroke === 'none' ? 0 : Number(strokeWidth);
   switch (tag) {
     case 'g': {
-      const boxes = marks.flatMap((one) => extentOf(one) ?? []);
+      const boxes = marks.flatMap((one) => getMarkBounds(one) ?? []);
       return boxes.length === 0 ? undefined : boxes.reduce(union);
     }
     case 'rect':
       return inflate({ x: number('x'), y: number('y'), width: number('width'), height: number('height') }, line / 2);
     case 'circle':
-      return around({ x: number('cx'), y: number('cy') }, 2 * number('r') + line, 2 * number('r') + line);
+      return centredBox({ x: number('cx'), y: number('cy') }, 2 * number('r') + line, 2 * number('r') + line);
     case 'path':
       return inflate(boundsOfPoints(getHullPoints(String(attributes.d))), MITRE_REACH * line);
     case 'text': {
@@ -55,7 +55,7 @@ const inflate = ({ x, y, width, height }: Box, by: number): Box => ({
 const translateBox = (box: Box, right: number, down: number): Box => ({ ...box, x: box.x + right, y: box.y + down });
 
 const boundsOfPoints = (points: readonly Point[]): Box =>
-  points.length === 0 ? around({ x: 0, y: 0 }, 0, 0) : points.map((one) => around(one, 0, 0)).reduce(union);
+  points.length === 0 ? centredBox({ x: 0, y: 0 }, 0, 0) : points.map((one) => centredBox(one, 0, 0)).reduce(union);
 
 const getCorners = ({ x, y, width, height }: Box): Point[] =>
   [x, x + width].flatMap((x) => [y, y + height].map((y) => ({ x, y })));
@@ -93,16 +93,16 @@ function getHullPoints(d: string): Point[] {
 function getArcBounds(from: Point, to: Point, [rx = 0, ry = 0, , isLarge]: readonly number[]): Box {
   const chord = distance(from, to);
   const side = rx === ry && (!isLarge || chord > 2 * rx - 0.001) ? chord : 4 * Math.max(rx, ry, chord);
-  return around({ x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, side, side);
+  return centredBox({ x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, side, side);
 }
 
 function transformBox(box: Box, transform: string): Box {
-  return stepsOf(transform).reduceRight((inner, { name, numbers: [a = 0, b] }) => {
+  return parseTransform(transform).reduceRight((inner, { name, numbers: [a = 0, b] }) => {
     if (name === 'translate') return translateBox(inner, a, b ?? 0);
     const corners = getCorners(inner);
     if (name === 'scale') return boundsOfPoints(corners.map(({ x, y }) => ({ x: x * a, y: y * (b ?? a) })));
     // Rotation preserves the distance from the origin.
     const reach = Math.max(...corners.map((corner) => distance(corner, { x: 0, y: 0 })));
-    return a === 0 ? inner : around({ x: 0, y: 0 }, 2 * reach, 2 * reach);
+    return a === 0 ? inner : centredBox({ x: 0, y: 0 }, 2 * reach, 2 * reach);
   }, box);
 }

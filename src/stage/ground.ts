@@ -1,46 +1,46 @@
-import { blockedBy } from '../kernel/network.ts';
+import { findBlockingRule } from '../kernel/network.ts';
 import type { Address, Rule, WorldView } from '../kernel/types.ts';
-import { Pen, r } from './pen.ts';
+import { Painter, round1 } from './pen.ts';
 import type { Mark } from './picture.ts';
-import type { Plan, Way } from './plan.ts';
-import type { SideWords, StageMoment, StageWorld } from './stageWorld.ts';
-import { cutShare, pathAlong, standOn, wayBetween } from './ways.ts';
+import type { Edge, SceneLayout } from './plan.ts';
+import type { SceneContext, SceneDescription, SideLabel } from './stageWorld.ts';
+import { getCutFraction, getEdge, pathAlong, pointOnEdge } from './ways.ts';
 
 /**
  * The background layer: partition islands and their dividers, edges (including cut and slow links), and the followed
  * job's trail.
  */
-export function groundOf(
-  world: StageWorld,
-  plan: Plan,
-  moment: StageMoment,
+export function drawBackground(
+  world: SceneDescription,
+  plan: SceneLayout,
+  moment: SceneContext,
   visited: readonly Address[],
 ): readonly Mark[] {
   const rules = moment.view.rules();
-  const islands = plan.islands.map(({ members }) => world.sideWords?.(members, moment));
+  const islands = plan.islands.map(({ members }) => world.describeSide?.(members, moment));
   const watches = world.watches?.(moment) ?? [];
   const looks = JSON.stringify([rules.filter(({ kind }) => kind !== 'awaitedMessage'), islands, watches, visited]);
-  if (plan.memo.ground?.looks === looks) return plan.memo.ground.marks;
-  const pen = new Pen(plan.unit, plan.leastPx);
+  if (plan.cache.ground?.looks === looks) return plan.cache.ground.marks;
+  const pen = new Painter(plan.unit, plan.minFontPx);
   drawIslands(plan, islands, pen);
   drawEdges(plan, moment.view, pen);
   for (const [by, of] of watches) drawWatch(plan, by, of, pen);
   drawTrail(plan, visited, pen);
-  plan.memo.ground = { looks, marks: pen.marks };
+  plan.cache.ground = { looks, marks: pen.marks };
   return pen.marks;
 }
 
 /** Draws each side of a partition as an island, with a divider between neighbours. */
-function drawIslands({ islands, unit }: Plan, labels: readonly (SideWords | undefined)[], pen: Pen): void {
+function drawIslands({ islands, unit }: SceneLayout, labels: readonly (SideLabel | undefined)[], pen: Painter): void {
   islands.forEach(({ box, hasWords, shore }, i) => {
     const { words, isAble } = labels[i] ?? { words: [], isAble: true };
     const tone = isAble ? 'working' : 'failed';
     pen.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
     const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
-    if (hasWords) pen.words(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
+    if (hasWords) pen.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
     if (shore === undefined) return;
     const [from, to] = shore;
-    pen.path(`M${r(from.x)} ${r(from.y)}L${r(to.x)} ${r(to.y)}`, {
+    pen.path(`M${round1(from.x)} ${round1(from.y)}L${round1(to.x)} ${round1(to.y)}`, {
       fill: 'none',
       stroke: 'var(--state-failed)',
       strokeWidth: 2.5 * unit,
@@ -50,7 +50,7 @@ function drawIslands({ islands, unit }: Plan, labels: readonly (SideWords | unde
   });
 }
 
-function drawEdges(plan: Plan, view: WorldView, pen: Pen): void {
+function drawEdges(plan: SceneLayout, view: WorldView, pen: Painter): void {
   const rings = plan.groups.flatMap(({ group }) => {
     if (group.as !== 'ring') return [];
     return group.members.flatMap((a, i) => group.members.slice(i + 1).map((b) => [a, b] as const));
@@ -64,10 +64,10 @@ function drawEdges(plan: Plan, view: WorldView, pen: Pen): void {
   for (const [a, b] of [...plan.links, ...rings, ...faulty]) {
     if (drawn.has(`${b}>${a}`) || drawn.has(`${a}>${b}`)) continue;
     drawn.add(`${a}>${b}`);
-    const edge = wayBetween(plan, a, b);
+    const edge = getEdge(plan, a, b);
     if (edge === undefined) continue;
-    const forward = blockedBy(rules, a, b);
-    const back = blockedBy(rules, b, a);
+    const forward = findBlockingRule(rules, a, b);
+    const back = findBlockingRule(rules, b, a);
     if (forward?.kind === 'partition' || back?.kind === 'partition') continue;
     const isSlow = rules.some((rule) => isSlowOn(rule, a, b));
     const isCut = forward !== undefined && back !== undefined;
@@ -79,7 +79,7 @@ function drawEdges(plan: Plan, view: WorldView, pen: Pen): void {
       ...(isCut && { strokeDasharray: `${5 * pen.unit} ${7 * pen.unit}` }),
     });
     if (forward !== undefined || back !== undefined)
-      drawCut(edge, cutShare(plan, a, b), forward === undefined, back === undefined, pen);
+      drawCut(edge, getCutFraction(plan, a, b), forward === undefined, back === undefined, pen);
   }
 }
 
@@ -87,18 +87,18 @@ const isSlowOn = (rule: Rule, a: Address, b: Address): boolean =>
   rule.kind === 'slowLink' && ((rule.from === a && rule.to === b) || (rule.from === b && rule.to === a));
 
 /** Marks a cut link: two bars if both directions are blocked, or one bar and an arrow if one direction still works. */
-function drawCut(edge: Way, at: number, isOpenForward: boolean, isOpenBack: boolean, pen: Pen): void {
+function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boolean, pen: Painter): void {
   const u = pen.unit;
   const style = {
     fill: 'none',
     stroke: 'var(--state-failed)',
-    strokeWidth: r(3 * u),
+    strokeWidth: round1(3 * u),
     strokeLinecap: 'round',
     strokeLinejoin: 'round',
   };
   const across = (fraction: number): string => {
-    const [a, b] = [standOn(edge, fraction, 10 * u), standOn(edge, fraction, -10 * u)];
-    return `M${r(a.x)} ${r(a.y)}L${r(b.x)} ${r(b.y)}`;
+    const [a, b] = [pointOnEdge(edge, fraction, 10 * u), pointOnEdge(edge, fraction, -10 * u)];
+    return `M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}`;
   };
   const step = (4 * u) / edge.lengthPx;
   if (!isOpenForward && !isOpenBack) return pen.path(across(at - step) + across(at + step), style);
@@ -106,36 +106,36 @@ function drawCut(edge: Way, at: number, isOpenForward: boolean, isOpenBack: bool
   // The arrow points in the open direction.
   const sign = isOpenForward ? 1 : -1;
   const [tip, foot] = [at + sign * 5 * step, at + sign * 3 * step];
-  const [a, b, c] = [standOn(edge, foot, 7 * u), standOn(edge, tip), standOn(edge, foot, -7 * u)];
-  pen.path(`M${r(a.x)} ${r(a.y)}L${r(b.x)} ${r(b.y)}L${r(c.x)} ${r(c.y)}`, {
+  const [a, b, c] = [pointOnEdge(edge, foot, 7 * u), pointOnEdge(edge, tip), pointOnEdge(edge, foot, -7 * u)];
+  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}L${round1(c.x)} ${round1(c.y)}`, {
     ...style,
     stroke: 'var(--state-working)',
   });
 }
 
 /** An arrow from a process to the one it watches. */
-function drawWatch(plan: Plan, by: Address, of: Address, pen: Pen): void {
-  const edge = wayBetween(plan, by, of);
+function drawWatch(plan: SceneLayout, by: Address, of: Address, pen: Painter): void {
+  const edge = getEdge(plan, by, of);
   if (edge === undefined) return;
   const u = pen.unit;
-  const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: r(2 * u), strokeLinecap: 'round' };
+  const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: round1(2 * u), strokeLinecap: 'round' };
   const foot = 1 - (9 * u) / edge.lengthPx;
-  const [a, tip, b] = [standOn(edge, foot, 5 * u), standOn(edge, 1), standOn(edge, foot, -5 * u)];
+  const [a, tip, b] = [pointOnEdge(edge, foot, 5 * u), pointOnEdge(edge, 1), pointOnEdge(edge, foot, -5 * u)];
   pen.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
-  pen.path(`M${r(a.x)} ${r(a.y)}L${r(tip.x)} ${r(tip.y)}L${r(b.x)} ${r(b.y)}`, style);
+  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(tip.x)} ${round1(tip.y)}L${round1(b.x)} ${round1(b.y)}`, style);
 }
 
 /** The path that the followed job has taken. */
-function drawTrail(plan: Plan, visited: readonly Address[], pen: Pen): void {
+function drawTrail(plan: SceneLayout, visited: readonly Address[], pen: Painter): void {
   const drawn = new Set<string>();
   visited.slice(1).forEach((to, i) => {
-    const edge = wayBetween(plan, visited[i]!, to);
+    const edge = getEdge(plan, visited[i]!, to);
     if (edge === undefined || drawn.has(edge.d)) return;
     drawn.add(edge.d);
     pen.path(pathAlong(edge, 0, 1), {
       fill: 'none',
       stroke: 'var(--accent)',
-      strokeWidth: r(4 * pen.unit),
+      strokeWidth: round1(4 * pen.unit),
       strokeLinecap: 'round',
       opacity: 0.55,
     });

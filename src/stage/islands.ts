@@ -1,6 +1,6 @@
 import type { Address, WorldView } from '../kernel/types.ts';
 import { type Box, type Point, union } from './parts/box.ts';
-import type { Band, Group, Place } from './stageWorld.ts';
+import type { LayoutBand, LayoutGroup, Placement } from './stageWorld.ts';
 
 /*
  * Partitions look the same in every world: each side is an island, with a divider ("shore") between islands and a label
@@ -20,7 +20,7 @@ export type Island = {
 export type Sides = readonly (readonly Address[])[];
 
 /** The sides of the active partition, or an empty list if there is none. */
-export const sidesOf = (view: WorldView): Sides =>
+export const getPartitionSides = (view: WorldView): Sides =>
   view.rules().flatMap((rule) => (rule.kind === 'partition' ? [rule.sides] : []))[0] ?? [];
 
 /** In layout units. */
@@ -34,20 +34,20 @@ export const ISLAND = {
 const LABEL_WIDTH = 168;
 
 /** One side of a partition: its members in each band, and the area available to them. */
-export type Flow = { readonly island: Island; readonly bands: readonly Band[]; readonly inside: Box };
+export type PipelineIsland = { readonly island: Island; readonly bands: readonly LayoutBand[]; readonly inside: Box };
 
 /**
  * Splits a pipeline into one island per side. Each smaller side goes at the end nearer to its members' original
  * position. `widthOf` returns the most width that some bands can use. Returns undefined unless every process is on a
  * side.
  */
-export function flowsApart(
-  bands: readonly Band[],
+export function splitPipeline(
+  bands: readonly LayoutBand[],
   sides: Sides,
   area: Box,
   unit: number,
-  widthOf: (bands: readonly Band[]) => number,
-): Flow[] | undefined {
+  widthOf: (bands: readonly LayoutBand[]) => number,
+): PipelineIsland[] | undefined {
   const groups = bands.flatMap((band) => band.groups);
   const isPipeline = groups.every(({ as, members }) => as === 'cells' || (as === 'one' && members.length === 1));
   const addresses = groups.flatMap(({ members }) => members);
@@ -69,17 +69,21 @@ export function flowsApart(
     const width = widths.get(part) ?? area.width - taken;
     const box = { ...area, x, width };
     x += width + ISLAND.gap * unit;
-    return { island: { members: part.members, box, hasWords: true }, bands: part.bands, inside: insideOf(box, unit) };
+    return {
+      island: { members: part.members, box, hasWords: true },
+      bands: part.bands,
+      inside: getIslandInterior(box, unit),
+    };
   });
 }
 
 /** The area available to an island's members. */
-export function insideOf({ x, y, width, height }: Box, unit: number): Box {
+export function getIslandInterior({ x, y, width, height }: Box, unit: number): Box {
   const pad = ISLAND.pad * unit;
   return { x: x + pad, y: y + pad, width: width - 2 * pad, height: height - pad - ISLAND.words * unit };
 }
 
-function filterBands(bands: readonly Band[], side: readonly Address[]) {
+function filterBands(bands: readonly LayoutBand[], side: readonly Address[]) {
   const subset = bands
     .map((band) => {
       const groups = band.groups.map((group) => ({
@@ -93,7 +97,7 @@ function filterBands(bands: readonly Band[], side: readonly Address[]) {
 }
 
 /** Moves the members that are cut off from the largest side to the end of their group. */
-export function parted(group: Group, sides: Sides): Group {
+export function splitGroup(group: LayoutGroup, sides: Sides): LayoutGroup {
   if (group.as === 'ring' || (group.as === 'one' && group.members.length > 1) || sides.length < 2) return group;
   const [largestSide, ...others] = sides.toSorted((a, b) => b.length - a.length);
   const isCutOff = (address: Address): boolean => others.some((side) => side.includes(address));
@@ -106,9 +110,9 @@ export function parted(group: Group, sides: Sides): Group {
 const BAND_PADDING = 8;
 
 /** The islands of a split band. A band laid out in several lines gets separate islands in each line. */
-export function islandsIn(
-  { cutFrom, members }: Group,
-  places: readonly Place[],
+export function getBandIslands(
+  { cutFrom, members }: LayoutGroup,
+  places: readonly Placement[],
   lineCount: number,
   unit: number,
 ): Island[] {
@@ -125,12 +129,12 @@ export function islandsIn(
         const box = { x: x - pad, y: y - pad, width: width + 2 * pad, height: height + 2 * pad };
         return { members: subset.map(({ address }) => address), box };
       });
-    return withShores(islands);
+    return withDividers(islands);
   }).flat();
 }
 
 /** Adds a divider halfway between each pair of adjacent islands. */
-export function withShores(islands: readonly Island[]): Island[] {
+export function withDividers(islands: readonly Island[]): Island[] {
   return islands.map((island, i) => {
     const before = islands[i - 1]?.box;
     if (before === undefined) return island;

@@ -4,7 +4,7 @@ import type { Mark } from './picture.ts';
  * Structural sharing: returns `after`, with each unchanged mark replaced by its object from `before` so that it is not
  * redrawn.
  */
-export function keepMarks(before: readonly Mark[] | undefined, after: readonly Mark[]): readonly Mark[] {
+export function reuseMarks(before: readonly Mark[] | undefined, after: readonly Mark[]): readonly Mark[] {
   if (before === undefined || before === after) return after;
   const previousByKey = new Map(before.map((mark, i) => [mark.key ?? i, mark]));
   const reused = after.map((mark, i) => reuseMark(previousByKey.get(mark.key ?? i), mark));
@@ -13,7 +13,7 @@ export function keepMarks(before: readonly Mark[] | undefined, after: readonly M
 
 function reuseMark(old: Mark | undefined, mark: Mark): Mark {
   if (old === undefined || old === mark) return mark;
-  const marks = mark.marks && keepMarks(old.marks, mark.marks);
+  const marks = mark.marks && reuseMarks(old.marks, mark.marks);
   const isSame =
     old.tag === mark.tag &&
     old.text === mark.text &&

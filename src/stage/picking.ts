@@ -1,11 +1,11 @@
 import type { Address, Micros } from '../kernel/types.ts';
-import { around, type Box, centreOf, distanceToBox, type Point } from './parts/box.ts';
+import { type Box, centredBox, distanceToBox, getCentre, type Point } from './parts/box.ts';
 import { CARD } from './pen.ts';
-import type { Picture, PictureNode } from './picture.ts';
-import { pointAt } from './traffic.ts';
+import type { Scene, SceneNode } from './picture.ts';
+import { getSpritePosition } from './traffic.ts';
 
 /** The target of a click or tap. */
-export type Picked =
+export type HitTarget =
   | { readonly kind: 'item'; readonly id: number }
   | { readonly kind: 'address'; readonly id: Address }
   /** An in-flight message, by its trace id. */
@@ -18,11 +18,11 @@ const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
  * Finds the target nearest to a point, within `reachPx`. Direct hits win, in this order: moving objects, cards, nodes.
  * The card inside a worker counts as the worker, whose menu names the job.
  */
-export function pick(scene: Picture, micros: Micros, point: Point, reachPx: number): Picked | undefined {
+export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
   const { unit, travellers, furniture, nodes } = scene;
-  let best: Picked | undefined;
+  let best: HitTarget | undefined;
   let nearest = Number.POSITIVE_INFINITY;
-  const consider = (target: Picked, box: Box): void => {
+  const consider = (target: HitTarget, box: Box): void => {
     const away = distanceToBox(point, box);
     if (away >= nearest || away > reachPx) return;
     best = target;
@@ -30,10 +30,10 @@ export function pick(scene: Picture, micros: Micros, point: Point, reachPx: numb
   };
   for (const traveller of travellers) {
     const { jobId, messageId, opacity, kind } = traveller;
-    const at = opacity < 0.1 ? undefined : pointAt(traveller, micros);
+    const at = opacity < 0.1 ? undefined : getSpritePosition(traveller, micros);
     if (at === undefined) continue;
     const { width, height } = jobId === undefined ? MESSAGE_HIT_SIZE : CARD;
-    const box = around(at, width * unit, height * unit);
+    const box = centredBox(at, width * unit, height * unit);
     if (messageId !== undefined && kind === 'message') consider({ kind: 'message', id: messageId }, box);
     else if (jobId !== undefined) consider({ kind: 'item', id: jobId }, box);
   }
@@ -46,7 +46,7 @@ export function pick(scene: Picture, micros: Micros, point: Point, reachPx: numb
 }
 
 /** The node nearest to a point, within `reachPx`, ignoring anything drawn on top of it. */
-export function nodeAt(nodes: readonly PictureNode[], point: Point, reachPx: number): Address | undefined {
+export function nodeAt(nodes: readonly SceneNode[], point: Point, reachPx: number): Address | undefined {
   const away = nodes.map(({ address, box }) => ({ address, px: distanceToBox(point, box) }));
   const nearest = away.reduce((best, one) => (one.px < best.px ? one : best));
   return nearest.px <= reachPx ? nearest.address : undefined;
@@ -55,14 +55,14 @@ export function nodeAt(nodes: readonly PictureNode[], point: Point, reachPx: num
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /** The node that an arrow key moves focus to, or undefined if there is none in that direction. */
-export function neighbourOf(nodes: readonly PictureNode[], from: Address, direction: Direction): Address | undefined {
+export function findNeighbour(nodes: readonly SceneNode[], from: Address, direction: Direction): Address | undefined {
   const current = nodes.find(({ address }) => address === from);
   if (current === undefined) return undefined;
-  const at = centreOf(current.body);
+  const at = getCentre(current.body);
   let best: Address | undefined;
   let bestScore = Number.POSITIVE_INFINITY;
   for (const { address, body } of nodes) {
-    const { x, y } = centreOf(body);
+    const { x, y } = getCentre(body);
     const [dx, dy] = [x - at.x, y - at.y];
     const along = { left: -dx, right: dx, up: -dy, down: dy }[direction];
     const across = Math.abs(direction === 'left' || direction === 'right' ? dy : dx);

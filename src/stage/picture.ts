@@ -35,22 +35,22 @@ export type Gauge = {
 };
 
 /** The clickable area of a job's card inside a node. */
-export type CardPlace = { readonly jobId: number; readonly box: Box };
+export type CardBounds = { readonly jobId: number; readonly box: Box };
 
 /** A drawn object. It keeps its identity as long as nothing about it changes. */
-export type Furniture = {
+export type SceneObject = {
   readonly key: string;
   /** The clickable bounds, including labels. */
   readonly box: Box;
   readonly marks: readonly Mark[];
   readonly gauges: readonly Gauge[];
-  readonly cards: readonly CardPlace[];
+  readonly cards: readonly CardBounds[];
   /** It shows a stored record that can be read later, so an overlay card may cover it temporarily. */
   readonly isRecord: boolean;
 };
 
 /** A process in the scene. */
-export type PictureNode = Furniture & {
+export type SceneNode = SceneObject & {
   readonly address: Address;
   /** The bounds of the shape without its labels. */
   readonly body: Box;
@@ -67,7 +67,7 @@ export type PictureNode = Furniture & {
 };
 
 /** A job's appearance, the same in every view. Its hue never changes. */
-export type JobLooks = {
+export type JobAppearance = {
   readonly id: number;
   readonly isPoison?: boolean;
   /** Two or more deliveries are drawn as a stacked card. */
@@ -85,9 +85,9 @@ export type JobLooks = {
 };
 
 /** The appearance of an in-flight message: its job's card, or a symbol. */
-export type Face = {
+export type MessageAppearance = {
   readonly form: 'card' | 'diamond' | 'ballot' | 'capsule' | 'dot';
-  readonly job?: JobLooks;
+  readonly job?: JobAppearance;
   /** A number shown with the message, such as a token or an entry count. */
   readonly label?: string;
   readonly hue?: number;
@@ -99,13 +99,13 @@ export type Face = {
 };
 
 /** An in-flight or lost object. Its position is interpolated by elapsed time along evenly spaced `points`. */
-export type Traveller = {
+export type Sprite = {
   readonly key: string;
   readonly kind: 'message' | 'lost';
   /** The trace id, if the message is clickable. */
   readonly messageId?: number;
   readonly jobId?: number;
-  readonly face: Face;
+  readonly face: MessageAppearance;
   readonly points: readonly Point[];
   readonly startMicros: Micros;
   readonly endMicros: Micros;
@@ -121,7 +121,7 @@ export type Traveller = {
 };
 
 /** Aggregated traffic on an edge, used when messages are too many or too fast to follow individually. */
-export type Flow = {
+export type EdgeFlow = {
   readonly key: string;
   readonly d: string;
   /** The number of messages in flight, and their mean latency. */
@@ -131,7 +131,7 @@ export type Flow = {
   readonly at?: Point;
 };
 
-export type Picture = {
+export type Scene = {
   readonly size: Size;
   /** 1 for ordinary text, more for a projector. */
   readonly unit: number;
@@ -140,14 +140,14 @@ export type Picture = {
   readonly ground: readonly Mark[];
   readonly islands: readonly Box[];
   /** Objects that are not processes, such as the floor or the log grid. */
-  readonly furniture: readonly Furniture[];
-  readonly nodes: readonly PictureNode[];
-  readonly travellers: readonly Traveller[];
-  readonly flows: readonly Flow[];
+  readonly furniture: readonly SceneObject[];
+  readonly nodes: readonly SceneNode[];
+  readonly travellers: readonly Sprite[];
+  readonly flows: readonly EdgeFlow[];
 };
 
 /** The area that a scene is laid out in. */
-export type Room = {
+export type Viewport = {
   readonly size: Size;
   readonly unit: number;
   /** Space covered by overlays: actions at the top, the caption at the bottom. */

@@ -1,13 +1,13 @@
 import type { Address, InFlight } from '../kernel/types.ts';
-import { flowsApart, type Island, islandsIn, parted, withShores } from './islands.ts';
+import { getBandIslands, type Island, splitGroup, splitPipeline, withDividers } from './islands.ts';
 import type { Box, Point, Size } from './parts/box.ts';
-import { LEAST_PX } from './pen.ts';
-import type { Furniture, Mark, Room, Traveller } from './picture.ts';
+import { MIN_FONT_PX } from './pen.ts';
+import type { Mark, SceneObject, Sprite, Viewport } from './picture.ts';
 import { placeRing } from './ring.ts';
-import type { Band, FigureSize, Group, Place, Span } from './stageWorld.ts';
+import type { LayoutBand, LayoutGroup, Placement, ShapeSize, Span } from './stageWorld.ts';
 
 /** A way between two places: what is drawn, and points along it at equal distances, on which messages travel. */
-export type Way = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
+export type Edge = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
 
 /*
  * The scene layout. It depends on the viewport, the cast and the partition, never on process state, so nothing jumps
@@ -15,25 +15,25 @@ export type Way = { readonly d: string; readonly points: readonly Point[]; reado
  * minimum size, and the remaining space is shared between the bands and the gaps that hold the edges.
  */
 
-export type Plan = {
+export type SceneLayout = {
   readonly size: Size;
   readonly unit: number;
   readonly axis: 'x' | 'y';
   /** Minimum font size in pixels. */
-  readonly leastPx: number;
-  readonly places: ReadonlyMap<Address, Place>;
+  readonly minFontPx: number;
+  readonly placements: ReadonlyMap<Address, Placement>;
   /** Each group with its members' placements. */
-  readonly groups: readonly { readonly group: Group; readonly places: readonly Place[] }[];
+  readonly groups: readonly { readonly group: LayoutGroup; readonly placements: readonly Placement[] }[];
   readonly islands: readonly Island[];
   /** Discs or labels in a ring overlap. */
   readonly isCrowded: boolean;
   readonly links: Links;
   /** Caches of what was last drawn. They never affect the result. */
-  readonly memo: {
-    readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: Furniture }>;
-    readonly ways: Map<string, Way | undefined>;
+  readonly cache: {
+    readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: SceneObject }>;
+    readonly ways: Map<string, Edge | undefined>;
     readonly points: Map<string, readonly Point[]>;
-    readonly travellers: WeakMap<InFlight, Traveller>;
+    readonly travellers: WeakMap<InFlight, Sprite>;
     /** Card marks, keyed by everything they depend on. */
     readonly cards: Map<string, readonly Mark[]>;
     ground?: { readonly looks: string; readonly marks: readonly Mark[] };
@@ -52,61 +52,66 @@ const DIVIDER_GAP: Span = [40, 64];
 const RING_SIZE: Span = [5.5, 9];
 
 /** The direction in which work flows: rightwards (`x`) or downwards (`y`). */
-export const axisOf = ({ size }: Room): 'x' | 'y' => (size.width > size.height * 1.2 ? 'x' : 'y');
+export const getMainAxis = ({ size }: Viewport): 'x' | 'y' => (size.width > size.height * 1.2 ? 'x' : 'y');
 
-export function plan(
-  given: readonly Band[],
-  ground: Group | undefined,
+export function computeLayout(
+  given: readonly LayoutBand[],
+  ground: LayoutGroup | undefined,
   links: Links,
   sides: readonly (readonly Address[])[],
-  viewport: Room,
-  minFontPx = LEAST_PX[axisOf(viewport)] * viewport.unit,
-): Plan {
+  viewport: Viewport,
+  minFontPx = MIN_FONT_PX[getMainAxis(viewport)] * viewport.unit,
+): SceneLayout {
   const { size, unit } = viewport;
-  const axis = axisOf(viewport);
+  const axis = getMainAxis(viewport);
   const { whole, groundSize, groundHeight, room: area } = getAreas(viewport, ground);
-  const scale = { unit, wordsUnit: minFontPx / LEAST_PX.x };
+  const scale = { unit, wordsUnit: minFontPx / MIN_FONT_PX.x };
   const arrangement =
     (axis === 'x' && arrangeByPartition(given, sides, links, area, unit)) ||
     arrangeTogether(given, sides, links, axis, area, unit);
-  const groups: { group: Group; places: readonly Place[] }[] = [];
+  const groups: { group: LayoutGroup; placements: readonly Placement[] }[] = [];
   const islands: Island[] = [...arrangement.islands];
   let isCrowded = false;
   for (const { group, size: shapeSize, box, files } of arrangement.made) {
     if (group.as === 'ring') {
       const ring = placeRing(group, box, sides, scale);
-      groups.push({ group, places: ring.places });
-      if (group.guests !== undefined) groups.push({ group: group.guests, places: ring.guests });
+      groups.push({ group, placements: ring.places });
+      if (group.guests !== undefined) groups.push({ group: group.guests, placements: ring.guests });
       islands.push(...ring.islands);
       isCrowded ||= ring.isCrowded;
       continue;
     }
     const places = placeCells(group, shapeSize, box, files, axis, unit);
-    groups.push({ group, places });
-    islands.push(...islandsIn(group, places, files, unit));
+    groups.push({ group, placements: places });
+    islands.push(...getBandIslands(group, places, files, unit));
   }
   if (ground !== undefined && groundSize !== undefined) {
     const box = { ...whole, y: whole.y + whole.height - groundHeight, height: groundHeight };
-    groups.push({ group: ground, places: [createPlacement(ground, ground.members[0]!, groundSize, box, axis, unit)] });
+    groups.push({
+      group: ground,
+      placements: [createPlacement(ground, ground.members[0]!, groundSize, box, axis, unit)],
+    });
   }
   // A shape shared by several processes is not the placement of any of them.
-  const places = groups.flatMap((one) => (one.group.as === 'one' && one.group.members.length > 1 ? [] : one.places));
+  const places = groups.flatMap((one) =>
+    one.group.as === 'one' && one.group.members.length > 1 ? [] : one.placements,
+  );
   return {
     size,
     unit,
     axis,
-    leastPx: minFontPx,
+    minFontPx,
     groups,
     islands,
     isCrowded,
     links,
-    places: new Map(places.map((place) => [place.address, place])),
-    memo: { drawn: new Map(), ways: new Map(), points: new Map(), travellers: new WeakMap(), cards: new Map() },
+    placements: new Map(places.map((place) => [place.address, place])),
+    cache: { drawn: new Map(), ways: new Map(), points: new Map(), travellers: new WeakMap(), cards: new Map() },
   };
 }
 
 /** The drawable area, and the part of it above the ground group. */
-function getAreas(viewport: Room, ground: Group | undefined) {
+function getAreas(viewport: Viewport, ground: LayoutGroup | undefined) {
   const { size, unit, insets } = viewport;
   const whole = {
     x: MARGIN * unit,
@@ -114,13 +119,18 @@ function getAreas(viewport: Room, ground: Group | undefined) {
     width: size.width - 2 * MARGIN * unit,
     height: size.height - insets.top - insets.bottom - 16 * unit,
   };
-  const groundSize = ground?.figure.sizes[axisOf(viewport) === 'x' ? 0 : ground.figure.sizes.length - 1];
+  const groundSize = ground?.shape.sizes[getMainAxis(viewport) === 'x' ? 0 : ground.shape.sizes.length - 1];
   const groundHeight = groundSize === undefined ? 0 : groundSize.height[0] * unit;
   return { whole, groundSize, groundHeight, room: { ...whole, height: whole.height - groundHeight } };
 }
 
 /** Whether all bands fit in a horizontal layout. Much cheaper than computing the layout. */
-export const fitsIn = (viewport: Room, bands: readonly Band[], ground: Group | undefined, links: Links): boolean =>
+export const fitsHorizontally = (
+  viewport: Viewport,
+  bands: readonly LayoutBand[],
+  ground: LayoutGroup | undefined,
+  links: Links,
+): boolean =>
   fit(
     bands.map((band) => [band]),
     links,
@@ -134,14 +144,14 @@ type Links = readonly (readonly [Address, Address])[];
 
 /** Lays out a single pipeline, in which a partition may split individual bands. */
 function arrangeTogether(
-  given: readonly Band[],
+  given: readonly LayoutBand[],
   sides: readonly (readonly Address[])[],
   links: Links,
   axis: 'x' | 'y',
   area: Box,
   unit: number,
 ): Arrangement {
-  const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => parted(group, sides)) }));
+  const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => splitGroup(group, sides)) }));
   const lines = axis === 'x' ? bands.map((band) => [band]) : joinRows(bands);
   const made = fit(lines, links, axis, area, unit) ?? squeeze(lines, links, axis, area, unit);
   return { made: level(made, axis, area, unit), islands: [] };
@@ -149,28 +159,28 @@ function arrangeTogether(
 
 /** Lays out one pipeline per partition side, side by side. Undefined if they don't fit. */
 function arrangeByPartition(
-  bands: readonly Band[],
+  bands: readonly LayoutBand[],
   sides: readonly (readonly Address[])[],
   links: Links,
   area: Box,
   unit: number,
 ): Arrangement | undefined {
-  const linesOf = (some: readonly Band[]): Band[][] => some.map((band) => [band]);
-  const widthOf = (some: readonly Band[]): number =>
+  const linesOf = (some: readonly LayoutBand[]): LayoutBand[][] => some.map((band) => [band]);
+  const widthOf = (some: readonly LayoutBand[]): number =>
     some.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', area.height / unit), 'x')[1], 0) *
     unit;
-  const flows = flowsApart(bands, sides, area, unit, widthOf);
+  const flows = splitPipeline(bands, sides, area, unit, widthOf);
   const made = flows?.map((flow) => {
     const sized = fit(linesOf(flow.bands), links, 'x', flow.inside, unit);
     return sized && level(sized, 'x', flow.inside, unit);
   });
   if (made === undefined || made.includes(undefined)) return undefined;
-  return { made: made.flatMap((some) => some!), islands: withShores(flows!.map(({ island }) => island)) };
+  return { made: made.flatMap((some) => some!), islands: withDividers(flows!.map(({ island }) => island)) };
 }
 
 /** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
-function joinRows(bands: readonly Band[]): Band[][] {
-  const rows: Band[][] = [];
+function joinRows(bands: readonly LayoutBand[]): LayoutBand[][] {
+  const rows: LayoutBand[][] = [];
   bands.forEach((band, i) => {
     if (i > 0 && bands[i - 1]!.joinsNext) rows.at(-1)!.push(band);
     else rows.push([band]);
@@ -179,22 +189,22 @@ function joinRows(bands: readonly Band[]): Band[][] {
 }
 
 type SizedGroup = {
-  readonly group: Group;
-  readonly size: FigureSize;
+  readonly group: LayoutGroup;
+  readonly size: ShapeSize;
   readonly box: Box;
   readonly files: number;
   readonly isAlone: boolean;
 };
 type Line = {
-  readonly groups: readonly Group[];
-  readonly sizes: readonly FigureSize[];
+  readonly groups: readonly LayoutGroup[];
+  readonly sizes: readonly ShapeSize[];
   /** The number of parallel lines that a large group wraps into. */
   readonly files: number;
 };
 
 /** Uses the most detailed sizes that fit. If none do, drops an optional band and retries. */
 function fit(
-  lines: readonly Band[][],
+  lines: readonly LayoutBand[][],
   links: Links,
   axis: 'x' | 'y',
   area: Box,
@@ -202,9 +212,9 @@ function fit(
 ): SizedGroup[] | undefined {
   const gaps = gapsBetween(lines, links, axis);
   const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
-  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ figure }) => figure.sizes.length)));
+  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ shape: figure }) => figure.sizes.length)));
   // Prefer dropping a band to tiny shapes: the smallest sizes are used only when no band is optional.
-  const hasOptionalBand = lines.flat().some(({ goes }) => goes !== undefined);
+  const hasOptionalBand = lines.flat().some(({ dropOrder: goes }) => goes !== undefined);
   for (let level = 0; level < (hasOptionalBand ? Math.min(max, REGULAR_SIZE_COUNT) : max); level++) {
     const sized = lines.map((line) =>
       sizesAcross(
@@ -218,15 +228,17 @@ function fit(
     const isWide = sized.every((line) => spanAcross(line, axis)[0] <= across / unit);
     if (needed * unit <= along && isWide) return positionLines(sized, gaps, axis, area, unit);
   }
-  const dropped = lines.flat().reduce((last, band) => ((band.goes ?? 0) > (last.goes ?? 0) ? band : last));
+  const dropped = lines.flat().reduce((last, band) => ((band.dropOrder ?? 0) > (last.dropOrder ?? 0) ? band : last));
   const rest = lines.map((line) => line.filter((band) => band !== dropped)).filter((line) => line.length > 0);
-  if (dropped.goes !== undefined) return fit(rest, links, axis, area, unit);
+  if (dropped.dropOrder !== undefined) return fit(rest, links, axis, area, unit);
   return undefined;
 }
 
 /** The fallback when nothing fits: only the required bands, at their smallest sizes. */
-function squeeze(all: readonly Band[][], links: Links, axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
-  const lines = all.map((line) => line.filter(({ goes }) => goes === undefined)).filter((line) => line.length > 0);
+function squeeze(all: readonly LayoutBand[][], links: Links, axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
+  const lines = all
+    .map((line) => line.filter(({ dropOrder: goes }) => goes === undefined))
+    .filter((line) => line.length > 0);
   const across = (axis === 'x' ? area.height : area.width) / unit;
   const smallest = lines.map((line) =>
     sizesAcross(
@@ -239,26 +251,26 @@ function squeeze(all: readonly Band[][], links: Links, axis: 'x' | 'y', area: Bo
   return positionLines(smallest, gapsBetween(lines, links, axis), axis, area, unit);
 }
 
-const gapsBetween = (lines: readonly Band[][], links: Links, axis: 'x' | 'y'): Span[] =>
+const gapsBetween = (lines: readonly LayoutBand[][], links: Links, axis: 'x' | 'y'): Span[] =>
   lines.slice(1).map((line, i) => (isLinked(lines[i]!, line, links) ? GAP[axis] : UNLINKED_GAP));
 
 const REGULAR_SIZE_COUNT = 3;
 
 const sumOfMinimums = (spans: readonly Span[]): number => spans.reduce((sum, [min]) => sum + min, 0);
 
-function isLinked(a: readonly Band[], b: readonly Band[], links: Links): boolean {
+function isLinked(a: readonly LayoutBand[], b: readonly LayoutBand[], links: Links): boolean {
   const [these, those] = [a, b].map((line) => line.flatMap(({ groups }) => groups.flatMap(({ members }) => members)));
   return links.some(([from, to]) => these!.includes(from) && those!.includes(to));
 }
 
 /** Starting at size index `from`, shrinks a line's shapes until the line fits on the cross axis. */
-function sizesAcross(groups: readonly Group[], from: number, axis: 'x' | 'y', across: number): Line {
+function sizesAcross(groups: readonly LayoutGroup[], from: number, axis: 'x' | 'y', across: number): Line {
   for (let level = from; ; level++) {
-    const sizes = groups.map(({ figure }) => figure.sizes[Math.min(level, figure.sizes.length - 1)]!);
-    const isLong = axis === 'y' && groups.length === 1 && groups[0]!.figure.isLong === true;
+    const sizes = groups.map(({ shape: figure }) => figure.sizes[Math.min(level, figure.sizes.length - 1)]!);
+    const isLong = axis === 'y' && groups.length === 1 && groups[0]!.shape.isLong === true;
     const line = { groups, sizes, files: isLong ? groups[0]!.members.length : 1 };
     if (spanAcross(line, axis)[0] <= across) return line;
-    if (groups.some(({ figure }) => level < figure.sizes.length - 1)) continue;
+    if (groups.some(({ shape: figure }) => level < figure.sizes.length - 1)) continue;
     const max = Math.max(...groups.map(({ members }) => members.length));
     let files = 2;
     while (files < max && spanAcross({ ...line, files }, axis)[0] > across) files++;
@@ -266,11 +278,11 @@ function sizesAcross(groups: readonly Group[], from: number, axis: 'x' | 'y', ac
   }
 }
 
-function getGroupSpan(group: Group, size: FigureSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
+function getGroupSpan(group: LayoutGroup, size: ShapeSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
   const span = direction === 'x' ? size.width : size.height;
   // A ring chooses its own disc size, from the whole range of sizes.
   if (group.as === 'ring')
-    return [group.figure.sizes.at(-1)!.width[0] * RING_SIZE[0], group.figure.sizes[0]!.width[1] * RING_SIZE[1]];
+    return [group.shape.sizes.at(-1)!.width[0] * RING_SIZE[0], group.shape.sizes[0]!.width[1] * RING_SIZE[1]];
   if (group.as === 'one') return span;
   const count = direction === axis ? files : Math.ceil(group.members.length / files);
   const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, files);
@@ -332,7 +344,7 @@ function level(made: readonly SizedGroup[], axis: 'x' | 'y', area: Box, unit: nu
     const { box } = one;
     const next = done.at(-1);
     const bodyOf = (sized: SizedGroup): Box =>
-      sized.group.figure.bodyIn?.(sized.box, sized.size.name, unit, axis) ?? sized.box;
+      sized.group.shape.getBody?.(sized.box, sized.size.name, unit, axis) ?? sized.box;
     const to = next?.group.as === 'one' ? centreY(bodyOf(next)) : area.y + area.height / 2;
     const y = box.y + to - centreY(bodyOf(one));
     const isFree = one.isAlone && y >= area.y && y + box.height <= area.y + area.height;
@@ -377,10 +389,17 @@ function positionLines(
 }
 
 /** The gaps within one line of cells; wider at a partition divider. */
-const cellGaps = ({ cutFrom }: Group, count: number, files: number): Span[] =>
+const cellGaps = ({ cutFrom }: LayoutGroup, count: number, files: number): Span[] =>
   repeatGap(count, CELL_GAP).map((gap, i) => (files === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
 
-function placeCells(group: Group, size: FigureSize, box: Box, files: number, axis: 'x' | 'y', unit: number): Place[] {
+function placeCells(
+  group: LayoutGroup,
+  size: ShapeSize,
+  box: Box,
+  files: number,
+  axis: 'x' | 'y',
+  unit: number,
+): Placement[] {
   const { members } = group;
   if (group.as === 'one') return [createPlacement(group, members[0]!, size, box, axis, unit)];
   const ranks = Math.ceil(members.length / files);
@@ -403,13 +422,13 @@ function placeCells(group: Group, size: FigureSize, box: Box, files: number, axi
 }
 
 function createPlacement(
-  { figure }: Group,
+  { shape: figure }: LayoutGroup,
   address: Address,
-  size: FigureSize,
+  size: ShapeSize,
   box: Box,
   axis: 'x' | 'y',
   unit: number,
-): Place {
-  const body = figure.bodyIn?.(box, size.name, unit, axis) ?? box;
+): Placement {
+  const body = figure.getBody?.(box, size.name, unit, axis) ?? box;
   return { address, box, body, isRound: figure.isRound === true, size: size.name };
 }

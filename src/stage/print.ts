@@ -1,8 +1,8 @@
 import type { Point } from './parts/box.ts';
-import { hueOfItem, onBoth } from './parts/hue.ts';
-import { PHOTO, type PhotoTone, photoOf } from './parts/photo.ts';
-import type { Pen, Style, Tone } from './pen.ts';
-import type { JobLooks } from './picture.ts';
+import { getItemHue, themedColour } from './parts/hue.ts';
+import { getPhotoLayers, PHOTO, type PhotoTone } from './parts/photo.ts';
+import type { Painter, Style, Tone } from './pen.ts';
+import type { JobAppearance } from './picture.ts';
 
 const PAPER = 'light-dark(#fff, #1d232d)';
 
@@ -27,16 +27,21 @@ type PhotoCardOptions = {
 };
 
 /** Draws a job as a printed photo of its file name's subject, with the job number at the bottom left. */
-export function print(job: JobLooks, { x, y }: Point, pen: Pen, { unit, edge, number }: PhotoCardOptions): void {
-  const hue = hueOfItem(job.id);
-  const fill = (tone: keyof typeof TONES) => onBoth(...TONES[tone], hue);
+export function drawPhotoCard(
+  job: JobAppearance,
+  { x, y }: Point,
+  pen: Painter,
+  { unit, edge, number }: PhotoCardOptions,
+): void {
+  const hue = getItemHue(job.id);
+  const fill = (tone: keyof typeof TONES) => themedColour(...TONES[tone], hue);
   const width = WIDTH * (job.width ?? 1);
   const text = String(job.id);
   const px = (text.length > 2 ? 14 : 16) * unit;
-  const digits = pen.pxOf(px);
+  const digits = pen.fontSize(px);
   const drawSubject = (): void => {
     if (pen.isPlain) return;
-    for (const [tone, d] of photoOf(job.id)) pen.path(d, { fill: fill(tone) });
+    for (const [tone, d] of getPhotoLayers(job.id)) pen.path(d, { fill: fill(tone) });
   };
   pen.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
     const strokeWidth = Number(edge.strokeWidth) / unit;
@@ -61,5 +66,5 @@ export function print(job: JobLooks, { x, y }: Point, pen: Pen, { unit, edge, nu
   });
   if (number === undefined) return;
   const at = { x: x - (width / 2 - 3.2) * unit, y: y + 15 * unit - digits * 0.37 };
-  pen.words(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
+  pen.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
 }

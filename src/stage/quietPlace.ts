@@ -1,5 +1,5 @@
-import { around, type Box, centreOf, contains, distance, overlap, type Size, union } from './parts/box.ts';
-import type { Picture } from './picture.ts';
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Size, union } from './parts/box.ts';
+import type { Scene } from './picture.ts';
 
 /** Clearance between the overlay and its neighbours, in layout units. */
 const GAP = 4;
@@ -9,8 +9,8 @@ const GAP = 4;
  * as close to the top right as possible. Records may be covered, but only completely: the overlay grows to contain
  * them. Returns undefined if there is no such position.
  */
-export function quietPlace(
-  { nodes, furniture, islands, unit }: Pick<Picture, 'nodes' | 'furniture' | 'islands' | 'unit'>,
+export function placeOverlay(
+  { nodes, furniture, islands, unit }: Pick<Scene, 'nodes' | 'furniture' | 'islands' | 'unit'>,
   free: Box,
   sizes: readonly Size[],
 ): Box | undefined {
@@ -42,4 +42,4 @@ export function quietPlace(
   return undefined;
 }
 
-const inflate = (box: Box, by: number): Box => around(centreOf(box), box.width + 2 * by, box.height + 2 * by);
+const inflate = (box: Box, by: number): Box => centredBox(getCentre(box), box.width + 2 * by, box.height + 2 * by);

@@ -1,8 +1,8 @@
 import type { Address } from '../kernel/types.ts';
-import { ISLAND, type Island, insideOf, withShores } from './islands.ts';
-import { around, type Box, centreOf, contains, distance, overlap, type Point, union } from './parts/box.ts';
+import { getIslandInterior, ISLAND, type Island, withDividers } from './islands.ts';
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Point, union } from './parts/box.ts';
 import { directionAt } from './parts/turns.ts';
-import type { FigureSize, Group, Place, WordsPlace } from './stageWorld.ts';
+import type { LabelPlacement, LayoutGroup, Placement, ShapeSize } from './stageWorld.ts';
 
 /*
  * Ring layout for fully connected processes; during a partition, one ring per island. Labels are placed as on a map:
@@ -16,8 +16,8 @@ type Scale = {
   readonly wordsUnit: number;
 };
 type Ring = {
-  readonly places: readonly Place[];
-  readonly guests: readonly Place[];
+  readonly places: readonly Placement[];
+  readonly guests: readonly Placement[];
   readonly islands: readonly Island[];
   /** Discs or labels overlap. */
   readonly isCrowded: boolean;
@@ -46,22 +46,22 @@ const ROTATION_COST = 4;
 const LARGE_RING_SIZE = 9;
 
 /** Placement is slow, and healing a partition returns to an earlier ring. */
-const placed = new WeakMap<Group['figure'], Map<string, Ring>>();
+const placed = new WeakMap<LayoutGroup['shape'], Map<string, Ring>>();
 const MAX_CACHED_RINGS = 100;
 
-export function placeRing(group: Group, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
-  const cache = placed.get(group.figure) ?? new Map<string, Ring>();
-  placed.set(group.figure, cache);
+export function placeRing(group: LayoutGroup, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
+  const cache = placed.get(group.shape) ?? new Map<string, Ring>();
+  placed.set(group.shape, cache);
   const { members, guests } = group;
-  const key = JSON.stringify([members, guests?.members, guests?.figure.sizes, box, sides, scale]);
+  const key = JSON.stringify([members, guests?.members, guests?.shape.sizes, box, sides, scale]);
   const ring = cache.get(key) ?? computeRing(group, box, sides, scale);
   if (cache.size >= MAX_CACHED_RINGS) cache.clear();
   cache.set(key, ring);
   return ring;
 }
 
-function computeRing(group: Group, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
-  const { sizes } = group.figure;
+function computeRing(group: LayoutGroup, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
+  const { sizes } = group.shape;
   const size = { ...sizes[0]!, width: [sizes.at(-1)!.width[0], sizes[0]!.width[1]] as const };
   const membersBySide = sides
     .map((side) => group.members.filter((one) => side.includes(one)))
@@ -86,20 +86,20 @@ function computeRing(group: Group, box: Box, sides: readonly (readonly Address[]
 
 /** Places guests in a column at the left, and returns the rest of the box for the ring. */
 function placeGuests(
-  guests: Group | undefined,
+  guests: LayoutGroup | undefined,
   members: readonly Address[],
   box: Box,
   { unit, wordsUnit }: Scale,
-): { readonly guests: readonly Place[]; readonly rest: Box } {
+): { readonly guests: readonly Placement[]; readonly rest: Box } {
   if (guests === undefined || members.length === 0) return { guests: [], rest: box };
-  const { figure } = guests;
+  const { shape: figure } = guests;
   const size = figure.sizes[wordsUnit === unit ? 0 : figure.sizes.length - 1]!;
   const [width, height] = [size.width[0] * unit, size.height[0] * unit];
   const pitch = Math.min(height + 40 * unit, box.height / members.length);
   const top = box.y + (box.height - pitch * members.length) / 2;
-  const places = members.map((address, i): Place => {
+  const places = members.map((address, i): Placement => {
     const own = { x: box.x, y: top + i * pitch + (pitch - height) / 2, width, height };
-    const body = figure.bodyIn?.(own, size.name, unit, 'x') ?? own;
+    const body = figure.getBody?.(own, size.name, unit, 'x') ?? own;
     return { address, box: own, body, isRound: false, size: size.name };
   });
   const taken = width + (wordsUnit === unit ? 14 : 4) * unit;
@@ -107,10 +107,10 @@ function placeGuests(
 }
 
 function placeIslands(
-  { guests }: Group,
+  { guests }: LayoutGroup,
   membersBySide: readonly Address[][],
   sides: readonly (readonly Address[])[],
-  size: FigureSize,
+  size: ShapeSize,
   box: Box,
   axis: 'x' | 'y',
   scale: Scale,
@@ -129,7 +129,7 @@ function placeIslands(
     return { members, box: here, hasWords: true };
   });
   const inner = islands.map(({ members, box }) => {
-    const inside = insideOf(box, wordsUnit);
+    const inside = getIslandInterior(box, wordsUnit);
     const side = sides.find((one) => one.includes(members[0]!)) ?? [];
     const own = guests?.members.filter((one) => side.includes(one)) ?? [];
     const received = placeGuests(guests, own, inside, scale);
@@ -141,7 +141,7 @@ function placeIslands(
   );
   const filled = inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS, radius));
   return {
-    islands: withShores(islands),
+    islands: withDividers(islands),
     places: filled.flatMap(({ places }) => places),
     guests: inner.flatMap((one) => one.guests),
     score: Math.min(...filled.map(({ score }) => score)),
@@ -149,11 +149,11 @@ function placeIslands(
   };
 }
 
-type FittedRing = { places: Place[] } & Scored;
+type FittedRing = { places: Placement[] } & Scored;
 
 function fitRing(
   members: readonly Address[],
-  size: FigureSize,
+  size: ShapeSize,
   box: Box,
   scale: LabelSettings,
   turns: readonly number[],
@@ -175,8 +175,8 @@ function fitRing(
         const placed = placeLabels(centres, radius, box, scale, maxPenalty);
         if (placed === undefined) continue;
         const { words, trouble: penalty, isCrowded } = placed;
-        const places = centres.map(({ x, y }, i): Place => {
-          const body = around({ x, y }, 2 * radius, 2 * radius);
+        const places = centres.map(({ x, y }, i): Placement => {
+          const body = centredBox({ x, y }, 2 * radius, 2 * radius);
           const box = union(body, words[i]!.box);
           return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
         });
@@ -250,7 +250,7 @@ function placeLabels(
   area: Box,
   scale: LabelSettings,
   most: number,
-): { words: WordsPlace[]; trouble: number; isCrowded: boolean } | undefined {
+): { words: LabelPlacement[]; trouble: number; isCrowded: boolean } | undefined {
   let penalty = 0;
   let isCrowded = false;
   const edges: { readonly a: Point; readonly b: Point }[] = [];
@@ -264,12 +264,12 @@ function placeLabels(
       if (penalty >= most) return undefined;
       isCrowded ||= shortfall > 40 * scale.unit;
     }
-  const discs = centres.map((centre) => around(centre, 2 * radius, 2 * radius));
+  const discs = centres.map((centre) => centredBox(centre, 2 * radius, 2 * radius));
   penalty += discs.filter((disc) => !contains(area, disc, 1)).length * 100;
   if (penalty >= most) return undefined;
   isCrowded ||= penalty >= 100;
-  const middle = centreOf(discs.reduce(union));
-  const words: WordsPlace[] = [];
+  const middle = getCentre(discs.reduce(union));
+  const words: LabelPlacement[] = [];
   const taken = [...discs];
   // A large ring has hundreds of edges, so each loop exits as soon as the cost is too high.
   for (const { a, b } of edges) {
@@ -278,7 +278,7 @@ function placeLabels(
     if (penalty >= most) return undefined;
   }
   for (const centre of centres) {
-    let best: { place: WordsPlace; cost: number } | undefined;
+    let best: { place: LabelPlacement; cost: number } | undefined;
     const places = getLabelCandidates(centre, radius, scale);
     const fromMiddle = distance(middle, centre);
     for (let rank = 0; rank < places.length; rank++) {
@@ -287,7 +287,7 @@ function placeLabels(
       if (best !== undefined && isOut >= best.cost) continue;
       let hits = 0;
       for (const box of taken) if (overlap(place.box, box)) hits++;
-      const inside = distance(middle, centreOf(place.box)) < fromMiddle ? scale.insideCost : 0;
+      const inside = distance(middle, getCentre(place.box)) < fromMiddle ? scale.insideCost : 0;
       const clear = inflateVertically(place.box, LABEL_CLEARANCE * scale.unit);
       let cost = isOut + 60 * hits + 0.3 * rank + inside;
       let crossed = 0;
@@ -311,10 +311,10 @@ function getLabelCandidates(
   { x, y }: Point,
   radius: number,
   { unit, wordsUnit, wordsWidth }: LabelSettings,
-): WordsPlace[] {
+): LabelPlacement[] {
   const [width, height] = [wordsWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
   const gap = 7 * unit;
-  const at = (left: number, top: number, anchor: WordsPlace['anchor']): WordsPlace => ({
+  const at = (left: number, top: number, anchor: LabelPlacement['anchor']): LabelPlacement => ({
     box: { x: left, y: top, width, height },
     anchor,
   });

@@ -1,18 +1,18 @@
 import { TRUE_RATE_PPM } from '../kernel/clock.ts';
 import type { Clock, ProcessView } from '../kernel/types.ts';
-import { type Box, centreOf, type Point } from './parts/box.ts';
+import { type Box, getCentre, type Point } from './parts/box.ts';
 import { directionAt } from './parts/turns.ts';
-import { type Pen, r } from './pen.ts';
+import { type Painter, round1 } from './pen.ts';
 
 /** Fault badges, which look the same on every shape. */
-export type Signs = {
+export type FaultBadges = {
   readonly isPaused: boolean;
   readonly isSlow: boolean;
   /** The rotation of the clock badge's hands, in turns. Undefined if the clock is correct. */
   readonly clockTurn: number | undefined;
 };
 
-export function signsOf({ status, slowFactor, clock }: ProcessView): Signs {
+export function getFaultBadges({ status, slowFactor, clock }: ProcessView): FaultBadges {
   return {
     isPaused: status === 'paused',
     isSlow: slowFactor !== 1 && status !== 'crashed',
@@ -35,15 +35,20 @@ function getClockRotation({ readingMicros, anchorMicros, ratePpm }: Clock): numb
 const RADIUS = 10;
 
 /** Draws the badges in a row from the shape's top left corner. */
-export function drawSigns({ isPaused, isSlow, clockTurn }: Signs, body: Box, isRound: boolean, pen: Pen): void {
+export function drawFaultBadges(
+  { isPaused, isSlow, clockTurn }: FaultBadges,
+  body: Box,
+  isRound: boolean,
+  pen: Painter,
+): void {
   const u = pen.unit;
-  const { x, y } = centreOf(body);
+  const { x, y } = getCentre(body);
   const edge = directionAt(-0.125);
   const half = body.width / 2;
   let at = isRound ? { x: x + edge.x * half, y: y + edge.y * half } : { x: body.x + 4 * u, y: body.y + 2 * u };
   const drawBadge = (colour: string, d: string): void => {
-    pen.circle(at, RADIUS * u, { fill: 'var(--surface)', stroke: colour, strokeWidth: r(2 * u) });
-    pen.path(d, { fill: 'none', stroke: colour, strokeWidth: r(2.4 * u), strokeLinecap: 'round' });
+    pen.circle(at, RADIUS * u, { fill: 'var(--surface)', stroke: colour, strokeWidth: round1(2 * u) });
+    pen.path(d, { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * u), strokeLinecap: 'round' });
     at = { x: at.x + 2.2 * RADIUS * u, y: at.y };
   };
   if (isPaused) drawBadge('var(--state-suspect)', pauseIcon(at, u));
@@ -52,15 +57,15 @@ export function drawSigns({ isPaused, isSlow, clockTurn }: Signs, body: Box, isR
 }
 
 const pauseIcon = ({ x, y }: Point, u: number): string =>
-  `M${r(x - 3 * u)} ${r(y - 4 * u)}v${r(8 * u)}M${r(x + 3 * u)} ${r(y - 4 * u)}v${r(8 * u)}`;
+  `M${round1(x - 3 * u)} ${round1(y - 4 * u)}v${round1(8 * u)}M${round1(x + 3 * u)} ${round1(y - 4 * u)}v${round1(8 * u)}`;
 
 const hourglassIcon = ({ x, y }: Point, u: number): string =>
-  `M${r(x - 4 * u)} ${r(y - 5 * u)}h${r(8 * u)}l${r(-8 * u)} ${r(10 * u)}h${r(8 * u)}Z`;
+  `M${round1(x - 4 * u)} ${round1(y - 5 * u)}h${round1(8 * u)}l${round1(-8 * u)} ${round1(10 * u)}h${round1(8 * u)}Z`;
 
 /** A clock's two hands, both rotated by `turn`. */
 function clockIcon({ x, y }: Point, turn: number, u: number): string {
   const [long, short] = [directionAt(turn), directionAt(turn + 0.3)];
   const to = (direction: Point, length: number): string =>
-    `${r(x + direction.x * length * u)} ${r(y + direction.y * length * u)}`;
-  return `M${to(long, 7)}L${r(x)} ${r(y)}L${to(short, 5)}`;
+    `${round1(x + direction.x * length * u)} ${round1(y + direction.y * length * u)}`;
+  return `M${to(long, 7)}L${round1(x)} ${round1(y)}L${to(short, 5)}`;
 }

@@ -1,7 +1,7 @@
 import type { Address, MessageOf, Micros, TraceEntry, WorldTypes, WorldView } from '../kernel/types.ts';
 import type { Box } from './parts/box.ts';
-import type { Pen } from './pen.ts';
-import type { Face } from './picture.ts';
+import type { Painter } from './pen.ts';
+import type { MessageAppearance } from './picture.ts';
 
 /*
  * The interface through which a world describes its scene. The layout engine knows only bands, groups and shapes.
@@ -12,10 +12,10 @@ import type { Face } from './picture.ts';
 /** A minimum and maximum length, in layout units. */
 export type Span = readonly [least: number, most: number];
 
-export type FigureSize = { readonly name: string; readonly width: Span; readonly height: Span };
+export type ShapeSize = { readonly name: string; readonly width: Span; readonly height: Span };
 
 /** A process's position in the layout. */
-export type Place = {
+export type Placement = {
   readonly address: Address;
   /** The bounds including labels. */
   readonly box: Box;
@@ -24,29 +24,29 @@ export type Place = {
   readonly isRound: boolean;
   readonly size: string;
   /** The label's position, if the layout engine chose it. */
-  readonly words?: WordsPlace;
+  readonly words?: LabelPlacement;
 };
 
-export type WordsPlace = { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' };
+export type LabelPlacement = { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' };
 
-export type Figure<Props> = {
+export type Shape<Props> = {
   /** From most to least detailed; the first that fits is used. */
-  readonly sizes: readonly FigureSize[];
+  readonly sizes: readonly ShapeSize[];
   readonly isRound?: boolean;
   /** It shows a stored record that can be read later, so overlays may cover it. */
   readonly isRecord?: boolean;
   /** A wide shape: in a vertical layout, a group's members are stacked. */
   readonly isLong?: boolean;
   /** The shape's bounds within its box; the whole box by default. Edges run along `axis`. */
-  bodyIn?(box: Box, size: string, unit: number, axis: 'x' | 'y'): Box;
+  getBody?(box: Box, size: string, unit: number, axis: 'x' | 'y'): Box;
   /** The part of its box that it occupies, if that depends on its props; the whole box by default. */
-  takes?(props: Props, box: Box, unit: number): Box;
+  getOccupiedBox?(props: Props, box: Box, unit: number): Box;
   /** Props hold timestamps, never progress fractions, so equal props give an equal drawing. */
-  draw(props: Props, place: Place, painter: Pen): void;
+  draw(props: Props, place: Placement, painter: Painter): void;
 };
 
 /** The run's state at one instant, as a world's scene description sees it. */
-export type StageMoment<W extends WorldTypes = WorldTypes> = {
+export type SceneContext<W extends WorldTypes = WorldTypes> = {
   readonly view: WorldView<W>;
   /** The current fold state of an invariant or metric, by id. For history that the processes no longer hold. */
   readonly fold: <State>(id: string) => State;
@@ -58,38 +58,38 @@ export type StageMoment<W extends WorldTypes = WorldTypes> = {
  * `cells`: one placement per member, along the cross axis. `ring`: fully connected members. `one`: a single shape for
  * all members, such as the log grid.
  */
-export type Group<W extends WorldTypes = WorldTypes> = {
+export type LayoutGroup<W extends WorldTypes = WorldTypes> = {
   readonly members: readonly Address[];
   readonly as: 'one' | 'cells' | 'ring';
   // biome-ignore lint/suspicious/noExplicitAny: `group` ties the props to the shape.
-  readonly figure: Figure<any>;
-  looksOf(address: Address, moment: StageMoment<W>): unknown;
+  readonly shape: Shape<any>;
+  getProps(address: Address, moment: SceneContext<W>): unknown;
   /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
-  readonly guests?: Group<W>;
+  readonly guests?: LayoutGroup<W>;
   /** Set by the layout engine during a partition: members from this index on are cut off from the rest. */
   readonly cutFrom?: number;
 };
 
 export function group<Props, W extends WorldTypes = WorldTypes>(
-  figure: Figure<Props>,
+  figure: Shape<Props>,
   members: readonly Address[],
-  looksOf: (address: Address, moment: StageMoment<W>) => Props,
-  as: Group['as'] = members.length === 1 ? 'one' : 'cells',
-): Group<W> {
-  return { figure, members, looksOf, as };
+  looksOf: (address: Address, moment: SceneContext<W>) => Props,
+  as: LayoutGroup['as'] = members.length === 1 ? 'one' : 'cells',
+): LayoutGroup<W> {
+  return { shape: figure, members, getProps: looksOf, as };
 }
 
 /** A column in a horizontal layout, or a row in a vertical one. */
-export type Band<W extends WorldTypes = WorldTypes> = {
-  readonly groups: readonly Group<W>[];
+export type LayoutBand<W extends WorldTypes = WorldTypes> = {
+  readonly groups: readonly LayoutGroup<W>[];
   /** Makes the band optional. When space runs out, the highest number is dropped first. */
-  readonly goes?: number;
+  readonly dropOrder?: number;
   /** In a vertical layout, share a row with the next band. */
   readonly joinsNext?: boolean;
 };
 
 /** A node's description for screen readers and the table view. */
-export type Spoken = {
+export type NodeDescription = {
   /** "Server 2". */
   readonly name: string;
   /** "leads, term 2". */
@@ -109,7 +109,7 @@ export type Fall = { readonly jobId: number; readonly from: Address; readonly at
 export const FALL_MICROS: Micros = 600_000;
 
 /** The processes of one kind on one side of a partition, and whether they can make progress. */
-export type Side = {
+export type SideStatus = {
   /** Counts: in total, on this side, and running on this side. */
   readonly all: number;
   readonly here: number;
@@ -117,34 +117,34 @@ export type Side = {
   readonly isAble: boolean;
 };
 
-export type SideWords = Side & {
+export type SideLabel = SideStatus & {
   /** Label alternatives, longest first: "2 of 5: can’t decide". */
   readonly words: readonly string[];
 };
 
-export type StageWorld<W extends WorldTypes = WorldTypes> = {
+export type SceneDescription<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** May depend on the cast, the parameters and the axis, but never on process state, so that the layout is stable. */
-  bands(moment: StageMoment<W>, axis: 'x' | 'y'): readonly Band<W>[];
+  bands(moment: SceneContext<W>, axis: 'x' | 'y'): readonly LayoutBand<W>[];
   /** A group that spans the bottom of the scene, below all bands. */
-  ground?(moment: StageMoment<W>): Group<W> | undefined;
+  ground?(moment: SceneContext<W>): LayoutGroup<W> | undefined;
   /** The edges that are always drawn. A ring's members are connected implicitly. */
-  links(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
+  links(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
   /** Further links that are not drawn but can still be cut. */
-  alsoTalk?(view: WorldView<W>): readonly (readonly [Address, Address])[];
+  hiddenLinks?(view: WorldView<W>): readonly (readonly [Address, Address])[];
   /** Pairs of a watching process and the process whose departure it awaits. */
-  watches?(moment: StageMoment<W>): readonly (readonly [Address, Address])[];
-  faceOf(message: MessageOf<W>, from: Address, view: WorldView<W>): Face | undefined;
+  watches?(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
+  getMessageAppearance(message: MessageOf<W>, from: Address, view: WorldView<W>): MessageAppearance | undefined;
   /** Whether the jobs come from a real queue, and so have no photos. */
   hasPlainJobs?(view: WorldView<W>): boolean;
   /** A short summary of a message. Defaults to its kind. */
   read?(message: MessageOf<W>): string;
   /** A node's name and state. */
-  spoken(address: Address, moment: StageMoment<W>): Spoken;
+  describeNode(address: Address, moment: SceneContext<W>): NodeDescription;
   /** The label that says what a partition side can do. */
-  sideWords?(members: readonly Address[], moment: StageMoment<W>): SideWords;
+  describeSide?(members: readonly Address[], moment: SceneContext<W>): SideLabel;
   /** Jobs that are currently falling. The ground shape must already reserve slots for their cards. */
-  falls?(moment: StageMoment<W>): readonly Fall[];
+  falls?(moment: SceneContext<W>): readonly Fall[];
   /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
   visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
   /** How long a lost message stays visible. */

@@ -1,17 +1,17 @@
 import type { Address, InFlight, KernelEntry, Message, Micros, WorldView } from '../kernel/types.ts';
-import { around, type Box, centreOf, contains, distance, overlap, type Point } from './parts/box.ts';
-import { looksAlike } from './parts/looksAlike.ts';
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Point } from './parts/box.ts';
+import { isDeepEqual } from './parts/looksAlike.ts';
 import { CARD } from './pen.ts';
-import type { Face, Flow, Furniture, Traveller } from './picture.ts';
-import type { Plan, Way } from './plan.ts';
-import { FALL_MICROS, type Fall, type StageWorld } from './stageWorld.ts';
-import { clearShare, cutShare, standOn, takenBy, wayBetween } from './ways.ts';
+import type { EdgeFlow, MessageAppearance, SceneObject, Sprite } from './picture.ts';
+import type { Edge, SceneLayout } from './plan.ts';
+import { FALL_MICROS, type Fall, type SceneDescription } from './stageWorld.ts';
+import { findClearFraction, getCutFraction, getEdge, getOccupiedBoxes, pointOnEdge } from './ways.ts';
 
 /** Messages other than cards travel this far to the right of their edge, which separates the two directions. */
 const SIDE_OFFSET = 8;
 
 /** Half the length of each message symbol. */
-const HALF_LENGTH: { readonly [form in Face['form']]: number } = {
+const HALF_LENGTH: { readonly [form in MessageAppearance['form']]: number } = {
   card: CARD.width / 2 + 3,
   capsule: 20,
   ballot: 13,
@@ -29,30 +29,30 @@ const MINOR_OPAQUE_MS = 360;
 export type TrafficOptions = { readonly speed?: number | undefined; readonly followedJob?: number | undefined };
 
 /** Sprites for in-flight messages (minor ones first), and flows for edges whose messages are too fast to follow. */
-export function traffic(
-  world: StageWorld,
-  layout: Plan,
+export function getTraffic(
+  world: SceneDescription,
+  layout: SceneLayout,
   view: WorldView,
   { speed, followedJob }: TrafficOptions,
-): { readonly travellers: Traveller[]; readonly flows: Flow[] } {
-  const travellers: Traveller[] = [];
-  const counts = new Map<string, { readonly way: Way; count: number; latencyMicros: number }>();
+): { readonly travellers: Sprite[]; readonly flows: EdgeFlow[] } {
+  const travellers: Sprite[] = [];
+  const counts = new Map<string, { readonly way: Edge; count: number; latencyMicros: number }>();
   for (const flight of view.inFlight()) {
     const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
-    const face = world.faceOf(message, from, view);
+    const face = world.getMessageAppearance(message, from, view);
     if (face === undefined) continue;
     const opacity = getOpacity(flight, face.isCourtesy === true, speed);
     // Reuse an unchanged sprite, so that it is not sent to the renderer again.
-    const cached = layout.memo.travellers.get(flight);
+    const cached = layout.cache.travellers.get(flight);
     const isSelected = concernsJob(followedJob, face, message);
-    if (cached?.opacity === opacity && cached.isSelected === isSelected && looksAlike(cached.face, face)) {
+    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, face)) {
       travellers.push(cached);
       continue;
     }
-    const edge = wayBetween(layout, from, to);
+    const edge = getEdge(layout, from, to);
     if (edge === undefined) continue;
     if (opacity > 0) {
-      const sprite: Traveller = {
+      const sprite: Sprite = {
         ...getSpriteBase(layout, edge, `${from}>${to}`, face, message, followedJob),
         key: `m${id}.${copy}`,
         kind: 'message',
@@ -62,7 +62,7 @@ export function traffic(
         goneMicros: Number.MAX_SAFE_INTEGER,
         opacity,
       };
-      layout.memo.travellers.set(flight, sprite);
+      layout.cache.travellers.set(flight, sprite);
       travellers.push(sprite);
     } else if (face.isCourtesy !== true) {
       const key = `${from}>${to}`;
@@ -72,8 +72,8 @@ export function traffic(
       counts.set(key, flow);
     }
   }
-  const flows = [...counts].map(([key, { way: edge, count, latencyMicros }]): Flow => {
-    const { x, y } = standOn(edge, 0.5);
+  const flows = [...counts].map(([key, { way: edge, count, latencyMicros }]): EdgeFlow => {
+    const { x, y } = pointOnEdge(edge, 0.5);
     const at =
       edge.lengthPx > MIN_LABELLED_EDGE_LENGTH * layout.unit ? { at: { x, y: y - 10 * layout.unit } } : undefined;
     return { key, d: edge.d, count, latencyMicros: latencyMicros / count, ...at };
@@ -84,9 +84,9 @@ export function traffic(
 /** The shortest edge with space for a rate label, in layout units. */
 const MIN_LABELLED_EDGE_LENGTH = 130;
 
-const isCourtesy = ({ face }: Traveller): boolean => face.isCourtesy === true;
+const isCourtesy = ({ face }: Sprite): boolean => face.isCourtesy === true;
 
-const concernsJob = (job: number | undefined, face: Face, message: Message): boolean =>
+const concernsJob = (job: number | undefined, face: MessageAppearance, message: Message): boolean =>
   job !== undefined && job === (face.job?.id ?? message.itemId ?? message.jobId);
 
 /** A message's opacity; 0 if it is too fast to follow and becomes part of a flow. Minor messages fade earlier. */
@@ -99,13 +99,13 @@ function getOpacity({ held, dueMicros, sentMicros }: InFlight, isCourtesy: boole
 }
 
 function getSpriteBase(
-  layout: Plan,
-  edge: Way,
+  layout: SceneLayout,
+  edge: Edge,
   key: string,
-  face: Face,
+  face: MessageAppearance,
   message: Message,
   followedJob: number | undefined,
-): Pick<Traveller, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
+): Pick<Sprite, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
   return {
     face,
     points: getPathPoints(layout, edge, key, face),
@@ -118,14 +118,19 @@ function getSpriteBase(
 const PATH_SEGMENTS = 24;
 
 /** A message's path, inset by half its length at both ends so that it never overlaps a node. */
-function getPathPoints({ memo, unit }: Plan, edge: Way, key: string, { form, job }: Face): readonly Point[] {
+function getPathPoints(
+  { cache: memo, unit }: SceneLayout,
+  edge: Edge,
+  key: string,
+  { form, job }: MessageAppearance,
+): readonly Point[] {
   const width = job?.width ?? 1;
   const name = `${key} ${form} ${width}`;
   const cached = memo.points.get(name);
   if (cached !== undefined) return cached;
   const half = Math.min(0.5, (HALF_LENGTH[form] * width * unit) / edge.lengthPx);
   const points = Array.from({ length: PATH_SEGMENTS + 1 }, (_, i) =>
-    standOn(edge, half + (1 - 2 * half) * (i / PATH_SEGMENTS)),
+    pointOnEdge(edge, half + (1 - 2 * half) * (i / PATH_SEGMENTS)),
   );
   memo.points.set(name, points);
   return points;
@@ -141,43 +146,45 @@ const CROSS_SIZE = 12;
 const MIN_CROSS_DISTANCE = 16;
 
 /** The fraction of the edge at which to draw a loss. Negative if there is no space for a cross. */
-function getBreakFraction(layout: Plan, edge: Way, from: Address, to: Address, reason: string): number {
+function getBreakFraction(layout: SceneLayout, edge: Edge, from: Address, to: Address, reason: string): number {
   const aside = SIDE_OFFSET * layout.unit;
   if (reason === 'partitioned' || reason === 'cut') {
-    const atCut = cutShare(layout, from, to) - (BEFORE_CUT * layout.unit) / edge.lengthPx;
+    const atCut = getCutFraction(layout, from, to) - (BEFORE_CUT * layout.unit) / edge.lengthPx;
     const fraction = reason === 'cut' ? atCut : (fractionAtIslandBorder(edge, layout) ?? 0.5);
-    return clearShare(layout, edge, fraction, CROSS_SIZE, aside) === fraction ? fraction : -1;
+    return findClearFraction(layout, edge, fraction, CROSS_SIZE, aside) === fraction ? fraction : -1;
   }
-  return clearShare(layout, edge, BREAK_FRACTIONS[reason] ?? 0.5, CROSS_SIZE, aside) ?? -1;
+  return findClearFraction(layout, edge, BREAK_FRACTIONS[reason] ?? 0.5, CROSS_SIZE, aside) ?? -1;
 }
 
 /**
  * Sprites for recently lost messages. Of several without a job that were lost at one spot, only the latest is shown.
  */
-export function lostTraffic(
-  world: StageWorld,
-  layout: Plan,
+export function getLostSprites(
+  world: SceneDescription,
+  layout: SceneLayout,
   view: WorldView,
   viewMicros: Micros,
   drops: readonly KernelEntry<'messageDropped'>[],
   followedJob: number | undefined,
-): Traveller[] {
+): Sprite[] {
   // Keep crosses away from a cut's bars, which they would be confused with.
   const shown = view.rules().flatMap((rule): Point[] => {
-    const edge = rule.kind === 'cut' ? wayBetween(layout, rule.from, rule.to) : undefined;
-    return edge === undefined || rule.kind !== 'cut' ? [] : [standOn(edge, cutShare(layout, rule.from, rule.to))];
+    const edge = rule.kind === 'cut' ? getEdge(layout, rule.from, rule.to) : undefined;
+    return edge === undefined || rule.kind !== 'cut'
+      ? []
+      : [pointOnEdge(edge, getCutFraction(layout, rule.from, rule.to))];
   });
   let taken: readonly Box[] | undefined;
-  return drops.toReversed().flatMap(({ id, address, atMicros, data }): Traveller[] => {
+  return drops.toReversed().flatMap(({ id, address, atMicros, data }): Sprite[] => {
     const goneMicros = atMicros + world.lostMicros;
     if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
     const { from, message, reason } = data;
-    const edge = wayBetween(layout, from, address);
-    const face = edge && world.faceOf(message, from, view);
+    const edge = getEdge(layout, from, address);
+    const face = edge && world.getMessageAppearance(message, from, view);
     if (edge === undefined || face === undefined) return [];
     const breaksAt = getBreakFraction(layout, edge, from, address, reason);
     if (face.job === undefined && breaksAt < 0) return [];
-    const broken: Traveller = {
+    const broken: Sprite = {
       ...getSpriteBase(layout, edge, `${from}>${address}`, face, message, followedJob),
       key: `x${id}`,
       kind: 'lost',
@@ -187,9 +194,9 @@ export function lostTraffic(
       goneMicros,
       opacity: 1,
     };
-    const at = pointAt(broken, viewMicros)!;
-    const cross = around(at, CROSS_SIZE * layout.unit, CROSS_SIZE * layout.unit);
-    taken ??= [...layout.places.values()].flatMap(takenBy);
+    const at = getSpritePosition(broken, viewMicros)!;
+    const cross = centredBox(at, CROSS_SIZE * layout.unit, CROSS_SIZE * layout.unit);
+    taken ??= [...layout.placements.values()].flatMap(getOccupiedBoxes);
     const isAlone =
       shown.every((other) => distance(at, other) > MIN_CROSS_DISTANCE * layout.unit) &&
       !taken.some((box) => overlap(box, cross, 3));
@@ -200,14 +207,14 @@ export function lostTraffic(
 }
 
 /** Sprites for cards falling to the floor. They stay where they land until the floor shape draws them. */
-export function falling(
-  layout: Plan,
+export function getFallingSprites(
+  layout: SceneLayout,
   falls: readonly Fall[],
-  furniture: readonly Furniture[],
+  furniture: readonly SceneObject[],
   followedJob: number | undefined,
-): Traveller[] {
-  return falls.flatMap(({ jobId, from, atMicros }): Traveller[] => {
-    const start = layout.places.get(from);
+): Sprite[] {
+  return falls.flatMap(({ jobId, from, atMicros }): Sprite[] => {
+    const start = layout.placements.get(from);
     const end = furniture.flatMap(({ cards }) => cards).find((card) => card.jobId === jobId);
     if (start === undefined || end === undefined) return [];
     return [
@@ -216,7 +223,7 @@ export function falling(
         kind: 'lost',
         jobId,
         face: { form: 'card', job: { id: jobId } },
-        points: [centreOf(start.body), centreOf(end.box)],
+        points: [getCentre(start.body), getCentre(end.box)],
         startMicros: atMicros,
         endMicros: atMicros + FALL_MICROS,
         breaksAt: 1,
@@ -230,7 +237,7 @@ export function falling(
 }
 
 /** The fraction of an edge just past where it first leaves or enters an island. */
-function fractionAtIslandBorder(edge: Way, { islands }: Plan): number | undefined {
+function fractionAtIslandBorder(edge: Edge, { islands }: SceneLayout): number | undefined {
   const isIn = ({ x, y }: Point, box: Box): boolean => contains(box, { x, y, width: 0, height: 0 });
   const islandAt = (point: Point): number => islands.findIndex(({ box }) => isIn(point, box));
   const home = islandAt(edge.points[0]!);
@@ -239,9 +246,9 @@ function fractionAtIslandBorder(edge: Way, { islands }: Plan): number | undefine
 }
 
 /** A sprite's position at a given time, interpolated linearly along its path. */
-export function pointAt(sprite: Traveller, micros: Micros): Point | undefined {
+export function getSpritePosition(sprite: Sprite, micros: Micros): Point | undefined {
   const { startMicros, endMicros, breaksAt = 1, goneMicros, asidePx } = sprite;
   if (micros > goneMicros) return undefined;
   const fraction = endMicros === startMicros ? 1 : (micros - startMicros) / (endMicros - startMicros);
-  return standOn(sprite, Math.min(fraction, breaksAt), asidePx);
+  return pointOnEdge(sprite, Math.min(fraction, breaksAt), asidePx);
 }

@@ -1,14 +1,14 @@
 import type { Address } from '../kernel/types.ts';
-import { around, type Box, centreOf, clamp, distance, overlap, type Point, union } from './parts/box.ts';
-import { r } from './pen.ts';
-import type { Plan, Way } from './plan.ts';
-import type { Place } from './stageWorld.ts';
+import { type Box, centredBox, clamp, distance, getCentre, overlap, type Point, union } from './parts/box.ts';
+import { round1 } from './pen.ts';
+import type { Edge, SceneLayout } from './plan.ts';
+import type { Placement } from './stageWorld.ts';
 
 const EDGE_SEGMENTS = 48;
 
 /** The edge between two nodes, cached. Both directions share one path, with the points reversed. */
-export function wayBetween(layout: Plan, from: Address, to: Address): Way | undefined {
-  const { ways } = layout.memo;
+export function getEdge(layout: SceneLayout, from: Address, to: Address): Edge | undefined {
+  const { ways } = layout.cache;
   const key = `${from}>${to}`;
   if (ways.has(key)) return ways.get(key);
   const back = ways.get(`${to}>${from}`);
@@ -17,8 +17,8 @@ export function wayBetween(layout: Plan, from: Address, to: Address): Way | unde
   return edge;
 }
 
-function createEdge(layout: Plan, from: Address, to: Address): Way | undefined {
-  const [a, b] = [layout.places.get(from), layout.places.get(to)];
+function createEdge(layout: SceneLayout, from: Address, to: Address): Edge | undefined {
+  const [a, b] = [layout.placements.get(from), layout.placements.get(to)];
   if (a === undefined || b === undefined || a === b) return undefined;
   const isRing = layout.groups.some(({ group: { as, members, guests } }) => {
     const all = [...members, ...(guests?.members ?? [])];
@@ -33,8 +33,8 @@ function createEdge(layout: Plan, from: Address, to: Address): Way | undefined {
 /**
  * Routes an edge so that it crosses no other node: it arcs around members of its own group, and passes between others.
  */
-function routeEdge(a: Place, b: Place, layout: Plan): Way {
-  const others = [...layout.places.values()].filter((one) => one !== a && one !== b).map(({ body }) => body);
+function routeEdge(a: Placement, b: Placement, layout: SceneLayout): Edge {
+  const others = [...layout.placements.values()].filter((one) => one !== a && one !== b).map(({ body }) => body);
   const isSameLine = areSideBySide(a, b, layout);
   const direct = edgeFromCurves(directRoute(a, b, layout));
   const crossed = getCrossedBodies(direct, others);
@@ -48,7 +48,7 @@ function routeEdge(a: Place, b: Place, layout: Plan): Way {
 }
 
 /** The nodes that an edge crosses. */
-function getCrossedBodies({ points }: Way, bodies: readonly Box[]): readonly Box[] {
+function getCrossedBodies({ points }: Edge, bodies: readonly Box[]): readonly Box[] {
   const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)];
   const [x, y] = [Math.min(...xs), Math.min(...ys)];
   const around = { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
@@ -59,15 +59,15 @@ function getCrossedBodies({ points }: Way, bodies: readonly Box[]): readonly Box
 }
 
 /** Whether both belong to one group and are side by side on the cross axis. */
-function areSideBySide(a: Place, b: Place, { groups, axis }: Plan): boolean {
+function areSideBySide(a: Placement, b: Placement, { groups, axis }: SceneLayout): boolean {
   const length = axis === 'x' ? 'width' : 'height';
   const isLevel = a.body[axis] < b.body[axis] + b.body[length] && b.body[axis] < a.body[axis] + a.body[length];
-  return isLevel && groups.some(({ places }) => places.includes(a) && places.includes(b));
+  return isLevel && groups.some(({ placements: places }) => places.includes(a) && places.includes(b));
 }
 
 /** An arc that leaves and enters on the same side, passing around the nodes in between. */
-function arcAround(a: Place, b: Place, { axis, unit }: Plan): Curves {
-  const [p, q] = [centreOf(a.body), centreOf(b.body)];
+function arcAround(a: Placement, b: Placement, { axis, unit }: SceneLayout): Curves {
+  const [p, q] = [getCentre(a.body), getCentre(b.body)];
   const depth = clamp(0.25 * distance(p, q), 30 * unit, (axis === 'x' ? 64 : 36) * unit);
   if (axis === 'x') {
     // Bend backwards, where there is less traffic, unless there is no space there.
@@ -91,7 +91,7 @@ function arcAround(a: Place, b: Place, { axis, unit }: Plan): Curves {
 const CLEARANCE = 6;
 
 /** Candidate routes through the gaps beside the obstructing nodes, shortest detour first. */
-function getDetours(a: Place, b: Place, crossed: Box, others: readonly Box[], layout: Plan): Curves[] {
+function getDetours(a: Placement, b: Placement, crossed: Box, others: readonly Box[], layout: SceneLayout): Curves[] {
   const { axis, unit } = layout;
   const [across, length, breadth] =
     axis === 'x' ? (['y', 'width', 'height'] as const) : (['x', 'height', 'width'] as const);
@@ -111,19 +111,19 @@ function getDetours(a: Place, b: Place, crossed: Box, others: readonly Box[], la
 }
 
 /** A straight edge between the rims of two discs. */
-function straightEdge(a: Place, b: Place): Way {
-  const [from, to] = [centreOf(a.body), centreOf(b.body)];
+function straightEdge(a: Placement, b: Placement): Edge {
+  const [from, to] = [getCentre(a.body), getCentre(b.body)];
   const length = Math.max(1, distance(from, to));
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const [start, end] = [a.body.width / 2, length - b.body.width / 2];
   const at = (edge: number): Point => ({ x: from.x + dx * edge, y: from.y + dy * edge });
   const points = Array.from({ length: EDGE_SEGMENTS + 1 }, (_, i) => at(start + ((end - start) * i) / EDGE_SEGMENTS));
-  const d = `M${r(at(start).x)} ${r(at(start).y)}L${r(at(end).x)} ${r(at(end).y)}`;
+  const d = `M${round1(at(start).x)} ${round1(at(start).y)}L${round1(at(end).x)} ${round1(at(end).y)}`;
   return { d, points, lengthPx: Math.max(1, end - start) };
 }
 
-function isBefore(a: Place, b: Place, axis: 'x' | 'y'): boolean {
-  const [p, q] = [centreOf(a.body), centreOf(b.body)];
+function isBefore(a: Placement, b: Placement, axis: 'x' | 'y'): boolean {
+  const [p, q] = [getCentre(a.body), getCentre(b.body)];
   const [along, across] = axis === 'x' ? ([q.x - p.x, q.y - p.y] as const) : ([q.y - p.y, q.x - p.x] as const);
   return Math.abs(along) > 1 ? along > 0 : across > 0;
 }
@@ -132,7 +132,7 @@ function isBefore(a: Place, b: Place, axis: 'x' | 'y'): boolean {
  * The direct route, from the downstream side of one node to the upstream side of the other. The larger node's port
  * aligns with the smaller node where it can, so that most edges are straight.
  */
-function directRoute(a: Place, b: Place, { axis, unit }: Plan): Curves {
+function directRoute(a: Placement, b: Placement, { axis, unit }: SceneLayout): Curves {
   const isFlat = axis === 'x' ? a.body.x + a.body.width <= b.body.x : a.body.y + a.body.height > b.body.y;
   const [from, to] = isFlat ? horizontalPorts(a, b, unit) : verticalPorts(a, b, unit);
   return [sCurve(from, to, isFlat ? 'x' : 'y')];
@@ -148,17 +148,17 @@ function sCurve(from: Point, to: Point, axis: 'x' | 'y'): Curve {
   return [from, { x: from.x + bend.x, y: from.y + bend.y }, { x: to.x - bend.x, y: to.y - bend.y }, to];
 }
 
-function edgeFromCurves(curves: Curves): Way {
+function edgeFromCurves(curves: Curves): Edge {
   const raw = curves.flatMap(([from, c1, c2, to]) =>
     Array.from({ length: 2 * EDGE_SEGMENTS + 1 }, (_, i) => cubic(from, c1, c2, to, i / (2 * EDGE_SEGMENTS))),
   );
   const [{ x, y }] = curves[0]!;
-  const text = ({ x, y }: Point): string => `${r(x)} ${r(y)}`;
+  const text = ({ x, y }: Point): string => `${round1(x)} ${round1(y)}`;
   const d = `M${text({ x, y })}${curves.map(([, ...rest]) => `C${rest.map(text).join(' ')}`).join('')}`;
   return { d, ...resample(raw) };
 }
 
-function horizontalPorts(a: Place, b: Place, unit: number): [Point, Point] {
+function horizontalPorts(a: Placement, b: Placement, unit: number): [Point, Point] {
   const [p, q] = ports(a, b, 'y', unit);
   const isRight = a.body.x < b.body.x;
   return [
@@ -167,7 +167,7 @@ function horizontalPorts(a: Place, b: Place, unit: number): [Point, Point] {
   ];
 }
 
-function verticalPorts(a: Place, b: Place, unit: number): [Point, Point] {
+function verticalPorts(a: Placement, b: Placement, unit: number): [Point, Point] {
   const [p, q] = ports(a, b, 'x', unit);
   return [
     { x: p, y: a.body.y + a.body.height },
@@ -177,12 +177,12 @@ function verticalPorts(a: Place, b: Place, unit: number): [Point, Point] {
 
 const PORT_SHIFT_RATIO = 1.6;
 
-function ports(a: Place, b: Place, across: 'x' | 'y', unit: number): [number, number] {
+function ports(a: Placement, b: Placement, across: 'x' | 'y', unit: number): [number, number] {
   const length = across === 'x' ? 'width' : 'height';
-  const [p, q] = [centreOf(a.body)[across], centreOf(b.body)[across]];
-  const near = (place: Place, other: number): number => {
+  const [p, q] = [getCentre(a.body)[across], getCentre(b.body)[across]];
+  const near = (place: Placement, other: number): number => {
     const slack = place.isRound ? 0 : Math.max(0, place.body[length] / 2 - 16 * unit);
-    const middle = centreOf(place.body)[across];
+    const middle = getCentre(place.body)[across];
     return clamp(other, middle - slack, middle + slack);
   };
   // Only a much larger node moves its port.
@@ -198,7 +198,7 @@ function cubic(a: Point, b: Point, c: Point, d: Point, t: number): Point {
 }
 
 /** Resamples a polyline by arc length, so that sprites move at constant speed. */
-function resample(raw: readonly Point[]): Pick<Way, 'points' | 'lengthPx'> {
+function resample(raw: readonly Point[]): Pick<Edge, 'points' | 'lengthPx'> {
   const lengths = [0];
   for (let i = 1; i < raw.length; i++) lengths.push(lengths[i - 1]! + distance(raw[i - 1]!, raw[i]!));
   let i = 0;
@@ -212,7 +212,7 @@ function resample(raw: readonly Point[]): Pick<Way, 'points' | 'lengthPx'> {
 }
 
 /** The point at a fraction of an edge's length, `offset` pixels to its right. */
-export function standOn({ points }: Pick<Way, 'points'>, fraction: number, offset = 0): Point {
+export function pointOnEdge({ points }: Pick<Edge, 'points'>, fraction: number, offset = 0): Point {
   const at = clamp(fraction, 0, 1) * (points.length - 1);
   const i = Math.min(points.length - 2, Math.floor(at));
   const [a, b] = [points[i]!, points[i + 1]!];
@@ -227,34 +227,39 @@ export function standOn({ points }: Pick<Way, 'points'>, fraction: number, offse
 const CANDIDATE_FRACTIONS = [0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95];
 
 /** The boxes that a node occupies. A disc and its label are separate boxes. */
-export const takenBy = ({ box, body, words }: Place): readonly Box[] => (words ? [body, words.box] : [box]);
+export const getOccupiedBoxes = ({ box, body, words }: Placement): readonly Box[] =>
+  words ? [body, words.box] : [box];
 
 /** The fraction of an edge nearest to `wanted` at which a symbol covers no node or label. */
-export function clearShare(
-  { places, unit }: Plan,
-  edge: Way,
+export function findClearFraction(
+  { placements: places, unit }: SceneLayout,
+  edge: Edge,
   wanted: number,
   size: number,
   offset = 0,
 ): number | undefined {
   const isClear = (fraction: number): boolean => {
-    const sign = around(standOn(edge, fraction, offset), size * unit, size * unit);
-    return ![...places.values()].flatMap(takenBy).some((box) => overlap(box, sign));
+    const sign = centredBox(pointOnEdge(edge, fraction, offset), size * unit, size * unit);
+    return ![...places.values()].flatMap(getOccupiedBoxes).some((box) => overlap(box, sign));
   };
   const near = [wanted, ...CANDIDATE_FRACTIONS.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))];
   return near.find(isClear);
 }
 
 /** The fraction of an edge at which a cut is drawn. Both directions give the same point. */
-export function cutShare(layout: Plan, from: Address, to: Address): number {
-  if (from > to) return 1 - cutShare(layout, to, from);
-  const edge = wayBetween(layout, from, to);
-  return edge === undefined ? 0.5 : (clearShare(layout, edge, 0.5, 40) ?? clearShare(layout, edge, 0.5, 22) ?? 0.5);
+export function getCutFraction(layout: SceneLayout, from: Address, to: Address): number {
+  if (from > to) return 1 - getCutFraction(layout, to, from);
+  const edge = getEdge(layout, from, to);
+  return edge === undefined
+    ? 0.5
+    : (findClearFraction(layout, edge, 0.5, 40) ?? findClearFraction(layout, edge, 0.5, 22) ?? 0.5);
 }
 
 /** SVG path data for part of an edge. */
-export function pathAlong(edge: Way, from: number, to: number, offset = 0): string {
+export function pathAlong(edge: Edge, from: number, to: number, offset = 0): string {
   const steps = Math.max(1, Math.round((to - from) * (edge.points.length - 1)));
-  const points = Array.from({ length: steps + 1 }, (_, i) => standOn(edge, from + ((to - from) * i) / steps, offset));
-  return `M${points.map(({ x, y }) => `${r(x)} ${r(y)}`).join('L')}`;
+  const points = Array.from({ length: steps + 1 }, (_, i) =>
+    pointOnEdge(edge, from + ((to - from) * i) / steps, offset),
+  );
+  return `M${points.map(({ x, y }) => `${round1(x)} ${round1(y)}`).join('L')}`;
 }

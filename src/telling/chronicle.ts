@@ -4,13 +4,13 @@ import type { Band } from '../measures/measure.ts';
 import type { ScenarioOf, World } from '../scenarios/types.ts';
 import { EntryIndex } from './entryIndex.ts';
 import { msOf, Story } from './story.ts';
-import { capital, moment, span, them } from './wording.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from './wording.ts';
 
 /** No process records that a job is lost. The run recorder derives these entries from the `noJobLost` checker. */
 export type JobLostFact = Readonly<{ kind: 'jobLost'; itemId: number; because: string }>;
 
 /** An invariant violation, and the entry that caused it. */
-export type Broken = {
+export type RecordedViolation = {
   readonly id: string;
   readonly title: string;
   readonly atMicros: Micros;
@@ -23,7 +23,7 @@ export type RecordedRun<W extends WorldTypes = WorldTypes> = {
   readonly scenario: ScenarioOf<W>;
   readonly world: World;
   readonly entries: readonly TraceEntry<W>[];
-  readonly broken: readonly Broken[];
+  readonly broken: readonly RecordedViolation[];
   /** The timeline's bands, including who was leader when. */
   readonly bands: readonly Band[];
   /** The final state of all processes and messages. What a process is waiting for is found here, not in the trace. */
@@ -34,7 +34,7 @@ export type RecordedRun<W extends WorldTypes = WorldTypes> = {
  * A sentence of an explanation, with the entries that support it. Its times are time links, so the user can jump to
  * them.
  */
-export type Because = {
+export type ExplanationSentence = {
   readonly text: string;
   readonly on: readonly TraceEntry[];
   /** The period in which a process waited in vain for a message. */
@@ -42,18 +42,20 @@ export type Because = {
 };
 export type Silence = { readonly address: Address; readonly sinceMicros: Micros; readonly untilMicros: Micros };
 
-export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]): Because => ({
+export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]): ExplanationSentence => ({
   text,
   on: on.filter((one) => one !== undefined),
 });
 
 /** Why one process did not hear from another. `unsent` means that nothing was sent, so a setting is at fault. */
-export type Missing = Because & { readonly how: 'down' | 'paused' | 'apart' | 'lost' | 'late' | 'unsent' };
+export type MissingMessageReason = ExplanationSentence & {
+  readonly how: 'down' | 'paused' | 'apart' | 'lost' | 'late' | 'unsent';
+};
 
 /**
  * An index of a run for causal queries. It holds only entries up to `untilMicros`, so no explanation uses the future.
  */
-export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
+export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   /** State shared with captions: process statuses, partitions, parameters and names. */
   readonly story: Story<W>;
   private readonly byId = new Map<number, TraceEntry<W>>();
@@ -80,7 +82,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
 
   readonly name = (address: unknown): string => this.story.name(address);
   /** The capitalised display name: "Server 1". */
-  readonly nameFirst = (address: unknown): string => capital(this.name(address));
+  readonly nameFirst = (address: unknown): string => capitalise(this.name(address));
 
   get(id: number): TraceEntry<W> | undefined {
     return this.byId.get(id);
@@ -122,7 +124,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
    * Explains why no message arrived during a period, which no trace entry records directly. In order: a process was
    * down or paused, the message was dropped, it was still in flight, or nothing was sent.
    */
-  missing(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): Missing {
+  missing(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): MissingMessageReason {
     const isDuring = ({ atMicros }: TraceEntry) => atMicros >= sinceMicros && atMicros <= untilMicros;
     const lifecycle = this.last(
       ['crashed', 'restarted', 'paused', 'resumed'],
@@ -141,7 +143,7 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
         ({ id, data }) => data.id === dropped.data.rule && id < dropped.id,
       );
       if (rule !== undefined) return { how: 'apart', ...this.fault(rule) };
-      const text = `A message from ${this.name(from)} to ${this.name(to)} got lost ${moment(dropped)}.`;
+      const text = `A message from ${this.name(from)} to ${this.name(to)} got lost ${timeLink(dropped)}.`;
       return { how: 'lost', ...because(text, dropped) };
     }
     const sent = this.last('messageSent', (one) => one.address === from && one.data.to === to && isDuring(one));
@@ -154,12 +156,12 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
    * Describes a fault and its time in a sentence, with "you" if the user caused it. `role` is the process's role at the
    * time.
    */
-  fault(entry: TraceEntry, role?: string): Because {
+  fault(entry: TraceEntry, role?: string): ExplanationSentence {
     return because(this.faultInWords(entry, role), entry);
   }
 
   private faultInWords(entry: TraceEntry, role?: string): string {
-    const when = moment(entry);
+    const when = timeLink(entry);
     const { address } = entry;
     const isOwn = this.isOwn(entry);
     const name = role === undefined ? this.name(address) : `${this.name(address)}, ${role},`;
@@ -169,19 +171,19 @@ export class Chronicle<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
         const root = this.rootCause(entry);
         const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
         const verb = isClean ? 'shut down' : 'crashed';
-        return isOwn ? `You ${verb} ${name} ${when}.` : `${capital(name)} ${verb} ${when}.`;
+        return isOwn ? `You ${verb} ${name} ${when}.` : `${capitalise(name)} ${verb} ${when}.`;
       }
       case 'paused': {
         const end = this.first('resumed', (one) => one.address === address && one.id > entry.id);
-        const length = end === undefined ? '' : `, for ${span(msOf(end) - msOf(entry))}`;
-        return isOwn ? `You paused ${name} ${when}${length}.` : `${capital(name)} was paused ${when}${length}.`;
+        const length = end === undefined ? '' : `, for ${formatSpan(msOf(end) - msOf(entry))}`;
+        return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalise(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
       case 'partitioned': {
         const [small = []] = entry.data.sides.toSorted((one, other) => one.length - other.length);
         const apart = small.filter((one) => !/^(client|producer)/.test(one));
-        const who = them(apart.length > 0 ? apart : small, this.name);
+        const who = formatProcesses(apart.length > 0 ? apart : small, this.name);
         return `${isOwn ? 'You split the network' : 'The network split'} ${when}: ${who} could no longer reach the others.`;
       }
       case 'linkCut': {

@@ -1,5 +1,5 @@
 import type { Simulation } from '../kernel/simulation.ts';
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { EntryKind, EntryOf, Json, Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import { LiveStory } from './story.ts';
@@ -200,7 +200,7 @@ export class Commentator {
         text,
         claim,
         line: line.id,
-        ofMs: msOfMicros(ofMicros),
+        ofMs: microsToMs(ofMicros),
         ...(broke !== undefined && { brokeMicros: broke }),
         ...(line.isSilence && { isSilence: line.isSilence }),
       };
@@ -313,7 +313,7 @@ export function captionsOf(run: RunToTell, lines: readonly Line[], speed: number
     while (lost < losses.length && losses[lost]!.atMicros <= micros) hear(losses[lost++]!);
   };
   const { captions } = commentator;
-  if (opensAtMs > 0) runTo(microsOfMs(opensAtMs) - 1);
+  if (opensAtMs > 0) runTo(msToMicros(opensAtMs) - 1);
   commentator.open(opensAtMs, speed);
   const endMs = (untilMs - opensAtMs) / speed;
   const goesOn = (): boolean =>
@@ -321,7 +321,7 @@ export function captionsOf(run: RunToTell, lines: readonly Line[], speed: number
     (wallMs <= endMs + AFTER_END.ms && (captions.at(-1)?.wallMs ?? 0) <= endMs && commentator.hasMore);
   for (; goesOn(); wallMs += TICK_MS) {
     const nowMs = Math.min(untilMs, opensAtMs + wallMs * speed);
-    runTo(microsOfMs(nowMs));
+    runTo(msToMicros(nowMs));
     commentator.speak(wallMs, nowMs, speed);
   }
   return captions.map((caption, i) => ({

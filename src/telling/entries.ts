@@ -1,12 +1,12 @@
 import type { EntryKind, EntryOf, Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import type { RecordedRun } from './chronicle.ts';
-import { moment, plainText } from './wording.ts';
+import { plainText, timeLink } from './wording.ts';
 
 /** A failed check: its time, and an explanation with that run's numbers. */
-export type Fault = { readonly atMicros: Micros; readonly because: string };
+export type CheckFailure = { readonly atMicros: Micros; readonly because: string };
 
 /** "at 1.239 s". */
-export const at = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(moment(entry));
+export const at = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(timeLink(entry));
 
 /** The run's entries of one kind, oldest first. */
 export const all = <W extends WorldTypes, Kind extends EntryKind<W>>(

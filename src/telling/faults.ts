@@ -2,10 +2,10 @@ import { parseAddress } from '../kernel/addresses.ts';
 import type { Address, KernelEntry, TraceEntry, WorldTypes } from '../kernel/types.ts';
 import { type Claim, type Line, line, type NameOf } from './commentator.ts';
 import type { LiveStory, Story } from './story.ts';
-import { capital, span, them } from './wording.ts';
+import { capitalise, formatProcesses, formatSpan } from './wording.ts';
 
 /** World-specific hooks for fault captions: who is a leader, and what a crash interrupts. */
-export type Manner<W extends WorldTypes = WorldTypes, More extends Claim = Claim> = {
+export type FaultCaptionOptions<W extends WorldTypes = WorldTypes, More extends Claim = Claim> = {
   /** Whether the process was leader when it crashed or was paused. */
   wasLeader?(address: Address, story: LiveStory<W>): boolean;
   crash?: {
@@ -24,10 +24,11 @@ const uniqueAddresses = (entries: readonly TraceEntry[]) => [...new Set(entries.
  * Caption rules for actions and faults, shared by all worlds. They have priority over other captions. Of a series of
  * random faults, only those that stop a leader are captioned.
  */
-export const faultLines = <W extends WorldTypes, More extends Claim>(options: Manner<W, More>): readonly Line[] =>
-  withPriority(options as unknown as Manner);
+export const faultLines = <W extends WorldTypes, More extends Claim>(
+  options: FaultCaptionOptions<W, More>,
+): readonly Line[] => withPriority(options as unknown as FaultCaptionOptions);
 
-const withPriority = (options: Manner): readonly Line[] =>
+const withPriority = (options: FaultCaptionOptions): readonly Line[] =>
   createRules(options).map((one) => ({
     ...one,
     isDeed: true,
@@ -41,9 +42,9 @@ const withPriority = (options: Manner): readonly Line[] =>
 
 /** "Server 1, the leader," or "Worker 2". */
 const formatSubject = (who: Address, isLeader: boolean, name: NameOf): string =>
-  capital(isLeader ? `${name(who)}, the leader,` : name(who));
+  capitalise(isLeader ? `${name(who)}, the leader,` : name(who));
 
-const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): readonly Line[] => [
+const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOptions): readonly Line[] => [
   line({
     id: 'crashed',
     hears: ['crashed'],
@@ -57,7 +58,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
       return { who, isLeader: wasLeader(first, story), stops: crash?.claim(first, story) };
     },
     say({ who, isLeader, stops }, name) {
-      if (who.length > 1) return capital(`${them(who, name)} crash.`);
+      if (who.length > 1) return capitalise(`${formatProcesses(who, name)} crash.`);
       const more = stops === undefined ? '' : ` ${crash!.say(stops, name)}`;
       return `${formatSubject(who[0]!, isLeader, name)} crashes.${more}`;
     },
@@ -72,8 +73,8 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
       return { who, isFromDisk: told === 0 && who.length === 1 && hasDisk?.(who[0]!) === true };
     },
     say: ({ who, isFromDisk }, name) =>
-      capital(
-        `${them(who, name)} ${who.length === 1 ? 'is' : 'are'} back.${isFromDisk ? ' It knows only what was on its disk.' : ''}`,
+      capitalise(
+        `${formatProcesses(who, name)} ${who.length === 1 ? 'is' : 'are'} back.${isFromDisk ? ' It knows only what was on its disk.' : ''}`,
       ),
   }),
   line({
@@ -103,7 +104,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
       return { apart: inOrder.slice(0, -1), ...(!isEverybody && { from: inOrder.at(-1)! }) };
     },
     say: ({ apart, from }, name) =>
-      `The network splits: ${apart.map((side) => formatSide(side, name)).join('; ')} can’t reach ${from === undefined ? 'the others' : them(from, name, 'or')}.`,
+      `The network splits: ${apart.map((side) => formatSide(side, name)).join('; ')} can’t reach ${from === undefined ? 'the others' : formatProcesses(from, name, 'or')}.`,
   }),
   line({
     id: 'healed',
@@ -132,10 +133,14 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
         return `${cuts.reduce((sum, { from, to }) => sum + from.length * to.length, 0)} links break.`;
       if (!bothWays)
         return cuts
-          .map(({ from, to }) => `Messages from ${them(from, name)} to ${them(to, name)} are lost from now on.`)
+          .map(
+            ({ from, to }) =>
+              `Messages from ${formatProcesses(from, name)} to ${formatProcesses(to, name)} are lost from now on.`,
+          )
           .join(' ');
-      const pair = ({ from, to }: LinkGroup): string => `${them(from, name)} can’t reach ${them(to, name, 'or')}`;
-      return capital(second === undefined ? `${pair(first!)} any more.` : `${pair(first!)}; ${pair(second)}.`);
+      const pair = ({ from, to }: LinkGroup): string =>
+        `${formatProcesses(from, name)} can’t reach ${formatProcesses(to, name, 'or')}`;
+      return capitalise(second === undefined ? `${pair(first!)} any more.` : `${pair(first!)}; ${pair(second)}.`);
     },
   }),
   line({
@@ -166,7 +171,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
     say({ who, ratePpm, offsetMs }, name) {
       const clock = `The clock of ${name(who)}`;
       return ratePpm === TRUE_RATE_PPM
-        ? `${clock} is ${span(Math.abs(offsetMs))} off.`
+        ? `${clock} is ${formatSpan(Math.abs(offsetMs))} off.`
         : `${clock} runs at ${Math.round(ratePpm / 10_000)}% speed.`;
     },
   }),
@@ -182,8 +187,8 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: Manner): reado
       return factor === 1 && told === 0 ? undefined : { who: entry.address, factor };
     },
     say({ who, factor }, name) {
-      if (factor === 1) return `${capital(name(who))} is as fast as before.`;
-      return `${capital(name(who))} now needs ${factor === 2 ? 'twice' : `${factor} times`} as long.`;
+      if (factor === 1) return `${capitalise(name(who))} is as fast as before.`;
+      return `${capitalise(name(who))} now needs ${factor === 2 ? 'twice' : `${factor} times`} as long.`;
     },
   }),
   line({
@@ -251,8 +256,8 @@ const isSkewed = ({ data }: KernelEntry<'skewed'>): boolean =>
 function formatSide(side: readonly Address[], name: NameOf): string {
   const clients = side.filter((address) => ['client', 'producer'].includes(parseAddress(address).kind));
   const rest = side.filter((address) => !clients.includes(address));
-  if (rest.length === 0 || clients.length === 0) return them(side, name);
-  return `${them(rest, name)}, with ${them(clients, name)},`;
+  if (rest.length === 0 || clients.length === 0) return formatProcesses(side, name);
+  return `${formatProcesses(rest, name)}, with ${formatProcesses(clients, name)},`;
 }
 
 /** Whether a crash entry results from a graceful `stop` command. */

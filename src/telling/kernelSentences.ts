@@ -1,6 +1,6 @@
 import { type DropReason, isKernelEntry } from '../kernel/trace.ts';
 import type { Json, KernelEntry, MessageOf, ParamName, TraceEntry, WorldTypes } from '../kernel/types.ts';
-import { spoken } from '../scenarios/names.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { CastDescription, ParameterDescription, Sentence } from '../scenarios/types.ts';
 
 /* Event log sentences for the kernel's entries (faults, the network, parameters), shared by all worlds. */
@@ -22,7 +22,7 @@ type WorldNames<W extends WorldTypes = WorldTypes> = {
 };
 
 /** Builds a sentence, adding the initial capital and the full stop. */
-export function say(level: Sentence['level'], text: string, itemId?: number): Sentence {
+export function createSentence(level: Sentence['level'], text: string, itemId?: number): Sentence {
   return { text: `${capitalise(text)}.`, level, itemId };
 }
 
@@ -31,7 +31,7 @@ function capitalise(text: string): string {
 }
 
 /** Formats a duration: "300 ms", "2.5 s". */
-export function seconds(ms: number): string {
+export function formatMsOrSeconds(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
 }
 
@@ -39,13 +39,13 @@ export function seconds(ms: number): string {
  * Creates a formatter for kernel entries that uses a world's names and parameters. It returns undefined for entries
  * that the log omits.
  */
-export function kernelSentences<W extends WorldTypes>(
+export function createKernelEntryFormatter<W extends WorldTypes>(
   names: WorldNames<W>,
 ): (entry: TraceEntry) => Sentence | undefined {
   // The entries come from the same world, so its callbacks get only its own messages and values.
   const { cast, parameters, ofMessage, settings = {} } = names as unknown as WorldNames;
   const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
-  const name = (address: unknown) => spoken({ cast }, String(address));
+  const name = (address: unknown) => withDisplayNames({ cast }, String(address));
   const labelOf = (parameter: string) => described.get(parameter)?.label ?? parameter;
 
   const describeChange = (parameter: string, value: Json): string => {
@@ -60,58 +60,64 @@ export function kernelSentences<W extends WorldTypes>(
     const { kind, data } = entry;
     switch (kind) {
       case 'crashed':
-        return say('trouble', `${address} crashes`);
+        return createSentence('trouble', `${address} crashes`);
       case 'restarted':
-        return say('milestone', `${address} restarts with only what is on its disk`);
+        return createSentence('milestone', `${address} restarts with only what is on its disk`);
       case 'paused':
-        return say('trouble', `${address} is paused and does not know it`);
+        return createSentence('trouble', `${address} is paused and does not know it`);
       case 'resumed':
-        return say('milestone', `${address} continues as if nothing had happened`);
+        return createSentence('milestone', `${address} continues as if nothing had happened`);
       case 'left':
-        return say('milestone', `${address} has left`);
+        return createSentence('milestone', `${address} has left`);
       case 'started':
-        return entry.atMicros > 0 ? say('milestone', `${address} joins`) : undefined;
+        return entry.atMicros > 0 ? createSentence('milestone', `${address} joins`) : undefined;
       case 'diskWiped':
-        return say('trouble', `the disk of ${address} is wiped`);
+        return createSentence('trouble', `the disk of ${address} is wiped`);
       case 'skewed':
-        return say('trouble', `the clock of ${address} is changed`);
+        return createSentence('trouble', `the clock of ${address} is changed`);
       case 'slowed':
-        return say(
+        return createSentence(
           data.factor === 1 ? 'milestone' : 'trouble',
           data.factor === 1
             ? `${address} works at its usual pace again`
             : `${address} works ${data.factor} times slower`,
         );
       case 'parameterChanged':
-        return say('action', describeChange(data.name, data.value));
+        return createSentence('action', describeChange(data.name, data.value));
       case 'partitioned':
-        return say('trouble', describePartition(data.sides, name));
+        return createSentence('trouble', describePartition(data.sides, name));
       case 'healed':
-        return say('milestone', 'the network is connected again');
+        return createSentence('milestone', 'the network is connected again');
       case 'linkCut':
-        return say(
+        return createSentence(
           'trouble',
           data.bothWays
             ? `${name(data.from)} and ${name(data.to)} cannot reach each other`
             : `${name(data.from)} cannot reach ${name(data.to)}`,
         );
       case 'linkMended':
-        return say('milestone', 'the link works again');
+        return createSentence('milestone', 'the link works again');
       case 'linkSlowed': {
         const [from, to] = [name(data.from), name(data.to)];
         const direction = data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
-        return say('trouble', `messages ${direction} take ${seconds(data.byMicros / 1000)} longer`);
+        return createSentence(
+          'trouble',
+          `messages ${direction} take ${formatMsOrSeconds(data.byMicros / 1000)} longer`,
+        );
       }
       case 'messageAwaited':
-        return say('action', describeAwaited(data));
+        return createSentence('action', describeAwaited(data));
       case 'messageNotAwaited':
-        return say('action', 'the next message is delivered normally after all');
+        return createSentence('action', 'the next message is delivered normally after all');
       case 'messageDelayed':
-        return say('trouble', `a message to ${address} is delayed by ${seconds(data.byMicros / 1000)}`);
+        return createSentence(
+          'trouble',
+          `a message to ${address} is delayed by ${formatMsOrSeconds(data.byMicros / 1000)}`,
+        );
       case 'messageDropped':
         return describeDropped(entry.address, data);
       case 'commandMissed':
-        return say('action', `nothing happens: ${name(data.reason)}`);
+        return createSentence('action', `nothing happens: ${name(data.reason)}`);
       default:
         return undefined;
     }
@@ -129,7 +135,7 @@ export function kernelSentences<W extends WorldTypes>(
     if (parameter?.kind === 'number' && typeof value === 'number') {
       const word = parameter.words?.[value];
       if (word !== undefined) return `“${word}”`;
-      if (parameter.unit === 'ms') return seconds(value);
+      if (parameter.unit === 'ms') return formatMsOrSeconds(value);
       if (parameter.unit === 'perSecond') return `${String(value)} a second`;
     }
     return String(value);
@@ -139,14 +145,14 @@ export function kernelSentences<W extends WorldTypes>(
     const about = data.messageKind === undefined ? '' : ` (${data.messageKind})`;
     const from = data.from === undefined ? '' : ` from ${name(data.from)}`;
     const to = data.to === undefined ? '' : ` to ${name(data.to)}`;
-    const fate = data.byMicros === undefined ? 'lost' : `${seconds(data.byMicros / 1000)} late`;
+    const fate = data.byMicros === undefined ? 'lost' : `${formatMsOrSeconds(data.byMicros / 1000)} late`;
     return `the next message${about}${from}${to} will be ${fate}`;
   }
 
   function describeDropped(to: string, data: KernelEntry<'messageDropped'>['data']): Sentence {
     const reason = DROP_REASONS[data.reason];
     const { level, words: kind, about, itemId } = ofMessage(data.message, data.reason);
-    return say(
+    return createSentence(
       level,
       `a message (${kind})${about} from ${name(data.from)} to ${name(to)} does not arrive: ${reason}`,
       itemId,

@@ -1,19 +1,19 @@
 import type { KernelCommand } from '../kernel/kernelCommand.ts';
-import { blockedBy } from '../kernel/network.ts';
+import { findBlockingRule } from '../kernel/network.ts';
 import type { Address, KernelEntry, WorldTypes } from '../kernel/types.ts';
-import type { Because, Chronicle } from './chronicle.ts';
+import type { ExplanationSentence, RunHistory } from './chronicle.ts';
 import type { Remedy } from './why.ts';
 
 /** A fault that still blocks a process at the end of a run, with the command that removes it. */
-export type Obstacle = Because & {
+export type Obstacle = ExplanationSentence & {
   readonly act: Extract<KernelCommand, { do: 'restart' | 'resume' | 'heal' | 'mend' }>;
   readonly label: string;
 };
 
 /** The obstacle for a crash, pause, partition or cut link. */
-export function obstacle(
+export function createObstacle(
   fault: KernelEntry<'crashed' | 'paused' | 'partitioned' | 'linkCut'>,
-  run: Chronicle,
+  run: RunHistory,
 ): Obstacle {
   const { address } = fault;
   const reason = run.fault(fault);
@@ -32,24 +32,24 @@ export function obstacle(
 }
 
 /** The obstacle if a process is crashed or paused. */
-export function isOut(who: Address, run: Chronicle): Obstacle | undefined {
+export function findProcessObstacle(who: Address, run: RunHistory): Obstacle | undefined {
   const status = run.run.end.process(who)?.status;
   if (status !== 'crashed' && status !== 'paused') return undefined;
   const fault = run.last(status, ({ address }) => address === who);
-  return fault && obstacle(fault, run);
+  return fault && createObstacle(fault, run);
 }
 
 /** The partition or cut link that blocks two processes, in at least one direction. */
-export function apart(one: Address, other: Address, run: Chronicle): Obstacle | undefined {
+export function findNetworkObstacle(one: Address, other: Address, run: RunHistory): Obstacle | undefined {
   const rules = run.run.end.rules();
-  const rule = blockedBy(rules, one, other) ?? blockedBy(rules, other, one);
+  const rule = findBlockingRule(rules, one, other) ?? findBlockingRule(rules, other, one);
   const fault = rule && run.last(['partitioned', 'linkCut'], ({ data }) => data.id === rule.id);
-  return fault && obstacle(fault, run);
+  return fault && createObstacle(fault, run);
 }
 
 /** What keeps one process from getting a reply from another: the other is down, or the network blocks them. */
-export const hindrance = (who: Address, of: Address, run: Chronicle): Obstacle | undefined =>
-  isOut(of, run) ?? apart(who, of, run);
+export const findObstacle = (who: Address, of: Address, run: RunHistory): Obstacle | undefined =>
+  findProcessObstacle(of, run) ?? findNetworkObstacle(who, of, run);
 
 /**
  * A remedy that removes an obstacle. Its command is a kernel command, so it suits any world that has what `proves`
@@ -57,7 +57,7 @@ export const hindrance = (who: Address, of: Address, run: Chronicle): Obstacle |
  */
 export type ObstacleRemedy<W extends WorldTypes> = Pick<Obstacle, 'act' | 'label'> & Pick<Remedy<W>, 'proves'>;
 
-export const ending = <W extends WorldTypes>(
+export const toRemedy = <W extends WorldTypes>(
   { act, label }: Obstacle,
   proves: Remedy<W>['proves'],
 ): ObstacleRemedy<W> => ({ act, label, proves });

@@ -1,8 +1,8 @@
 import { areConnected } from '../kernel/network.ts';
-import { microsOfMs, msOfMicros } from '../kernel/time.ts';
+import { microsToMs, msToMicros } from '../kernel/time.ts';
 import { isKind } from '../kernel/trace.ts';
 import type { Address, Micros, Rule, TraceEntry, WorldTypes, WorldView } from '../kernel/types.ts';
-import { spoken } from '../scenarios/names.ts';
+import { withDisplayNames } from '../scenarios/names.ts';
 import type { Scenario, ScenarioOf, World } from '../scenarios/types.ts';
 import { EntryIndex } from './entryIndex.ts';
 
@@ -31,8 +31,8 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   private readonly subjects: readonly string[];
   private readonly scripted: ReadonlySet<Micros>;
   /** Maps the entry ids of random commands, and of the faults they caused, to the command's ordinal. */
-  private readonly drawn = new Map<number, number>();
-  private draws = 0;
+  private readonly randomFaultOrdinals = new Map<number, number>();
+  private randomFaultCount = 0;
 
   constructor(
     readonly scenario: ScenarioOf<W>,
@@ -41,15 +41,16 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     super();
     this.parameters = scenario.parameters;
     this.subjects = findSubjects(scenario);
-    this.scripted = new Set(scenario.script.map(({ atMs }) => microsOfMs(atMs)));
+    this.scripted = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
   }
 
   hear(entry: TraceEntry<W>): void {
     this.nowMs = msOf(entry);
-    if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros)) this.drawn.set(entry.id, ++this.draws);
+    if (entry.kind === 'commandGiven' && !this.scripted.has(entry.atMicros))
+      this.randomFaultOrdinals.set(entry.id, ++this.randomFaultCount);
     // A resume is caused by its pause, so it inherits the ordinal.
-    if (FAULTS.has(entry.kind) && this.drawn.has(entry.causeId))
-      this.drawn.set(entry.id, this.drawn.get(entry.causeId)!);
+    if (FAULTS.has(entry.kind) && this.randomFaultOrdinals.has(entry.causeId))
+      this.randomFaultOrdinals.set(entry.id, this.randomFaultOrdinals.get(entry.causeId)!);
     if (isKind(entry, 'parameterChanged'))
       this.parameters = { ...this.parameters, [entry.data.name]: entry.data.value };
     this.rules = rulesAfter(this.rules, entry);
@@ -71,7 +72,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
 
   /** Whether this is a random fault beyond the first few. Scripted faults never are. */
   isOneOfMany({ id }: TraceEntry): boolean {
-    return (this.drawn.get(id) ?? 0) > MAX_CAPTIONED_RANDOM_FAULTS;
+    return (this.randomFaultOrdinals.get(id) ?? 0) > MAX_CAPTIONED_RANDOM_FAULTS;
   }
 
   /** Whether no command has been issued since the scenario's opening time. */
@@ -105,7 +106,7 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
     return this.rules.some(({ id }) => id === data.id);
   }
 
-  readonly name = (address: unknown): string => spoken(this.world, String(address));
+  readonly name = (address: unknown): string => withDisplayNames(this.world, String(address));
 }
 
 /** A story with access to the simulation's current view, so that current state can be read from the processes. */
@@ -119,7 +120,7 @@ export class LiveStory<W extends WorldTypes = WorldTypes> extends Story<W> {
   }
 }
 
-export const msOf = ({ atMicros }: TraceEntry): number => msOfMicros(atMicros);
+export const msOf = ({ atMicros }: TraceEntry): number => microsToMs(atMicros);
 
 /** The jobs and processes that the question names. Captions about them have priority. */
 function findSubjects({ question = '', watch = '' }: Scenario): readonly string[] {

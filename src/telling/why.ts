@@ -8,7 +8,14 @@ import type {
   TraceEntry,
   WorldTypes,
 } from '../kernel/types.ts';
-import { type Because, type Broken, because, Chronicle, type RecordedRun, type Silence } from './chronicle.ts';
+import {
+  because,
+  type ExplanationSentence,
+  type RecordedRun,
+  type RecordedViolation,
+  RunHistory,
+  type Silence,
+} from './chronicle.ts';
 import { plainText } from './wording.ts';
 
 /** What a person can ask about. */
@@ -42,14 +49,14 @@ export type Remedy<W extends WorldTypes = WorldTypes> = Cure<W> & {
    * What the second run shows; undefined if it does not help there, or if the situation never came about. `asItIs`: the run that
    * was asked about, as long as the other one.
    */
-  proves(other: Chronicle<W>, asItIs: () => Chronicle<W>): string | undefined;
+  proves(other: RunHistory<W>, asItIs: () => RunHistory<W>): string | undefined;
 };
 
 export type Reason<W extends WorldTypes = WorldTypes> = {
   /** "Why did nobody lead?" */
   readonly question: string;
   /** The nearest reason first, then what began it. */
-  readonly because: readonly (Because | undefined)[];
+  readonly because: readonly (ExplanationSentence | undefined)[];
   readonly remedies?: readonly Remedy<W>[];
 };
 
@@ -57,15 +64,15 @@ export type Reason<W extends WorldTypes = WorldTypes> = {
 export type Reasons<W extends WorldTypes = WorldTypes> = {
   /** By kind of entry. Where one event led to several, the first of these kinds says most. */
   readonly entry: {
-    readonly [Kind in EntryKind<W>]?: (entry: EntryOf<W, Kind>, run: Chronicle<W>) => Reason<W> | undefined;
+    readonly [Kind in EntryKind<W>]?: (entry: EntryOf<W, Kind>, run: RunHistory<W>) => Reason<W> | undefined;
   };
   /** What became of a job, or what it waits for. */
-  job?(jobId: number, run: Chronicle<W>): Reason<W> | undefined;
+  job?(jobId: number, run: RunHistory<W>): Reason<W> | undefined;
   /** What a process waits for, or why it stands as it does. */
-  address?(address: Address, run: Chronicle<W>, atMicros: Micros): Reason<W> | undefined;
-  noLeader?(run: Chronicle<W>, atMicros: Micros): Reason<W> | undefined;
+  address?(address: Address, run: RunHistory<W>, atMicros: Micros): Reason<W> | undefined;
+  noLeader?(run: RunHistory<W>, atMicros: Micros): Reason<W> | undefined;
   /** Why a promise is broken, where the entry that broke it does not say enough. */
-  promise?(broken: Broken, run: Chronicle<W>): Pick<Reason, 'because'> | undefined;
+  promise?(broken: RecordedViolation, run: RunHistory<W>): Pick<Reason, 'because'> | undefined;
 };
 
 export type Step = { readonly text: string; readonly entryIds: readonly number[]; readonly silence?: Silence };
@@ -86,7 +93,7 @@ export function why(
   run: RecordedRun,
   reasons: Reasons,
 ): { readonly answer: Answer; withRemedy(rerun: (cure?: Cure) => RecordedRun): Answer } | undefined {
-  const chronicle = new Chronicle(run, knownMicros, ownMicros);
+  const chronicle = new RunHistory(run, knownMicros, ownMicros);
   const reason = reasonOf(about, atMicros, chronicle, reasons);
   if (reason === undefined) return undefined;
   const steps = stepsOf(reason.because);
@@ -95,10 +102,10 @@ export function why(
   return {
     answer,
     withRemedy(rerun) {
-      let whole: Chronicle | undefined;
-      const asItIs = () => (whole ??= new Chronicle(rerun()));
+      let whole: RunHistory | undefined;
+      const asItIs = () => (whole ??= new RunHistory(rerun()));
       for (const { proves, ...remedy } of reason.remedies ?? []) {
-        const text = proves(new Chronicle(rerun(remedy)), asItIs);
+        const text = proves(new RunHistory(rerun(remedy)), asItIs);
         if (text === undefined) continue;
         return { ...answer, steps: steps.slice(0, SENTENCES_MOST - 1), remedy: { ...remedy, text } };
       }
@@ -118,7 +125,7 @@ function stepsOf(reasons: Reason['because']): readonly Step[] {
   return [...said.values()];
 }
 
-function reasonOf(about: Thing, atMicros: Micros, run: Chronicle, reasons: Reasons): Reason | undefined {
+function reasonOf(about: Thing, atMicros: Micros, run: RunHistory, reasons: Reasons): Reason | undefined {
   switch (about.kind) {
     case 'noLeader':
       return reasons.noLeader?.(run, atMicros);
@@ -141,15 +148,15 @@ function reasonOf(about: Thing, atMicros: Micros, run: Chronicle, reasons: Reaso
 /** Why something happened: the world's reason, or else what led there. */
 export function whyEntry<W extends WorldTypes>(
   entry: TraceEntry<W>,
-  run: Chronicle<W>,
+  run: RunHistory<W>,
   reasons: Reasons<W>,
 ): Reason<W> | undefined;
-export function whyEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | undefined {
+export function whyEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason | undefined {
   return ofEntry(entry, run, reasons) ?? told(entry, run);
 }
 
 /** A promise breaks where a message arrives; what its process noted then says more. Else the next cause that has a reason. */
-function ofEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | undefined {
+function ofEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason | undefined {
   for (const link of run.chain(entry)) {
     const here = [link, ...run.notes(link)];
     for (const [kind, reasonFor] of Object.entries(reasons.entry))
@@ -161,7 +168,7 @@ function ofEntry(entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason | 
   return undefined;
 }
 
-function ofPromise(broken: Broken, entry: TraceEntry, run: Chronicle, reasons: Reasons): Reason {
+function ofPromise(broken: RecordedViolation, entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason {
   const question = `Why is “${broken.title}” broken?`;
   const reason = reasons.promise?.(broken, run) ?? ofEntry(entry, run, reasons);
   if (reason !== undefined) return { question, because: reason.because };
@@ -169,7 +176,7 @@ function ofPromise(broken: Broken, entry: TraceEntry, run: Chronicle, reasons: R
 }
 
 /** Somebody who is down or paused does nothing else that needs a reason. */
-function ofBody(address: Address, run: Chronicle, atMicros: Micros): Reason | undefined {
+function ofBody(address: Address, run: RunHistory, atMicros: Micros): Reason | undefined {
   const last = run.last(
     ['crashed', 'restarted', 'paused', 'resumed'],
     (one) => one.address === address && one.atMicros <= atMicros,
@@ -181,7 +188,7 @@ function ofBody(address: Address, run: Chronicle, atMicros: Micros): Reason | un
 }
 
 /** Where the world has no reason of its own: what led there, in the sentences of the log, the nearest first. */
-function told(entry: TraceEntry, run: Chronicle): Reason | undefined {
+function told(entry: TraceEntry, run: RunHistory): Reason | undefined {
   const { world } = run.run;
   const links = run.chain(entry).flatMap((link) => {
     const text = world.tell(link)?.text;

@@ -1,24 +1,28 @@
 import { parseAddress } from '../kernel/addresses.ts';
 import type { Address, Micros } from '../kernel/types.ts';
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** "2, 3 and 5". */
-export const listed = (words: readonly (string | number)[]): string =>
+export const formatList = (words: readonly (string | number)[]): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 
 /** [5, 7, 9] → "jobs 5, 7 and 9". More than four become a count. */
-export function jobs(ids: readonly number[]): string {
+export function formatJobs(ids: readonly number[]): string {
   const all = [...new Set(ids)].sort((a, b) => a - b);
   if (all.length === 1) return `job ${all[0]}`;
-  return all.length <= 4 ? `jobs ${listed(all)}` : `${all.length} jobs`;
+  return all.length <= 4 ? `jobs ${formatList(all)}` : `${all.length} jobs`;
 }
 
 /** Larger groups become a count: "53 workers". */
 const MAX_NAMED = 8;
 
 /** server-2, server-3 and client-1 → "servers 2 and 3 and client 1". */
-export function them(addresses: readonly Address[], nameOf: (address: Address) => string, conjunction = 'and'): string {
+export function formatProcesses(
+  addresses: readonly Address[],
+  nameOf: (address: Address) => string,
+  conjunction = 'and',
+): string {
   const byKind = new Map<string, number[]>();
   const alone: string[] = [];
   for (const address of new Set(addresses)) {
@@ -31,14 +35,14 @@ export function them(addresses: readonly Address[], nameOf: (address: Address) =
     const plural = `${nameOf(`${kind}-1`).replace(/ 1$/, '')}s`;
     return numbers.length > MAX_NAMED
       ? `${numbers.length} ${plural}`
-      : `${plural} ${listed(numbers.sort((a, b) => a - b))}`;
+      : `${plural} ${formatList(numbers.sort((a, b) => a - b))}`;
   });
   const all = [...groups, ...alone];
-  return all.length === 2 ? all.join(` ${conjunction} `) : listed(all);
+  return all.length === 2 ? all.join(` ${conjunction} `) : formatList(all);
 }
 
 /** Formats a duration: "146 ms", "4.8 seconds". */
-export function span(ms: number): string {
+export function formatSpan(ms: number): string {
   if (ms < 999.5) return `${Math.round(ms)} ms`;
   if (ms >= 3_600_000) return ms < 5_400_000 ? '1 hour' : `${Math.round(ms / 3_600_000)} hours`;
   const seconds = Math.round(ms / 100) / 10;
@@ -46,12 +50,12 @@ export function span(ms: number): string {
 }
 
 /** Formats a delay: "3 seconds later", "at once". */
-export const later = (ms: number): string => (ms < 0.5 ? 'at once' : `${span(ms)} later`);
+export const formatDelay = (ms: number): string => (ms < 0.5 ? 'at once' : `${formatSpan(ms)} later`);
 
-export const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
+export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
 
 const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
-export function nth(count: number): string {
+export function formatOrdinal(count: number): string {
   const suffix = count % 100 > 10 && count % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][count % 10] ?? 'th');
   return ORDINALS[count] ?? `${count}${suffix}`;
 }
@@ -60,19 +64,19 @@ export function nth(count: number): string {
  * A time reference for a sentence. It is encoded as `at {700000}`, so that the UI can render it as a link to that time,
  * "at 0.7 s" (`splitTimeLinks`).
  */
-export const moment = ({ atMicros }: { readonly atMicros: Micros }): string => `at {${Math.round(atMicros)}}`;
+export const timeLink = ({ atMicros }: { readonly atMicros: Micros }): string => `at {${Math.round(atMicros)}}`;
 
 export type TextPart = { readonly text: string; readonly atMicros?: Micros };
 
 /** Splits a sentence into plain text and time links. */
-export const partsOf = (sentence: string): readonly TextPart[] =>
+export const splitTimeLinks = (sentence: string): readonly TextPart[] =>
   sentence.split(/\{(\d+)\}/).flatMap((part, index) => {
     if (index % 2 === 0) return part === '' ? [] : [{ text: part }];
     return [{ text: formatTime(Number(part)), atMicros: Number(part) }];
   });
 
 export const plainText = (sentence: string): string =>
-  partsOf(sentence)
+  splitTimeLinks(sentence)
     .map(({ text }) => text)
     .join('');
 

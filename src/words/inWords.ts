@@ -14,10 +14,10 @@ export function timesInWords(count: number): string {
 }
 
 /** Formats milliseconds as seconds: 3_500 → "3.5 seconds". */
-export function secondsOf(ms: number): string {
+export function formatSecondsInWords(ms: number): string {
   return ms === 1_000 ? '1 second' : `${ms / 1_000} seconds`;
 }
 
-export function capital(text: string): string {
+export function capitalizeFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

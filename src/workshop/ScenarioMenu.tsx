@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useSession, useTheSession } from '../panels/useSession.ts';
 import type { Session } from '../playback/session.ts';
-import { fitBeside, sideBySide } from '../scenarios/beside.ts';
+import { areComparable, sideBySide } from '../scenarios/beside.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { Menu, type MenuItem, type MenuProps } from '../ui/index.ts';
 import { isListed } from '../worlds/worldIndex.ts';
@@ -66,7 +66,7 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
     // The other one of a pair takes its place at the same moment.
     ...twins.map((twin) => itemOf(twin, session.getState().openTwin)),
     ...twins
-      .filter((twin) => twin !== opened && fitBeside(opened, twin))
+      .filter((twin) => twin !== opened && areComparable(opened, twin))
       .map((twin) => ({
         id: `beside-${twin.preset}`,
         label: `Beside “${twin.title}”`,

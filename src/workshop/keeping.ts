@@ -1,7 +1,7 @@
-import { msOfMicros } from '../kernel/time.ts';
+import { microsToMs } from '../kernel/time.ts';
 import type { Session } from '../playback/session.ts';
 import type { SessionState } from '../playback/types.ts';
-import { LINK_CHARACTERS_MOST, type LinkView } from '../scenarios/linkForm.ts';
+import { type LinkView, MAX_LINK_LENGTH } from '../scenarios/linkForm.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { inLesson, linkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';
@@ -66,7 +66,7 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
       const link = isViewStale ? linkOf(scenario, linkView) : undefined;
       if (link !== undefined) isViewStale = false;
       // A run that is too long for a link keeps the URL that it came with.
-      const fits = link !== undefined && link.length <= LINK_CHARACTERS_MOST;
+      const fits = link !== undefined && link.length <= MAX_LINK_LENGTH;
       return keepPlace(entry, { viewMs, fragment: fits ? inLesson(link, lesson?.id, lesson?.stage) : undefined });
     }
     isViewStale = false;
@@ -115,7 +115,7 @@ const isViewChanged = (state: SessionState, before: SessionState): boolean =>
 
 /** Where the view stands or is going, in milliseconds. */
 function placeMsOf({ viewMicros, goingMicros }: SessionState): number {
-  return msOfMicros(goingMicros ?? viewMicros);
+  return microsToMs(goingMicros ?? viewMicros);
 }
 
 /** The moment for a link; nothing where the scenario opens there by itself. */

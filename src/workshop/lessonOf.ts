@@ -1,5 +1,5 @@
 import { type StageId, stageIds } from '../lessons/lesson.ts';
-import { oneOf, show } from '../scenarios/sentences.ts';
+import { describeValue, oneOf } from '../scenarios/sentences.ts';
 import type { Problem } from '../scenarios/types.ts';
 import { openings } from '../worlds/openings.prepared.ts';
 
@@ -25,10 +25,10 @@ export function lessonProblemOf(query: URLSearchParams): Problem | undefined {
   const named = query.get('lesson');
   if (named === null) return undefined;
   if (!openings.some(({ id }) => id === named)) {
-    const sentence = `there is no open workshop ${show(named)}: expected ${oneOf(openings.map(({ id }) => id))}`;
+    const sentence = `there is no open workshop ${describeValue(named)}: expected ${oneOf(openings.map(({ id }) => id))}`;
     return { where: 'lesson', sentence };
   }
   const stage = query.get('stage');
   if (stage === null || stageIds.some((id) => id === stage)) return undefined;
-  return { where: 'stage', sentence: `a workshop has no stage ${show(stage)}: expected ${oneOf(stageIds)}` };
+  return { where: 'stage', sentence: `a workshop has no stage ${describeValue(stage)}: expected ${oneOf(stageIds)}` };
 }

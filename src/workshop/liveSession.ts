@@ -1,6 +1,6 @@
 import { type ComponentType, createContext, useContext } from 'react';
-import type { Attacked } from '../exercises/news.ts';
-import type { TriedSituation } from '../exercises/tries.ts';
+import type { StressTestProgress } from '../exercises/news.ts';
+import type { GradedSituation } from '../exercises/tries.ts';
 import type { Session } from '../playback/session.ts';
 import type { Answer, Scenario } from '../scenarios/types.ts';
 
@@ -29,9 +29,9 @@ export type ParticipantSession = LiveSessionBase & {
   readonly role: 'participant';
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
   /** Reports how the participant's rule did in the situations of an exercise. */
-  readonly reportChecks: (exerciseId: string, situations: readonly TriedSituation[]) => void;
+  readonly reportChecks: (exerciseId: string, situations: readonly GradedSituation[]) => void;
   /** Reports how the same rule did in many random runs. */
-  readonly reportAttack: (exerciseId: string, result: Attacked) => void;
+  readonly reportAttack: (exerciseId: string, result: StressTestProgress) => void;
   /** Replaces the transport while the participant is following. */
   readonly FollowingBar: ComponentType;
   /** Sends the content of a lesson's text field to the presenter. */

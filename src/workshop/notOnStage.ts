@@ -1,11 +1,11 @@
 import { parseAddress } from '../kernel/addresses.ts';
 import type { Selection, SessionState } from '../playback/types.ts';
-import { spokenFirst } from '../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../scenarios/names.ts';
 
 /** That a link selects someone who is not on the stage, as a notice; undefined where everyone is there. */
 export function notOnStage({ world, frame }: SessionState, selection: Selection): string | undefined {
   if (selection.kind !== 'address' || frame.view.process(selection.id) !== undefined) return undefined;
-  const name = spokenFirst(world, selection.id);
+  const name = withDisplayNamesCapitalised(world, selection.id);
   const { kind, number } = parseAddress(selection.id);
   if (number === undefined) return `${name} does not exist in this run.`;
   const count = frame.view.addresses().filter((address) => parseAddress(address).kind === kind).length;

@@ -3,7 +3,7 @@ import { getWorldModule, type WorldModule } from '../panels/worldModules.ts';
 import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../scenarios/linkForm.ts';
 import { unpackLink } from '../scenarios/linkPacking.ts';
 import { openSplitLink } from '../scenarios/linkReading.ts';
-import { accept, oneOf, refuse, show } from '../scenarios/sentences.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { worldOfLink } from '../worlds/worldOfLink.ts';
 import { worldOf } from './catalogues.ts';
@@ -32,5 +32,5 @@ function withKnownPanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   const world = worldOf(opened.value.scenario.world);
   const ids = world === undefined ? [] : panelsOf(world).map(({ id }) => id);
   if (ids.includes(panel)) return opened;
-  return refuse('p', `the link's p (panel) is ${show(panel)}: expected ${oneOf(ids, ids.length)}`);
+  return refuse('p', `the link's p (panel) is ${describeValue(panel)}: expected ${oneOf(ids, ids.length)}`);
 }

@@ -2,7 +2,7 @@ import type { Json, ParamOverrides, WorldTypes } from '../kernel/types.ts';
 import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
 import type { RecordedRun } from '../telling/chronicle.ts';
-import type { Fault } from '../telling/entries.ts';
+import type { CheckFailure } from '../telling/entries.ts';
 
 /** A way to write the rule: as code to read, and as the same function, which runs here. */
 export type Version = {
@@ -34,7 +34,7 @@ export type Check<W extends WorldTypes = WorldTypes> = {
   /** "Every job survives the outage". */
   readonly title: string;
   readonly situations: readonly string[];
-  judge(run: RecordedRun<W>): Fault | undefined;
+  judge(run: RecordedRun<W>): CheckFailure | undefined;
 };
 
 /** Something that a learner's code can use, as an editor completes it. */
@@ -139,7 +139,7 @@ export function scenarioOf(
 const BEFORE_MS = 4_000;
 
 /** A run of a rule as it opens to be watched: a little before the fault, where it stops and says what went wrong. */
-export function toWatch(scenario: Scenario, fault: Fault | undefined): Scenario {
+export function toWatch(scenario: Scenario, fault: CheckFailure | undefined): Scenario {
   if (fault === undefined) return scenario;
   const atMs = fault.atMicros / 1_000;
   const opensAtMs = Math.max(0, Math.floor(atMs - BEFORE_MS * scenario.speed));

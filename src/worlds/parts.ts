@@ -1,6 +1,6 @@
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import type { LaneDescription } from '../stage/spaceTime/laneWorld.ts';
-import type { StageWorld } from '../stage/stageWorld.ts';
+import type { SceneDescription } from '../stage/stageWorld.ts';
 import { byWorld } from './order.ts';
 
 /*
@@ -12,7 +12,7 @@ import { byWorld } from './order.ts';
 export const catalogueLoaders = byWorld(import.meta.glob<Catalogue>('./*/catalogue.ts', { import: 'catalogue' }));
 
 /** How it is drawn. */
-export const stageLoaders = byWorld(import.meta.glob<StageWorld>('./*/stage.ts', { import: 'stage' }));
+export const stageLoaders = byWorld(import.meta.glob<SceneDescription>('./*/stage.ts', { import: 'stage' }));
 
 /** What each process says on its lane, where all messages are drawn. */
 export const laneLoaders = byWorld(import.meta.glob<LaneDescription>('./*/lanes.ts', { import: 'lanes' }));

@@ -1,9 +1,9 @@
-import type { LessonWords } from '../lessons/lesson.ts';
-import { piecesOf } from '../lessons/pieces.ts';
+import type { LessonContent } from '../lessons/lesson.ts';
+import { getLessonSections } from '../lessons/pieces.ts';
 import { lessons } from './lessons.ts';
 import { library } from './released.ts';
 
-const words = import.meta.glob<LessonWords>('./*/lesson/words.ts', { import: 'words', eager: true });
+const words = import.meta.glob<LessonContent>('./*/lesson/words.ts', { import: 'words', eager: true });
 
 /** What people can take from each workshop into a lesson of their own. The build runs this file, so that nobody loads all words for a list. */
 export const pieces: readonly {
@@ -17,7 +17,7 @@ export const pieces: readonly {
   return {
     lesson: lesson.id,
     number: lesson.number,
-    pieces: piecesOf(lesson, own).map(({ id, title, cards }) => ({
+    pieces: getLessonSections(lesson, own).map(({ id, title, cards }) => ({
       id,
       title: title ?? library.find(({ preset }) => preset === id)!.title,
       isDeeper: !core.has(cards[0]!),

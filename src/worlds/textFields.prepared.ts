@@ -1,11 +1,11 @@
-import type { Card, LessonWords } from '../lessons/lesson.ts';
+import type { Card, LessonContent } from '../lessons/lesson.ts';
 
 /*
  * What the text fields of all lessons ask, by their ids: the wall and a phone keep what was written, also where no lesson is open. The build
  * runs this file (`scripts/prepared.ts`).
  */
 
-const words = import.meta.glob<LessonWords>('./*/lesson/words.ts', { import: 'words', eager: true });
+const words = import.meta.glob<LessonContent>('./*/lesson/words.ts', { import: 'words', eager: true });
 
 const fieldsOf = (cards: readonly Card[]): readonly (readonly [id: string, ask: string])[] =>
   cards.flatMap(({ guess, more = [] }) => [

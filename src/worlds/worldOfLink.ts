@@ -1,5 +1,5 @@
 import type { JsonObject } from '../scenarios/json.ts';
-import { refuseNameless, type SplitLink } from '../scenarios/linkForm.ts';
+import { refuseMissingScenario, type SplitLink } from '../scenarios/linkForm.ts';
 import { refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
 import { worldOfInput } from './inputWorld.ts';
@@ -12,7 +12,7 @@ export function worldOfLink({ keys }: SplitLink, content: JsonObject | undefined
     return world.ok ? world : refuse('link', `in the link, ${world.problem.sentence}`);
   }
   const s = keys.get('s');
-  if (s === undefined) return refuseNameless();
+  if (s === undefined) return refuseMissingScenario();
   const world = worldNamedBy({ preset: s });
   return world.ok ? world : refuse('s', `the link's s: ${world.problem.sentence}`);
 }

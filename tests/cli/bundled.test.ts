@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runScenario } from '../../src/lab/run.ts';
-import { planSweep, runJob } from '../../src/lab/sweep.ts';
+import { planSweep, runSweepJob } from '../../src/lab/sweep.ts';
 import { findPreset } from '../../src/scenarios/catalogue.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
@@ -54,7 +54,7 @@ describe('the bundled command', () => {
     const { status, stdout, stderr } = await sim(['sweep', 'naive', '--seeds', '1..40', '--hash']);
     const plan = planSweep(naive, catalogue, { seeds, hash: true });
     if (!plan.ok) throw new Error(plan.problem.sentence);
-    const expected = plan.value.jobs.map((job) => asJson(runJob(naive, job, workQueue, true)));
+    const expected = plan.value.jobs.map((job) => asJson(runSweepJob(naive, job, workQueue, true)));
     expect([status, stderr]).toEqual([0, '']);
     expect(
       stdout

@@ -7,7 +7,7 @@ import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { RuleHost } from '../../src/cli/context.ts';
 import { main } from '../../src/cli/main.ts';
 import { startProgram } from '../../src/cli/program.ts';
-import { decideWith, tryRule } from '../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { readLink } from '../../src/scenarios/link.ts';
 import { readScenarioText } from '../../src/scenarios/text.ts';
@@ -76,8 +76,8 @@ it('gives the same run with a program in another process as with the function', 
   const { decide, close } = startProgram(afterFailure, command, { ...ruleHost, onLog: (line) => log.push(line) });
   const place = { world: workQueue, library: catalogue.presets };
   for (const situation of afterFailure.situations) {
-    const byFunction = tryRule(afterFailure, situation, decideWith(afterFailure.starter), place).scenario;
-    expect(tryRule(afterFailure, situation, decide, place).scenario).toEqual(byFunction);
+    const byFunction = gradeSituation(afterFailure, situation, decideWith(afterFailure.starter), place).scenario;
+    expect(gradeSituation(afterFailure, situation, decide, place).scenario).toEqual(byFunction);
     const { rule: _, ...plain } = byFunction;
     const byProgram = runScenario(plain, workQueue, { hash: true, decider: { rule: afterFailure.rule, decide } });
     expect(byProgram.hash).toBe(runScenario(byFunction, workQueue, { hash: true }).hash);

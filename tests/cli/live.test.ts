@@ -3,7 +3,7 @@ import { test as base, describe, expect } from 'vitest';
 import { rankAddresses } from '../../src/cli/live/addresses.ts';
 import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
 import { siteAt } from '../../src/cli/live/site.ts';
-import type { News } from '../../src/gathering/messages.ts';
+import type { SessionUpdate } from '../../src/gathering/messages.ts';
 import { askAt, barePage, kill, PHONE, SECRET, startLive } from '../support/liveServer.ts';
 
 const NAME = nameOf(SECRET);
@@ -27,7 +27,7 @@ const test = base.extend('live', async ({}, { onCleanup }) => {
     act: (body: unknown) => post('act', body),
     steer: (body: unknown, key: string) => post('steer', body, { 'x-lockstep': key }),
     lead: (body: unknown, headers: Record<string, string> = { 'x-lockstep': SECRET }) => post('lead', body, headers),
-    news: async (key = PHONE): Promise<News> =>
+    news: async (key = PHONE): Promise<SessionUpdate> =>
       JSON.parse((await ask(`/live/${NAME}/news?heard=`, { headers: { 'x-lockstep': key } })).text),
   };
 });

@@ -1,8 +1,8 @@
 import { test as base, expect, vi } from 'vitest';
 import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
 import { main } from '../../src/cli/live/main.ts';
-import { CAPS } from '../../src/gathering/caps.ts';
-import type { News } from '../../src/gathering/messages.ts';
+import { LIVE_LIMITS } from '../../src/gathering/caps.ts';
+import type { SessionUpdate } from '../../src/gathering/messages.ts';
 import { askAt, barePage, kill, PHONE, startLive } from '../support/liveServer.ts';
 
 const SITE = 'https://workshop.example/';
@@ -39,7 +39,7 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
 });
 
 const clock = { viewMicros: 5, atMs: 1, speed: 0 };
-const newsIn = ({ text }: { readonly text: string }): News => JSON.parse(text);
+const newsIn = ({ text }: { readonly text: string }): SessionUpdate => JSON.parse(text);
 
 test('each trainer gets an address of their own, and phones find it there', async ({ host }) => {
   const [mine, yours] = [await host.begin(), await host.begin()];
@@ -84,7 +84,7 @@ test('a server that has forgotten everything still knows who leads, and whose ph
 });
 
 test('a trainer hears that all places are taken', async ({ host }) => {
-  const workshops = await Promise.all(Array.from({ length: CAPS.gatherings }, host.begin));
+  const workshops = await Promise.all(Array.from({ length: LIVE_LIMITS.gatherings }, host.begin));
   const late = await host.begin();
   const phones = await Promise.all(
     workshops.map(async ({ name, secret }) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runWish } from '../../src/exercises/codeRuns.ts';
-import type { CodeNews } from '../../src/exercises/news.ts';
+import { handleCodeRequest } from '../../src/exercises/codeRuns.ts';
+import type { CodeEvent } from '../../src/exercises/news.ts';
 import { loadEngine } from '../../src/exercises/sandbox/sandbox.ts';
 import { recordRun } from '../../src/lab/record.ts';
 import { checksOf, type Exercise } from '../../src/worlds/exercise.ts';
@@ -13,8 +13,8 @@ const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.
 
 /** Runs a stress test and returns its final result and any code error. */
 async function runStressTest({ id }: Exercise, code: string, runs: number) {
-  const events: CodeNews[] = [];
-  for await (const one of runWish({ do: 'attack', exercise: id, code, runs }, engine)) events.push(one);
+  const events: CodeEvent[] = [];
+  for await (const one of handleCodeRequest({ do: 'attack', exercise: id, code, runs }, engine)) events.push(one);
   const last = events.findLast((one) => one.kind === 'attacked')!;
   const broken = events.flatMap((one) => (one.kind === 'attacked' ? one.attacked.broken : []));
   return { ...last.attacked, broken, mistake: events.find((one) => one.kind === 'mistake')?.mistake };

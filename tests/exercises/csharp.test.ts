@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { decideWith, tryRule } from '../../src/exercises/grade.ts';
-import { placeOf } from '../../src/exercises/tries.ts';
+import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
+import { getGradingContext } from '../../src/exercises/tries.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 
@@ -23,7 +23,7 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
       for (const name of collectFieldNames(question)) names.add(name);
       return decideWith(exercise.starter)(question);
     };
-    tryRule(exercise, situation, decide, placeOf(situation));
+    gradeSituation(exercise, situation, decide, getGradingContext(situation));
     expect(names.size).toBeGreaterThan(1);
     const program = readFileSync(`docs/csharp/${id}/Program.cs`, 'utf8');
     const missing = [...names].filter(

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { runWish } from '../../src/exercises/codeRuns.ts';
-import { decideWith, tryRule } from '../../src/exercises/grade.ts';
-import type { CodeNews } from '../../src/exercises/news.ts';
+import { handleCodeRequest } from '../../src/exercises/codeRuns.ts';
+import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
+import type { CodeEvent } from '../../src/exercises/news.ts';
 import { loadEngine } from '../../src/exercises/sandbox/sandbox.ts';
-import { placeOf } from '../../src/exercises/tries.ts';
+import { getGradingContext } from '../../src/exercises/tries.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { chooseWorker } from '../../src/worlds/distribution/exercises/chooseWorker/index.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
@@ -14,14 +14,14 @@ const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.
 test.each([afterFailure, chooseWorker])('$id: records new decisions for an edited run', async (exercise) => {
   const { id, rule, solution, situations } = exercise;
   const [situation] = situations;
-  const place = placeOf(situation!);
-  const { scenario } = tryRule(exercise, situation!, decideWith(solution), place);
+  const place = getGradingContext(situation!);
+  const { scenario } = gradeSituation(exercise, situation!, decideWith(solution), place);
   const changed = { ...scenario, script: [{ atMs: 2_000, do: 'crash', target: 'worker-1' }, ...scenario.script] };
   const hashOf = (options: object, other = changed) => runScenario(other, place.world, { hash: true, ...options }).hash;
 
-  const events: CodeNews[] = [];
+  const events: CodeEvent[] = [];
   const request = { do: 'record', exercise: id, code: solution.code, scenario: changed } as const;
-  for await (const one of runWish(request, engine)) events.push(one);
+  for await (const one of handleCodeRequest(request, engine)) events.push(one);
   const [recorded] = events;
   if (recorded?.kind !== 'recorded') throw new Error(`expected decisions, got ${JSON.stringify(recorded)}`);
   const { decisions } = recorded.rule;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decideWith } from '../../src/exercises/grade.ts';
-import { loadEngine, readRule } from '../../src/exercises/sandbox/sandbox.ts';
-import { placeOf } from '../../src/exercises/tries.ts';
+import { compileRule, loadEngine } from '../../src/exercises/sandbox/sandbox.ts';
+import { getGradingContext } from '../../src/exercises/tries.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { recordRule } from '../../src/scenarios/recordedRule.ts';
@@ -17,9 +17,9 @@ test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
   '%s: sandboxed code, the built-in function and recorded decisions give the same run',
   async (_, exercise) => {
     const { rule, solution, situations } = exercise;
-    const open = readRule(engine, exercise, solution.code);
+    const open = compileRule(engine, exercise, solution.code);
     for (const situation of situations) {
-      const { world, library } = placeOf(situation);
+      const { world, library } = getGradingContext(situation);
       const scenario = scenarioOf(situation, library);
       const sandbox = await open();
       const recording = recordRule({ rule, decide: sandbox.decide });
@@ -59,7 +59,7 @@ test.each(MISTAKES.map((mistake) => [mistake[0], mistake] as const))('%s', async
 });
 
 test('reports a rule that is not exported', () => {
-  const open = readRule(engine, afterFailure, 'function afterFailure(failed) {\n  return giveUp();\n}');
+  const open = compileRule(engine, afterFailure, 'function afterFailure(failed) {\n  return giveUp();\n}');
   const sentence = 'Keep the line "export function afterFailure(…)": it is how the workers find your rule.';
   return expect(open()).rejects.toMatchObject({ mistake: { sentence } });
 });
@@ -68,7 +68,7 @@ test('truncates console output and strips control characters', async () => {
   const printed: string[] = [];
   const [first] = afterFailure.starter.code.split('\n');
   const print = 'console.log("a\\u001b[2J", 1n, [NaN], () => 7, new Error("b")); console.error("x".repeat(1e5));';
-  const open = readRule(engine, afterFailure, `${first}\n${print}\nreturn giveUp();\n}`);
+  const open = compileRule(engine, afterFailure, `${first}\n${print}\nreturn giveUp();\n}`);
   const sandbox = await open((line) => printed.push(line));
   sandbox.decide({ failed: { job: 1, attempt: 1, random: 0 } });
   sandbox.close();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { tryVersion } from '../../src/exercises/tries.ts';
+import { gradeVersion } from '../../src/exercises/tries.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { readLink, writeLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
@@ -11,7 +11,7 @@ import { catalogue } from '../../src/worlds/released.ts';
 describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
   test('shows four versions, of which only the solution passes every check', () => {
     const right = exercise.four.filter((version) =>
-      [...tryVersion({ exercise: id, version })].every(({ checks }) =>
+      [...gradeVersion({ exercise: id, version })].every(({ checks }) =>
         checks.every(({ fault }) => fault === undefined),
       ),
     );
@@ -21,7 +21,7 @@ describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s
   });
 
   test('its runs round-trip through a link, including the decisions', () => {
-    for (const { scenario } of tryVersion({ exercise: id, version: exercise.starter.id })) {
+    for (const { scenario } of gradeVersion({ exercise: id, version: exercise.starter.id })) {
       // Validate before writing, as the page does.
       const checked = checkScenario(scenario, catalogue);
       if (!checked.ok) throw new Error(checked.problem.sentence);

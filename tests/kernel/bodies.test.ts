@@ -248,7 +248,7 @@ describe('timers', () => {
       .runFor(100);
     expect(world.heard('a')).toEqual(['commanded', 'message hello from b', 'timer steady', 'timer restless']);
     expect(world.heard('b')).toEqual(['commanded', 'timer other']);
-    expect(world.snapshot().agenda).toEqual([]);
+    expect(world.snapshot().eventQueue).toEqual([]);
   });
 });
 

@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { instantOf, ownDuration, readClock, readElapsed, skewed, trueDuration } from '../../src/kernel/clock.ts';
+import {
+  readClock,
+  readElapsed,
+  skewClock,
+  toLocalDuration,
+  toTrueDuration,
+  toTrueTime,
+} from '../../src/kernel/clock.ts';
 import type { Clock } from '../../src/kernel/types.ts';
 import { ms, note, type PuppetState, persist, puppet, send, stage, timer, work } from '../support/stage.ts';
 
@@ -105,7 +112,7 @@ describe('a clock', () => {
     fc.assert(
       fc.property(clocks, fc.nat(1_000_000_000), fc.nat(100_000_000), (clock, sinceAnchor, ownMicros) => {
         const start = clock.anchorMicros + sinceAnchor;
-        const due = start + trueDuration(clock, ownMicros);
+        const due = start + toTrueDuration(clock, ownMicros);
         expect(readClock(clock, due) - readClock(clock, start)).toBeGreaterThanOrEqual(ownMicros);
         // … and fires at most one true microsecond late.
         if (due > start) expect(readClock(clock, due - 1) - readClock(clock, start)).toBeLessThanOrEqual(ownMicros);
@@ -122,15 +129,15 @@ describe('a clock', () => {
         fc.integer({ min: -5_000, max: 5_000 }),
         (clock, since, rate, offsetMs) => {
           const now = clock.anchorMicros + since;
-          expect(readClock(skewed(clock, now, undefined, rate), now)).toBe(readClock(clock, now));
-          expect(readClock(skewed(clock, now, offsetMs, undefined), now)).toBe(now + ms(offsetMs));
-          expect(skewed(clock, now, offsetMs, undefined).ratePpm).toBe(clock.ratePpm);
+          expect(readClock(skewClock(clock, now, undefined, rate), now)).toBe(readClock(clock, now));
+          expect(readClock(skewClock(clock, now, offsetMs, undefined), now)).toBe(now + ms(offsetMs));
+          expect(skewClock(clock, now, offsetMs, undefined).ratePpm).toBe(clock.ratePpm);
           // The first instant at which the clock shows this reading, or a later one.
-          expect(readClock(clock, instantOf(clock, readClock(clock, now)))).toBeGreaterThanOrEqual(
+          expect(readClock(clock, toTrueTime(clock, readClock(clock, now)))).toBeGreaterThanOrEqual(
             readClock(clock, now),
           );
-          expect(instantOf(clock, readClock(clock, now))).toBeLessThanOrEqual(now);
-          expect(readElapsed(skewed(clock, now, offsetMs, rate), now)).toBe(readElapsed(clock, now));
+          expect(toTrueTime(clock, readClock(clock, now))).toBeLessThanOrEqual(now);
+          expect(readElapsed(skewClock(clock, now, offsetMs, rate), now)).toBe(readElapsed(clock, now));
         },
       ),
     );
@@ -139,7 +146,7 @@ describe('a clock', () => {
   it('converts durations both ways to within one tick', () => {
     fc.assert(
       fc.property(clocks, fc.nat(1_000_000_000), (clock, trueMicros) => {
-        const back = trueDuration(clock, ownDuration(clock, trueMicros));
+        const back = toTrueDuration(clock, toLocalDuration(clock, trueMicros));
         const worth = Math.ceil(1_000_000 / clock.ratePpm);
         expect(back).toBeLessThanOrEqual(trueMicros);
         expect(trueMicros - back).toBeLessThanOrEqual(worth);

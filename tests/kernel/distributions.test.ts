@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drawsOf, meanOf, sample } from '../../src/kernel/distributions.ts';
+import { distributionMean, getDrawCount, sample } from '../../src/kernel/distributions.ts';
 import { draw } from '../../src/kernel/random.ts';
 import type { Distribution } from '../../src/kernel/types.ts';
 
@@ -108,7 +108,7 @@ describe.each(CASES)('samples of $distribution', ({ distribution, mean, deviatio
     }
   });
   it('have the mean that distributionMean returns', () => {
-    expect(meanOf(distribution) / mean).toBeCloseTo(1, 12);
+    expect(distributionMean(distribution) / mean).toBeCloseTo(1, 12);
   });
 });
 
@@ -126,7 +126,7 @@ describe('sample', () => {
         expect(Number.isSafeInteger(value), `${distribution.kind} at ${edge}`).toBe(true);
         expect(value).toBeGreaterThanOrEqual(0);
         expect(Object.is(value, -0)).toBe(false);
-        expect(drawn).toBe(drawsOf(distribution));
+        expect(drawn).toBe(getDrawCount(distribution));
       }
     }
   });
@@ -138,11 +138,11 @@ describe('sample', () => {
     expect(sample({ kind: 'constant', micros: 1_500 }, noDraw)).toBe(1_500);
     expect(sample({ kind: 'constant', micros: 0.6 }, noDraw)).toBe(1);
     expect(sample({ kind: 'constant', micros: -5 }, noDraw)).toBe(0);
-    expect(meanOf({ kind: 'constant', micros: 1_500 })).toBe(1_500);
+    expect(distributionMean({ kind: 'constant', micros: 1_500 })).toBe(1_500);
   });
 
   it('is monotonic in the draw for single-draw distributions', () => {
-    for (const distribution of ALL.filter((d) => drawsOf(d) === 1)) {
+    for (const distribution of ALL.filter((d) => getDrawCount(d) === 1)) {
       const at = (u: number) => sample(distribution, () => u);
       for (let i = 1; i < 100; i += 1) expect(at(i / 100)).toBeGreaterThan(at((i - 1) / 100));
     }

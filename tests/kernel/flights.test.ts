@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Flights } from '../../src/kernel/flights.ts';
+import { InFlightMessages } from '../../src/kernel/flights.ts';
 import type { InFlight } from '../../src/kernel/types.ts';
 
 const createFlight = (id: number, held = false) => ({ id, held }) as InFlight;
@@ -13,7 +13,7 @@ const step = fc.record({
 test('InFlightMessages behaves like a Map by sequence number, and its copies are immutable', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 200, maxLength: 400 }), fc.boolean(), (steps, isWatched) => {
-      let flights = new Flights();
+      let flights = new InFlightMessages();
       const model = new Map<number, InFlight>();
       const copies: [unknown, unknown][] = [];
       let last = 0;
@@ -34,7 +34,7 @@ test('InFlightMessages behaves like a Map by sequence number, and its copies are
         else if (isWatched) {
           const copy = flights.copy();
           copies.push([copy, { seqs: [...model.keys()], flights: [...model.values()] }]);
-          if (number % 2 === 0) flights = new Flights(copy);
+          if (number % 2 === 0) flights = new InFlightMessages(copy);
         }
         expect([flights.size, flights.get(seq)]).toEqual([model.size, model.get(seq)]);
       }

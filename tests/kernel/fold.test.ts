@@ -17,7 +17,7 @@ describe('folds over a trace', () => {
       steps += 1;
       return (count as number) + 1;
     };
-    const shared: Omit<Fold, 'id'> = { hears: ENTRY_KINDS, start: 0, step };
+    const shared: Omit<Fold, 'id'> = { entryKinds: ENTRY_KINDS, start: 0, step };
     const runner = new FoldRunner([{ id: 'first', ...shared } as Fold, { id: 'second', ...shared } as Fold]);
     feed(runner, crashed);
     expect(steps).toBe(1);
@@ -27,10 +27,10 @@ describe('folds over a trace', () => {
   it('keeps folds separate if their start states or entry kinds differ', () => {
     const step = (count: unknown) => (count as number) + 1;
     const runner = new FoldRunner([
-      { id: 'fromZero', hears: ENTRY_KINDS, start: 0, step } as Fold,
-      { id: 'fromTen', hears: ENTRY_KINDS, start: 10, step } as Fold,
-      { id: 'deaf', hears: ['restarted'], start: 0, step } as Fold,
-      { id: 'everything', hears: 'everything', start: 0, step } as Fold,
+      { id: 'fromZero', entryKinds: ENTRY_KINDS, start: 0, step } as Fold,
+      { id: 'fromTen', entryKinds: ENTRY_KINDS, start: 10, step } as Fold,
+      { id: 'deaf', entryKinds: ['restarted'], start: 0, step } as Fold,
+      { id: 'everything', entryKinds: 'everything', start: 0, step } as Fold,
     ]);
     feed(runner, crashed);
     feed(runner, { ...crashed, id: 2, kind: 'paused' });

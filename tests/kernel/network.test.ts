@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { blockedBy, decideFate } from '../../src/kernel/network.ts';
+import { decideDelivery, findBlockingRule } from '../../src/kernel/network.ts';
 import { hashSubject } from '../../src/kernel/random.ts';
 import type { Rule } from '../../src/kernel/types.ts';
 import { ms, puppet, send, stage } from '../support/stage.ts';
@@ -32,13 +32,13 @@ describe('the network model', () => {
 
   it('applies cuts, then loss, then duplication, and reports the first cause of a drop', () => {
     const certain = { ...reliable, lossProbability: 1, duplicationProbability: 1 };
-    expect(decideFate([apart, cut], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({
+    expect(decideDelivery([apart, cut], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({
       dropped: 'partitioned',
       rule: 'fire',
     });
-    expect(decideFate([cut, apart], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({ dropped: 'cut', rule: 'cable' });
-    expect(decideFate([], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({ dropped: 'lost' });
-    expect(decideFate([], { ...certain, lossProbability: 0 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
+    expect(decideDelivery([cut, apart], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({ dropped: 'cut', rule: 'cable' });
+    expect(decideDelivery([], certain, 'a', 'b', 1, SUBJECT, 0)).toEqual({ dropped: 'lost' });
+    expect(decideDelivery([], { ...certain, lossProbability: 0 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
       delaysMicros: [ms(10), ms(10)],
     });
   });
@@ -50,7 +50,7 @@ describe('the network model', () => {
       { ...slowed('z', 100), from: 'b', to: 'a' } as Rule,
       { ...slowed('w', 200), from: 'c' } as Rule,
     ];
-    expect(decideFate(rules, { ...reliable, duplicationProbability: 1 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
+    expect(decideDelivery(rules, { ...reliable, duplicationProbability: 1 }, 'a', 'b', 1, SUBJECT, 0)).toEqual({
       delaysMicros: [ms(22), ms(22)],
     });
   });
@@ -64,8 +64,8 @@ describe('the network model', () => {
           { ...slowed('x', 9), to: 'c' } as Rule,
           { ...cut, from: 'b', to: 'c' },
         ];
-        expect(decideFate(elsewhere, unreliable, 'a', 'b', seed, subject, counter)).toEqual(
-          decideFate([], unreliable, 'a', 'b', seed, subject, counter),
+        expect(decideDelivery(elsewhere, unreliable, 'a', 'b', seed, subject, counter)).toEqual(
+          decideDelivery([], unreliable, 'a', 'b', seed, subject, counter),
         );
       }),
     );
@@ -73,10 +73,10 @@ describe('the network model', () => {
 
   it('draws loss, duplication and latency independently', () => {
     for (let counter = 0; counter < 500; counter++) {
-      const base = decideFate([], unreliable, 'a', 'b', 7, SUBJECT, counter);
-      const neverLost = decideFate([], { ...unreliable, lossProbability: 0 }, 'a', 'b', 7, SUBJECT, counter);
+      const base = decideDelivery([], unreliable, 'a', 'b', 7, SUBJECT, counter);
+      const neverLost = decideDelivery([], { ...unreliable, lossProbability: 0 }, 'a', 'b', 7, SUBJECT, counter);
       if (!('dropped' in base)) expect(neverLost).toEqual(base);
-      const single = decideFate(
+      const single = decideDelivery(
         [],
         { ...unreliable, lossProbability: 0, duplicationProbability: 0 },
         'a',
@@ -95,7 +95,7 @@ describe('the network model', () => {
     const seen = new Set<number>();
     let expected = 0;
     for (let counter = 0; counter < 300; counter++) {
-      const fate = decideFate([], { ...certain, lossProbability: 0 }, 'a', 'b', 5, SUBJECT, counter);
+      const fate = decideDelivery([], { ...certain, lossProbability: 0 }, 'a', 'b', 5, SUBJECT, counter);
       if ('dropped' in fate) continue;
       for (const delay of fate.delaysMicros) seen.add(delay);
       expected += fate.delaysMicros.length;
@@ -103,7 +103,7 @@ describe('the network model', () => {
       let [low, high] = [0, 1];
       for (let halving = 0; halving < 45; halving++) {
         const middle = (low + high) / 2;
-        if ('dropped' in decideFate([], { ...certain, lossProbability: middle }, 'a', 'b', 5, SUBJECT, counter))
+        if ('dropped' in decideDelivery([], { ...certain, lossProbability: middle }, 'a', 'b', 5, SUBJECT, counter))
           high = middle;
         else low = middle;
       }
@@ -119,7 +119,7 @@ describe('the network model', () => {
     let duplicated = 0;
     let alike = 0;
     for (let counter = 0; counter < n; counter++) {
-      const fate = decideFate([], unreliable, 'a', 'b', 3, SUBJECT, counter);
+      const fate = decideDelivery([], unreliable, 'a', 'b', 3, SUBJECT, counter);
       if ('dropped' in fate) lost++;
       else if (fate.delaysMicros.length === 2) {
         duplicated++;
@@ -134,12 +134,12 @@ describe('the network model', () => {
   });
 
   it('blocks only processes on different sides, and none that is on no side', () => {
-    expect(blockedBy([apart], 'a', 'b')).toBe(apart);
-    expect(blockedBy([apart], 'b', 'a')).toBe(apart);
-    expect(blockedBy([apart], 'a', 'c')).toBeUndefined();
-    expect(blockedBy([apart], 'a', 'a')).toBeUndefined();
-    expect(blockedBy([cut], 'b', 'a')).toBeUndefined();
-    expect(blockedBy([{ ...cut, bothWays: true }], 'b', 'a')).toMatchObject({ id: 'cable' });
+    expect(findBlockingRule([apart], 'a', 'b')).toBe(apart);
+    expect(findBlockingRule([apart], 'b', 'a')).toBe(apart);
+    expect(findBlockingRule([apart], 'a', 'c')).toBeUndefined();
+    expect(findBlockingRule([apart], 'a', 'a')).toBeUndefined();
+    expect(findBlockingRule([cut], 'b', 'a')).toBeUndefined();
+    expect(findBlockingRule([{ ...cut, bothWays: true }], 'b', 'a')).toMatchObject({ id: 'cable' });
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Agenda } from '../../src/kernel/agenda.ts';
+import { EventQueue } from '../../src/kernel/agenda.ts';
 import type { Fold, Process, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { ms, note, type PuppetState, persist, puppet, send, stage, telling, timer } from '../support/stage.ts';
 
@@ -64,11 +64,11 @@ describe('time', () => {
 
 describe('the event queue', () => {
   it('needs compaction only when its size has doubled, even if nothing was cancelled', () => {
-    const queue = new Agenda<{ at: number; seq: number }>();
+    const queue = new EventQueue<{ at: number; seq: number }>();
     const sizes: number[] = [];
     for (let seq = 1; seq <= 5_000; seq++) {
       queue.add({ at: seq, seq });
-      if (!queue.isCrowded) continue;
+      if (!queue.needsCompaction) continue;
       sizes.push(seq);
       queue.retain(() => true);
     }
@@ -77,7 +77,7 @@ describe('the event queue', () => {
 
   it('pops by time, then by sequence number, regardless of insertion order', () => {
     const due = Array.from({ length: 300 }, (_, i) => ({ at: (i * 7919) % 40, seq: (i * 104729) % 300 }));
-    const queue = new Agenda<{ at: number; seq: number }>();
+    const queue = new EventQueue<{ at: number; seq: number }>();
     for (const one of due) queue.add(one);
     queue.retain(({ seq }) => seq % 3 !== 0);
     queue.add({ at: 20, seq: 1_000 });
@@ -93,7 +93,7 @@ describe('the trace', () => {
     const seen: unknown[] = [];
     const watch: Fold = {
       id: 'watch',
-      hears: ['messageDelivered', 'crashed', 'diskSynced', 'paused'],
+      entryKinds: ['messageDelivered', 'crashed', 'diskSynced', 'paused'],
       start: 0,
       step(count, entry, view) {
         const { status, data, disk, pausedUntilMicros } = view.process(entry.address)!;
@@ -194,7 +194,7 @@ describe('a snapshot', () => {
       folds: [
         {
           id: 'kinds',
-          hears: 'everything',
+          entryKinds: 'everything',
           start: '',
           step: (seen, { kind }: TraceEntry) => `${seen as string} ${kind}`,
         },

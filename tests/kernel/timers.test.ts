@@ -50,6 +50,6 @@ test('a postponed timer survives compaction of the event queue', () => {
   // Each is due before the one that it replaces, so each needs its own queue entry.
   const flood = Array.from({ length: 1_100 }, (_, index) => timer('flood', 2_000 - index));
   const world = stage({ cast: { p: puppet() } }).tell('p', timer('put off', 5), timer('put off', 7), ...flood);
-  expect(world.runUntil(1).simulation.snapshot().agenda.length).toBeLessThan(100);
+  expect(world.runUntil(1).simulation.snapshot().eventQueue.length).toBeLessThan(100);
   expect(getFiredTimers(world.runUntil(3_000))).toEqual(['put off at 7', 'flood at 901']);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recordRun } from '../../src/lab/record.ts';
-import { recordOnce } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordOnce.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -8,14 +8,14 @@ const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
 const world = worldOf(naive.world)!;
 
 test('caches a recording, but not across seeds, lengths or worlds', () => {
-  const first = recordOnce(naive, world);
-  expect(recordOnce({ ...naive }, world)).toBe(first);
+  const first = recordRunCached(naive, world);
+  expect(recordRunCached({ ...naive }, world)).toBe(first);
   for (const [scenario, where] of [
     [{ ...naive, seed: naive.seed + 1 }, world],
     [{ ...naive, untilMs: naive.untilMs / 2 }, world],
     [naive, { ...world, watchers: [] }],
   ] as const) {
-    const other = recordOnce(scenario, where);
+    const other = recordRunCached(scenario, where);
     const { entries, broken } = recordRun(scenario, where);
     expect([other.entries, other.broken]).toEqual([entries, broken]);
     expect([other.entries, other.broken]).not.toEqual([first.entries, first.broken]);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { isBroken, runScenario } from '../../src/lab/run.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { belfry, fakeCatalogue, heardBelfry, midnight } from '../support/fakeWorld.ts';
@@ -72,9 +72,13 @@ describe('runScenario', () => {
 
 test('a run begins from its start state', () => {
   const heardFrom = (start: number | undefined) => {
-    const { final, hash } = runScenario({ ...midnight, parameters: defaultsOf(heardBelfry), start }, heardBelfry, {
-      hash: true,
-    });
+    const { final, hash } = runScenario(
+      { ...midnight, parameters: getDefaultParameters(heardBelfry), start },
+      heardBelfry,
+      {
+        hash: true,
+      },
+    );
     expect(hash).not.toBeNull();
     return (final.processes.tower!.data as { heard: number }).heard;
   };

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { breakOf } from '../../src/lab/breaking.ts';
-import { faultKindsOf, usualMix, withFaults } from '../../src/lab/faults.ts';
+import { findViolation } from '../../src/lab/breaking.ts';
+import { addRandomFaults, getApplicableFaultKinds, getDefaultFaultMix } from '../../src/lab/faults.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { attack } from '../../src/lab/search.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
+import { fuzzWithSeed } from '../../src/lab/search.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { FAULT_KINDS } from '../../src/scenarios/faultMix.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
@@ -11,16 +11,16 @@ import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 const loadPreset = (id: string, parameters: Scenario['parameters'] = {}) => {
-  const scenario = sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
+  const scenario = getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
   const world = worldOf(scenario.world)!;
   return { world, scenario: { ...scenario, parameters: { ...scenario.parameters, ...parameters } } };
 };
 
 describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-leader'])('random faults in %s', (id) => {
   const { scenario, world } = loadPreset(id);
-  const mix = usualMix(scenario, world);
+  const mix = getDefaultFaultMix(scenario, world);
   const seeds = [1, 2, 3, 4, 5];
-  const faulty = seeds.map((seed) => withFaults({ ...scenario, seed }, world, mix));
+  const faulty = seeds.map((seed) => addRandomFaults({ ...scenario, seed }, world, mix));
 
   test('include every kind, and give valid scenarios', () => {
     const verbs = new Set(faulty.flatMap(({ script }) => script.map((entry) => entry.do)));
@@ -56,7 +56,7 @@ describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-le
   test('are otherwise unchanged when one kind is disabled', () => {
     const kinds = mix.kinds.filter((kind) => kind !== 'pause');
     for (const { seed, script } of faulty) {
-      const others = withFaults({ ...scenario, seed }, world, { ...mix, kinds }).script;
+      const others = addRandomFaults({ ...scenario, seed }, world, { ...mix, kinds }).script;
       expect(others).toEqual(expect.arrayContaining(script.filter((entry) => entry.do !== 'pause')));
       expect(others.some((entry) => entry.do === 'pause')).toBe(false);
     }
@@ -66,7 +66,7 @@ describe.each(['exponential', 'full-house', 'kill-the-coordinator', 'kill-the-le
 test('an outage is possible only where there is a photo store', () => {
   const isPossible = (id: string) => {
     const { scenario, world } = loadPreset(id);
-    return faultKindsOf(scenario, world).includes('outage');
+    return getApplicableFaultKinds(scenario, world).includes('outage');
   };
   expect(isPossible('exponential')).toBe(true);
   expect(isPossible('idempotent')).toBe(false);
@@ -80,18 +80,18 @@ describe.each([
   ['kill-the-leader', 'exactlyOnceInSession', { replicatesSessions: false }, { replicatesSessions: true }],
 ])('fuzzing %s', (id, promise, wrong, right) => {
   const { scenario, world } = loadPreset(id, wrong);
-  const mix = usualMix(scenario, world);
+  const mix = getDefaultFaultMix(scenario, world);
   const promises = [promise];
 
   test('finds a violation that occurs only with the wrong setting', () => {
     const withoutFaults = { ...scenario, script: [] };
     let seed = 1;
-    let found = attack(withoutFaults, world, { promises, mix }, seed);
-    while (found === undefined && seed < 60) found = attack(withoutFaults, world, { promises, mix }, ++seed);
+    let found = fuzzWithSeed(withoutFaults, world, { promises, mix }, seed);
+    while (found === undefined && seed < 60) found = fuzzWithSeed(withoutFaults, world, { promises, mix }, ++seed);
     expect(found!.broke.promise).toBe(promise);
     expect(found!.actions).toBeGreaterThan(0);
-    expect(breakOf(found!.scenario, world, promise)).toEqual(found!.broke);
+    expect(findViolation(found!.scenario, world, promise)).toEqual(found!.broke);
     const fixed = { ...found!.scenario, parameters: { ...found!.scenario.parameters, ...right } };
-    expect(breakOf(fixed, world, promise)).toBeUndefined();
+    expect(findViolation(fixed, world, promise)).toBeUndefined();
   });
 });

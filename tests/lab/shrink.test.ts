@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { breakOf } from '../../src/lab/breaking.ts';
-import { leaveOut } from '../../src/lab/leaveOut.ts';
+import { findViolation } from '../../src/lab/breaking.ts';
+import { deltaDebug } from '../../src/lab/leaveOut.ts';
 import { recordRun } from '../../src/lab/record.ts';
-import { shrink, unitsOf } from '../../src/lab/shrink.ts';
-import { tookWords } from '../../src/lab/tookWords.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
+import { groupWithRecoveries, shrink } from '../../src/lab/shrink.ts';
+import { describeShrinkResult } from '../../src/lab/tookWords.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
-const getScenario = (id: string) => sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
+const getScenario = (id: string) => getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
 
 test('delta debugging keeps exactly the needed items, wherever they are', () => {
   const items = Array.from({ length: 64 }, (_, place) => place);
   for (const needed of [[], [0], [63], [5, 40], [1, 2, 3], [0, 31, 32, 63]]) {
     let asked = 0;
-    const kept = leaveOut(items, (some) => {
+    const kept = deltaDebug(items, (some) => {
       asked++;
       return needed.every((one) => some.includes(one));
     });
@@ -30,10 +30,14 @@ test('an action is grouped with its recovery', () => {
   const other = { atMs: 3, do: 'restart', target: 'worker-2' };
   const restart = { atMs: 4, do: 'restart', target: 'worker-1' };
   const recover = { atMs: 5, do: 'recover' };
-  expect(unitsOf([crash, outage, other, restart, recover])).toEqual([[crash, restart], [outage, recover], [other]]);
+  expect(groupWithRecoveries([crash, outage, other, restart, recover])).toEqual([
+    [crash, restart],
+    [outage, recover],
+    [other],
+  ]);
   const clock = (atMs: number, ratePpm: number) => ({ atMs, do: 'skew', target: 'worker-1', ratePpm, offsetMs: 0 });
   const clocks = [clock(1, 900_000), clock(2, 1_100_000), clock(3, 1_000_000)] as const;
-  expect(unitsOf(clocks)).toEqual([[clocks[0], clocks[2]], [clocks[1]]]);
+  expect(groupWithRecoveries(clocks)).toEqual([[clocks[0], clocks[2]], [clocks[1]]]);
 });
 
 // One case for each kind of cause: settings alone, one action among many, and several actions together.
@@ -51,15 +55,15 @@ describe.each([
     expect(checkScenario(shrunk.scenario, catalogue)).toMatchObject({ ok: true });
     expect(recordRun(shrunk.scenario, world).broken.map((one) => one.id)).toContain(promise);
     expect(shrunk.actions).toBeLessThanOrEqual(actions);
-    const units = unitsOf(shrunk.scenario.script);
+    const units = groupWithRecoveries(shrunk.scenario.script);
     for (const unit of units) {
       const script = units
         .filter((one) => one !== unit)
         .flat()
         .sort((a, b) => a.atMs - b.atMs);
-      expect(breakOf({ ...shrunk.scenario, script }, world, promise)).toBeUndefined();
+      expect(findViolation({ ...shrunk.scenario, script }, world, promise)).toBeUndefined();
     }
-    expect(tookWords(shrunk, world)[0]).toMatch(/^It takes .*\.$/);
+    expect(describeShrinkResult(shrunk, world)[0]).toMatch(/^It takes .*\.$/);
   });
 });
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
-import { type LabWorker, runSweep } from '../../src/lab/pool.ts';
+import { type AnalysisWorker, runSweep } from '../../src/lab/pool.ts';
 import { runScenario } from '../../src/lab/run.ts';
-import { planSweep, runJob, type SweepLine, type SweepPlan } from '../../src/lab/sweep.ts';
-import type { FromWorker, ToWorker } from '../../src/lab/worker.ts';
+import { planSweep, runSweepJob, type SweepLine, type SweepPlan } from '../../src/lab/sweep.ts';
+import type { AnalysisRequest, AnalysisResponse } from '../../src/lab/worker.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Checked, Scenario } from '../../src/scenarios/types.ts';
 import { belfry, fakeCatalogue } from '../support/fakeWorld.ts';
@@ -63,7 +63,7 @@ describe('planSweep', () => {
 });
 
 test('a job runs the scenario with its seed and parameter values', () => {
-  const line = runJob(scenario, { index: 0, seed: 3, vary: { bells: 5 } }, belfry, true);
+  const line = runSweepJob(scenario, { index: 0, seed: 3, vary: { bells: 5 } }, belfry, true);
   const alone = runScenario({ ...scenario, seed: 3, parameters: { ...scenario.parameters, bells: 5 } }, belfry, {
     hash: true,
   });
@@ -85,7 +85,7 @@ describe('runSweep', () => {
 
   test('gives the same lines as sequential runs', async () => {
     const { jobs } = unwrap(plan());
-    const expected = jobs.map((job) => runJob(scenario, job, belfry, false));
+    const expected = jobs.map((job) => runSweepJob(scenario, job, belfry, false));
     expect(await sweep()).toEqual(expected);
     expect(await sweep({ workerCount: 1 })).toEqual(expected);
     expect(await sweep({ workerCount: 50 })).toEqual(expected);
@@ -95,10 +95,10 @@ describe('runSweep', () => {
     const seeds = { first: 1, last: 60 };
     const answers: (() => void)[] = [];
     /** Answers its jobs last in, first out. */
-    const createLifoWorker = (): LabWorker => {
-      let listener: (message: FromWorker) => void = () => {};
+    const createLifoWorker = (): AnalysisWorker => {
+      let listener: (message: AnalysisResponse) => void = () => {};
       return {
-        post(message: ToWorker) {
+        post(message: AnalysisRequest) {
           if (message.kind !== 'job') return;
           const { index, seed } = message.job;
           answers.push(() => listener({ kind: 'done', index, line: { seed } as SweepLine }));
@@ -145,8 +145,8 @@ describe('runSweep', () => {
         const name = taken.push(0) - 1;
         return {
           ...(aheadCount !== undefined && { aheadCount }),
-          post: (message: ToWorker) => void (message.kind === 'job' && taken[name]!++),
-          listen: (listener: (message: FromWorker) => void) => {
+          post: (message: AnalysisRequest) => void (message.kind === 'job' && taken[name]!++),
+          listen: (listener: (message: AnalysisResponse) => void) => {
             // The first worker replies once, after all jobs are dispatched, so that the sweep can end.
             if (name !== 0) return;
             setTimeout(() => {
@@ -157,7 +157,7 @@ describe('runSweep', () => {
           stop: () => {},
         };
       };
-      const line = runJob(scenario, { index: 0, seed: 1, vary: {} }, belfry, false);
+      const line = runSweepJob(scenario, { index: 0, seed: 1, vary: {} }, belfry, false);
       const seeds = { first: 1, last: seedCount };
       await sweep({ createWorker: createSilentWorker, isCancelled: () => isCancelled }, unwrap(plan({ seeds })));
       return taken;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runSweep } from '../../src/lab/pool.ts';
-import { planSweep, runJob } from '../../src/lab/sweep.ts';
+import { planSweep, runSweepJob } from '../../src/lab/sweep.ts';
 import { type WebWorkerLike, wrapWebWorker } from '../../src/lab/webWorker.ts';
-import { type FromWorker, serveJobs } from '../../src/lab/worker.ts';
+import { type AnalysisResponse, createWorkerHandler } from '../../src/lab/worker.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { belfry, fakeCatalogue } from '../support/fakeWorld.ts';
 
@@ -14,9 +14,9 @@ if (!plan.ok) throw new Error(plan.problem.sentence);
 /** A fake Web Worker that runs the real handler, and structured-clones messages as a browser does. */
 class FakeWebWorker extends EventTarget {
   static running = 0;
-  private readonly serve = serveJobs(
+  private readonly serve = createWorkerHandler(
     () => belfry,
-    (message: FromWorker) => {
+    (message: AnalysisResponse) => {
       this.dispatchEvent(new MessageEvent('message', { data: structuredClone(message) }));
     },
   );
@@ -42,7 +42,7 @@ test('a sweep over Web Workers gives the same lines, and terminates them', async
       lines.push(line);
     },
   });
-  expect(lines).toEqual(plan.value.jobs.map((job) => runJob(checked.value, job, belfry, false)));
+  expect(lines).toEqual(plan.value.jobs.map((job) => runSweepJob(checked.value, job, belfry, false)));
   expect(FakeWebWorker.running).toBe(0);
 });
 
@@ -61,8 +61,8 @@ test('a worker that does not load ends the sweep with a reason', async () => {
 });
 
 test('a failed job reports its seed, so that it can be reproduced', () => {
-  const responses: FromWorker[] = [];
-  const serve = serveJobs(
+  const responses: AnalysisResponse[] = [];
+  const serve = createWorkerHandler(
     () => belfry,
     (message) => responses.push(message),
   );

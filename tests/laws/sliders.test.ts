@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { draw } from '../../src/kernel/random.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { runScenario } from '../../src/lab/run.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -46,7 +46,7 @@ function movedAbout(world: World, seed: number): { scenario: Scenario; moved: re
     ];
   });
   script.sort((a, b) => a.atMs - b.atMs);
-  const parameters = defaultsOf(world);
+  const parameters = getDefaultParameters(world);
   const scenario: Scenario = {
     ...{ format: 1, world: world.id, title: '', seed, untilMs: UNTIL_MS, speed: 1, panels: [] },
     ...{ parameters, script },

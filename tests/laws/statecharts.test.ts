@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
 import { getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
 import { fitChart } from '../../src/panels/States/fitChart.ts';
-import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
+import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -40,7 +40,7 @@ function expectEveryTransitionDrawn(scenario: Scenario, world: World): void {
 
 describe('every transition that is taken is a drawn, labelled arrow', () => {
   it.each(catalogue.presets)('in $preset', (preset) => {
-    const sides = preset.compare === undefined ? [preset] : SIDES.map((side) => sideOf(preset, side));
+    const sides = preset.compare === undefined ? [preset] : SIDES.map((side) => getSideScenario(preset, side));
     for (const scenario of sides) expectEveryTransitionDrawn(scenario, worldOf(preset.world)!);
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProducerData } from '../../src/jobs/producer.ts';
 import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { WorldView } from '../../src/kernel/types.ts';
 import type {
   BrokerDisk,
@@ -94,7 +94,7 @@ function somewhere(view: WorldView): ReadonlySet<number> {
 function watched({ parameters, script, seed }: Chaos): { readonly run: WorkQueueRun; readonly searcher: Searcher } {
   const run = new WorkQueueRun(parameters, script, seed);
   const searcher = new Searcher();
-  const endMicros = microsOfMs(END_MS);
+  const endMicros = msToMicros(END_MS);
   for (let next = run.simulation.nextAtMicros(); next !== undefined && next <= endMicros; ) {
     run.simulation.step();
     searcher.look(run);

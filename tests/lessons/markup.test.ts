@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Piece, plainWords, readMarkup } from '../../src/lessons/markup.ts';
+import { type InlineNode, markupToPlainText, parseMarkup } from '../../src/lessons/markup.ts';
 
 const parseLine = (text: string) => {
-  const [block] = readMarkup(text);
+  const [block] = parseMarkup(text);
   return block?.is === 'paragraph' ? block.pieces : undefined;
 };
 
 /** Serialises parsed nodes back to their source. */
-const toSource = (pieces: readonly Piece[]): string =>
+const toSource = (pieces: readonly InlineNode[]): string =>
   pieces
     .map((piece) => {
       if (typeof piece === 'string') return piece;
@@ -36,7 +36,7 @@ test('parses nested bold, italics, code, links and values', () => {
 });
 
 test('splits paragraphs at blank lines, and parses dashed lines as a list', () => {
-  expect(readMarkup('One\ntwo\n\nThree:\n- a\n- b\n\n\n- c')).toEqual([
+  expect(parseMarkup('One\ntwo\n\nThree:\n- a\n- b\n\n\n- c')).toEqual([
     { is: 'paragraph', pieces: ['One\ntwo'] },
     { is: 'paragraph', pieces: ['Three:'] },
     { is: 'list', items: [['a'], ['b']] },
@@ -60,12 +60,12 @@ test('loses no characters of any input', () => {
     fc.property(
       marks.map((some) => some.join('')),
       (text) => {
-        const read = readMarkup(text)
+        const read = parseMarkup(text)
           .flatMap((block) => (block.is === 'paragraph' ? [block.pieces] : block.items))
           .map(toSource)
           .join('');
         expect(read).toBe(text.replace(/^ {0,3}[-*] +(?=\S)/, '').trim());
-        expect(plainWords(parseLine(text) ?? [], (_, typed) => typed).length).toBeLessThanOrEqual(text.length);
+        expect(markupToPlainText(parseLine(text) ?? [], (_, typed) => typed).length).toBeLessThanOrEqual(text.length);
       },
     ),
     { seed: 28, numRuns: 2_000 },

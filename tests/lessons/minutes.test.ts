@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSheetRow } from '../../src/lessons/lesson.ts';
-import { presetNamed } from './support/library.ts';
+import { getPreset } from './support/library.ts';
 import { readStage } from './support/readStage.ts';
-import { words } from './support/words.ts';
+import { lessonData } from './support/words.ts';
 
 /** The speed of careful reading. */
 const WORDS_PER_MINUTE = 200;
@@ -15,7 +15,7 @@ const MARGIN_MINUTES = 1;
 
 function playbackMinutes(presets: readonly string[]): number {
   return presets.reduce((sum, id) => {
-    const { untilMs, opensAtMs = 0, speed } = presetNamed(id);
+    const { untilMs, opensAtMs = 0, speed } = getPreset(id);
     return sum + (untilMs - opensAtMs) / speed / 60_000;
   }, 0);
 }
@@ -28,7 +28,7 @@ const requiredMinutes = ({ presets, questions = [] }: RunSheetRow): number =>
 
 const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)];
 
-describe.each(words)('the schedule of $lesson.title', ({ lesson, runSheet, shortSheets }) => {
+describe.each(lessonData)('the schedule of $lesson.title', ({ lesson, runSheet, shortSheets }) => {
   it('gives each row time for its runs, its questions and a margin', () => {
     const tight = [runSheet, ...shortSheets]
       .flat()

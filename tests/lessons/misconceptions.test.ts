@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allText } from './support/allText.ts';
+import { collectLessonText } from './support/allText.ts';
 
 /** Claims that the lessons must never make, except as a question's misconception. */
 const FORBIDDEN_CLAIMS: readonly (readonly [string, RegExp])[] = [
@@ -37,7 +37,7 @@ const FORBIDDEN_CLAIMS: readonly (readonly [string, RegExp])[] = [
 ];
 
 describe('lesson text', async () => {
-  const texts = await allText();
+  const texts = await collectLessonText();
 
   it.each(FORBIDDEN_CLAIMS)('never contradicts: %s', (_, phrase) => {
     const found = texts

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../src/lab/run.ts';
-import { type Chosen, scenarioOfGoal, scenarioOfTest } from '../../src/lessons/challenge.ts';
+import { type ChosenSettings, createGoalScenario, createTestScenario } from '../../src/lessons/challenge.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { lesson as sharingWork } from '../../src/worlds/distribution/lesson/index.ts';
@@ -9,13 +9,13 @@ import { catalogue } from '../../src/worlds/released.ts';
 import { lesson as consensus } from '../../src/worlds/replicated-queue/lesson/index.ts';
 import { challenge } from '../../src/worlds/work-queue/lesson/challenge.ts';
 import { context } from '../../src/worlds/work-queue/lesson/context.ts';
-import { ladder, scenarioOfRung } from '../../src/worlds/work-queue/lesson/ladder.ts';
-import { presetNamed, worldOfPreset } from './support/library.ts';
-import { words } from './support/words.ts';
+import { createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
+import { getPreset, getPresetWorld } from './support/library.ts';
+import { lessonData } from './support/words.ts';
 
 /** Validates and runs a scenario. */
 function run(scenario: Scenario) {
-  const world = worldOfPreset(scenario.preset ?? '');
+  const world = getPresetWorld(scenario.preset ?? '');
   const checked = checkScenario(scenario, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return runScenario(scenario, world);
@@ -28,13 +28,13 @@ describe('the race', () => {
     const runs = context.deeper!.flatMap(({ cards }) => cards.flatMap((card) => card.runs ?? []));
     const inTime = runs
       .filter(({ preset }) => preset === 'race')
-      .map(({ seed }) => kept({ ...presetNamed('race'), seed: seed! }, 'eachJobTakesEffectOnce'));
+      .map(({ seed }) => kept({ ...getPreset('race'), seed: seed! }, 'eachJobTakesEffectOnce'));
     expect(inTime).toEqual([true, false]);
   });
 });
 
 describe('the ladder', () => {
-  const results = ladder.rungs.map((_, index) => run(scenarioOfRung(presetNamed(ladder.preset), index)));
+  const results = ladder.rungs.map((_, index) => run(createRungScenario(getPreset(ladder.preset), index)));
   const column = (figure: string) => results.map((result) => Number(result.measures[figure]));
 
   it('has a numeric value in every column', () => {
@@ -66,7 +66,7 @@ describe('the ladder', () => {
 describe('the challenge', () => {
   const { goals } = challenge;
   const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
-  const good: Chosen = {
+  const good: ChosenSettings = {
     retryStrategy: 'exponential',
     maxAttempts: 7,
     backoffBaseMs: 500,
@@ -77,15 +77,17 @@ describe('the challenge', () => {
   };
 
   /** For each goal, the number of test runs that pass each check. */
-  const countPasses = (chosen: Chosen) =>
+  const countPasses = (chosen: ChosenSettings) =>
     goals.map((goal) => {
-      const results = SEEDS.map((seed) => run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), chosen, seed)));
+      const results = SEEDS.map((seed) =>
+        run(createTestScenario(challenge, goal, getPreset(goal.preset), chosen, seed)),
+      );
       return goal.checks.map((check) => results.filter(check.met).length);
     });
 
   it('is not met by the presets’ own settings', () => {
     for (const goal of goals) {
-      const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), {}));
+      const result = run(createGoalScenario(challenge, goal, getPreset(goal.preset), {}));
       expect(
         goal.checks.every((check) => check.met(result)),
         goal.title,
@@ -95,7 +97,7 @@ describe('the challenge', () => {
 
   it('is met by the settings in the notes, in normal and rough conditions', () => {
     for (const goal of goals) {
-      const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), good));
+      const result = run(createGoalScenario(challenge, goal, getPreset(goal.preset), good));
       expect(goal.checks.map((check) => check.met(result))).toEqual([true, true, true]);
     }
     for (const counts of countPasses(good)) expect(counts).toEqual([12, 12, 12]);
@@ -119,71 +121,74 @@ describe('the challenge', () => {
   });
 });
 
-describe.each(words)('the challenge of $lesson.title', ({ challenge }) => {
+describe.each(lessonData)('the challenge of $lesson.title', ({ challenge }) => {
   it('uses parameters that exist in each goal, with valid initial values', () => {
     for (const goal of challenge.goals) {
-      const names = worldOfPreset(goal.preset).parameters.map((parameter) => parameter.name);
+      const names = getPresetWorld(goal.preset).parameters.map((parameter) => parameter.name);
       for (const choice of challenge.choices) expect(names, goal.title).toContain(choice);
-      const scenario = scenarioOfTest(challenge, goal, presetNamed(goal.preset), challenge.start ?? {}, 1);
+      const scenario = createTestScenario(challenge, goal, getPreset(goal.preset), challenge.start ?? {}, 1);
       expect(checkScenario(scenario, catalogue)).toMatchObject({ ok: true });
     }
   });
 });
 
-describe.each(words.filter(({ lesson }) => lesson === consensus))('the solution to $lesson.title', ({ challenge }) => {
-  const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
-  const good: Chosen = {
-    electionTimeoutMinMs: 150,
-    electionTimeoutMaxMs: 300,
-    heartbeatIntervalMs: 50,
-    preVote: true,
-    delivery: 'exactlyOnce',
-    readMode: 'readIndex',
-  };
-  const isMet = (preset: string, chosen: Chosen) => {
-    const goal = challenge.goals.find((candidate) => candidate.preset === preset)!;
-    const result = run(scenarioOfGoal(challenge, goal, presetNamed(preset), chosen));
-    return goal.checks.every((check) => check.met(result));
-  };
-
-  it('passes with the settings in the notes, in normal and rough conditions', () => {
-    for (const goal of challenge.goals) {
-      expect(isMet(goal.preset, good), goal.title).toBe(true);
-      for (const seed of SEEDS) {
-        const result = run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), good, seed));
-        for (const check of goal.checks)
-          expect(check.met(result), `${goal.title}, seed ${seed}: ${check.sentence}`).toBe(true);
-      }
-    }
-  });
-
-  it.each([
-    ['too-tight', { electionTimeoutMinMs: 25, electionTimeoutMaxMs: 50 }],
-    ['kill-the-leader-scripted', { electionTimeoutMinMs: 2000, electionTimeoutMaxMs: 4000 }],
-    ['disruptive', { preVote: false }],
-    ['at-least-once', { delivery: 'atMostOnce' }],
-    ['at-least-once', { delivery: 'atLeastOnce' }],
-    ['stale-read', { readMode: 'leaderLocal' }],
-    ['stale-read', { readMode: 'stale' }],
-  ] satisfies [string, Chosen][])('fails in %s with %o', (preset, worse) => {
-    expect(isMet(preset, { ...good, ...worse })).toBe(false);
-  });
-});
-
-describe.each(words.filter(({ lesson }) => lesson === leaderElection))(
+describe.each(lessonData.filter(({ lesson }) => lesson === consensus))(
   'the solution to $lesson.title',
   ({ challenge }) => {
     const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
-    const good: Chosen = {
+    const good: ChosenSettings = {
+      electionTimeoutMinMs: 150,
+      electionTimeoutMaxMs: 300,
+      heartbeatIntervalMs: 50,
+      preVote: true,
+      delivery: 'exactlyOnce',
+      readMode: 'readIndex',
+    };
+    const isMet = (preset: string, chosen: ChosenSettings) => {
+      const goal = challenge.goals.find((candidate) => candidate.preset === preset)!;
+      const result = run(createGoalScenario(challenge, goal, getPreset(preset), chosen));
+      return goal.checks.every((check) => check.met(result));
+    };
+
+    it('passes with the settings in the notes, in normal and rough conditions', () => {
+      for (const goal of challenge.goals) {
+        expect(isMet(goal.preset, good), goal.title).toBe(true);
+        for (const seed of SEEDS) {
+          const result = run(createTestScenario(challenge, goal, getPreset(goal.preset), good, seed));
+          for (const check of goal.checks)
+            expect(check.met(result), `${goal.title}, seed ${seed}: ${check.sentence}`).toBe(true);
+        }
+      }
+    });
+
+    it.each([
+      ['too-tight', { electionTimeoutMinMs: 25, electionTimeoutMaxMs: 50 }],
+      ['kill-the-leader-scripted', { electionTimeoutMinMs: 2000, electionTimeoutMaxMs: 4000 }],
+      ['disruptive', { preVote: false }],
+      ['at-least-once', { delivery: 'atMostOnce' }],
+      ['at-least-once', { delivery: 'atLeastOnce' }],
+      ['stale-read', { readMode: 'leaderLocal' }],
+      ['stale-read', { readMode: 'stale' }],
+    ] satisfies [string, ChosenSettings][])('fails in %s with %o', (preset, worse) => {
+      expect(isMet(preset, { ...good, ...worse })).toBe(false);
+    });
+  },
+);
+
+describe.each(lessonData.filter(({ lesson }) => lesson === leaderElection))(
+  'the solution to $lesson.title',
+  ({ challenge }) => {
+    const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
+    const good: ChosenSettings = {
       leaseDurationMs: 5000,
       renewDeadlineMs: 2500,
       retryPeriodMs: 800,
       releasesOnStop: true,
       storageChecksTokens: true,
     };
-    const isMet = (title: string, chosen: Chosen) => {
+    const isMet = (title: string, chosen: ChosenSettings) => {
       const goal = challenge.goals.find((candidate) => candidate.title === title)!;
-      const result = run(scenarioOfGoal(challenge, goal, presetNamed(goal.preset), chosen));
+      const result = run(createGoalScenario(challenge, goal, getPreset(goal.preset), chosen));
       return goal.checks.every((check) => check.met(result));
     };
 
@@ -191,7 +196,7 @@ describe.each(words.filter(({ lesson }) => lesson === leaderElection))(
       for (const goal of challenge.goals) {
         expect(isMet(goal.title, good), goal.title).toBe(true);
         for (const seed of SEEDS) {
-          const result = run(scenarioOfTest(challenge, goal, presetNamed(goal.preset), good, seed));
+          const result = run(createTestScenario(challenge, goal, getPreset(goal.preset), good, seed));
           for (const check of goal.checks)
             expect(check.met(result), `${goal.title}, seed ${seed}: ${check.sentence}`).toBe(true);
         }
@@ -204,13 +209,13 @@ describe.each(words.filter(({ lesson }) => lesson === leaderElection))(
       ['The slow clock', { renewDeadlineMs: 4500 }],
       ['The pause', { storageChecksTokens: false }],
       ['The unreliable network', { leaseDurationMs: 2000, renewDeadlineMs: 1000 }],
-    ] satisfies [string, Chosen][])('fails in “%s” with %o', (title, worse) => {
+    ] satisfies [string, ChosenSettings][])('fails in “%s” with %o', (title, worse) => {
       expect(isMet(title, { ...good, ...worse })).toBe(false);
     });
   },
 );
 
-describe.each(words.filter(({ lesson }) => lesson === sharingWork))(
+describe.each(lessonData.filter(({ lesson }) => lesson === sharingWork))(
   'the solution to $lesson.title',
   ({ challenge }) => {
     /** The limits with which a policy meets every goal, in normal conditions. */
@@ -218,7 +223,7 @@ describe.each(words.filter(({ lesson }) => lesson === sharingWork))(
       [4, 5, 6, 7, 8, 9, 10].filter((openJobsLimit) =>
         challenge.goals.every((goal) => {
           const result = run(
-            scenarioOfGoal(challenge, goal, presetNamed(goal.preset), { dispatchPolicy, openJobsLimit }),
+            createGoalScenario(challenge, goal, getPreset(goal.preset), { dispatchPolicy, openJobsLimit }),
           );
           return goal.checks.every((check) => check.met(result));
         }),

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../src/lab/run.ts';
 import { type StageId, stageIds } from '../../src/lessons/lesson.ts';
 import { concepts } from '../../src/lessons/reference/concepts.ts';
-import { valueWords } from '../../src/lessons/value.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
-import { checkParameter, parameterOf } from '../../src/scenarios/parameters.ts';
-import { presetIds, presetNamed, worldOfPreset } from './support/library.ts';
+import { formatScenarioValue } from '../../src/lessons/value.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
+import { checkParameter, findParameter } from '../../src/scenarios/parameters.ts';
+import { getPreset, getPresetWorld, presetIds } from './support/library.ts';
 import { readStage } from './support/readStage.ts';
-import { words } from './support/words.ts';
+import { lessonData } from './support/words.ts';
 
 /** Terms with a concept entry. A stage that uses one must link to it. */
 const TERMS: { readonly [id: string]: RegExp } = {
@@ -48,7 +48,7 @@ const STAGE_OF_PART: { readonly [part: string]: StageId } = {
 const COUNTED =
   /\b(three|four|five|six|seven|eight|nine|ten|eleven|twelve|fourteen|fifteen|twenty|thirty|forty|sixty|ninety)( more)? (seconds?|minutes?|jobs?|jobs?|cards?|workers?|attempts?|calls?|times|deliveries|receives|percent)\b/i;
 
-for (const { lesson, questions } of words) {
+for (const { lesson, questions } of lessonData) {
   describe(lesson.title, () => {
     it('has the six stages in order, and 90 minutes', () => {
       expect(lesson.stages.map((stage) => stage.id)).toEqual(stageIds);
@@ -114,7 +114,7 @@ for (const { lesson, questions } of words) {
   });
 }
 
-for (const { lesson } of words) {
+for (const { lesson } of lessonData) {
   describe(`${lesson.title} Opened`, () => {
     for (const stage of lesson.stages) {
       describe(stage.title, () => {
@@ -127,7 +127,7 @@ for (const { lesson } of words) {
         it('refers only to scenario values that exist and format sensibly', async () => {
           const { values } = await readStage(stage);
           for (const { preset, of, as } of values) {
-            const words = valueWords(presetNamed(preset), of, as);
+            const words = formatScenarioValue(getPreset(preset), of, as);
             expect(words, `${preset}: ${of}`).not.toMatch(/NaN|undefined|true|false|^0/);
           }
         });
@@ -136,7 +136,7 @@ for (const { lesson } of words) {
           const { opens, asks } = await readStage(stage);
           for (const { preset, parameters } of [...opens, ...asks]) {
             for (const [name, value] of Object.entries(parameters ?? {})) {
-              const description = parameterOf(worldOfPreset(preset), name);
+              const description = findParameter(getPresetWorld(preset), name);
               if (!description.ok) throw new Error(description.problem.sentence);
               expect(checkParameter(description.value, value)).toMatchObject({ ok: true });
             }
@@ -146,9 +146,9 @@ for (const { lesson } of words) {
         it('requests hindsight only for runs that break the invariant, and fault searches only for runs that break none', async () => {
           const { asks } = await readStage(stage);
           for (const { preset, parameters, promise, fault } of asks) {
-            const scenario = sideOf(presetNamed(preset), 'first');
+            const scenario = getSideScenario(getPreset(preset), 'first');
             const played = { ...scenario, parameters: { ...scenario.parameters, ...parameters } };
-            const broken = runScenario(played, worldOfPreset(preset)).promises.filter(({ kept }) => kept === false);
+            const broken = runScenario(played, getPresetWorld(preset)).promises.filter(({ kept }) => kept === false);
             expect(broken.some(({ id }) => id === promise)).toBe(promise !== undefined);
             if (fault !== undefined) expect(broken).toEqual([]);
           }
@@ -159,7 +159,7 @@ for (const { lesson } of words) {
 }
 
 it('shows each question in Discuss with the presets that answer it', async () => {
-  for (const { lesson, questions } of words) {
+  for (const { lesson, questions } of lessonData) {
     const { discuss } = (await lesson.loadWords()).words.stages;
     const asked = [...discuss.cards, ...(discuss.deeper ?? []).flatMap(({ cards }) => cards)].filter(
       ({ question }) => question !== undefined,
@@ -178,7 +178,7 @@ it('shows each question in Discuss with the presets that answer it', async () =>
 
 describe('Observe', () => {
   it('has a run for each section', async () => {
-    for (const { lesson } of words) {
+    for (const { lesson } of lessonData) {
       const observe = lesson.stages.find((stage) => stage.id === 'observe');
       if (observe === undefined) throw new Error('no such stage');
       const { opens, headings } = await readStage(observe);

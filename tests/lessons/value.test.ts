@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { valueWords } from '../../src/lessons/value.ts';
+import { formatScenarioValue } from '../../src/lessons/value.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 
 const scenario: Scenario = {
@@ -27,7 +27,7 @@ const scenario: Scenario = {
     { atMs: 10_000, do: 'recover' },
   ],
 };
-const format = (of: string) => valueWords(scenario, of)?.replaceAll('\u00a0', ' ');
+const format = (of: string) => formatScenarioValue(scenario, of)?.replaceAll('\u00a0', ' ');
 
 describe('formatScenarioValue', () => {
   it('infers the unit from the name’s suffix', () => {
@@ -57,7 +57,7 @@ describe('formatScenarioValue', () => {
 
   it('returns undefined for a missing value', () => {
     for (const of of ['parameters.sizeMs', 'script.crash.atMs', 'script.recover..outages', 'title']) {
-      expect(valueWords(scenario, of)).toBeUndefined();
+      expect(formatScenarioValue(scenario, of)).toBeUndefined();
     }
   });
 });

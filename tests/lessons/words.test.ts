@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { presetIds } from './support/library.ts';
-import { words } from './support/words.ts';
+import { lessonData } from './support/words.ts';
 
 describe('the lessons', () => {
-  it.each(words)('$lesson.title has an id that starts with its number', ({ lesson }) => {
+  it.each(lessonData)('$lesson.title has an id that starts with its number', ({ lesson }) => {
     expect(lesson.id).toMatch(new RegExp(`^0${lesson.number}-`));
   });
 });
 
-describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheets, names, challenge }) => {
+describe.each(lessonData)('$lesson.title', ({ lesson, questions, runSheet, shortSheets, names, challenge }) => {
   it('has run sheets without gaps, the main one lasting 90 minutes', () => {
     for (const sheet of [runSheet, ...shortSheets]) {
       let minute = 0;
@@ -67,7 +67,7 @@ describe.each(words)('$lesson.title', ({ lesson, questions, runSheet, shortSheet
   });
 });
 
-describe.each(words)('the references of $lesson.title', ({ questions, runSheet, shortSheets, challenge }) => {
+describe.each(lessonData)('the references of $lesson.title', ({ questions, runSheet, shortSheets, challenge }) => {
   it('name only existing presets', () => {
     for (const row of [...runSheet, ...shortSheets.flat()])
       for (const preset of row.presets) expect(presetIds).toContain(preset);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, type AnyStateNode, StateMachine } from 'xstate';
 import { createSimulation } from '../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { KernelWorld, Parameters, Process, ScriptEntry } from '../../src/kernel/types.ts';
 import type { MachineProcess } from '../../src/machines/machineProcess.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import * as sharing from '../../src/worlds/distribution/protocol/index.ts';
@@ -55,7 +55,7 @@ function createComparedWorld(world: KernelWorld): KernelWorld {
 function compare(world: KernelWorld, parameters: Parameters, seed: number, script: readonly ScriptEntry[], ms: number) {
   const run = (one: KernelWorld) => {
     const simulation = createSimulation({ world: one, parameters, seed, script, hash: true });
-    simulation.runUntil(microsOfMs(ms));
+    simulation.runUntil(msToMicros(ms));
     return { hash: simulation.hash(), events: simulation.eventCount };
   };
   const { hash, events } = run(createComparedWorld(world));
@@ -67,9 +67,9 @@ function compare(world: KernelWorld, parameters: Parameters, seed: number, scrip
 function repeatedLeaderCrashes(untilMs: number): readonly ScriptEntry[] {
   const script: ScriptEntry[] = [];
   for (let ms = 2_000; ms < untilMs; ms += 2_000) {
-    script.push({ atMicros: microsOfMs(ms), command: { do: 'crash', target: 'leader' } });
+    script.push({ atMicros: msToMicros(ms), command: { do: 'crash', target: 'leader' } });
     for (let n = 1; n <= 5; n++) {
-      script.push({ atMicros: microsOfMs(ms + 1_000), command: { do: 'restart', target: `server-${n}` } });
+      script.push({ atMicros: msToMicros(ms + 1_000), command: { do: 'restart', target: `server-${n}` } });
     }
   }
   return script;
@@ -83,13 +83,13 @@ describe('every machine matches XState at every step of a full run', () => {
   });
 
   it.each([false, true])('five servers with repeated leader crashes, pre-vote %s', (preVote) => {
-    const parameters = { ...defaultsOf(replicatedQueue), operationIntervalMs: 200, preVote };
+    const parameters = { ...getDefaultParameters(replicatedQueue), operationIntervalMs: 200, preVote };
     compare(replicatedQueue.kernel, parameters, 7, repeatedLeaderCrashes(30_000), 30_000);
   });
 
   it('a work queue that is full, then polled, then scaled down', () => {
     const parameters = {
-      ...defaultsOf(workQueue),
+      ...getDefaultParameters(workQueue),
       producers: 2,
       workers: 3,
       arrivalRatePerSecond: 8,
@@ -106,12 +106,17 @@ describe('every machine matches XState at every step of a full run', () => {
   });
 
   it('a cluster that its clients and workers leave', () => {
-    const parameters = { ...defaultsOf(replicatedQueue), clients: 3, workers: 3 };
+    const parameters = { ...getDefaultParameters(replicatedQueue), clients: 3, workers: 3 };
     compare(replicatedQueue.kernel, parameters, 7, setParametersAt(10_000, { clients: 1, workers: 1 }), 20_000);
   });
 
   it.each(sharing.policies.map(({ id }) => id))('workers that join and leave, with the policy %s', (dispatchPolicy) => {
-    const parameters = { ...defaultsOf(distribution), dispatchPolicy, arrivalRatePerSecond: 5, clientTimeoutMs: 4_000 };
+    const parameters = {
+      ...getDefaultParameters(distribution),
+      dispatchPolicy,
+      arrivalRatePerSecond: 5,
+      clientTimeoutMs: 4_000,
+    };
     const script = [
       ...setParametersAt(5_000, { workers: 2, openJobsLimit: 12 }),
       ...setParametersAt(10_000, { workers: 6, whenFull: 'wait', linkMs: 20, brokenWorkers: [3] }),
@@ -122,7 +127,7 @@ describe('every machine matches XState at every step of a full run', () => {
 
   it('circuit breakers, health checks and autoscaling, with client retries', () => {
     const parameters = {
-      ...defaultsOf(distribution),
+      ...getDefaultParameters(distribution),
       ...{ arrivalRatePerSecond: 5, clientTimeoutMs: 2_000, maxAttempts: 3, retryBudget: 0.5, brokenWorkers: [3] },
       ...{ breakerFailures: 2, healthCheckMs: 1_000, healthTimeoutMs: 500, scaleEveryMs: 2_000, workerStartMs: 3_000 },
     };
@@ -144,7 +149,7 @@ describe('every machine matches XState at every step of a full run', () => {
 /** Script entries that set these parameters at one time. */
 function setParametersAt(atMs: number, values: Parameters): readonly ScriptEntry[] {
   return Object.entries(values).map(([parameter, value]) => ({
-    atMicros: microsOfMs(atMs),
+    atMicros: msToMicros(atMs),
     command: { do: 'set', parameter, value },
   }));
 }

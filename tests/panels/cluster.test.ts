@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Tape } from '../../src/measures/tape.ts';
+import type { LeadershipTimeline } from '../../src/measures/tape.ts';
 import { stepMoment } from '../../src/panels/moments.ts';
 import { nodeActions } from '../../src/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../src/playback/session.ts';
@@ -19,7 +19,7 @@ describe('moments worth a look', () => {
       stepMoment(session, 1);
       seen.push(session.getState().viewMicros);
     }
-    const noted = session.getState().frontier.fold<Tape>('termTape').moments.toArray();
+    const noted = session.getState().frontier.fold<LeadershipTimeline>('termTape').moments.toArray();
     const expected = noted.map(({ atMicros }) => atMicros).filter((micros) => micros > start);
     expect(seen).toEqual(expected.slice(0, 6));
     stepMoment(session, -1);

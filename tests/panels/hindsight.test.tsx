@@ -1,11 +1,11 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { saved } from '../../src/lab/hindsight/saved.ts';
-import { rowsShownOf } from '../../src/lab/hindsight/shownRow.ts';
+import { findFixes } from '../../src/lab/hindsight/saved.ts';
+import { createFixViewBuilder } from '../../src/lab/hindsight/shownRow.ts';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { runScenario } from '../../src/lab/run.ts';
-import type { FromWorker } from '../../src/lab/worker.ts';
+import type { AnalysisResponse } from '../../src/lab/worker.ts';
 import { closeAsked } from '../../src/panels/Hindsight/asking.ts';
 import Hindsight from '../../src/panels/Hindsight/Hindsight.tsx';
 import { useHindsightQuery } from '../../src/panels/Hindsight/hindsightStore.ts';
@@ -14,7 +14,7 @@ import { workWith } from '../../src/panels/labWorker.ts';
 import { AnswersContext } from '../../src/panels/opening.ts';
 import { Promises } from '../../src/panels/Promises/Promises.tsx';
 import type { Session } from '../../src/playback/session.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { preset, renderIn, sessionOf } from './withSession.tsx';
@@ -53,7 +53,7 @@ it('lists what would have saved a broken run, and each row opens it beside one t
     const [scenario, viewMicros] = onOpen.mock.lastCall!;
     expect(viewMicros).toBe(12_000_000);
     const [before, after] = (['first', 'second'] as const).map((side) => {
-      const { promises } = runScenario(sideOf(scenario, side), worldOf('work-queue')!);
+      const { promises } = runScenario(getSideScenario(scenario, side), worldOf('work-queue')!);
       return promises.find(({ id }) => id === 'noJobLost')!.kept;
     });
     expect([before, after], row.textContent!).toEqual([false, true]);
@@ -65,7 +65,7 @@ it('lists what would have saved a broken run, and each row opens it beside one t
     const [scenario, viewMicros] = onOpen.mock.lastCall!;
     expect(viewMicros).toBe(session.getState().untilMicros);
     const [before, after] = (['first', 'second'] as const).map(
-      (side) => runScenario(sideOf(scenario, side), worldOf('work-queue')!).measures.lost,
+      (side) => runScenario(getSideScenario(scenario, side), worldOf('work-queue')!).measures.lost,
     );
     expect(late).toHaveAccessibleName(expect.stringContaining(`Lost: ${before} → ${after}, if done at`));
   }
@@ -149,7 +149,7 @@ it('tries several faults where a single one does no harm, and opens the short ru
 });
 
 it('says what was tried where several faults did no harm, and stops when told to', async () => {
-  let hear: (message: FromWorker) => void = () => {};
+  let hear: (message: AnalysisResponse) => void = () => {};
   let id = 0;
   workWith(() => ({
     post(message) {
@@ -187,9 +187,9 @@ it('finds the same rows, in the same order, with four workers as with one', asyn
   });
   cores.mockRestore();
   expect(workers).toBe(4);
-  const alone = [...saved(scenario, world, 'noStaleWriteAccepted')];
+  const alone = [...findFixes(scenario, world, 'noStaleWriteAccepted')];
   expect(alone.length).toBeGreaterThan(2);
-  expect(rows).toEqual(alone.map(rowsShownOf(scenario, world)));
+  expect(rows).toEqual(alone.map(createFixViewBuilder(scenario, world)));
 });
 
 it('ends the search when the run is changed', async () => {

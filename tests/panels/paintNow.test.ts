@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { paintNow } from '../../src/panels/Messages/paintNow.ts';
 import { Brush } from '../../src/panels/Messages/paintPicture.ts';
-import type { Lanes } from '../../src/stage/spaceTime/lanes.ts';
+import type { LaneLayout } from '../../src/stage/spaceTime/lanes.ts';
 
 /** The words on the axis of ten seconds, a thousand pixels long, while this moment is in view. */
 function timesAround(viewMicros: number): readonly string[] {
@@ -11,8 +11,8 @@ function timesAround(viewMicros: number): readonly string[] {
   });
   const lanes = {
     ...{ axis: 'x', unit: 1, start: 0, end: 1_000, top: 50, bottom: 400 },
-    ...{ lanes: [], places: new Map(), step: 40, bandPx: 20, wordsPx: 14 },
-  } as Lanes;
+    ...{ lanes: [], positions: new Map(), step: 40, bandPx: 20, fontPx: 14 },
+  } as LaneLayout;
   const window = { fromMicros: 0, toMicros: 10_000_000 };
   const now = { window, viewMicros, frontierMicros: viewMicros, told: [], pointed: undefined, stop: undefined };
   paintNow(new Brush(canvas as never, lanes, (colour) => colour), now);

@@ -1,10 +1,10 @@
-import { createSimulation, microsOfMs, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
 import { draw } from '../../src/kernel/random.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../../src/scenarios/types.ts';
 import { world as leaderElection } from '../../src/worlds/leader-election/index.ts';
-import { electionWatchers } from '../../src/worlds/leader-election/promises/index.ts';
+import { leaderElectionCheckers } from '../../src/worlds/leader-election/promises/index.ts';
 import { strategies } from '../../src/worlds/leader-election/protocol/index.ts';
 
 /*
@@ -12,7 +12,7 @@ import { strategies } from '../../src/worlds/leader-election/protocol/index.ts';
  * election happens.
  */
 
-const DEFAULTS = defaultsOf(leaderElection);
+const DEFAULTS = getDefaultParameters(leaderElection);
 
 /** Kubernetes' client-go, `leaderelection.go`: LeaseDuration, RenewDeadline, RetryPeriod, JitterFactor. */
 export const KUBERNETES: Parameters = {
@@ -54,17 +54,17 @@ function runOf(
     parameters,
     seed,
     script: toKernelScript(scenario, leaderElection),
-    folds: electionWatchers,
+    folds: leaderElectionCheckers,
     onEntry: (entry) => {
       if (heard.includes(entry.kind)) entries.push(entry);
     },
   });
-  simulation.runUntil(microsOfMs(untilMs));
+  simulation.runUntil(msToMicros(untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   return {
     entries,
     isBroken: (promise) => {
-      const watcher = electionWatchers.find(({ id }) => id === promise)!;
+      const watcher = leaderElectionCheckers.find(({ id }) => id === promise)!;
       return watcher.verdict(simulation.foldState(promise), ending).kind === 'broken';
     },
   };
@@ -145,7 +145,7 @@ export function grantsInDelay(seed: number): { readonly grants: number; readonly
     if (kind === 'leaseExpired') {
       invalidations++;
       expiredMicros = atMicros;
-    } else if (atMicros - expiredMicros < microsOfMs(lockDelayMs)) grants++;
+    } else if (atMicros - expiredMicros < msToMicros(lockDelayMs)) grants++;
   }
   return { grants, invalidations };
 }

@@ -3,7 +3,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import type { Parameters } from '../../src/kernel/index.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import type { Params as ElectionParams } from '../../src/worlds/leader-election/parameters.ts';
-import { leadsWithinMs } from '../../src/worlds/leader-election/promises/bound.ts';
+import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/promises/bound.ts';
 import { library } from '../../src/worlds/released.ts';
 import { missed } from '../support/watchedRun.ts';
 import {
@@ -152,7 +152,7 @@ const ELECTION_RULES: { readonly [rule: string]: (seed: number) => boolean } = {
 };
 
 function rulesOfLoss(way: string, loss: number): [string, (seed: number) => boolean] {
-  const withinS = leadsWithinMs(underLoss(way, loss) as ElectionParams) / 1_000;
+  const withinS = getElectionTimeLimitMs(underLoss(way, loss) as ElectionParams) / 1_000;
   const name = `${loss * 100} % of messages lost, ${way}: nobody leads for ${withinS.toFixed(1)} s at most`;
   return [name, (seed) => leadsInTime(way, loss, seed)];
 }

@@ -2,7 +2,7 @@ import {
   createSimulation,
   type Env,
   type KernelWorld,
-  microsOfMs,
+  msToMicros,
   type Parameters,
   type Process,
 } from '../../src/kernel/index.ts';
@@ -68,7 +68,7 @@ const client: Process<Client> = {
         const delayMs = backoffMs(failed, env);
         return {
           state: { ...failed, delayMs },
-          effects: [{ kind: 'startTimer', name: 'backoff', afterMicros: microsOfMs(delayMs) }],
+          effects: [{ kind: 'startTimer', name: 'backoff', afterMicros: msToMicros(delayMs) }],
         };
       }
       default:
@@ -91,12 +91,12 @@ const world: KernelWorld = {
     })),
   ],
   link: () => ({
-    latency: { kind: 'normal', meanMicros: microsOfMs(10), deviationMicros: microsOfMs(2) },
+    latency: { kind: 'normal', meanMicros: msToMicros(10), deviationMicros: msToMicros(2) },
     lossProbability: 0,
     duplicationProbability: 0,
   }),
   diskSyncMicros: () => 0,
-  parameterHearers: () => [],
+  parameterSubscribers: () => [],
   resolveRole: () => undefined,
   perform: () => ({ missed: 'there are no commands here' }),
 };

@@ -1,4 +1,4 @@
-import { createSimulation, microsOfMs, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 
 /**
@@ -89,8 +89,8 @@ export function runQueue(parameters: Parameters, seed: number): QueueRun {
   const simulation = createSimulation({ world: workQueue.kernel, parameters, seed, script: [], onEntry });
   const jobs = parameters.itemCount as number;
   const rate = parameters.arrivalRatePerSecond as number;
-  simulation.runUntil(microsOfMs((jobs / rate) * 2_000 + 3_600_000));
-  const unit = microsOfMs(SERVICE_MS);
+  simulation.runUntil(msToMicros((jobs / rate) * 2_000 + 3_600_000));
+  const unit = msToMicros(SERVICE_MS);
   return {
     waits: waits.map((wait) => wait / unit),
     times: times.map((time) => time / unit),

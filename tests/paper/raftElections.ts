@@ -1,6 +1,6 @@
-import { createSimulation, microsOfMs } from '../../src/kernel/index.ts';
+import { createSimulation, msToMicros } from '../../src/kernel/index.ts';
 import { draw } from '../../src/kernel/random.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import { leaderWithin } from '../../src/worlds/replicated-queue/promises/liveness.ts';
 import type { RaftMessage } from '../../src/worlds/replicated-queue/protocol/index.ts';
@@ -16,7 +16,7 @@ import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 export type TimeoutRange = { readonly minMs: number; readonly maxMs: number };
 
 const CALIBRATED = {
-  ...defaultsOf(replicatedQueue),
+  ...getDefaultParameters(replicatedQueue),
   servers: 5,
   preVote: false,
   checkQuorum: false,
@@ -62,7 +62,7 @@ export function timeWithoutLeaderMs({ minMs, maxMs }: TimeoutRange, seed: number
     },
   });
   const others = 3;
-  while (heard.size < others && simulation.nowMicros < microsOfMs(PATIENCE_MS)) simulation.step();
+  while (heard.size < others && simulation.nowMicros < msToMicros(PATIENCE_MS)) simulation.step();
   if (heard.size < others) return Number.POSITIVE_INFINITY;
   // The crash: uniform in the heartbeat interval that began when the timers started.
   const crashMs = draw(seed, 'paper:crash', 0) * (minMs / 2);
@@ -111,7 +111,7 @@ export function splitsFirstVote(servers: number, failed: number, latencyShare: n
       if (kind === 'leaderElected') winner ??= data.term as number;
     },
   });
-  while (winner === undefined && simulation.nowMicros < microsOfMs(PATIENCE_MS)) simulation.step();
+  while (winner === undefined && simulation.nowMicros < msToMicros(PATIENCE_MS)) simulation.step();
   return winner !== 1;
 }
 
@@ -137,19 +137,19 @@ export function leadsInTimeUnderLoss(messageLossProbability: number, seed: numbe
   const untilMs = 60_000;
   const script = [];
   for (let atMs = 5_000; atMs < untilMs; atMs += 10_000) {
-    script.push({ atMicros: microsOfMs(atMs), command: { do: 'crash', target: 'leader' } });
+    script.push({ atMicros: msToMicros(atMs), command: { do: 'crash', target: 'leader' } });
     for (let n = 1; n <= 5; n++) {
-      script.push({ atMicros: microsOfMs(atMs + 5_000), command: { do: 'restart', target: `server-${n}` } });
+      script.push({ atMicros: msToMicros(atMs + 5_000), command: { do: 'restart', target: `server-${n}` } });
     }
   }
   const simulation = createSimulation({
     world: replicatedQueue.kernel,
-    parameters: { ...defaultsOf(replicatedQueue), clients: 0, messageLossProbability },
+    parameters: { ...getDefaultParameters(replicatedQueue), clients: 0, messageLossProbability },
     seed,
     script,
     folds: [leaderWithin],
   });
-  simulation.runUntil(microsOfMs(untilMs));
+  simulation.runUntil(msToMicros(untilMs));
   const state = simulation.foldState(leaderWithin.id) as typeof leaderWithin.start;
   return (
     leaderWithin.verdict(state, { atMicros: simulation.nowMicros, view: simulation.view as RaftView }).kind !== 'broken'

@@ -1,5 +1,5 @@
-import { createSimulation, microsOfMs, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import { SERVICE_MS } from './queueModels.ts';
 
@@ -43,7 +43,7 @@ export function timesInSystem(
 ): readonly number[] {
   const ratePerSecond = rho * workers * (1_000 / SERVICE_MS);
   const parameters: Parameters = {
-    ...defaultsOf(distribution),
+    ...getDefaultParameters(distribution),
     dispatchPolicy: policy,
     workers,
     linkMs: 0,
@@ -59,10 +59,10 @@ export function timesInSystem(
   const onEntry = ({ kind, atMicros, data: { itemId } }: TraceEntry) => {
     if (kind === 'itemCreated') uploaded.set(itemId, atMicros);
     if (kind !== 'workFinished') return;
-    times.push((atMicros - uploaded.get(itemId)!) / microsOfMs(SERVICE_MS));
+    times.push((atMicros - uploaded.get(itemId)!) / msToMicros(SERVICE_MS));
     uploaded.delete(itemId);
   };
   const simulation = createSimulation({ world: distribution.kernel, parameters, seed, script: [], onEntry });
-  simulation.runUntil(microsOfMs((jobs / ratePerSecond) * 2_000 + 3_600_000));
+  simulation.runUntil(msToMicros((jobs / ratePerSecond) * 2_000 + 3_600_000));
   return times;
 }

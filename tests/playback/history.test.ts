@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createSimulation } from '../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { BEFORE_BOOT, History } from '../../src/playback/history.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
@@ -81,7 +81,7 @@ describe('history', () => {
   it('shows the same after the budget forced it to let keyframes go', () => {
     const scenario = tokenScenario();
     const history = historyOf(scenario, 5, 200_000);
-    history.advanceTo(microsOfMs(400));
+    history.advanceTo(msToMicros(400));
     const places = history.places();
     expect(history.frontier.eventCount / 5).toBeGreaterThan(places.length * 3);
     expect(history.bytes).toBeLessThanOrEqual(200_000);
@@ -102,13 +102,13 @@ describe('history', () => {
         const other = tokenScenario({ script: [...before, ...second.filter((entry) => entry.atMs >= cut)] });
         const history = historyOf(one, spacing);
         history.advanceTo(UNTIL_MS * 1000);
-        history.at(microsOfMs(look));
-        history.branch(microsOfMs(cut), toKernelScript(other, tokenWorld));
-        expect(history.frontierMicros).toBeLessThanOrEqual(microsOfMs(cut));
+        history.at(msToMicros(look));
+        history.branch(msToMicros(cut), toKernelScript(other, tokenWorld));
+        expect(history.frontierMicros).toBeLessThanOrEqual(msToMicros(cut));
         history.advanceTo(UNTIL_MS * 1000);
         expect(picture(history.frontier)).toEqual(fresh(other, UNTIL_MS * 1000));
         for (const ms of [look, cut, UNTIL_MS / 2]) {
-          expect(picture(history.at(microsOfMs(ms)))).toEqual(fresh(other, microsOfMs(ms)));
+          expect(picture(history.at(msToMicros(ms)))).toEqual(fresh(other, msToMicros(ms)));
         }
       }),
       { numRuns: 40, seed: 2 },
@@ -224,7 +224,7 @@ describe('history', () => {
       let executed = 0;
       const counting = {
         id: 'counting',
-        hears: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced'],
+        entryKinds: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced'],
         start: 0,
       };
       const history = new History({

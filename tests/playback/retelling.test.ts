@@ -7,7 +7,7 @@ import { sessionOf } from '../panels/withSession.tsx';
 
 const listen = () => {
   const entries: TraceEntry[] = [];
-  return { entries, hear: (entry: TraceEntry) => void entries.push(entry) };
+  return { entries, addEntry: (entry: TraceEntry) => void entries.push(entry) };
 };
 const retell = (session: Session, now?: () => number) => new Retelling(session, listen, now);
 const idsIn = (one: ReturnType<typeof retell>, from = 0, to = Number.POSITIVE_INFINITY) =>

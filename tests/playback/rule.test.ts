@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { decideWith, tryRule } from '../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
 import { History } from '../../src/playback/history.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
-import { deciderOf } from '../../src/scenarios/recordedRule.ts';
+import { getRecordedDecider } from '../../src/scenarios/recordedRule.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import type { Version } from '../../src/worlds/exercise.ts';
@@ -15,7 +15,10 @@ const [outage] = afterFailure.situations;
 
 /** The outage as this version of the rule lives through it. */
 function runOf(version: Version): Scenario {
-  const { scenario } = tryRule(afterFailure, outage!, decideWith(version), { world, library: catalogue.presets });
+  const { scenario } = gradeSituation(afterFailure, outage!, decideWith(version), {
+    world,
+    library: catalogue.presets,
+  });
   return { ...scenario, code: version.code };
 }
 
@@ -30,7 +33,7 @@ function hashOf(scenario: Scenario, micros: number): string {
       hash: true,
       now: () => 0,
     },
-    ...{ script: toKernelScript(scenario, world), start: scenario.start, decider: deciderOf(scenario) },
+    ...{ script: toKernelScript(scenario, world), start: scenario.start, decider: getRecordedDecider(scenario) },
   });
   history.advanceTo(micros);
   return history.frontier.hash();

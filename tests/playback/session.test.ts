@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { invariant } from '../../src/kernel/invariant.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Command, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { recentDropsOf } from '../../src/playback/folds.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type Session,
 } from '../../src/playback/session.ts';
 import type { Told } from '../../src/playback/types.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import { naive } from '../../src/worlds/work-queue/library/naive.ts';
@@ -101,7 +101,7 @@ describe('the run of a session', () => {
               seek(next - 1);
               perform((move as { command: Command }).command);
               brinks++;
-              const at = microsOfMs(state(session).scenario.script[state(session).scenario.script.length - 1]!.atMs);
+              const at = msToMicros(state(session).scenario.script[state(session).scenario.script.length - 1]!.atMs);
               expect(at).toBeGreaterThanOrEqual(next);
             }
           } else if (move.what === 'step') state(session).stepEvent((move as { direction: 1 | -1 }).direction);
@@ -454,7 +454,7 @@ describe('playing', () => {
 
   it('stops as soon as the run shows what a stop waits for, and never for what one sees already', () => {
     const stops = [{ when: { figure: 'lost', min: 1 }, why: 'A job is lost.' }];
-    const parameters = { ...defaultsOf(workQueue), ...naive.parameters };
+    const parameters = { ...getDefaultParameters(workQueue), ...naive.parameters };
     const session = createSession({ world: workQueue, scenario: { ...naive, parameters, stops }, now: () => 0 });
     state(session).play();
     playThrough(session, () => 16);
@@ -693,7 +693,7 @@ describe('going somewhere', () => {
     const counting = {
       ...tokenWorld.measures[0]!,
       id: 'counting',
-      hears: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced', 'commandGiven'],
+      entryKinds: ['timerFired', 'messageDelivered', 'messageDropped', 'diskSynced', 'commandGiven'],
       start: 0,
       step: () => ++executed,
       figures: () => [],
@@ -816,7 +816,7 @@ describe('a run that the simulation stops', () => {
       {
         ...tokenWorld.watchers[0]!,
         id: 'fussy',
-        hears: ['timerFired', 'messageDelivered', 'tokenSaved'],
+        entryKinds: ['timerFired', 'messageDelivered', 'tokenSaved'],
         step(state: unknown, { atMicros }: TraceEntry, view: WorldView) {
           invariant(atMicros < 50_000 || view.process('node-1')?.status !== 'up', 'time stands still at 50 ms');
           return state;

@@ -2,7 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isTooLarge, meanings, readLog, scenarioOf, settingsOf, worstHour } from '../../src/records/index.ts';
+import {
+  columnRoleLabels,
+  createScenarioFromLog,
+  extractWorstHour,
+  inferSettings,
+  isLogTooLarge,
+  readLog,
+} from '../../src/records/index.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -13,8 +20,8 @@ function expectValidResult(file: string | Uint8Array, choices = {}): boolean {
     expect(answer.problem.sentence).toMatch(/^.{10,400}[.?]$/);
     return false;
   }
-  const log = isTooLarge(answer.log) ? worstHour(answer.log) : answer.log;
-  const checked = checkScenario(scenarioOf(log, settingsOf(answer.log)) as never, catalogue);
+  const log = isLogTooLarge(answer.log) ? extractWorstHour(answer.log) : answer.log;
+  const checked = checkScenario(createScenarioFromLog(log, inferSettings(answer.log)) as never, catalogue);
   expect(checked.ok ? '' : checked.problem.sentence).toBe('');
   return true;
 }
@@ -91,7 +98,9 @@ const table = fc
 
 const choices = fc.option(
   fc.record({
-    meanings: fc.array(fc.option(fc.constantFrom(...Object.keys(meanings)), { nil: undefined }), { maxLength: 11 }),
+    meanings: fc.array(fc.option(fc.constantFrom(...Object.keys(columnRoleLabels)), { nil: undefined }), {
+      maxLength: 11,
+    }),
   }),
   { nil: {}, freq: 1 },
 );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fateOf, oddsOf, type RecordedJob } from '../../src/jobs/recordedJobs.ts';
+import { computeAttemptStatistics, type RecordedJob, sampleJobOutcomes } from '../../src/jobs/recordedJobs.ts';
 
 /** Jobs that fail `failures` times, and then succeed or are given up. */
 const jobs = (count: number, failures: number, isDone: boolean): readonly RecordedJob[] =>
@@ -14,9 +14,9 @@ const jobs = (count: number, failures: number, isDone: boolean): readonly Record
   }));
 
 const successesAfter = (record: readonly RecordedJob[], job: RecordedJob): number => {
-  const odds = oddsOf(record);
+  const odds = computeAttemptStatistics(record);
   const fates = Array.from({ length: 50 }, (_, id) =>
-    fateOf(id, job, odds, { fate: (key) => (key.length * 0.37 + id * 0.61) % 1 }),
+    sampleJobOutcomes(id, job, odds, { fate: (key) => (key.length * 0.37 + id * 0.61) % 1 }),
   );
   return fates.filter(({ own }) => !own.at(-1)!.fails).length;
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { dateOrderOf, momentMs } from '../../src/records/dates.ts';
+import { detectDateOrder, parseTimestampMs } from '../../src/records/dates.ts';
 
 const EVENING = Date.parse('2026-12-23T22:43:05.120Z');
 
@@ -25,17 +25,17 @@ test.each([
   '46379.9465870370',
 ])('parses %s as the same instant', (text) => {
   const order = text.startsWith('12/') ? 'month first' : 'day first';
-  expect(momentMs(text, order)).toBeCloseTo(EVENING, 0);
+  expect(parseTimestampMs(text, order)).toBeCloseTo(EVENING, 0);
 });
 
 test('parses midnight and noon on a 12-hour clock', () => {
-  const hourOf = (text: string) => (momentMs(`12/23/2026 ${text}`, 'month first')! / 3_600_000) % 24;
+  const hourOf = (text: string) => (parseTimestampMs(`12/23/2026 ${text}`, 'month first')! / 3_600_000) % 24;
   expect([hourOf('12:00 AM'), hourOf('1:00 AM'), hourOf('12:00 PM'), hourOf('1:00 p.m.')]).toEqual([0, 1, 12, 13]);
 });
 
 test('counts calendar days correctly, including leap years', () => {
   for (const day of ['1999-12-31', '2000-02-29', '2024-02-29', '2024-03-01', '2026-12-31', '2100-03-01'])
-    expect(momentMs(`${day} 00:00`), day).toBe(Date.parse(day));
+    expect(parseTimestampMs(`${day} 00:00`), day).toBe(Date.parse(day));
 });
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
   '12345',
   'gestern',
 ])('rejects %s', (text) => {
-  expect(momentMs(text, 'day first')).toBeUndefined();
+  expect(parseTimestampMs(text, 'day first')).toBeUndefined();
 });
 
 test.each([
@@ -59,5 +59,5 @@ test.each([
   [['3.4.2026 10:00', '3.5.2026 10:00'], 'day first'],
   [['3/4/2026 10:00', '3/4/2026 11:00'], 'day first'],
 ])('detects the date order of %j: %s', (texts, order) => {
-  expect(dateOrderOf(texts)).toBe(order);
+  expect(detectDateOrder(texts)).toBe(order);
 });

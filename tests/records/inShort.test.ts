@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/records/index.ts';
-import { inShort } from '../../src/records/inShort.ts';
+import { summarizeLog } from '../../src/records/inShort.ts';
 
 /** A hundred jobs: optionally every 16th succeeds on its second attempt, and every 25th fails `attempts` times. */
 function createCsv(isTriedAgain: boolean, attempts: number): string {
@@ -21,7 +21,7 @@ function createCsv(isTriedAgain: boolean, attempts: number): string {
 
 const summarize = (log: string): string => {
   const reading = readLog(log);
-  return reading.ok ? inShort(reading.log) : reading.problem.sentence;
+  return reading.ok ? summarizeLog(reading.log) : reading.problem.sentence;
 };
 
 test('says whether more attempts would have saved the failed jobs', () => {

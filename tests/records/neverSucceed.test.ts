@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { neverSucceed, type Tries } from '../../src/records/neverSucceed.ts';
+import { fitPoisonModel, type JobOutcome } from '../../src/records/neverSucceed.ts';
 
-const jobs = (count: number, failures: number, isDone: boolean): readonly Tries[] =>
+const jobs = (count: number, failures: number, isDone: boolean): readonly JobOutcome[] =>
   Array(count).fill({ failures, isDone });
 
-test.each<[string, readonly Tries[], number, number, number]>([
+test.each<[string, readonly JobOutcome[], number, number, number]>([
   [
     'of 27 that failed, seven failed at all three attempts',
     [...jobs(353, 0, true), ...jobs(20, 1, true), ...jobs(7, 3, false)],
@@ -24,7 +24,7 @@ test.each<[string, readonly Tries[], number, number, number]>([
   ],
   ['nothing is known', [], 1, 0, 0],
 ])('%s', (_, record, failures, min, max) => {
-  const probability = neverSucceed(record)(failures);
+  const probability = fitPoisonModel(record)(failures);
   expect(probability).toBeGreaterThanOrEqual(min);
   expect(probability).toBeLessThanOrEqual(max);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarioOf, settingsOf } from '../../src/records/index.ts';
+import { createScenarioFromLog, inferSettings } from '../../src/records/index.ts';
 import { logOfRun } from '../support/recordedRun.ts';
 
 const BUSY = { workers: 4, arrivalRatePerSecond: 5, processingMs: 400, linkMs: 5, storeLinkMs: 0 };
@@ -34,7 +34,7 @@ test('poison jobs are not an outage', () => {
 test('the outage is scripted, so it still occurs with other settings', () => {
   const log = logOfRun({ ...BUSY, maxAttempts: 5 }, [set(40_000, 1), set(55_000, 0)]);
   const [{ fromMs, toMs }] = log.outages as [(typeof log.outages)[0]];
-  const { script } = scenarioOf(log, settingsOf(log));
+  const { script } = createScenarioFromLog(log, inferSettings(log));
   expect(script.filter(({ parameter }) => parameter === 'failureProbability')).toEqual([
     set(fromMs - 1, 1),
     set(toMs, 0),

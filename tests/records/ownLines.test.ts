@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { happeningOf } from '../../src/records/eventWords.ts';
+import { parseEventType } from '../../src/records/eventWords.ts';
 import { readLog } from '../../src/records/index.ts';
 
 function parseAttempts(lines: readonly string[]) {
@@ -24,7 +24,7 @@ test.each([
   ['invoice created', undefined],
   ['connection to the database lost', undefined],
 ])('classifies “%s” as %s', (text, happening) => {
-  expect(happeningOf(text)).toBe(happening);
+  expect(parseEventType(text)).toBe(happening);
 });
 
 test('finds the event and worker columns in a worker’s JSON log', () => {

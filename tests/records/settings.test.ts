@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readLog, settingsOf } from '../../src/records/index.ts';
+import { inferSettings, readLog } from '../../src/records/index.ts';
 import { logOfRun } from '../support/recordedRun.ts';
 
 /** Three workers that are mostly busy. */
@@ -23,7 +23,7 @@ test.each([
   { retryStrategy: 'immediate', maxAttempts: 3 },
 ])('recovers a run’s settings from its log: %j', (given) => {
   const { backoffBaseMs, backoffFactor, ...exact } = given;
-  const settings = settingsOf(logOfRun({ ...BUSY, ...given }));
+  const settings = inferSettings(logOfRun({ ...BUSY, ...given }));
   expect(settings).toMatchObject({ workers: BUSY.workers, linkMs: BUSY.linkMs, ...exact });
   if (backoffBaseMs === undefined) return;
   expect(Math.abs((settings.backoffBaseMs as number) / backoffBaseMs - 1)).toBeLessThan(0.1);
@@ -37,7 +37,7 @@ test('recovers the visibility timeout if workers crashed', () => {
   ]);
   const log = logOfRun({ ...BUSY, failureProbability: 0, visibilityTimeoutMs: 12_000 }, script);
   expect(log.lostWorkers.length).toBeGreaterThan(0);
-  const { visibilityTimeoutMs } = settingsOf(log);
+  const { visibilityTimeoutMs } = inferSettings(log);
   expect(visibilityTimeoutMs).toBeGreaterThanOrEqual(12_000);
   expect(visibilityTimeoutMs).toBeLessThan(14_000);
 });
@@ -62,7 +62,7 @@ test('without arrival times, long retry delays are not mistaken for backoff', ()
       { job, startMs: startMs + 500 + (job < 10 ? 3 : 10_000), isFailed: false },
     ];
   });
-  expect(settingsOf(logOfRows(rows.flat(), (job) => job * 20_000))).toMatchObject({ retryStrategy: 'requeue' });
+  expect(inferSettings(logOfRows(rows.flat(), (job) => job * 20_000))).toMatchObject({ retryStrategy: 'requeue' });
 });
 
 test('detects backoff in a queue that delivers the oldest job first', () => {
@@ -76,7 +76,7 @@ test('detects backoff in a queue that delivers the oldest job first', () => {
     rows.push({ job, startMs, isFailed });
     if (isFailed) back.push({ job, readyMs: startMs + 500 + 2_000 });
   }
-  const { backoffBaseMs, backoffFactor } = settingsOf(logOfRows(rows, (job) => job * 100));
+  const { backoffBaseMs, backoffFactor } = inferSettings(logOfRows(rows, (job) => job * 100));
   const firstMs = (backoffBaseMs as number) * (backoffFactor as number);
   expect(firstMs).toBeGreaterThanOrEqual(2_000);
   expect(firstMs).toBeLessThan(2_520);
@@ -99,7 +99,7 @@ test('attempts lost in a crash do not count towards the attempt limit', () => {
     return [job, 'a', at(start), at(end), status].join();
   });
   const reading = readLog(['job,worker,started,ended,status', ...lines].join('\n'));
-  expect(reading.ok && settingsOf(reading.log)).toMatchObject({ maxAttempts: 2 });
+  expect(reading.ok && inferSettings(reading.log)).toMatchObject({ maxAttempts: 2 });
 });
 
 test('attempts missing from the file count towards the attempt limit', () => {
@@ -108,5 +108,5 @@ test('attempts missing from the file count towards the attempt limit', () => {
     return `${n},${n % 2 === 0 ? 'failed,2' : 'completed,0'},2026-12-23 10:${minute}:01.5,2026-12-23 10:${minute}:31.5,2026-12-23 10:${minute}:32`;
   });
   const reading = readLog(['id,state,retry_count,created_on,started_on,completed_on', ...rows].join('\n'));
-  expect(reading.ok && settingsOf(reading.log)).toMatchObject({ maxAttempts: 3 });
+  expect(reading.ok && inferSettings(reading.log)).toMatchObject({ maxAttempts: 3 });
 });

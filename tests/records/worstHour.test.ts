@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isTooLarge, scenarioOf, settingsOf, worstHour } from '../../src/records/index.ts';
+import { createScenarioFromLog, extractWorstHour, inferSettings, isLogTooLarge } from '../../src/records/index.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -32,7 +32,7 @@ function createDayLog(rushMinutes: number) {
   };
 }
 
-type Log = ReturnType<typeof worstHour>;
+type Log = ReturnType<typeof extractWorstHour>;
 
 const getWaits = ({ jobs }: Log) => new Map(jobs.map((job) => [job.name, job.attempts[0]!.startMs - job.arrivedMs]));
 
@@ -45,14 +45,14 @@ const countUnexplainedWaits = ({ jobs, workers }: Log) => {
 
 test('the worst hour has the longest waits', () => {
   const log = createDayLog(10);
-  const hour = worstHour(log);
-  expect([isTooLarge(log), isTooLarge(hour)]).toEqual([true, false]);
+  const hour = extractWorstHour(log);
+  expect([isLogTooLarge(log), isLogTooLarge(hour)]).toEqual([true, false]);
   expect(Math.max(...getWaits(hour).values())).toBe(Math.max(...getWaits(log).values()));
 });
 
 test.each([10, 90])('includes every job that delayed another, after a rush of %d minutes', (minutes) => {
   const log = createDayLog(minutes);
-  const hour = worstHour(log);
+  const hour = extractWorstHour(log);
   expect([countUnexplainedWaits(log), countUnexplainedWaits(hour)]).toEqual([0, 0]);
   const all = getWaits(log);
   // Skip earlier jobs that are still running when the hour starts.
@@ -62,9 +62,11 @@ test.each([10, 90])('includes every job that delayed another, after a rush of %d
 
 test('shifts outages to the new start, and drops earlier crashes', () => {
   const log = createDayLog(10);
-  const hour = worstHour(log);
+  const hour = extractWorstHour(log);
   const movedMs = log.jobs.find(({ name }) => name === hour.jobs.at(-1)!.name)!.arrivedMs - hour.jobs.at(-1)!.arrivedMs;
   expect(hour.outages).toMatchObject([{ fromMs: 205 * MINUTE - movedMs, toMs: 206 * MINUTE - movedMs }]);
   expect(hour.lostWorkers).toEqual([]);
-  expect(checkScenario(scenarioOf(hour, settingsOf(log)) as never, catalogue)).toMatchObject({ ok: true });
+  expect(checkScenario(createScenarioFromLog(hour, inferSettings(log)) as never, catalogue)).toMatchObject({
+    ok: true,
+  });
 });

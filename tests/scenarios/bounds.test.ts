@@ -4,7 +4,7 @@ import { createSimulation } from '../../src/kernel/simulation.ts';
 import type { Json, Parameters } from '../../src/kernel/types.ts';
 import { faultTimes } from '../../src/scenarios/faultTimes.ts';
 import { readLink } from '../../src/scenarios/link.ts';
-import { checkParameter, defaultsOf } from '../../src/scenarios/parameters.ts';
+import { checkParameter, getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { World } from '../../src/scenarios/types.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -18,7 +18,7 @@ function withDurations(
   world: World,
   value: (one: ReturnType<typeof durationParameters>[number]) => number,
 ): Parameters {
-  const changed: { [name: string]: Json } = { ...defaultsOf(world) };
+  const changed: { [name: string]: Json } = { ...getDefaultParameters(world) };
   for (const one of durationParameters(world)) changed[one.name] = value(one);
   return changed;
 }
@@ -74,7 +74,11 @@ describe.each(worlds.map((world) => [world.id, world] as const))('%s', (_, world
         const choices = world.parameters.flatMap((other) =>
           other.kind === 'choice' ? [[other.name, pick(other.choices).value]] : [],
         );
-        const parameters = { ...defaultsOf(world), ...Object.fromEntries(choices), [one.name]: checked.value };
+        const parameters = {
+          ...getDefaultParameters(world),
+          ...Object.fromEntries(choices),
+          [one.name]: checked.value,
+        };
         const run = createSimulation({ world: world.kernel, parameters, seed: draws, script: [] });
         expect(() => {
           for (let n = 0; n < 100 && run.step(); n++);

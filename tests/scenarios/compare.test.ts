@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fitBeside, sideBySide } from '../../src/scenarios/beside.ts';
-import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
+import { areComparable, sideBySide } from '../../src/scenarios/beside.ts';
+import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import { readLink, writeLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
@@ -13,8 +13,8 @@ const twins = catalogue.presets.flatMap((one) => (one.pair ?? []).map((id) => [o
 describe('comparing two presets', () => {
   test.each(twins)('%s vs %s: each side is the original run, and the link is short', (one, other) => {
     const both = sideBySide(preset(one), preset(other));
-    expect(fitBeside(preset(one), preset(other))).toBe(true);
-    expect(SIDES.map((side) => runOf(sideOf(both, side)))).toEqual([runOf(preset(one)), runOf(preset(other))]);
+    expect(areComparable(preset(one), preset(other))).toBe(true);
+    expect(SIDES.map((side) => runOf(getSideScenario(both, side)))).toEqual([runOf(preset(one)), runOf(preset(other))]);
     const checked = checkScenario(both, catalogue);
     expect(checked.ok && checked.value).toEqual(both);
     const link = writeLink(both, {}, catalogue);
@@ -27,7 +27,7 @@ describe('comparing two presets', () => {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     for (const side of SIDES) {
-      const run = sideOf(opened.value.scenario, side);
+      const run = getSideScenario(opened.value.scenario, side);
       expect(run.parameters.workers).toBe(5);
       expect(run.script).toContainEqual({ atMs: 3000, do: 'crash', target: 'worker-2' });
     }
@@ -49,13 +49,13 @@ describe('a comparison in a file', () => {
       catalogue,
     );
     if (!checked.ok) throw new Error(checked.problem.sentence);
-    const run = sideOf(checked.value, 'second');
+    const run = getSideScenario(checked.value, 'second');
     expect(run.parameters).toMatchObject({
       workers: 6,
       bigJobEvery: preset('every-fourth-a-video').parameters.bigJobEvery,
     });
     expect(run.script).toEqual(preset('every-fourth-a-video').script);
-    expect(sideOf(checked.value, 'first').script).toEqual(preset('one-slow-worker').script);
+    expect(getSideScenario(checked.value, 'first').script).toEqual(preset('one-slow-worker').script);
   });
 
   test.each([

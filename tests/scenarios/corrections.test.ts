@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { type Correction, ENGINE, isCorrected } from '../../src/scenarios/engine.ts';
+import { type Correction, ENGINE_VERSION, isCorrected } from '../../src/scenarios/engine.ts';
 import { readLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -57,7 +57,7 @@ test('an older link shows a notice only if its world was corrected', () => {
   expect(noticeFor('#/play?s=kill-the-leader&r=3&e=1')).toBe(
     'This version corrected something, so the run may turn out differently than what the sender saw.',
   );
-  expect(noticeFor(`#/play?s=kill-the-leader&r=3&e=${ENGINE}`)).toBeUndefined();
+  expect(noticeFor(`#/play?s=kill-the-leader&r=3&e=${ENGINE_VERSION}`)).toBeUndefined();
   expect(noticeFor('#/play?s=naive&r=3&e=1')).toBeUndefined();
 });
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Json } from '../../src/kernel/types.ts';
 import { sortedJson } from '../../src/scenarios/json.ts';
 import { parseJson } from '../../src/scenarios/jsonReading.ts';
-import { DEPTH_MOST, plainCopy } from '../../src/scenarios/plainCopy.ts';
+import { MAX_JSON_DEPTH, plainCopy } from '../../src/scenarios/plainCopy.ts';
 
 const dangerous = ['__proto__', 'constructor', 'prototype'];
 
@@ -62,13 +62,13 @@ describe('parseJson', () => {
   test('rejects 10,000 levels of nesting without a stack overflow', () => {
     for (const text of ['['.repeat(10_000), '['.repeat(10_000) + ']'.repeat(10_000), '{"a":'.repeat(10_000)]) {
       const read = parseJson(text);
-      expect(read.ok ? '' : read.problem.sentence).toContain(`more than ${DEPTH_MOST} deep`);
+      expect(read.ok ? '' : read.problem.sentence).toContain(`more than ${MAX_JSON_DEPTH} deep`);
     }
   });
 
   test('accepts the maximum nesting depth', () => {
-    expect(parseJson('['.repeat(DEPTH_MOST) + ']'.repeat(DEPTH_MOST)).ok).toBe(true);
-    expect(parseJson('['.repeat(DEPTH_MOST + 1) + ']'.repeat(DEPTH_MOST + 1)).ok).toBe(false);
+    expect(parseJson('['.repeat(MAX_JSON_DEPTH) + ']'.repeat(MAX_JSON_DEPTH)).ok).toBe(true);
+    expect(parseJson('['.repeat(MAX_JSON_DEPTH + 1) + ']'.repeat(MAX_JSON_DEPTH + 1)).ok).toBe(false);
   });
 
   test('skips a byte order mark', () => {

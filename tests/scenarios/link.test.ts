@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { decodeBase64url, encodeBase64url } from '../../src/scenarios/base64url.ts';
-import { checksumOf } from '../../src/scenarios/checksum.ts';
-import { ENGINE } from '../../src/scenarios/engine.ts';
-import { type LinkView, linkClass, readLink, readLooks, writeLink } from '../../src/scenarios/link.ts';
+import { computeChecksum } from '../../src/scenarios/checksum.ts';
+import { ENGINE_VERSION } from '../../src/scenarios/engine.ts';
+import { type LinkView, linkClass, parseAppearance, readLink, writeLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { arbitraryScenario } from '../support/arbitraryScenario.ts';
@@ -23,8 +23,8 @@ const errorFor = (link: unknown): string => {
 };
 const eveningWith = (fields: { readonly [key: string]: unknown }) => valid({ format: 1, preset: 'evening', ...fields });
 /** A link with a valid checksum for any blob. */
-const linkWithBlob = (blob: string, { s = 'evening', r = '7', e = String(ENGINE) } = {}) =>
-  `#/play?s=${s}&r=${r}&e=${e}&d=1.${checksumOf(`${e}|${s}|${r}|${blob}`, blob.length)}.${blob}`;
+const linkWithBlob = (blob: string, { s = 'evening', r = '7', e = String(ENGINE_VERSION) } = {}) =>
+  `#/play?s=${s}&r=${r}&e=${e}&d=1.${computeChecksum(`${e}|${s}|${r}|${blob}`, blob.length)}.${blob}`;
 const packed = (text: string) => encodeBase64url(deflateSync(strToU8(text)));
 
 const view: fc.Arbitrary<LinkView> = fc.record(
@@ -57,7 +57,10 @@ describe('round trips', () => {
       fc.property(arbitraryScenario(belfry), view, fc.boolean(), (input, shown, fromPreset) => {
         const { world: _, ...fields } = input;
         const scenario = valid(fromPreset ? { ...fields, preset: 'evening', stops: null } : input);
-        expect(read(write(scenario, shown))).toEqual({ ok: true, value: { scenario, view: shown, engine: ENGINE } });
+        expect(read(write(scenario, shown))).toEqual({
+          ok: true,
+          value: { scenario, view: shown, engine: ENGINE_VERSION },
+        });
       }),
     );
   });
@@ -159,7 +162,7 @@ describe('the readable form', () => {
   test('can be written by hand: no seed or engine, keys in any order, loose number syntax', () => {
     expect(read('#/play?set=bells:05,crackProbability:.5&s=evening')).toMatchObject({
       ok: true,
-      value: { scenario: eveningWith({ parameters: { bells: 5, crackProbability: 0.5 } }), engine: ENGINE },
+      value: { scenario: eveningWith({ parameters: { bells: 5, crackProbability: 0.5 } }), engine: ENGINE_VERSION },
     });
   });
 });
@@ -270,8 +273,10 @@ describe('shows a notice that the run may differ', () => {
   });
 
   test('when a newer version wrote the link', () => {
-    expect(noticeFor(`#/play?s=evening&r=7&e=${ENGINE + 1}`)).toContain('a newer version of Lockstep');
-    expect(noticeFor(linkWithBlob(packed('{}'), { e: String(ENGINE + 1) }))).toContain('a newer version of Lockstep');
+    expect(noticeFor(`#/play?s=evening&r=7&e=${ENGINE_VERSION + 1}`)).toContain('a newer version of Lockstep');
+    expect(noticeFor(linkWithBlob(packed('{}'), { e: String(ENGINE_VERSION + 1) }))).toContain(
+      'a newer version of Lockstep',
+    );
   });
 });
 
@@ -363,10 +368,10 @@ describe('base64url', () => {
 
 test('the checksum matches FNV-1a for the empty string and for "a"', () => {
   // http://www.isthe.com/chongo/tech/comp/fnv/: 32-bit offset basis; text characters count two bytes here.
-  expect(checksumOf('', 1)).toBe(`${(0x811c9dc5).toString(36).padStart(7, '0')}1`);
+  expect(computeChecksum('', 1)).toBe(`${(0x811c9dc5).toString(36).padStart(7, '0')}1`);
   const afterLow = Math.imul(0x811c9dc5 ^ 0x61, 16_777_619);
   const afterHigh = Math.imul(afterLow, 16_777_619);
-  expect(checksumOf('a', 36)).toBe(`${(afterHigh >>> 0).toString(36).padStart(7, '0')}10`);
+  expect(computeChecksum('a', 36)).toBe(`${(afterHigh >>> 0).toString(36).padStart(7, '0')}10`);
 });
 
 test('classifies links by length', () => {
@@ -375,10 +380,10 @@ test('classifies links by length', () => {
 });
 
 test('the home page accepts only appearance keys', () => {
-  expect(readLooks('theme=projector&ui=a')).toEqual({ ok: true, value: { theme: 'projector', ui: 'a' } });
-  expect(readLooks('')).toEqual({ ok: true, value: {} });
-  expect(readLooks('s=evening').ok).toBe(false);
-  expect(readLooks('theme=pink').ok).toBe(false);
+  expect(parseAppearance('theme=projector&ui=a')).toEqual({ ok: true, value: { theme: 'projector', ui: 'a' } });
+  expect(parseAppearance('')).toEqual({ ok: true, value: {} });
+  expect(parseAppearance('s=evening').ok).toBe(false);
+  expect(parseAppearance('theme=pink').ok).toBe(false);
 });
 
 describe('an initial state', () => {

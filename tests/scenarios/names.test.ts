@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/types.ts';
-import { spoken, spokenFirst } from '../../src/scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../src/scenarios/names.ts';
 import type { ScenarioEntry } from '../../src/scenarios/types.ts';
 import { library } from '../../src/worlds/released.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
@@ -26,7 +26,7 @@ const ACTIONS: readonly ScenarioEntry[] = [
 
 test('gives each process a display name, with an article for singletons', () => {
   const names = ['worker-12', 'broker', 'dead-letter-queue', 'busy-worker', 'any-producer', 'holder-of:3'];
-  expect(names.map((name) => spoken(workQueue, name))).toEqual([
+  expect(names.map((name) => withDisplayNames(workQueue, name))).toEqual([
     'worker 12',
     'the queue',
     'the dead-letter queue',
@@ -34,13 +34,13 @@ test('gives each process a display name, with an article for singletons', () => 
     'any producer',
     'the holder of job 3',
   ]);
-  expect(spokenFirst(workQueue, 'worker-1 is down already')).toBe('Worker 1 is down already');
-  expect(spoken(workQueue, 'Broker has it, not Worker-2')).toBe('The queue has it, not Worker 2');
+  expect(withDisplayNamesCapitalised(workQueue, 'worker-1 is down already')).toBe('Worker 1 is down already');
+  expect(withDisplayNames(workQueue, 'Broker has it, not Worker-2')).toBe('The queue has it, not Worker 2');
 });
 
 test('leaves text without addresses unchanged', () => {
   const text = 'the worker-like shape of 3-1 broken brokers; nothing-1 here';
-  expect(spoken(workQueue, text)).toBe(text);
+  expect(withDisplayNames(workQueue, text)).toBe(text);
 });
 
 describe('no log sentence contains a raw address', () => {

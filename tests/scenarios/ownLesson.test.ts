@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkLesson, forReaders, linkToLesson, readLesson } from '../../src/scenarios/ownLesson.ts';
+import { checkLesson, linkToLesson, readLesson, withoutPresenterNotes } from '../../src/scenarios/ownLesson.ts';
 
 const LESSON = {
   format: 1 as const,
@@ -24,7 +24,7 @@ test('a lesson round-trips through its link', () => {
 
 test('removes presenter notes for readers', () => {
   const cards = [{ say: 'Who leads?', notes: 'Ask the last row.' }, '04-consensus/safe'];
-  const { cards: read } = forReaders({ ...LESSON, cards });
+  const { cards: read } = withoutPresenterNotes({ ...LESSON, cards });
   expect(read).toEqual([{ say: 'Who leads?' }, '04-consensus/safe']);
 });
 

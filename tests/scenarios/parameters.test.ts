@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkParameter, defaultsOf, fillParameters } from '../../src/scenarios/parameters.ts';
+import { checkParameter, fillParameters, getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { readParameterText } from '../../src/scenarios/parameterText.ts';
 import type { ParameterDescription } from '../../src/scenarios/types.ts';
 import { belfry } from '../support/fakeWorld.ts';
@@ -52,7 +52,7 @@ describe('checkParameter', () => {
 describe('fillParameters', () => {
   test('fills in defaults, in the order of the descriptions', () => {
     const filled = fillParameters(belfry, { metal: 'iron', bells: 9 });
-    expect(filled).toEqual({ ok: true, value: { ...defaultsOf(belfry), bells: 9, metal: 'iron' } });
+    expect(filled).toEqual({ ok: true, value: { ...getDefaultParameters(belfry), bells: 9, metal: 'iron' } });
     expect(filled.ok && Object.keys(filled.value)).toEqual(belfry.parameters.map((each) => each.name));
   });
 

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
-import { tryVersion } from '../../src/exercises/tries.ts';
-import { readLog, scenarioOf, settingsOf } from '../../src/records/index.ts';
+import { gradeVersion } from '../../src/exercises/tries.ts';
+import { createScenarioFromLog, inferSettings, readLog } from '../../src/records/index.ts';
 import { type LinkView, readLink, writeLink } from '../../src/scenarios/link.ts';
-import { type OwnLesson, readLesson } from '../../src/scenarios/ownLesson.ts';
+import { type CustomLesson, readLesson } from '../../src/scenarios/ownLesson.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario, Side } from '../../src/scenarios/types.ts';
 import { linkIn } from '../../src/workshop/share/pictureLink.ts';
@@ -49,7 +49,11 @@ function importLog(file: string, keepNames: boolean): Scenario {
   const reading = readLog(readFileSync(join(import.meta.dirname, '../cases/own', file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   return createScenario(
-    scenarioOf(reading.log, settingsOf(reading.log), { title: file, keepNames, hasDeadLetters: keepNames }),
+    createScenarioFromLog(reading.log, inferSettings(reading.log), {
+      title: file,
+      keepNames,
+      hasDeadLetters: keepNames,
+    }),
   );
 }
 
@@ -94,7 +98,7 @@ function createCurrentLinks(): readonly string[] {
     [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
     [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
     ...exercises.map((exercise) => {
-      const [tried] = tryVersion({ exercise: exercise.id, version: exercise.solution.id });
+      const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;
     }),
   ];
@@ -133,7 +137,7 @@ describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s
   });
 });
 
-type ReleasedLesson = { readonly link: string; readonly lesson: OwnLesson; readonly runs: readonly object[] };
+type ReleasedLesson = { readonly link: string; readonly lesson: CustomLesson; readonly runs: readonly object[] };
 
 describe.each(readReleases<readonly ReleasedLesson[]>('scenarios/links/lessons'))('lessons of %s', (_, lessons) => {
   test.each(lessons)('$lesson.title opens with the same cards and runs', ({ link, lesson, runs }) => {

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../src/kernel/types.ts';
-import { commandsOf } from '../../src/scenarios/commands.ts';
+import { getCommands } from '../../src/scenarios/commands.ts';
 import { sortedJson } from '../../src/scenarios/json.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import {
   diffFromPreset,
   endingAt,
@@ -12,7 +12,7 @@ import {
   toKernelScript,
 } from '../../src/scenarios/scenario.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
-import { FILE_CHARACTERS_MOST, readScenarioText } from '../../src/scenarios/text.ts';
+import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../src/scenarios/text.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { arbitraryScenario } from '../support/arbitraryScenario.ts';
 import { belfry, fakeCatalogue, heardCatalogue, plainInput } from '../support/fakeWorld.ts';
@@ -37,7 +37,7 @@ describe('a valid file', () => {
     expect(valid(plainInput)).toEqual({
       ...plainInput,
       speed: 1,
-      parameters: { ...defaultsOf(belfry), bells: 2 },
+      parameters: { ...getDefaultParameters(belfry), bells: 2 },
     });
   });
 
@@ -49,7 +49,7 @@ describe('a valid file', () => {
       seed: 1,
       untilMs: 10,
       speed: 1,
-      parameters: defaultsOf(belfry),
+      parameters: getDefaultParameters(belfry),
       script: [],
     });
   });
@@ -59,7 +59,7 @@ describe('a valid file', () => {
       fc.property(arbitraryScenario(belfry), (input) => {
         const scenario = valid(input);
         expect(scenario.script).toEqual(input.script);
-        expect(scenario.parameters).toEqual({ ...defaultsOf(belfry), ...(input.parameters as object) });
+        expect(scenario.parameters).toEqual({ ...getDefaultParameters(belfry), ...(input.parameters as object) });
         const back = readScenarioText(exportScenario(scenario, belfry), fakeCatalogue);
         expect(back).toEqual({ ok: true, value: scenario });
       }),
@@ -74,7 +74,7 @@ describe('a valid file', () => {
         for (const name of Object.keys(fields)) seen.set(`${verb}.${name}`, (seen.get(`${verb}.${name}`) ?? 0) + 1);
       }
     }
-    for (const verb of commandsOf(belfry)) {
+    for (const verb of getCommands(belfry)) {
       expect(seen.get(verb.do), verb.do).toBeGreaterThan(20);
       for (const field of verb.fields) {
         const name = `${verb.do}.${field.name}`;
@@ -412,7 +412,7 @@ describe('fuzzing', () => {
   });
 
   test('rejects an oversized file before parsing it', () => {
-    const read = readScenarioText('['.repeat(FILE_CHARACTERS_MOST + 1), fakeCatalogue);
+    const read = readScenarioText('['.repeat(MAX_SCENARIO_FILE_CHARACTERS + 1), fakeCatalogue);
     expect(read.ok ? '' : read.problem.sentence).toBe(
       'the file is too large: expected a scenario of at most 1000000 characters',
     );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { closestTo, editDistance, oneOf, show } from '../../src/scenarios/sentences.ts';
+import { describeValue, editDistance, findClosestMatch, oneOf } from '../../src/scenarios/sentences.ts';
 
 test('edit distance is symmetric, zero only for equal words, and bounded by length', () => {
   const word = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });
@@ -21,16 +21,16 @@ test('each kind of edit costs one', () => {
 });
 
 test('suggests only close matches', () => {
-  expect(closestTo('wrokers', ['workers', 'metal'])).toBe('workers');
-  expect(closestTo('CRASH', ['crash'])).toBe('crash');
-  expect(closestTo('zzzz', ['crash', 'pause'])).toBeUndefined();
-  expect(closestTo('', ['a'])).toBeUndefined();
+  expect(findClosestMatch('wrokers', ['workers', 'metal'])).toBe('workers');
+  expect(findClosestMatch('CRASH', ['crash'])).toBe('crash');
+  expect(findClosestMatch('zzzz', ['crash', 'pause'])).toBeUndefined();
+  expect(findClosestMatch('', ['a'])).toBeUndefined();
 });
 
 test('describes any value briefly, on one line, without control characters', () => {
   fc.assert(
     fc.property(fc.anything(), (value) => {
-      const shown = show(value);
+      const shown = describeValue(value);
       expect(shown.length).toBeLessThan(100);
       expect(shown).not.toMatch(/[\p{Cc}\p{Cf}\u2028]/u);
     }),

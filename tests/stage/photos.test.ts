@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
-import { nameOfPhoto } from '../../src/jobs/workItem.ts';
+import { getPhotoName } from '../../src/jobs/workItem.ts';
 import { disc } from '../../src/stage/figures/disc.ts';
 import { album } from '../../src/stage/figures/shelf.ts';
-import { subjectOf } from '../../src/stage/parts/photo.ts';
-import { Pen } from '../../src/stage/pen.ts';
+import { getPhotoSubject } from '../../src/stage/parts/photo.ts';
+import { Painter } from '../../src/stage/pen.ts';
 import type { Mark } from '../../src/stage/picture.ts';
 
 const flattenMarks = (marks: readonly Mark[]): readonly Mark[] =>
   marks.flatMap((mark) => [mark, ...flattenMarks(mark.marks ?? [])]);
 
 it('draws the subject that matches each photo’s file name', () => {
-  for (let id = 0; id < 30; id++) expect(nameOfPhoto(id)).toBe(`${subjectOf(id)}-${id}.jpg`);
+  for (let id = 0; id < 30; id++) expect(getPhotoName(id)).toBe(`${getPhotoSubject(id)}-${id}.jpg`);
 });
 
 /** The number of empty slots that an album shows. */
 function countEmptySlots(expected: number, height: number): number {
-  const pen = new Pen(1, 14);
+  const pen = new Painter(1, 14);
   const jobs = [{ id: 2 }, { id: 3 }];
   const place = { box: { x: 0, y: 0, width: 312, height }, size: 'grid' };
   album.draw({ title: 'album', jobs, expected }, place as never, pen);
@@ -31,7 +31,7 @@ it('shows an empty album slot for each missing photo, as long as all fit', () =>
 
 it('draws a fallen crown only for a crashed leader', () => {
   const crownY = (props: object) => {
-    const pen = new Pen(1, 14);
+    const pen = new Painter(1, 14);
     const body = { x: 0, y: 0, width: 100, height: 100 };
     const place = { box: body, body, size: 'bare' };
     disc.draw({ name: 'S1', says: 'crashed', isLeader: false, isDead: true, ...props } as never, place as never, pen);

@@ -7,30 +7,36 @@ import {
   type TraceEntry,
   type WorldView,
 } from '../../src/kernel/index.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import { overlap } from '../../src/stage/parts/box.ts';
-import { widthOfWords } from '../../src/stage/parts/text.ts';
-import { bandsIn, wordsOn } from '../../src/stage/spaceTime/bands.ts';
-import { chainOf, signsOf, spanOf } from '../../src/stage/spaceTime/chain.ts';
-import { crossingOf, type DrawingOptions, SIGN_SIZES } from '../../src/stage/spaceTime/crossing.ts';
-import { emptyPlace } from '../../src/stage/spaceTime/emptyPlace.ts';
-import { findAt, nextStop, otherEnd, stopNear } from '../../src/stage/spaceTime/finding.ts';
-import { inOrder, type Lanes, planLanes, pointOf, scaleOf } from '../../src/stage/spaceTime/lanes.ts';
+import { estimateTextWidth } from '../../src/stage/parts/text.ts';
+import { getBandLabelBoxes, getLaneBands } from '../../src/stage/spaceTime/bands.ts';
+import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '../../src/stage/spaceTime/chain.ts';
+import { type DrawingOptions, layoutMessageLines, SYMBOL_SIZES } from '../../src/stage/spaceTime/crossing.ts';
+import { placeDiagramOverlay } from '../../src/stage/spaceTime/emptyPlace.ts';
+import { findOtherEnd, hitTestDiagram, nearestStop, nextStop } from '../../src/stage/spaceTime/finding.ts';
+import {
+  createTimeScale,
+  type LaneLayout,
+  layoutLanes,
+  sortByCast,
+  toDiagramPoint,
+} from '../../src/stage/spaceTime/lanes.ts';
 import type { LaneDescription, LaneWorld } from '../../src/stage/spaceTime/laneWorld.ts';
 import {
-  around,
+  createTimeWindow,
+  getTimeTicks,
+  getWindowWidth,
+  revealRange,
+  scrollToPlayhead,
   type TimeWindow,
-  ticksIn,
-  widthOf,
-  windowFrom,
-  windowOn,
-  withMoment,
-  zoomed,
+  windowAround,
+  zoomWindow,
 } from '../../src/stage/spaceTime/timeWindow.ts';
-import { sidesIn, Told } from '../../src/stage/spaceTime/told.ts';
-import type { StageWorld } from '../../src/stage/stageWorld.ts';
+import { getLastPartition, TraceSegment } from '../../src/stage/spaceTime/told.ts';
+import type { SceneDescription } from '../../src/stage/stageWorld.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { byWorld } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -53,7 +59,7 @@ describe('lanes', () => {
     fc.assert(
       fc.property(viewport, cast, (given, addresses) => {
         const { size, insets, axis } = given;
-        const lanes = planLanes(addresses, given, axis, { nameOf: laneDescriptions['work-queue']!.shortName });
+        const lanes = layoutLanes(addresses, given, axis, { nameOf: laneDescriptions['work-queue']!.shortName });
         const [long, broad] = axis === 'x' ? [size.width, size.height] : [size.height, size.width];
         expect(lanes.start).toBeGreaterThan(0);
         expect(lanes.end).toBeGreaterThan(lanes.start);
@@ -67,9 +73,9 @@ describe('lanes', () => {
         const named = lanes.lanes.filter(({ name }) => name !== undefined);
         expect(named.length).toBeGreaterThan(0);
         for (const [k, { at }] of named.slice(1).entries())
-          expect(at - named[k]!.at).toBeGreaterThanOrEqual(axis === 'x' ? lanes.wordsPx : 20);
+          expect(at - named[k]!.at).toBeGreaterThanOrEqual(axis === 'x' ? lanes.fontPx : 20);
         if (axis === 'x')
-          for (const { name } of named) expect(widthOfWords(name!, lanes.wordsPx, true)).toBeLessThan(lanes.start);
+          for (const { name } of named) expect(estimateTextWidth(name!, lanes.fontPx, true)).toBeLessThan(lanes.start);
       }),
     );
   });
@@ -77,17 +83,17 @@ describe('lanes', () => {
   it('are in pipeline order, then by number', () => {
     const addresses = ['result-store', 'worker-10', 'worker-2', 'broker', 'producer-1'];
     const order = ['producer-1', 'broker', 'worker-2', 'worker-10', 'result-store'];
-    expect(inOrder(addresses, worldOf('work-queue')!.cast)).toEqual(order);
+    expect(sortByCast(addresses, worldOf('work-queue')!.cast)).toEqual(order);
   });
 
   it('are grouped by side while a partition is in the window', () => {
     const { told: segments, entries, untilMicros } = runPreset(stages['replicated-queue']!, 'partition-3-2', 700);
     const { atMicros, data } = entries.find(({ kind }) => kind === 'partitioned')!;
-    expect(sidesIn(segments, { fromMicros: 0, toMicros: atMicros - 1 })).toEqual([]);
-    const sides = sidesIn(segments, { fromMicros: 0, toMicros: untilMicros });
+    expect(getLastPartition(segments, { fromMicros: 0, toMicros: atMicros - 1 })).toEqual([]);
+    const sides = getLastPartition(segments, { fromMicros: 0, toMicros: untilMicros });
     expect(sides).toEqual(data.sides);
     const all = sides.flat().toSorted();
-    const { lanes, step } = planLanes(all, LAPTOP, 'x', { nameOf: String, sides });
+    const { lanes, step } = layoutLanes(all, LAPTOP, 'x', { nameOf: String, sides });
     const sideOf = (address: string) => sides.findIndex((side) => side.includes(address));
     const shores = lanes.filter(({ at }, k) => k > 0 && at - lanes[k - 1]!.at > 1.5 * step);
     expect(shores).toHaveLength(1);
@@ -101,7 +107,7 @@ describe('a time window', () => {
   const untilMicros = 20_000_000;
   const window = fc
     .record({ from: fc.integer({ min: -1e6, max: untilMicros }), width: fc.integer({ min: 0, max: 2 * untilMicros }) })
-    .map(({ from, width }) => windowFrom(from, width, untilMicros));
+    .map(({ from, width }) => createTimeWindow(from, width, untilMicros));
   const isWithin = ({ fromMicros, toMicros }: TimeWindow) => {
     expect(fromMicros).toBeGreaterThanOrEqual(0);
     expect(toMicros).toBeLessThanOrEqual(untilMicros + 1e-6);
@@ -116,11 +122,11 @@ describe('a time window', () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         (one, factor, share) => {
           isWithin(one);
-          const at = one.fromMicros + share * widthOf(one);
-          const next = zoomed(one, factor, at, untilMicros);
+          const at = one.fromMicros + share * getWindowWidth(one);
+          const next = zoomWindow(one, factor, at, untilMicros);
           isWithin(next);
           const isFree = next.fromMicros > 0 && next.toMicros < untilMicros;
-          if (isFree) expect((at - next.fromMicros) / widthOf(next)).toBeCloseTo(share, 6);
+          if (isFree) expect((at - next.fromMicros) / getWindowWidth(next)).toBeCloseTo(share, 6);
         },
       ),
     );
@@ -129,12 +135,12 @@ describe('a time window', () => {
   it('moves to a range only if it is not already clearly visible', () => {
     const usual = untilMicros / 100;
     const [from, to] = [0.5 * untilMicros, 0.5 * untilMicros + usual / 10];
-    const near = windowFrom(from - usual / 2, usual, untilMicros);
-    expect(windowOn(near, from, to, usual, untilMicros)).toBe(near);
+    const near = createTimeWindow(from - usual / 2, usual, untilMicros);
+    expect(revealRange(near, from, to, usual, untilMicros)).toBe(near);
     const whole = { fromMicros: 0, toMicros: untilMicros };
-    for (const window of [whole, windowFrom(0, usual, untilMicros)]) {
-      const next = windowOn(window, from, to, usual, untilMicros);
-      expect(widthOf(next)).toBeCloseTo(usual, 3);
+    for (const window of [whole, createTimeWindow(0, usual, untilMicros)]) {
+      const next = revealRange(window, from, to, usual, untilMicros);
+      expect(getWindowWidth(next)).toBeCloseTo(usual, 3);
       expect(next.fromMicros).toBeLessThan(from);
       expect(next.toMicros).toBeGreaterThan(to);
     }
@@ -143,12 +149,12 @@ describe('a time window', () => {
   it('follows the playhead, and has distinct tick labels', () => {
     fc.assert(
       fc.property(window, fc.integer({ min: 0, max: untilMicros }), fc.boolean(), (one, view, follows) => {
-        const next = withMoment(one, view, untilMicros, { follows });
+        const next = scrollToPlayhead(one, view, untilMicros, { follows });
         isWithin(next);
-        expect(widthOf(next)).toBeCloseTo(widthOf(one), 3);
+        expect(getWindowWidth(next)).toBeCloseTo(getWindowWidth(one), 3);
         expect(view).toBeGreaterThanOrEqual(next.fromMicros - 1e-6);
         expect(view).toBeLessThanOrEqual(next.toMicros + 1e-6);
-        const ticks = ticksIn(next, 8);
+        const ticks = getTimeTicks(next, 8);
         expect(new Set(ticks.map(({ words }) => words)).size).toBe(ticks.length);
       }),
     );
@@ -158,7 +164,7 @@ describe('a time window', () => {
 // ————— Simulated runs —————
 
 type SegmentedRun = {
-  readonly told: readonly Told[];
+  readonly told: readonly TraceSegment[];
   readonly simulation: Simulation;
   readonly entries: readonly TraceEntry[];
   readonly untilMicros: number;
@@ -167,21 +173,21 @@ type SegmentedRun = {
 const laneDescriptions = byWorld<LaneDescription>(
   import.meta.glob('../../src/worlds/*/lanes.ts', { eager: true, import: 'lanes' }),
 );
-const toLaneWorld = (world: StageWorld): LaneWorld => ({ ...world, ...laneDescriptions[world.id]! });
+const toLaneWorld = (world: SceneDescription): LaneWorld => ({ ...world, ...laneDescriptions[world.id]! });
 
 /** Runs a preset, and splits its trace into segments of `segmentSize` entries. */
-function runPreset(world: StageWorld, preset: string, segmentSize: number): SegmentedRun {
+function runPreset(world: SceneDescription, preset: string, segmentSize: number): SegmentedRun {
   const whole = catalogue.presets.find((one) => one.preset === preset)!;
   const described = worldOf(whole.world)!;
-  const scenario = sideOf(whole, 'first');
-  const segments: Told[] = [];
+  const scenario = getSideScenario(whole, 'first');
+  const segments: TraceSegment[] = [];
   const entries: TraceEntry[] = [];
   const onEntry = (entry: TraceEntry, view: WorldView) => {
-    if (entries.length % segmentSize === 0) segments.push(new Told(toLaneWorld(world)));
+    if (entries.length % segmentSize === 0) segments.push(new TraceSegment(toLaneWorld(world)));
     entries.push(entry);
-    segments.at(-1)!.hear(entry, view);
+    segments.at(-1)!.addEntry(entry, view);
   };
-  const parameters = { ...defaultsOf(described), ...scenario.parameters };
+  const parameters = { ...getDefaultParameters(described), ...scenario.parameters };
   const script = toKernelScript({ ...scenario, parameters }, described);
   const { seed, start } = scenario;
   const simulation = createSimulation({ world: described.kernel, parameters, seed, script, start, onEntry });
@@ -193,20 +199,25 @@ function runPreset(world: StageWorld, preset: string, segmentSize: number): Segm
 const LAPTOP = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 74 } };
 const PHONE = { size: { width: 390, height: 460 }, unit: 1, insets: { top: 0, bottom: 48 } };
 
-function draw({ told: segments, simulation, untilMicros }: SegmentedRun, lanes: Lanes, window: TimeWindow) {
+function draw({ told: segments, simulation, untilMicros }: SegmentedRun, lanes: LaneLayout, window: TimeWindow) {
   const dues = new Map(simulation.view.inFlight().map(({ id, dueMicros }) => [id, dueMicros]));
-  const bands = bandsIn(lanes, segments, window, untilMicros);
+  const bands = getLaneBands(lanes, segments, window, untilMicros);
   const options: DrawingOptions = {
     knownMicros: untilMicros,
     dueOf: (id) => dues.get(id),
     latencyOf: () => 10_000,
-    written: wordsOn(lanes, bands),
+    labelBoxes: getBandLabelBoxes(lanes, bands),
   };
-  return { bands, options, crossing: crossingOf(lanes, segments, window, options) };
+  return { bands, options, crossing: layoutMessageLines(lanes, segments, window, options) };
 }
 
-const layoutFor = ({ simulation }: SegmentedRun, world: StageWorld, where: typeof LAPTOP, axis: 'x' | 'y'): Lanes =>
-  planLanes(inOrder(simulation.view.addresses(), worldOf(world.id)!.cast), where, axis, {
+const layoutFor = (
+  { simulation }: SegmentedRun,
+  world: SceneDescription,
+  where: typeof LAPTOP,
+  axis: 'x' | 'y',
+): LaneLayout =>
+  layoutLanes(sortByCast(simulation.view.addresses(), worldOf(world.id)!.cast), where, axis, {
     nameOf: toLaneWorld(world).shortName,
   });
 
@@ -221,7 +232,7 @@ describe.each([
   const run = runPreset(world, preset, 700);
   const { untilMicros } = run;
   const windows = [0, 0.3, 0.62].flatMap((from) =>
-    [0.02, 0.2, 1].map((width) => windowFrom(from * untilMicros, width * untilMicros, untilMicros)),
+    [0.02, 0.2, 1].map((width) => createTimeWindow(from * untilMicros, width * untilMicros, untilMicros)),
   );
 
   it('stay within the lanes, with symbols overlapping neither each other nor labels', () => {
@@ -241,11 +252,11 @@ describe.each([
           expect(from).toBeGreaterThanOrEqual(lanes.start);
           expect(to).toBeLessThanOrEqual(lanes.end);
         }
-        const boxes = crossing.signs.map(({ face, x, y }) => {
-          const { width, height } = SIGN_SIZES[face.form];
+        const boxes = crossing.symbols.map(({ face, x, y }) => {
+          const { width, height } = SYMBOL_SIZES[face.form];
           return { x: x - width / 2, y: y - height / 2, width, height };
         });
-        const taken = [...boxes, ...options.written];
+        const taken = [...boxes, ...options.labelBoxes];
         for (const box of boxes) expect(taken.filter((other) => overlap(other, box))).toEqual([box]);
       }
     }
@@ -258,10 +269,10 @@ describe.each([
     expect(all.count).toBe(sent.length);
     const delivered = run.entries.find(({ kind }) => kind === 'messageDelivered')!;
     const { atMicros } = run.entries.find(({ id }) => id === delivered.causeId)!;
-    const window = around(atMicros, delivered.atMicros, untilMicros);
-    const { at } = scaleOf(lanes, window);
-    const from = lanes.places.get(String(delivered.data.from));
-    const line = [at(atMicros), from, at(delivered.atMicros), lanes.places.get(delivered.address)];
+    const window = windowAround(atMicros, delivered.atMicros, untilMicros);
+    const { at } = createTimeScale(lanes, window);
+    const from = lanes.positions.get(String(delivered.data.from));
+    const line = [at(atMicros), from, at(delivered.atMicros), lanes.positions.get(delivered.address)];
     const lines = draw(run, lanes, window).crossing.strokes.flatMap(({ lines }) =>
       Array.from({ length: lines.length / 4 }, (_, k) => lines.slice(4 * k, 4 * k + 4)),
     );
@@ -274,7 +285,7 @@ describe.each([
     for (const window of windows) {
       const [one, two] = [draw(run, lanes, window), draw(other, lanes, window)];
       expect(two.bands).toEqual(one.bands);
-      expect(sidesIn(other.told, window)).toEqual(sidesIn(run.told, window));
+      expect(getLastPartition(other.told, window)).toEqual(getLastPartition(run.told, window));
       expect(two.crossing).toEqual(one.crossing);
     }
   });
@@ -283,18 +294,18 @@ describe.each([
     const lanes = layoutFor(run, world, LAPTOP, 'x');
     const sent = run.entries.find(({ kind }) => kind === 'messageDelivered')!;
     const { atMicros } = run.entries.find(({ id }) => id === sent.causeId)!;
-    const window = around(atMicros, sent.atMicros, untilMicros);
+    const window = windowAround(atMicros, sent.atMicros, untilMicros);
     const { bands, options, crossing } = draw(run, lanes, window);
-    const { at } = scaleOf(lanes, window);
-    const middle = pointOf(
+    const { at } = createTimeScale(lanes, window);
+    const middle = toDiagramPoint(
       lanes,
       (at(atMicros) + at(sent.atMicros)) / 2,
-      (lanes.places.get(String(sent.data.from))! + lanes.places.get(sent.address)!) / 2,
+      (lanes.positions.get(String(sent.data.from))! + lanes.positions.get(sent.address)!) / 2,
     );
-    const found = findAt(middle, 6, lanes, run.told, window, bands, {
+    const found = hitTestDiagram(middle, 6, lanes, run.told, window, bands, {
       ...options,
       leaderless: [],
-      leastRank: crossing.leastRank,
+      minRank: crossing.minRank,
     });
     expect(found).toEqual({ kind: 'entry', id: sent.causeId, isMessage: true });
   });
@@ -304,13 +315,13 @@ describe.each([
     const window = { fromMicros: 0, toMicros: untilMicros };
     const { options, crossing } = draw(run, lanes, window);
     const fromMicros = untilMicros / 2;
-    const x = scaleOf(lanes, window).at(fromMicros);
+    const x = createTimeScale(lanes, window).at(fromMicros);
     const leaderless = [{ fromMicros, toMicros: fromMicros + 1 }];
     const foundAt = (along: number) =>
-      findAt(pointOf(lanes, along, lanes.places.values().next().value!), 20, lanes, [], window, [], {
+      hitTestDiagram(toDiagramPoint(lanes, along, lanes.positions.values().next().value!), 20, lanes, [], window, [], {
         ...options,
         leaderless,
-        leastRank: crossing.leastRank,
+        minRank: crossing.minRank,
       });
     for (const along of [x - 15, x + 15]) expect(foundAt(along)).toEqual({ kind: 'noLeader', atMicros: fromMicros });
     for (const along of [x - 25, x + 25]) expect(foundAt(along)).toBeUndefined();
@@ -319,10 +330,10 @@ describe.each([
   it('support keyboard navigation along a lane and to the other end of a message', () => {
     const { told: segments, entries } = run;
     const sent = entries.find(({ kind }) => kind === 'messageSent')!;
-    const arrived = otherEnd(segments, sent.id)!;
+    const arrived = findOtherEnd(segments, sent.id)!;
     expect(entries.find(({ id }) => id === arrived.id)!.causeId).toBe(sent.id);
-    expect(otherEnd(segments, arrived.id)?.id).toBe(sent.id);
-    const first = stopNear(segments, sent.address, sent.atMicros)!;
+    expect(findOtherEnd(segments, arrived.id)?.id).toBe(sent.id);
+    const first = nearestStop(segments, sent.address, sent.atMicros)!;
     const next = nextStop(segments, sent.address, first.id, 1)!;
     expect(next.id).toBeGreaterThan(first.id);
     expect(next.address).toBe(sent.address);
@@ -341,7 +352,7 @@ describe('a causal chain', () => {
       kind === 'messageDelivered' && id < asked.id && address === asked.address && data.from === crash.address,
   )!;
   const silence = { address: asked.address, sinceMicros: heartbeat.atMicros, untilMicros: asked.atMicros };
-  const chain = chainOf(
+  const chain = buildCausalChain(
     [{ entryIds: [crash.id] }, { entryIds: [asked.id], silence }, { entryIds: [elected.id] }],
     segments,
   );
@@ -366,14 +377,16 @@ describe('a causal chain', () => {
 
   it('always includes the message being explained', () => {
     const vote = entries.findLast(({ kind, id }) => kind === 'messageSent' && id < elected.id)!;
-    expect(chainOf([{ entryIds: [crash.id] }], segments, vote.id).links.map(({ id }) => id)).toContain(vote.id);
+    expect(buildCausalChain([{ entryIds: [crash.id] }], segments, vote.id).links.map(({ id }) => id)).toContain(
+      vote.id,
+    );
   });
 
   it('leaves space for the explanation card', () => {
     const lanes = layoutFor(run, stages['replicated-queue']!, LAPTOP, 'x');
-    const window = around(...spanOf(chain)!, untilMicros);
+    const window = windowAround(...getChainTimeSpan(chain)!, untilMicros);
     const { crossing, bands } = draw(run, lanes, window);
-    const taken = signsOf(chain, lanes, window).map(({ along, across, size }) => ({
+    const taken = placeChainLabels(chain, lanes, window).map(({ along, across, size }) => ({
       x: along - size / 2,
       y: across - 12,
       width: size,
@@ -381,10 +394,10 @@ describe('a causal chain', () => {
     }));
     expect(taken).toHaveLength(4);
     const free = { x: 8, y: lanes.top, width: 1290, height: lanes.bottom - lanes.top };
-    const box = emptyPlace(lanes, crossing, bands, free, taken, [{ width: 420, height: 160 }])!;
+    const box = placeDiagramOverlay(lanes, crossing, bands, free, taken, [{ width: 420, height: 160 }])!;
     expect(taken.filter((one) => overlap(one, box))).toEqual([]);
     // The card fits in the silence, where no messages were sent.
-    expect(box.x).toBeGreaterThan(scaleOf(lanes, window).at(crash.atMicros));
+    expect(box.x).toBeGreaterThan(createTimeScale(lanes, window).at(crash.atMicros));
     expect(box.x + box.width).toBeLessThan(lanes.end);
   });
 });

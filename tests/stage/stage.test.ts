@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { blockedBy } from '../../src/kernel/network.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { findBlockingRule } from '../../src/kernel/network.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import { isKind, type KernelEntry } from '../../src/kernel/trace.ts';
 import type { TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
-import { around, type Box, contains, overlap, union } from '../../src/stage/parts/box.ts';
-import { widthOfNumber, widthOfWords } from '../../src/stage/parts/text.ts';
-import type { Mark, Picture, Room } from '../../src/stage/picture.ts';
-import { quietPlace } from '../../src/stage/quietPlace.ts';
-import { type Plan, pictureOf, planKey, planStage, pointAt } from '../../src/stage/stage.ts';
-import { wayBetween } from '../../src/stage/ways.ts';
+import { type Box, centredBox, contains, overlap, union } from '../../src/stage/parts/box.ts';
+import { estimateNumberWidth, estimateTextWidth } from '../../src/stage/parts/text.ts';
+import type { Mark, Scene, Viewport } from '../../src/stage/picture.ts';
+import { placeOverlay } from '../../src/stage/quietPlace.ts';
+import { buildScene, getLayoutKey, getSpritePosition, layoutScene, type SceneLayout } from '../../src/stage/stage.ts';
+import { getEdge } from '../../src/stage/ways.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stages } from '../support/stages.ts';
 
 const PHONE = { unit: 1, insets: { top: 0, bottom: 48 }, leastPx: 12 };
 
 /** Viewports of real devices, with insets for the overlays. */
-const VIEWPORTS: { readonly [name: string]: Room & { readonly leastPx: number; readonly discPx: number } } = {
+const VIEWPORTS: { readonly [name: string]: Viewport & { readonly leastPx: number; readonly discPx: number } } = {
   laptop: { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, leastPx: 14, discPx: 96 },
   phone: { ...PHONE, size: { width: 390, height: 440 }, discPx: 64 },
   'narrow phone': { ...PHONE, size: { width: 360, height: 436 }, discPx: 64 },
@@ -65,8 +65,8 @@ function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
     const px = attributes.fontSize as number;
     const isNumber = attributes.className === 'number';
     const width = isNumber
-      ? widthOfNumber(text, px)
-      : widthOfWords(text, px, attributes.fontWeight === 650) * ACTUAL_WIDTH_RATIO;
+      ? estimateNumberWidth(text, px)
+      : estimateTextWidth(text, px, attributes.fontWeight === 650) * ACTUAL_WIDTH_RATIO;
     const anchor = { start: 0, middle: 0.5, end: 1 }[attributes.textAnchor as string]!;
     const left = (attributes.x as number) + dx - width * anchor;
     return [{ text, px, box: { x: left, y: (attributes.y as number) + dy - 0.96 * px, width, height: 1.21 * px } }];
@@ -74,7 +74,7 @@ function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
 }
 
 /** The boxes of fault symbols on edges: bars for cuts, and crosses for lost messages. */
-function getFaultSymbolBoxes({ ground, travellers, unit }: Picture, micros: number): Box[] {
+function getFaultSymbolBoxes({ ground, travellers, unit }: Scene, micros: number): Box[] {
   const bars = ground
     .filter(({ tag, attributes: { stroke, strokeDasharray } }) => {
       return tag === 'path' && stroke === 'var(--state-failed)' && strokeDasharray === undefined;
@@ -89,16 +89,16 @@ function getFaultSymbolBoxes({ ground, travellers, unit }: Picture, micros: numb
     });
   const crosses = travellers
     .filter(({ kind, face }) => kind === 'lost' && face.job === undefined)
-    .map((one) => around(pointAt(one, micros)!, 10 * unit, 10 * unit));
+    .map((one) => centredBox(getSpritePosition(one, micros)!, 10 * unit, 10 * unit));
   return [...bars, ...crosses];
 }
 
 /** Edges that cross a node other than their endpoints. */
-function findEdgeCrossings(scene: Picture, plan: Plan, view: WorldView): string[] {
+function findEdgeCrossings(scene: Scene, plan: SceneLayout, view: WorldView): string[] {
   return plan.links.flatMap(([from, to]) => {
     // No edge is drawn between two islands.
-    if (blockedBy(view.rules(), from, to)?.kind === 'partition') return [];
-    const points = wayBetween(plan, from, to)?.points ?? [];
+    if (findBlockingRule(view.rules(), from, to)?.kind === 'partition') return [];
+    const points = getEdge(plan, from, to)?.points ?? [];
     return scene.nodes
       .filter(({ address }) => address !== from && address !== to)
       .filter(({ body }) => points.some(({ x, y }) => overlap(body, { x, y, width: 0, height: 0 })))
@@ -108,8 +108,8 @@ function findEdgeCrossings(scene: Picture, plan: Plan, view: WorldView): string[
 
 /** Lists a scene's layout problems. */
 function findLayoutProblems(
-  scene: Picture,
-  plan: Plan,
+  scene: Scene,
+  plan: SceneLayout,
   view: WorldView,
   { size, unit, insets, leastPx, discPx }: (typeof VIEWPORTS)[string],
 ): string[] {
@@ -146,7 +146,9 @@ function findLayoutProblems(
 }
 
 /** Viewports that must fit the question card, with its font size in layout units. */
-const QUESTION_VIEWPORTS: { readonly [name: string]: Room & { readonly wordsPx: number; readonly isNarrow?: true } } = {
+const QUESTION_VIEWPORTS: {
+  readonly [name: string]: Viewport & { readonly wordsPx: number; readonly isNarrow?: true };
+} = {
   laptop: { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, wordsPx: 16 },
   'a drawer': { size: { width: 970, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 }, wordsPx: 14 },
   projector: { size: { width: 1209, height: 622 }, unit: 1.22, insets: { top: 64, bottom: 59 }, wordsPx: 14 },
@@ -161,7 +163,7 @@ const QUESTION_VIEWPORTS: { readonly [name: string]: Room & { readonly wordsPx: 
 
 /** The approximate possible sizes of a scenario's question card. */
 function cardSizes({ question = '', answers = [] }: Scenario, unit: number, px: number) {
-  const linesOf = (text: string, width: number) => Math.ceil(widthOfWords(text, px, true) / width);
+  const linesOf = (text: string, width: number) => Math.ceil(estimateTextWidth(text, px, true) / width);
   return [29, 25, 21, 19, 17, 16, 15, 14, 13].map((rem) => {
     const width = rem * 16 - 24;
     const answer = (text: string) => Math.max(38, linesOf(text, width - 26) * px * 1.4 + 10) + 8;
@@ -171,7 +173,7 @@ function cardSizes({ question = '', answers = [] }: Scenario, unit: number, px: 
 }
 
 /** The nodes that a card hides, and the text that it cuts. */
-function hiddenBy(card: Box, { nodes, furniture, ground }: Picture): string[] {
+function hiddenBy(card: Box, { nodes, furniture, ground }: Scene): string[] {
   const words = collectText([...ground, ...[...nodes, ...furniture].flatMap(({ marks }) => marks)]);
   return [
     ...nodes.filter(({ isRecord, body }) => !isRecord && overlap(card, body, 3)).map(({ name }) => `${name} is hidden`),
@@ -181,7 +183,7 @@ function hiddenBy(card: Box, { nodes, furniture, ground }: Picture): string[] {
   ];
 }
 
-const serialisePlacements = ({ places }: Plan): string => JSON.stringify([...places]);
+const serialisePlacements = ({ placements: places }: SceneLayout): string => JSON.stringify([...places]);
 
 /** Partitions that a user can create in scenarios whose script has none. */
 const CUT_OFF = [
@@ -217,17 +219,17 @@ describe.each(CASES)('%s', (_, scenario) => {
     const [stop] = scenario.stops ?? [];
     const pauseMs = stop !== undefined && 'atMs' in stop.when ? stop.when.atMs : scenario.untilMs / 2;
     for (const atMs of [pauseMs * 0.3, pauseMs, Math.min(scenario.untilMs, pauseMs * 1.5)]) {
-      run.runUntil(microsOfMs(atMs));
+      run.runUntil(msToMicros(atMs));
       const view: WorldView = run.view;
       for (const [name, viewport] of Object.entries(
         scenario.compare || atMs === pauseMs ? { ...VIEWPORTS, ...HALF_VIEWPORTS } : VIEWPORTS,
       )) {
         const options = { drops: drops.slice(-60), fold, isCompared: name in HALF_VIEWPORTS };
-        const plan = planStage(stage, view, options, viewport);
-        const key = planKey(stage, view, viewport);
+        const plan = layoutScene(stage, view, options, viewport);
+        const key = getLayoutKey(stage, view, viewport);
         if (seen.has(key) && seen.get(key) !== serialisePlacements(plan)) problems.push(`${name}: somebody jumps`);
         seen.set(key, serialisePlacements(plan));
-        const scene = pictureOf(stage, plan, view, view.nowMicros, options);
+        const scene = buildScene(stage, plan, view, view.nowMicros, options);
         problems.push(
           ...findLayoutProblems(scene, plan, view, viewport).map((fault) => `${name} at ${atMs} ms: ${fault}`),
         );
@@ -244,17 +246,17 @@ describe.each(CASES)('%s', (_, scenario) => {
       const options = { drops: [], fold: <State>(id: string): State => run.foldState(id) as State };
       const problems: string[] = [];
       for (const atMs of [scenario.opensAtMs ?? 0, scenario.untilMs / 2]) {
-        run.runUntil(microsOfMs(atMs));
+        run.runUntil(msToMicros(atMs));
         for (const [name, viewport] of Object.entries(QUESTION_VIEWPORTS)) {
           const { size, unit, insets, wordsPx, isNarrow } = viewport;
-          const scene = pictureOf(stage, planStage(stage, run.view, options, viewport), run.view, 0, options);
+          const scene = buildScene(stage, layoutScene(stage, run.view, options, viewport), run.view, 0, options);
           const free = {
             x: 8,
             y: insets.top,
             width: size.width - 16,
             height: size.height - insets.top - insets.bottom,
           };
-          const card = quietPlace(scene, free, cardSizes(scenario, unit, wordsPx));
+          const card = placeOverlay(scene, free, cardSizes(scenario, unit, wordsPx));
           if (card !== undefined)
             problems.push(...hiddenBy(card, scene).map((fault) => `${name} at ${atMs} ms: ${fault}`));
           else if (!isNarrow && atMs === (scenario.opensAtMs ?? 0)) problems.push(`${name}: no place`);
@@ -271,8 +273,8 @@ it('describes a worker’s activity for screen readers', () => {
     const run = startRun(scenario, catalogue.worlds.find(({ id: world }) => world === 'work-queue')!);
     const fold = <State>(name: string): State => run.foldState(name) as State;
     for (let ms = 1_000; ms < 6_000; ms += 50) {
-      run.runUntil(microsOfMs(ms));
-      said.add(stages['work-queue']!.spoken('worker-1', { view: run.view, fold }).state.replace(/\d+/, 'N'));
+      run.runUntil(msToMicros(ms));
+      said.add(stages['work-queue']!.describeNode('worker-1', { view: run.view, fold }).state.replace(/\d+/, 'N'));
     }
   }
   expect([...said].toSorted()).toEqual([
@@ -291,9 +293,9 @@ it('pluralises counts in the table view, and accounts for every job in a long li
     const run = startRun(scenario, catalogue.worlds.find(({ id: world }) => world === scenario.world)!);
     const fold = <State>(name: string): State => run.foldState(name) as State;
     for (let step = 1; step <= 60; step++) {
-      run.runUntil(microsOfMs((scenario.untilMs * step) / 60));
+      run.runUntil(msToMicros((scenario.untilMs * step) / 60));
       for (const address of run.view.addresses()) {
-        const { state, holds } = stages[scenario.world]!.spoken(address, { view: run.view, fold });
+        const { state, holds } = stages[scenario.world]!.describeNode(address, { view: run.view, fold });
         said.add(`${state}: ${holds}`);
       }
     }

@@ -1,36 +1,43 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import { startRun } from '../../src/lab/run.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { disc } from '../../src/stage/figures/disc.ts';
-import { centreOf, contains, distance } from '../../src/stage/parts/box.ts';
-import { Pen } from '../../src/stage/pen.ts';
-import { neighbourOf, pick } from '../../src/stage/picking.ts';
-import type { Picture, Room } from '../../src/stage/picture.ts';
+import { contains, distance, getCentre } from '../../src/stage/parts/box.ts';
+import { Painter } from '../../src/stage/pen.ts';
+import { findNeighbour, hitTest } from '../../src/stage/picking.ts';
+import type { Scene, Viewport } from '../../src/stage/picture.ts';
 import { placeRing } from '../../src/stage/ring.ts';
-import { type Plan, pictureOf, planStage, pointAt, type StageOptions, type StageWorld } from '../../src/stage/stage.ts';
+import {
+  buildScene,
+  getSpritePosition,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../src/stage/stage.ts';
 import { stage as leaderElectionStage } from '../../src/worlds/leader-election/stage.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { stage as workQueueStage } from '../../src/worlds/work-queue/stage.ts';
 
-const VIEWPORT: Room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+const VIEWPORT: Viewport = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
 
 /** Starts a preset, and returns helpers to advance, lay out and draw it. */
-function setUpRun(preset: string, stage: StageWorld, more: Scenario['script'] = []) {
+function setUpRun(preset: string, stage: SceneDescription, more: Scenario['script'] = []) {
   const found = catalogue.presets.find((one) => one.preset === preset)!;
   const scenario = { ...found, script: [...more, ...found.script] };
   const run = startRun(scenario, catalogue.worlds.find(({ id }) => id === scenario.world)!);
-  const fold: StageOptions['fold'] = (id) => run.foldState(id) as never;
-  const to = (atMs: number) => run.runUntil(microsOfMs(atMs));
-  const planned = () => planStage(stage, run.view, { drops: [], fold }, VIEWPORT);
-  const draw = (plan = planned(), more: Partial<StageOptions> = {}): Picture =>
-    pictureOf(stage, plan, run.view, run.view.nowMicros, { drops: [], fold, ...more });
+  const fold: SceneOptions['fold'] = (id) => run.foldState(id) as never;
+  const to = (atMs: number) => run.runUntil(msToMicros(atMs));
+  const planned = () => layoutScene(stage, run.view, { drops: [], fold }, VIEWPORT);
+  const draw = (plan = planned(), more: Partial<SceneOptions> = {}): Scene =>
+    buildScene(stage, plan, run.view, run.view.nowMicros, { drops: [], fold, ...more });
   return { run, to, planned, draw };
 }
 
 describe('the work queue’s scene', () => {
   const { run, to, planned, draw } = setUpRun('naive', workQueueStage);
-  let scene: Picture;
+  let scene: Scene;
   beforeAll(() => {
     to(9_000);
     scene = draw();
@@ -51,27 +58,27 @@ describe('the work queue’s scene', () => {
   it('positions a message by the elapsed fraction of its latency', () => {
     const card = scene.travellers.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
     const { startMicros, endMicros, points } = card;
-    const middle = pointAt(card, (startMicros + endMicros) / 2)!;
+    const middle = getSpritePosition(card, (startMicros + endMicros) / 2)!;
     expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
   });
 
   it('hits the nearest target, preferring a worker to the card inside it', () => {
     const { nowMicros } = run.view;
     const worker = nodeOf('worker-2');
-    expect(pick(scene, nowMicros, centreOf(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    expect(hitTest(scene, nowMicros, getCentre(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
     const [done] = nodeOf('result-store').cards;
-    expect(pick(scene, nowMicros, centreOf(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
+    expect(hitTest(scene, nowMicros, getCentre(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
     const beside = { x: worker.box.x + worker.box.width + 15, y: worker.box.y + 8 };
-    expect(pick(scene, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
-    expect(pick(scene, nowMicros, beside, 5)).toBeUndefined();
+    expect(hitTest(scene, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    expect(hitTest(scene, nowMicros, beside, 5)).toBeUndefined();
   });
 
   it('moves between neighbours with the arrow keys', () => {
     const { nodes } = scene;
-    expect(neighbourOf(nodes, 'worker-2', 'down')).toBe('worker-3');
-    expect(neighbourOf(nodes, 'worker-2', 'right')).toBe('result-store');
-    expect(neighbourOf(nodes, 'broker', 'left')).toBe('producer-1');
-    expect(neighbourOf(nodes, 'producer-1', 'left')).toBeUndefined();
+    expect(findNeighbour(nodes, 'worker-2', 'down')).toBe('worker-3');
+    expect(findNeighbour(nodes, 'worker-2', 'right')).toBe('result-store');
+    expect(findNeighbour(nodes, 'broker', 'left')).toBe('producer-1');
+    expect(findNeighbour(nodes, 'producer-1', 'left')).toBeUndefined();
   });
 
   it('shows flows when playback is too fast for individual messages', () => {
@@ -85,12 +92,12 @@ describe('the work queue’s scene', () => {
     const [floor] = scene.furniture;
     const fallen = scene.travellers.find(({ key }) => key.startsWith('f'))!;
     const place = floor!.cards.find(({ jobId }) => jobId === fallen.jobId)!;
-    expect(distance(pointAt(fallen, fallen.endMicros)!, centreOf(place.box))).toBeLessThan(0.5);
+    expect(distance(getSpritePosition(fallen, fallen.endMicros)!, getCentre(place.box))).toBeLessThan(0.5);
   });
 });
 
 describe('a partitioned pipeline', () => {
-  const isOnItsIsland = ({ islands, places }: Plan): boolean =>
+  const isOnItsIsland = ({ islands, placements: places }: SceneLayout): boolean =>
     islands.every(({ members, box }) => members.every((one) => contains(box, places.get(one)!.body)));
 
   it('moves each side to its own island, in both pipeline worlds', () => {
@@ -102,7 +109,7 @@ describe('a partitioned pipeline', () => {
       to(3_000);
       const plan = planned();
       expect(plan.islands.map(({ members }) => members)).toContainEqual(away);
-      const everybody = [...plan.places.keys()].filter((one) => one !== 'floor');
+      const everybody = [...plan.placements.keys()].filter((one) => one !== 'floor');
       expect(plan.islands.flatMap(({ members }) => members).toSorted()).toEqual(everybody.toSorted());
       expect(isOnItsIsland(plan)).toBe(true);
     }
@@ -118,7 +125,7 @@ describe('a partitioned pipeline', () => {
 });
 
 it('gives each mark a unique key, even if a job is drawn twice', () => {
-  const pen = new Pen(1, 14);
+  const pen = new Painter(1, 14);
   for (const id of [6, 7, 6, 6]) pen.card({ id }, { x: 0, y: 0 });
   const keys = pen.marks.map(({ key }) => key);
   expect(new Set(keys).size).toBe(4);

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Mark, SessionState } from '../../src/playback/types.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { isShown } from '../../src/workshop/onStage/isShown.ts';
@@ -17,7 +17,7 @@ export class AnswerShown {
     const { script, opensAtMs = 0, untilMs } = scenario;
     const marks = script.map(
       ({ atMs, ...command }, index): Mark => ({
-        ...{ index, command, atMicros: microsOfMs(atMs) },
+        ...{ index, command, atMicros: msToMicros(atMs) },
         ...{ own: false, missed: false },
       }),
     );
@@ -29,7 +29,7 @@ export class AnswerShown {
         const atMicros = run.simulation.nowMicros;
         const promises = promise === undefined ? [] : [{ id: promise, verdict: run.verdict(promise) }];
         const frame = { atMicros, figures: run.figures(), promises } as unknown as SessionState['frame'];
-        const state = { frame, marks, viewMicros: atMicros, untilMicros: microsOfMs(untilMs) };
+        const state = { frame, marks, viewMicros: atMicros, untilMicros: msToMicros(untilMs) };
         if (isShown(asked, state)) this.atMs = atMs;
       };
       return [atMs, look];

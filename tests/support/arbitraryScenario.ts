@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { Json } from '../../src/kernel/types.ts';
-import { commandsOf } from '../../src/scenarios/commands.ts';
+import { getCommands } from '../../src/scenarios/commands.ts';
 import type { CastDescription, FieldDescription, ParameterDescription, World } from '../../src/scenarios/types.ts';
 
 /** What a file may hold: a scenario before it is checked. */
@@ -88,7 +88,7 @@ const optionally = (given: fc.Arbitrary<Json>, isOptional: boolean): fc.Arbitrar
 
 /** Any entry that the world understands: every verb, every field, every parameter. */
 export function arbitraryEntry(world: World, untilMs: number): fc.Arbitrary<ScenarioInput> {
-  const verbs = commandsOf(world).map((verb): fc.Arbitrary<ScenarioInput> => {
+  const verbs = getCommands(world).map((verb): fc.Arbitrary<ScenarioInput> => {
     if (verb.do === 'set') {
       return fc.oneof(
         ...world.parameters.map((parameter) =>

@@ -1,7 +1,12 @@
 import { expect } from 'vitest';
-import { msOfMicros } from '../../src/kernel/time.ts';
+import { microsToMs } from '../../src/kernel/time.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { type Log, scenarioOf, settingsOf, type Wishes } from '../../src/records/index.ts';
+import {
+  createScenarioFromLog,
+  inferSettings,
+  type LogScenarioOptions,
+  type QueueLog,
+} from '../../src/records/index.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -16,7 +21,7 @@ function attemptsIn(scenario: Parameters<typeof startRun>[0]): readonly Attempt[
   const open = new Map<string, Attempt>();
   const run = startRun(scenario, worldOf('work-queue')!, {
     onEntry({ kind, address, atMicros, data }) {
-      const atMs = msOfMicros(atMicros);
+      const atMs = microsToMs(atMicros);
       if (kind === 'workStarted') {
         const one = { job: data.itemId as number, worker: address, startMs: atMs, endMs: undefined, isDone: false };
         attempts.push(one);
@@ -31,8 +36,8 @@ function attemptsIn(scenario: Parameters<typeof startRun>[0]): readonly Attempt[
 }
 
 /** Each attempt has its worker, its start and its end, as in the log. */
-export function expectAsItWas(log: Log, wishes: Wishes = {}): void {
-  const checked = checkScenario(scenarioOf(log, settingsOf(log), wishes) as never, catalogue);
+export function expectAsItWas(log: QueueLog, wishes: LogScenarioOptions = {}): void {
+  const checked = checkScenario(createScenarioFromLog(log, inferSettings(log), wishes) as never, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   const recorded = log.jobs.flatMap(({ attempts }, place) =>
     attempts.map(({ worker, startMs, workMs, end }): Attempt => {

@@ -1,5 +1,5 @@
-import { decideWith, tryRule } from '../../src/exercises/grade.ts';
-import { placeOf } from '../../src/exercises/tries.ts';
+import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
+import { getGradingContext } from '../../src/exercises/tries.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { FieldCollector } from './runOutputFields.ts';
@@ -12,6 +12,7 @@ export function getQuestionFields(id: string): readonly string[] {
     collector.addPaths('question', JSON.parse(JSON.stringify(question)));
     return decideWith(exercise.solution)(question);
   };
-  for (const situation of exercise.situations) tryRule(exercise, situation, decide, placeOf(situation));
+  for (const situation of exercise.situations)
+    gradeSituation(exercise, situation, decide, getGradingContext(situation));
   return collector.fields().question ?? [];
 }

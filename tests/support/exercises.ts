@@ -1,11 +1,11 @@
 import { transformWithOxc } from 'vite';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { decideWith, type Tried, tryRule } from '../../src/exercises/grade.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { decideWith, gradeSituation, type SituationResult } from '../../src/exercises/grade.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Decider, Json } from '../../src/kernel/types.ts';
 import { runScenario, startRun } from '../../src/lab/run.ts';
 import { History } from '../../src/playback/history.ts';
-import { deciderOf } from '../../src/scenarios/recordedRule.ts';
+import { getRecordedDecider } from '../../src/scenarios/recordedRule.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import { type Exercise, type Version, versionsOf } from '../../src/worlds/exercise.ts';
@@ -35,9 +35,9 @@ export function testExercise(
 ): void {
   const { situations, checks, randomFaults, solution, four } = exercise;
   const versions = versionsOf(exercise);
-  const attempt = (decide: (question: Json) => Json, seed?: number): readonly Tried[] =>
-    situations.map((situation) => tryRule(exercise, situation, decide, { world, library, seed }));
-  const failed = (tried: readonly Tried[]): readonly string[] => {
+  const attempt = (decide: (question: Json) => Json, seed?: number): readonly SituationResult[] =>
+    situations.map((situation) => gradeSituation(exercise, situation, decide, { world, library, seed }));
+  const failed = (tried: readonly SituationResult[]): readonly string[] => {
     const faults = tried.flatMap((one) => one.checks.flatMap(({ check, fault }) => (fault ? [check.id] : [])));
     return checks.map(({ id }) => id).filter((id) => faults.includes(id));
   };
@@ -55,7 +55,7 @@ export function testExercise(
   it('has random faults that only a good rule survives', () => {
     const isBroken = (version: Version): boolean =>
       SEEDS.some((seed) =>
-        tryRule(exercise, randomFaults.situation, decideWith(version), { world, library, seed }).checks.some(
+        gradeSituation(exercise, randomFaults.situation, decideWith(version), { world, library, seed }).checks.some(
           ({ fault }) => fault !== undefined,
         ),
       );
@@ -69,7 +69,7 @@ export function testExercise(
       asked.set(JSON.stringify(question), question);
       return decideWith(version)(question);
     };
-    let shown: readonly Tried[];
+    let shown: readonly SituationResult[];
     beforeAll(() => {
       shown = attempt(decide);
     });
@@ -103,7 +103,7 @@ export function testExercise(
         const run = startRun(plain, world, { hash: true, decider });
         const hashes = new Map<number, string>();
         for (const part of [0.2, 0.5, 0.7, 0.9, 1]) {
-          run.runUntil(microsOfMs(untilMs * part));
+          run.runUntil(msToMicros(untilMs * part));
           hashes.set(part, run.hash());
         }
         expect(runScenario(scenario, world, { hash: true }).hash).toBe(hashes.get(1));
@@ -113,15 +113,15 @@ export function testExercise(
           seed: scenario.seed,
           script: toKernelScript(scenario, world),
           start: scenario.start,
-          decider: deciderOf(scenario),
+          decider: getRecordedDecider(scenario),
           folds: [],
           now: () => 0,
           hash: true,
           keyframeEvents: 50,
         });
-        expect(history.advanceTo(microsOfMs(untilMs))).toBe(true);
+        expect(history.advanceTo(msToMicros(untilMs))).toBe(true);
         for (const part of [0.7, 0.2, 0.9, 0.5, 1])
-          expect(history.at(microsOfMs(untilMs * part)).hash()).toBe(hashes.get(part));
+          expect(history.at(msToMicros(untilMs * part)).hash()).toBe(hashes.get(part));
       }
     });
   });

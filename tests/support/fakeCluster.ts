@@ -1,7 +1,7 @@
 import {
   createSimulation,
   type KernelWorld,
-  microsOfMs,
+  msToMicros,
   type Process,
   type Simulation,
   type TraceEntry,
@@ -100,12 +100,12 @@ export class FakeClusterRun {
         ...numbered('worker', workers as number, () => raftWorker as Process),
       ],
       link: (_from, _to, { linkMs }) => ({
-        latency: { kind: 'constant', micros: microsOfMs(linkMs as number) },
+        latency: { kind: 'constant', micros: msToMicros(linkMs as number) },
         lossProbability: 0,
         duplicationProbability: 0,
       }),
-      diskSyncMicros: (_, { diskSyncMs }) => microsOfMs(diskSyncMs as number),
-      parameterHearers: () => ['client'],
+      diskSyncMicros: (_, { diskSyncMs }) => msToMicros(diskSyncMs as number),
+      parameterSubscribers: () => ['client'],
       resolveRole: () => undefined,
       perform: (command) => ({ deliver: [{ to: (command.client as string) ?? 'client-1', command }] }),
     };
@@ -113,7 +113,7 @@ export class FakeClusterRun {
       world,
       parameters: { ...CLIENT_DEFAULTS, ...parameters } as never,
       seed: 1,
-      script: script.map(({ atMs, ...command }) => ({ atMicros: microsOfMs(atMs), command })),
+      script: script.map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command })),
       onEntry: (entry) => this.entries.push(entry),
     });
   }
@@ -129,7 +129,7 @@ export class FakeClusterRun {
     if (typeof answer !== 'string') return { number, ...answer };
     this.index += 1;
     const command = { client: from, number, session, firstOpenNumber, operation, atMicros };
-    const bounds = { visibilityTimeoutMicros: microsOfMs(2_000), maxReceiveCount: 3 };
+    const bounds = { visibilityTimeoutMicros: msToMicros(2_000), maxReceiveCount: 3 };
     const { machine, result } = applyCommand(this.machine, { ...command, ...bounds }, this.index);
     this.machine = machine;
     if (answer === 'applySilently') return undefined;
@@ -137,7 +137,7 @@ export class FakeClusterRun {
   }
 
   runUntil(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
 

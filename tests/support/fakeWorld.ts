@@ -1,6 +1,6 @@
 import type { Json, Outcome, Process, ProcessEvent } from '../../src/kernel/types.ts';
-import type { Measure } from '../../src/measures/measure.ts';
-import type { Watcher } from '../../src/promises/promise.ts';
+import type { Metric } from '../../src/measures/measure.ts';
+import type { Checker } from '../../src/promises/promise.ts';
 import { makeCatalogue } from '../../src/scenarios/catalogue.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 
@@ -48,29 +48,29 @@ const tower: Process<number, number> = {
 
 type Crack = { readonly atMicros: number; readonly entryId: number } | null;
 
-const noBellCracks: Watcher<Crack> = {
+const noBellCracks: Checker<Crack> = {
   id: 'noBellCracks',
   title: 'No bell cracks',
   sentence: 'A bell that rang once can ring again.',
-  hears: ['bellCracked'],
+  entryKinds: ['bellCracked'],
   start: null,
   step: (state, entry) => state ?? { atMicros: entry.atMicros, entryId: entry.id },
   verdict: (state) => (state === null ? { kind: 'kept' } : { kind: 'broken', ...state, because: 'a bell cracked' }),
 };
 
-const everyoneRings: Watcher<null> = {
+const everyoneRings: Checker<null> = {
   id: 'everyoneRings',
   title: 'Everyone rings',
   sentence: 'Within an hour every bell rings.',
-  hears: [],
+  entryKinds: [],
   start: null,
   step: (state) => state,
   verdict: () => ({ kind: 'pending', because: 'the hour has not passed' }),
 };
 
-const counts: Measure<number> = {
+const counts: Metric<number> = {
   id: 'counts',
-  hears: ['messageDelivered'],
+  entryKinds: ['messageDelivered'],
   start: 0,
   step: (state) => state + 1,
   figures: (state, nowMicros) => [
@@ -206,12 +206,12 @@ export const belfry: World = {
       duplicationProbability: 0,
     }),
     diskSyncMicros: () => 0,
-    parameterHearers: () => [],
+    parameterSubscribers: () => [],
     resolveRole: (role, view) => (role === 'loudest' ? view.addresses()[0] : undefined),
     perform: () => ({ missed: 'nobody is there to strike it' }),
   },
-  watchers: [noBellCracks as Watcher, everyoneRings as Watcher],
-  measures: [counts as Measure],
+  watchers: [noBellCracks as Checker, everyoneRings as Checker],
+  measures: [counts as Metric],
   notModelled: [{ what: 'Sound.', real: 'A real belfry is loud.' }],
   panels: ['promises', 'log'],
   tell(entry) {

@@ -1,5 +1,5 @@
 import { createSimulation } from '../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { KernelWorld, Parameters, ScriptEntry } from '../../src/kernel/types.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import { worldOf } from '../../src/worlds/index.ts';
@@ -19,11 +19,11 @@ const gossipScript: readonly ScriptEntry[] = [
   { atMs: 350, do: 'slow', target: 'node-1', factor: 3, forMs: 200 },
   { atMs: 400, do: 'set', parameter: 'nodes', value: 6 },
   { atMs: 600, do: 'set', parameter: 'nodes', value: 3 },
-].map(({ atMs, ...command }) => ({ atMicros: microsOfMs(atMs), command }));
+].map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command }));
 
 function hashOf(world: KernelWorld, parameters: Parameters, seed: number, script: readonly ScriptEntry[], ms: number) {
   const simulation = createSimulation({ world, parameters, seed, script, hash: true });
-  simulation.runUntil(microsOfMs(ms));
+  simulation.runUntil(msToMicros(ms));
   return simulation.hash();
 }
 

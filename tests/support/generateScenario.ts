@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Command, Json } from '../../src/kernel/types.ts';
-import { commandsOf } from '../../src/scenarios/commands.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getCommands } from '../../src/scenarios/commands.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { ParameterDescription, World } from '../../src/scenarios/types.ts';
 import { arbitraryEntry, arbitraryValue } from './arbitraryScenario.ts';
 import { type Draft, planOf } from './generated.ts';
@@ -37,7 +37,7 @@ function commandsFor(world: World, untilMs: number): fc.Arbitrary<Command> {
       livelyValue(parameter).map((value): Command => ({ do: 'set', parameter: parameter.name, value })),
     );
   // `arbitraryEntry` draws a verb first, so each verb may be filtered out of a world that has only that one.
-  const others = commandsOf(world)
+  const others = getCommands(world)
     .filter((verb) => verb.do !== 'set')
     .map((verb) =>
       arbitraryEntry({ ...world, parameters: settable, commands: [verb] }, untilMs).filter(
@@ -59,14 +59,14 @@ export function draftsOf(
     lively = {},
   }: { untilMs: number; plansMost: number; lively?: { readonly [name: string]: Json } },
 ): fc.Arbitrary<Draft> {
-  const defaults = { ...defaultsOf(world), ...lively };
+  const defaults = { ...getDefaultParameters(world), ...lively };
   const changes = fc.uniqueArray(
     fc
       .constantFrom(...world.parameters)
       .chain((parameter) => livelyValue(parameter).map((value) => [parameter.name, value] as const)),
     { maxLength: 8, selector: ([name]) => name },
   );
-  const untilMicros = microsOfMs(untilMs);
+  const untilMicros = msToMicros(untilMs);
   return fc.record({
     world: fc.constant(world.kernel),
     seed: fc.integer({ min: 0, max: 2 ** 32 - 1 }),

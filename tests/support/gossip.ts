@@ -1,5 +1,5 @@
 import { addressOf } from '../../src/kernel/addresses.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type {
   Address,
   Distribution,
@@ -36,7 +36,7 @@ function node(extra: ExtraDraw | undefined, onDraw: DrawListener | undefined): P
     onDraw?.(env.address, purpose, value);
     return value;
   };
-  const ms = (env: Env, name: string) => microsOfMs(env.parameters[name] as number);
+  const ms = (env: Env, name: string) => msToMicros(env.parameters[name] as number);
 
   function chatter(env: Env): Effect<Disk> {
     const afterMicros = Math.round(ms(env, 'chatterMs') * (0.5 + drawing(env)('jitter')));
@@ -123,7 +123,7 @@ export const GOSSIP_PARAMETERS: Parameters = {
 };
 
 function latencyOf(parameters: Parameters): Distribution {
-  const meanMicros = microsOfMs(parameters.latencyMeanMs as number);
+  const meanMicros = msToMicros(parameters.latencyMeanMs as number);
   switch (parameters.latency) {
     case 'uniform':
       return { kind: 'uniform', minMicros: 0, maxMicros: 2 * meanMicros };
@@ -159,9 +159,9 @@ export function gossipWorld(extra?: ExtraDraw, onDraw?: DrawListener): KernelWor
       lossProbability: parameters.lossProbability as number,
       duplicationProbability: parameters.duplicationProbability as number,
     }),
-    diskSyncMicros: (_address, parameters) => microsOfMs(parameters.diskSyncMs as number),
+    diskSyncMicros: (_address, parameters) => msToMicros(parameters.diskSyncMs as number),
     startDisks: (known) => new Map(Object.entries(known as object).map(([address, n]) => [address, { known: n }])),
-    parameterHearers: (name) => (name === 'chatterMs' ? ['node'] : []),
+    parameterSubscribers: (name) => (name === 'chatterMs' ? ['node'] : []),
     resolveRole(role, view, random) {
       if (role === 'any-node') return view.addresses()[Math.floor(random() * view.addresses().length)];
       if (role === 'oldest') return oldest(view);

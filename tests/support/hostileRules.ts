@@ -1,5 +1,5 @@
-import type { RuleMistake } from '../../src/exercises/ruleMistake.ts';
-import { type Engine, readRule } from '../../src/exercises/sandbox/sandbox.ts';
+import type { RuleCodeError } from '../../src/exercises/ruleMistake.ts';
+import { compileRule, type Engine } from '../../src/exercises/sandbox/sandbox.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
@@ -90,12 +90,12 @@ export const HOSTILE: readonly (readonly [what: string, body: string, outcome: J
 export async function decisionOf(engine: Engine, body: string, exercise = afterFailure, question: Json = QUESTION) {
   const [first] = exercise.starter.code.split('\n');
   try {
-    const sandbox = await readRule(engine, exercise, `${first}\n  // The rule.\n  ${body}\n}\n`)();
+    const sandbox = await compileRule(engine, exercise, `${first}\n  // The rule.\n  ${body}\n}\n`)();
     const decision = sandbox.decide(question);
     sandbox.close();
     return { decision };
   } catch (error) {
-    const { mistake } = error as RuleMistake;
+    const { mistake } = error as RuleCodeError;
     if (mistake === undefined) throw error;
     return mistake;
   }

@@ -87,10 +87,10 @@ export const sameWhenScheduledEarly: Law = (scenario, choices) => {
 
 /** Recording, watching and digesting change neither ids nor hash nor what is there at the end. */
 export const sameWhoeverListens: Law = (scenario) => {
-  const everything: Fold<number> = { id: 'all', hears: 'everything', start: 0, step: (n) => n + 1 };
+  const everything: Fold<number> = { id: 'all', entryKinds: 'everything', start: 0, step: (n) => n + 1 };
   const curious: Fold<number> = {
     id: 'curious',
-    hears: ['messageDelivered', 'crashed', 'timerFired', 'commandGiven'],
+    entryKinds: ['messageDelivered', 'crashed', 'timerFired', 'commandGiven'],
     start: 0,
     step: (n, entry, view) =>
       n +

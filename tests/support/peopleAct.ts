@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Command, Json, Micros, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { mergeScripts, sideOf } from '../../src/scenarios/compare.ts';
+import { getSideScenario, mergeScripts } from '../../src/scenarios/compare.ts';
 import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/scenarios/types.ts';
 
 /** What somebody does on the page: when, as a share of what is seen of the run, and numbers that choose whom and how much. */
@@ -24,7 +24,7 @@ export const storiesOf = (presets: readonly Scenario[]): fc.Arbitrary<Story> =>
   fc.record({
     scenario: fc
       .tuple(fc.constantFrom(...presets), fc.integer({ min: 1, max: 1_000 }))
-      .map(([preset, seed]) => ({ ...sideOf(preset, 'first'), compare: undefined, rule: undefined, seed })),
+      .map(([preset, seed]) => ({ ...getSideScenario(preset, 'first'), compare: undefined, rule: undefined, seed })),
     deeds: fc.array(
       fc.record({ verb: fc.constantFrom(...VERBS, 'set', 'set'), at: fractions, pick: fractions, much: fractions }),
       { minLength: 1, maxLength: 6, size: 'max' },

@@ -1,7 +1,7 @@
-import { microsOfMs } from '../../src/kernel/index.ts';
+import { msToMicros } from '../../src/kernel/index.ts';
 import { draw } from '../../src/kernel/random.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../src/worlds/replicated-queue/library/chaosRaft.ts';
@@ -20,9 +20,13 @@ export function brokenInChaos(
   seed: number,
   { parameters, untilMs }: RaftChaosOptions = {},
 ): ReadonlyMap<string, string> {
-  const all = { ...defaultsOf(replicatedQueue), ...chaosRaft.parameters, ...parameters } as Scenario['parameters'];
+  const all = {
+    ...getDefaultParameters(replicatedQueue),
+    ...chaosRaft.parameters,
+    ...parameters,
+  } as Scenario['parameters'];
   const simulation = startRun({ ...chaosRaft, seed, parameters: all }, WORLD);
-  simulation.runUntil(microsOfMs(untilMs ?? chaosRaft.untilMs));
+  simulation.runUntil(msToMicros(untilMs ?? chaosRaft.untilMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const broken = new Map<string, string>();
   for (const { id, verdict } of WORLD.watchers) {

@@ -1,7 +1,7 @@
-import { createSimulation, microsOfMs, type Simulation, type TraceEntry } from '../../src/kernel/index.ts';
+import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '../../src/kernel/index.ts';
 import type { Command, Json } from '../../src/kernel/types.ts';
 import type { Verdict } from '../../src/promises/promise.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
@@ -30,7 +30,11 @@ export class RaftCluster {
   readonly entries: TraceEntry[] = [];
 
   constructor({ parameters, start, script = [], seed = 1, remembers = true }: RaftClusterOptions) {
-    const all = { ...defaultsOf(replicatedQueue), workload: 'nothing', ...parameters } as Scenario['parameters'];
+    const all = {
+      ...getDefaultParameters(replicatedQueue),
+      workload: 'nothing',
+      ...parameters,
+    } as Scenario['parameters'];
     const scenario = { world: replicatedQueue.id, parameters: all, seed, script, untilMs: 0, panels: [], title: '' };
     this.simulation = createSimulation({
       world: replicatedQueue.kernel,
@@ -96,16 +100,16 @@ export class RaftCluster {
 
   runFor(ms: number): this {
     const { nowMicros, lastEventMicros } = this.simulation;
-    this.simulation.runUntil(Math.max(nowMicros, lastEventMicros) + microsOfMs(ms));
+    this.simulation.runUntil(Math.max(nowMicros, lastEventMicros) + msToMicros(ms));
     return this;
   }
   runUntil(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
   /** Runs until it is so, event by event; fails after `atMostMs`. */
   runUntilItIs(isSo: () => boolean, atMostMs = 10_000): this {
-    const endMicros = this.simulation.nowMicros + microsOfMs(atMostMs);
+    const endMicros = this.simulation.nowMicros + msToMicros(atMostMs);
     while (!isSo()) {
       const next = this.simulation.nextAtMicros();
       if (next === undefined || next > endMicros) throw new Error(`it is not so within ${atMostMs} ms`);

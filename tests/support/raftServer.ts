@@ -1,6 +1,6 @@
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Address, Effect, Env, Fact, ProcessEvent } from '../../src/kernel/types.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import {
   append,
@@ -109,7 +109,7 @@ export class RaftServer {
 
   constructor(private readonly options: RaftServerOptions) {
     this.self = options.self ?? 'server-1';
-    this.parameters = { ...defaultsOf(replicatedQueue), servers: 3, ...options.parameters };
+    this.parameters = { ...getDefaultParameters(replicatedQueue), servers: 3, ...options.parameters };
     if (options.disk !== undefined) this.disk = options.disk;
     else if (options.log !== undefined || options.term !== undefined || options.votedFor !== undefined) {
       const log = logOf(options.log ?? '');
@@ -258,7 +258,7 @@ export class RaftServer {
     return this.data.leadership;
   }
   get nowMicros(): number {
-    return microsOfMs(this.nowMs);
+    return msToMicros(this.nowMs);
   }
   get writesUnderWay(): number {
     return this.writes.length;

@@ -1,7 +1,7 @@
 import type { ProcessView, TraceEntry } from '../../src/kernel/types.ts';
-import { clusterWatchers } from '../../src/worlds/replicated-queue/promises/cluster.ts';
-import { NO_HISTORY, type RaftHistory } from '../../src/worlds/replicated-queue/promises/history.ts';
-import { watchRaft } from '../../src/worlds/replicated-queue/promises/watch.ts';
+import { clusterCheckers } from '../../src/worlds/replicated-queue/promises/cluster.ts';
+import { EMPTY_RAFT_HISTORY, type RaftHistory } from '../../src/worlds/replicated-queue/promises/history.ts';
+import { checkRaftEvent } from '../../src/worlds/replicated-queue/promises/watch.ts';
 import type { RaftDisk, RaftMessage, Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftProcess, RaftTraceEntry, RaftView } from '../../src/worlds/replicated-queue/types.ts';
 import { raftServer } from './raftServer.ts';
@@ -14,7 +14,7 @@ type Shown = { readonly data: Server; readonly disk: RaftDisk | undefined };
 
 /** Watches servers that the test makes up. What is not said of a server is as it was when it was last shown. */
 export class RaftWatching {
-  history: RaftHistory = NO_HISTORY;
+  history: RaftHistory = EMPTY_RAFT_HISTORY;
   private readonly shown = new Map<string, Shown & Pick<ProcessView, 'kind' | 'status'>>();
   private id = 0;
 
@@ -45,13 +45,13 @@ export class RaftWatching {
 
   hears(kind: string, who: string, fields: TraceEntry['data'] = {}): this {
     const entry: TraceEntry = { id: ++this.id, atMicros: this.id, kind, address: who, causeId: 0, data: fields };
-    this.history = watchRaft(this.history, entry as RaftTraceEntry, this.view());
+    this.history = checkRaftEvent(this.history, entry as RaftTraceEntry, this.view());
     return this;
   }
 
   /** Ids of the promises that are broken, in alphabetical order. */
   get broken(): readonly string[] {
-    return clusterWatchers
+    return clusterCheckers
       .filter(({ verdict }) => verdict(this.history, { atMicros: this.id, view: this.view() }).kind === 'broken')
       .map(({ id }) => id)
       .sort();

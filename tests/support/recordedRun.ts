@@ -1,10 +1,10 @@
-import { msOfMicros } from '../../src/kernel/time.ts';
-import { type Log, readLog } from '../../src/records/index.ts';
+import { microsToMs } from '../../src/kernel/time.ts';
+import { type QueueLog, readLog } from '../../src/records/index.ts';
 import { world } from '../../src/worlds/work-queue/index.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** What somebody reads from the log that the workers of a run would write: a row for each start and each end. */
-export function logOfRun(parameters: object, script: readonly object[] = [], untilMs = 120_000, seed = 1): Log {
+export function logOfRun(parameters: object, script: readonly object[] = [], untilMs = 120_000, seed = 1): QueueLog {
   const run = new WorldRun(world, parameters as never, script as never, seed).runUntil(untilMs);
   const words: Record<string, string> = {
     itemEnqueued: 'queued',
@@ -14,7 +14,7 @@ export function logOfRun(parameters: object, script: readonly object[] = [], unt
   };
   const rows = run.entries.flatMap(({ kind, address, atMicros, data }) => {
     const word = words[kind];
-    return word === undefined ? [] : [`${1_798_000_000_000 + msOfMicros(atMicros)},${data.itemId},${word},${address}`];
+    return word === undefined ? [] : [`${1_798_000_000_000 + microsToMs(atMicros)},${data.itemId},${word},${address}`];
   });
   const reading = readLog(['time,job,event,worker', ...rows].join('\n'));
   if (!reading.ok) throw new Error(reading.problem.sentence);

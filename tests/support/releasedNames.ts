@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { COMMANDS } from '../../src/cli/main.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
-import { piecesOf } from '../../src/lessons/pieces.ts';
+import { getLessonSections } from '../../src/lessons/pieces.ts';
 import { panelsOf } from '../../src/panels/registry.tsx';
-import { commandsOf } from '../../src/scenarios/commands.ts';
+import { getCommands } from '../../src/scenarios/commands.ts';
 import { SCENARIO_KEYS } from '../../src/scenarios/keys.ts';
 import type { World } from '../../src/scenarios/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
@@ -41,7 +41,7 @@ async function getLessonNames(lesson: Lesson): Promise<Names> {
     ...deeper.flatMap((section) => section.cards),
   ]);
   return {
-    pieces: piecesOf(lesson, words).map(({ id }) => id),
+    pieces: getLessonSections(lesson, words).map(({ id }) => id),
     guesses: cards.flatMap(({ guess }) => guess?.id ?? []),
   };
 }
@@ -51,7 +51,7 @@ function namesIn(world: World): Names {
     parameters: world.parameters.flatMap((one) =>
       one.kind === 'choice' ? [one.name, ...one.choices.map(({ value }) => `${one.name}=${value}`)] : [one.name],
     ),
-    commands: commandsOf(world).flatMap((one) => [one.do, ...one.fields.map(({ name }) => `${one.do} ${name}`)]),
+    commands: getCommands(world).flatMap((one) => [one.do, ...one.fields.map(({ name }) => `${one.do} ${name}`)]),
     addresses: world.cast.map(({ kind }) => kind),
     roles: world.roles.map(({ name }) => name),
     promises: world.watchers.map(({ id }) => id),

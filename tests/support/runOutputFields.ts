@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { type RunResult, startRun } from '../../src/lab/run.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
@@ -107,6 +107,6 @@ export function collectProcessFields(scenario: Scenario, collector: FieldCollect
       collector.addProcess(process.kind, process.state, JSON.parse(json)[1]);
     }
     involved.clear();
-  } while (simulation.stepUntil(microsOfMs(scenario.untilMs)));
+  } while (simulation.stepUntil(msToMicros(scenario.untilMs)));
   return new Map(simulation.view.addresses().map((address) => [address, JSON.parse(lastJson.get(address)!)[1]]));
 }

@@ -1,5 +1,5 @@
-import { saved } from '../../src/lab/hindsight/saved.ts';
-import { rowsShownOf } from '../../src/lab/hindsight/shownRow.ts';
+import { findFixes } from '../../src/lab/hindsight/saved.ts';
+import { createFixViewBuilder } from '../../src/lab/hindsight/shownRow.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
@@ -14,7 +14,7 @@ export function rowsOfRuns(): { [preset: string]: string } {
     runs.map(([id, promise]) => {
       const scenario = catalogue.presets.find(({ preset }) => preset === id)!;
       const world = worldOf(scenario.world)!;
-      return [id, JSON.stringify([...saved(scenario, world, promise)].map(rowsShownOf(scenario, world)))];
+      return [id, JSON.stringify([...findFixes(scenario, world, promise)].map(createFixViewBuilder(scenario, world)))];
     }),
   );
 }

@@ -1,6 +1,6 @@
 import { compareAddresses } from '../../src/kernel/addresses.ts';
 import { createSimulation, type Simulation, type Snapshot } from '../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type {
   Address,
   Command,
@@ -108,14 +108,14 @@ function worldOf(options: StageOptions): KernelWorld {
       latency:
         parameters.latencyMs === undefined
           ? (options.latency ?? { kind: 'constant', micros: 10_000 })
-          : { kind: 'constant', micros: microsOfMs(parameters.latencyMs as number) },
+          : { kind: 'constant', micros: msToMicros(parameters.latencyMs as number) },
       lossProbability: (parameters.lossProbability as number | undefined) ?? options.lossProbability ?? 0,
       duplicationProbability: options.duplicationProbability ?? 0,
     }),
     diskSyncMicros: (_address, parameters) =>
-      microsOfMs((parameters.diskSyncMs as number | undefined) ?? options.diskSyncMs ?? 0),
+      msToMicros((parameters.diskSyncMs as number | undefined) ?? options.diskSyncMs ?? 0),
     startDisks: (start) => new Map(Object.entries(start as { readonly [address: string]: Json })),
-    parameterHearers: (name) => options.hearers?.[name] ?? [],
+    parameterSubscribers: (name) => options.hearers?.[name] ?? [],
     resolveRole: (role, view, random) => options.roles?.[role]?.(role, view, random),
     perform: (command) =>
       command.do === 'tell'
@@ -144,7 +144,7 @@ export class Stage {
       world: worldOf(options),
       parameters: options.parameters ?? {},
       seed: options.seed ?? 1,
-      script: (options.script ?? []).map(([atMs, command]) => ({ atMicros: microsOfMs(atMs), command })),
+      script: (options.script ?? []).map(([atMs, command]) => ({ atMicros: msToMicros(atMs), command })),
       start: options.start,
       folds: options.folds,
       hash: options.hash,
@@ -209,11 +209,11 @@ export class Stage {
   // ————— time —————
 
   runFor(ms: number): this {
-    this.simulation.runUntil(Math.max(this.simulation.nowMicros, this.simulation.lastEventMicros) + microsOfMs(ms));
+    this.simulation.runUntil(Math.max(this.simulation.nowMicros, this.simulation.lastEventMicros) + msToMicros(ms));
     return this;
   }
   runUntil(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
   /** Carries out actions of this very moment. */
@@ -293,10 +293,10 @@ export function send(to: Address, kind: string, more: { readonly [field: string]
   return { kind: 'send', to, message };
 }
 export function timer(name: string, afterMs: number): Effect {
-  return { kind: 'startTimer', name, afterMicros: microsOfMs(afterMs) };
+  return { kind: 'startTimer', name, afterMicros: msToMicros(afterMs) };
 }
 export function work(name: string, afterMs: number): Effect {
-  return { kind: 'startTimer', name, afterMicros: microsOfMs(afterMs), work: true };
+  return { kind: 'startTimer', name, afterMicros: msToMicros(afterMs), work: true };
 }
 export function cancel(name: string): Effect {
   return { kind: 'cancelTimer', name };
@@ -311,5 +311,5 @@ export const leave: Effect = { kind: 'leave' };
 
 /** Milliseconds as the kernel's whole microseconds. */
 export function ms(value: number): Micros {
-  return microsOfMs(value);
+  return msToMicros(value);
 }

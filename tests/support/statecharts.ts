@@ -18,7 +18,7 @@ export function recordCharts(scenario: Scenario, world: World) {
     { ...world, watchers: [], measures: [] },
     {
       onEntry(entry, view) {
-        recorder.hear(entry, view);
+        recorder.addEntry(entry, view);
         const process = entry.kind === 'started' ? view.process(entry.address) : undefined;
         if (process !== undefined) machines.set(process.kind, getMachineProcess(process)!.machine);
         if (entry.kind === 'stateEntered')

@@ -1,8 +1,8 @@
 import { type ChunkedVector, emptyVector } from '../../src/kernel/chunkedVector.ts';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Effect, Env, KernelWorld, Outcome, Process, ProcessEvent, TraceEntry } from '../../src/kernel/types.ts';
-import type { Measure } from '../../src/measures/measure.ts';
-import type { Watcher } from '../../src/promises/promise.ts';
+import type { Metric } from '../../src/measures/measure.ts';
+import type { Checker } from '../../src/promises/promise.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 
 /*
@@ -54,7 +54,7 @@ const node: Process<TokenState, TokenDisk> = {
 };
 
 function beat(env: Env): Effect<TokenDisk> {
-  return { kind: 'startTimer', name: 'beat', afterMicros: microsOfMs(env.parameters.paceMs as number) };
+  return { kind: 'startTimer', name: 'beat', afterMicros: msToMicros(env.parameters.paceMs as number) };
 }
 
 const kernel: KernelWorld = {
@@ -66,12 +66,12 @@ const kernel: KernelWorld = {
       process: node as Process,
     })),
   link: (_from, _to, parameters) => ({
-    latency: { kind: 'exponential', meanMicros: microsOfMs(parameters.latencyMs as number) },
+    latency: { kind: 'exponential', meanMicros: msToMicros(parameters.latencyMs as number) },
     lossProbability: parameters.lossProbability as number,
     duplicationProbability: 0.05,
   }),
   diskSyncMicros: () => 700,
-  parameterHearers: () => [],
+  parameterSubscribers: () => [],
   resolveRole: (role, view, random) =>
     role === 'any-node' ? view.addresses()[Math.floor(random() * view.addresses().length)] : undefined,
   perform: (command) =>
@@ -82,9 +82,9 @@ const kernel: KernelWorld = {
 
 type Deliveries = { readonly count: number; readonly times: ChunkedVector<number> };
 
-const deliveries: Measure<Deliveries> = {
+const deliveries: Metric<Deliveries> = {
   id: 'deliveries',
-  hears: ['messageDelivered'],
+  entryKinds: ['messageDelivered'],
   start: { count: 0, times: emptyVector() },
   step: (state, entry) => ({ count: state.count + 1, times: state.times.append(entry.atMicros) }),
   figures: (state, nowMicros) => [
@@ -111,11 +111,11 @@ const deliveries: Measure<Deliveries> = {
 };
 
 /** Breaks at the first crash; hears states too, so that it sees the view. */
-const nobodyCrashes: Watcher<{ readonly at: TraceEntry | undefined; readonly seen: number }> = {
+const nobodyCrashes: Checker<{ readonly at: TraceEntry | undefined; readonly seen: number }> = {
   id: 'nobodyCrashes',
   title: 'Nobody crashes',
   sentence: 'No node ever crashes.',
-  hears: ['crashed', 'tokenSaved'],
+  entryKinds: ['crashed', 'tokenSaved'],
   start: { at: undefined, seen: 0 },
   step(state, entry, view) {
     const data = view.process(entry.address)?.data as TokenState | undefined;
@@ -198,8 +198,8 @@ export const tokenWorld: World = {
   roles: [{ name: 'any-node', sentence: 'One of them.' }],
   cast: [{ kind: 'node', label: 'node', countParameter: 'nodes', process: node }],
   kernel,
-  watchers: [nobodyCrashes as Watcher],
-  measures: [deliveries as Measure],
+  watchers: [nobodyCrashes as Checker],
+  measures: [deliveries as Metric],
   notModelled: [],
   panels: ['promises', 'log'],
   tell(entry) {

@@ -1,13 +1,13 @@
 import {
   type Command,
   createSimulation,
-  microsOfMs,
+  msToMicros,
   type Simulation,
   type TraceEntry,
 } from '../../src/kernel/index.ts';
-import type { Figure } from '../../src/measures/measure.ts';
-import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import type { MetricValue } from '../../src/measures/measure.ts';
+import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { Expectation, Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
@@ -22,8 +22,8 @@ export class WatchedRun {
   constructor(scenario: Scenario, seed = scenario.seed) {
     this.world = worldOf(scenario.world)!;
     // Of a comparison the first side, unless another one is asked for.
-    const { parameters: own } = sideOf(scenario, 'first');
-    const parameters = { ...defaultsOf(this.world), ...own };
+    const { parameters: own } = getSideScenario(scenario, 'first');
+    const parameters = { ...getDefaultParameters(this.world), ...own };
     this.script = toKernelScript({ ...scenario, parameters, seed }, this.world);
     this.simulation = createSimulation({
       world: this.world.kernel,
@@ -37,14 +37,14 @@ export class WatchedRun {
   }
 
   runUntil(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
 
   /** What `look` tells of the run in which this is done at a moment to come. Then the run stands just before that moment. */
   branch<Told>(atMs: number, command: Command, look: () => Told): Told {
     const { simulation, script, trace } = this;
-    const atMicros = microsOfMs(atMs);
+    const atMicros = msToMicros(atMs);
     simulation.runUntil(atMicros - 1);
     const [before, { length }] = [simulation.snapshot(), trace];
     simulation.schedule({ atMicros, command });
@@ -60,7 +60,7 @@ export class WatchedRun {
   }
 
   /** All figures of this instant, by id. */
-  figures(): ReadonlyMap<string, Figure> {
+  figures(): ReadonlyMap<string, MetricValue> {
     const measure = this.world.measures[0]!;
     const state = this.simulation.foldState(measure.id);
     return new Map(measure.figures(state, this.simulation.nowMicros).map((figure) => [figure.id, figure]));
@@ -92,7 +92,7 @@ export function missed(
   seed: number,
   looksAt: (run: WatchedRun) => readonly Look[] = () => [],
 ): string[] {
-  const sides = scenario.compare === undefined ? [scenario] : SIDES.map((side) => sideOf(scenario, side));
+  const sides = scenario.compare === undefined ? [scenario] : SIDES.map((side) => getSideScenario(scenario, side));
   const ratios = (scenario.expects ?? []).flatMap((one) => ('firstOverSecond' in one ? [one] : []));
   const found: string[] = [];
   const compared = sides.map((side, place) => {

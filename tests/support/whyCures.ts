@@ -1,7 +1,7 @@
 import type { Address, Micros, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
 import { sideBySide } from '../../src/scenarios/beside.ts';
-import { mergeScripts, sideOf } from '../../src/scenarios/compare.ts';
+import { getSideScenario, mergeScripts } from '../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import type { Answer, Thing } from '../../src/telling/why.ts';
 import { raftLeader } from './whyReadings.ts';
@@ -10,7 +10,7 @@ import { raftLeader } from './whyReadings.ts';
 function taken({ set, act, label }: NonNullable<Answer['remedy']>, scenario: Scenario, atMicros: Micros): Scenario {
   if (act === undefined) {
     const other = { ...scenario, parameters: { ...scenario.parameters, ...set } };
-    return sideOf(sideBySide(scenario, other, { first: 'As it was', second: label }), 'second');
+    return getSideScenario(sideBySide(scenario, other, { first: 'As it was', second: label }), 'second');
   }
   return { ...scenario, script: mergeScripts(scenario.script, [{ atMs: (atMicros + 1) / 1_000, ...act }]) };
 }

@@ -1,5 +1,5 @@
 import { explain } from '../../src/lab/explain.ts';
-import { recordOnce } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordOnce.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import type { Thing } from '../../src/telling/why.ts';
 import { played, type Story } from './peopleAct.ts';
@@ -13,7 +13,7 @@ export function thingsIn(
   world: World,
   { view, entries }: Now,
 ): readonly (Thing & { isDear?: true })[] {
-  const { broken, bands } = recordOnce(scenario, world);
+  const { broken, bands } = recordRunCached(scenario, world);
   const isLeaderless = bands.some(({ kind, toMicros }) => kind === 'nobody' && toMicros === undefined);
   const created = entries.filter(({ kind }) => kind === 'itemCreated' || kind === 'jobAdded');
   const ids = [...new Set(created.map(({ data }) => (data.itemId ?? data.jobId) as number))];

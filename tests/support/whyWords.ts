@@ -1,7 +1,7 @@
 import type { Simulation } from '../../src/kernel/simulation.ts';
 import type { Address, Json, Micros, ProcessView, Rule, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { spoken } from '../../src/scenarios/names.ts';
+import { withDisplayNames } from '../../src/scenarios/names.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 
 /* The words of an answer to "why?", and how they are held against the processes and the trace. */
@@ -21,7 +21,7 @@ export function runTo(scenario: Scenario, world: World, atMicros: Micros): Now {
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
   simulation.runUntil(atMicros);
   const addresses = new Set([...simulation.view.addresses(), ...entries.map(({ address }) => address)]);
-  const byName = new Map([...addresses].map((address) => [spoken(world, address).toLowerCase(), address]));
+  const byName = new Map([...addresses].map((address) => [withDisplayNames(world, address).toLowerCase(), address]));
   return { entries, view: simulation.view, simulation, byName, world: world.id };
 }
 

@@ -1,12 +1,12 @@
 import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../src/scenarios/types.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import type { BrokerData, DeadLetterQueue, ImageWorker } from '../../src/worlds/work-queue/protocol/index.ts';
 import { WorldRun } from './worldRun.ts';
 
 /** Every parameter at its default. */
-export const workQueueDefaults: Readonly<Record<string, unknown>> = defaultsOf(workQueue);
+export const workQueueDefaults: Readonly<Record<string, unknown>> = getDefaultParameters(workQueue);
 
 /** Links without delay: durations are then those of the work alone. */
 export const NO_DELAY = { linkMs: 0, storeLinkMs: 0 } as const;

@@ -1,11 +1,11 @@
 import {
   createSimulation,
-  microsOfMs,
+  msToMicros,
   type ProcessView,
   type Simulation,
   type TraceEntry,
 } from '../../src/kernel/index.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { ScenarioEntry, World } from '../../src/scenarios/types.ts';
 
 /** A watched run of a world, with a director's words. Times are milliseconds of simulated time. */
@@ -23,16 +23,16 @@ export class WorldRun {
     this.world = world;
     this.simulation = createSimulation({
       world: world.kernel,
-      parameters: { ...defaultsOf(world), ...parameters } as never,
+      parameters: { ...getDefaultParameters(world), ...parameters } as never,
       seed,
-      script: script.map(({ atMs, ...command }) => ({ atMicros: microsOfMs(atMs), command: command as never })),
+      script: script.map(({ atMs, ...command }) => ({ atMicros: msToMicros(atMs), command: command as never })),
       folds: [...world.watchers, ...world.measures],
       onEntry: (entry) => this.entries.push(entry),
     });
   }
 
   runUntil(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
 

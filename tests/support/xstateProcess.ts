@@ -1,5 +1,5 @@
 import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor } from 'xstate';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import type { Effect, Outcome, Process } from '../../src/kernel/types.ts';
 import { AFTER_PREFIX, toMachineEvent } from '../../src/machines/machineEvent.ts';
 import type { MachineContext, MachineEvent } from '../../src/machines/types.ts';
@@ -74,7 +74,7 @@ function timerEffect(action: CollectedAction): Effect {
     return {
       kind: 'startTimer',
       name: `${AFTER_PREFIX}${params.event?.type}`,
-      afterMicros: microsOfMs(params.delay ?? 0),
+      afterMicros: msToMicros(params.delay ?? 0),
     };
   }
   if (action.type === 'xstate.cancel') return { kind: 'cancelTimer', name: `${AFTER_PREFIX}${params.sendId}` };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { narrate } from '../../src/lab/narrate.ts';
-import { recordOnce } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordOnce.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -163,7 +163,7 @@ describe('important events are captioned in order and on time', () => {
     const scenario = getPreset(id);
     const pace = speed ?? scenario.speed;
     const captions = getCaptions(scenario, pace);
-    const { entries } = recordOnce(scenario, worldOf(scenario.world)!);
+    const { entries } = recordRunCached(scenario, worldOf(scenario.world)!);
     let last = 0;
     for (const [kind, fields, sentence] of events) {
       const index = captions.findIndex(({ text }, at) => at > last && sentence.test(text));

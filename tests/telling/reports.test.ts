@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { explain } from '../../src/lab/explain.ts';
-import { defaultsOf } from '../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { answerInWords, type Thing } from '../../src/telling/why.ts';
 import { worldOf } from '../../src/worlds/index.ts';
@@ -121,7 +121,7 @@ const REPORTS: readonly (readonly [string, Report])[] = [
 
 test.each(REPORTS)('%s', (_, { world: id, parameters, script = [], about, atMs, says, offers }) => {
   const world = worldOf(id)!;
-  const whole = { ...defaultsOf(world), ...parameters };
+  const whole = { ...getDefaultParameters(world), ...parameters };
   const scenario = {
     format: 1,
     world: id,

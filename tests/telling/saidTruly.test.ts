@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { microsOfMs } from '../../src/kernel/time.ts';
+import { msToMicros } from '../../src/kernel/time.ts';
 import { narrate } from '../../src/lab/narrate.ts';
-import { figuresOf, startRun } from '../../src/lab/run.ts';
+import { getMetricValues, startRun } from '../../src/lab/run.ts';
 import { createSession } from '../../src/playback/session.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
@@ -23,7 +23,7 @@ const textsOf = (scenario: Scenario, speed?: number): string[] =>
 
 const viewAt = (scenario: Scenario, atMs: number) => {
   const simulation = startRun(scenario, worldOf(scenario.world)!);
-  simulation.runUntil(microsOfMs(atMs));
+  simulation.runUntil(msToMicros(atMs));
   return simulation;
 };
 
@@ -36,7 +36,7 @@ describe('a partition side’s label', () => {
   test('counts only running servers', () => {
     const { view } = viewAt(presetWith('kill-the-leader', { seed: 4, script }), 1_800);
     const say = (...servers: number[]) =>
-      replicatedQueueStage.sideWords!(
+      replicatedQueueStage.describeSide!(
         servers.map((one) => `server-${one}`),
         { view: view as RaftView, fold: () => undefined as never },
       );
@@ -60,7 +60,7 @@ test('counts only the remaining workers as busy after a crash', () => {
 test('the headline reports two leaders in one term', () => {
   const world = worldOf('replicated-queue')!;
   const { simulation } = { simulation: viewAt(presetWith('kill-the-leader', {}), 700) };
-  const figures = new Map(figuresOf(simulation, world).map((one) => [one.id, one]));
+  const figures = new Map(getMetricValues(simulation, world).map((one) => [one.id, one]));
   expect(world.headline('', figures)).toMatch(/^server \d leads term 1 /);
   figures.set('disputedTerm', { ...figures.get('disputedTerm')!, value: 1 });
   expect(world.headline('', figures)).toMatch(/^two leaders in term 1 /);
@@ -71,11 +71,11 @@ test('each job is in exactly one list after a parameter change is undone', () =>
   const world = worldOf(scenario.world)!;
   const session = createSession({ world, scenario });
   const { seek } = session.getState();
-  seek(microsOfMs(2_000));
+  seek(msToMicros(2_000));
   session.getState().setParameter('failureProbability', 0.5);
   session.getState().undo();
   for (let ms = 2_000; ms <= 12_000; ms += 100) {
-    seek(microsOfMs(ms));
+    seek(msToMicros(ms));
     const { frame } = session.getState();
     const places = world.measures.flatMap((one) => one.jobPlaces?.(frame.view, frame.fold(one.id)) ?? []);
     const ids = places.flatMap(({ jobs }) => jobs.map(({ id }) => id));

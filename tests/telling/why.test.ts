@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { explain } from '../../src/lab/explain.ts';
-import { recordOnce } from '../../src/lab/recordOnce.ts';
-import { SIDES, sideOf } from '../../src/scenarios/compare.ts';
+import { recordRunCached } from '../../src/lab/recordOnce.ts';
+import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import type { Answer, Thing } from '../../src/telling/why.ts';
-import { partsOf, plainText } from '../../src/telling/wording.ts';
+import { plainText, splitTimeLinks } from '../../src/telling/wording.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue, library } from '../../src/worlds/released.ts';
 
@@ -20,7 +20,7 @@ function expectReadable({ question, steps, remedy }: Answer, knownMicros: number
     expect(plainText(sentence)).toMatch(/^[A-Z0-9].*[.?]$/);
     expect(plainText(sentence).length, plainText(sentence)).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
     expect(plainText(sentence)).not.toMatch(/undefined|NaN|\[object|[{}]|\b(worker|server|client|coordinator)-\d/);
-    for (const { atMicros = 0 } of partsOf(sentence)) expect(atMicros).toBeLessThanOrEqual(knownMicros);
+    for (const { atMicros = 0 } of splitTimeLinks(sentence)) expect(atMicros).toBeLessThanOrEqual(knownMicros);
   }
 }
 
@@ -30,8 +30,8 @@ describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
 
   test('explains each invariant violation in readable sentences', () => {
     for (const side of whole.compare === undefined ? SIDES.slice(0, 1) : SIDES) {
-      const scenario = sideOf(whole, side);
-      const { broken } = recordOnce(scenario, world);
+      const scenario = getSideScenario(whole, side);
+      const { broken } = recordRunCached(scenario, world);
       const endMicros = scenario.untilMs * 1_000;
       for (const promise of broken) {
         const about: Thing = { kind: 'promise', id: promise.id };
@@ -43,9 +43,9 @@ describe.each(library.map(({ preset }) => [preset!] as const))('%s', (id) => {
   });
 
   test('never explains with future events', () => {
-    const scenario = sideOf(whole, 'first');
+    const scenario = getSideScenario(whole, 'first');
     const knownMicros = Math.round(((scenario.opensAtMs ?? 0) + scenario.untilMs) / 2) * 1_000;
-    const things = recordOnce(scenario, world)
+    const things = recordRunCached(scenario, world)
       .entries.filter(({ kind }) => kind === 'started')
       .map(({ address }): Thing => ({ kind: 'address', id: address }));
     for (const about of [{ kind: 'noLeader' } as const, ...things])

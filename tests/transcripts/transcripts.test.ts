@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { microsOfMs } from '../../src/kernel/index.ts';
+import { msToMicros } from '../../src/kernel/index.ts';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
 import { worldOf } from '../../src/worlds/index.ts';
@@ -20,7 +20,7 @@ function story(id: string): string {
   const world = worldOf(scenario.world)!;
   const entries: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { onEntry: (entry) => entries.push(entry) });
-  simulation.runUntil(microsOfMs(scenario.untilMs));
+  simulation.runUntil(msToMicros(scenario.untilMs));
   const lines = entries.flatMap((entry) => {
     const sentence = world.tell(entry);
     return sentence === undefined ? [] : [`${(entry.atMicros / 1_000_000).toFixed(3).padStart(7)} s  ${sentence.text}`];

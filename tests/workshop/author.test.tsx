@@ -3,7 +3,7 @@ import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { besideAPolicy } from '../../src/workshop/game/round.ts';
 import { authorOf } from '../../src/workshop/write/authorOf.ts';
 import { library } from '../../src/worlds/released.ts';
-import { ladder, scenarioOfOwnRule, scenarioOfRung } from '../../src/worlds/work-queue/lesson/ladder.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
 import { preset } from '../panels/withSession.tsx';
 
 beforeAll(() =>
@@ -38,7 +38,7 @@ it.each([
 
 it('says of no title that the page gives that it is not ours', () => {
   const first = preset(ladder.preset);
-  const given = [scenarioOfOwnRule(first), ...ladder.rungs.map((_, rung) => scenarioOfRung(first, rung))];
+  const given = [createCustomRuleScenario(first), ...ladder.rungs.map((_, rung) => createRungScenario(first, rung))];
   expect(given.filter((one) => authorOf(one) !== undefined)).toEqual([]);
   expect(authorOf({ ...preset('your-queue'), title: 'day.csv' })).toBeUndefined();
   expect(authorOf(besideAPolicy(preset('be-the-dispatcher')))).toBeUndefined();

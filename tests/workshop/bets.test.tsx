@@ -5,7 +5,7 @@ import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { isChangedRun } from '../../src/workshop/changed.ts';
 import { testScenarioOf } from '../../src/workshop/lesson/chosen.ts';
 import { challenge } from '../../src/worlds/leader-election/lesson/challenge.ts';
-import { ladder, scenarioOfRung } from '../../src/worlds/work-queue/lesson/ladder.ts';
+import { createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
 import { preset } from '../panels/withSession.tsx';
 
 beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))));
@@ -40,7 +40,7 @@ describe('there is none', () => {
       withActions('kill-the-leader', { atMs: 650, ...KILL }, { atMs: 660, ...KILL }),
     ],
     ['without an action of its own script', { ...preset('kill-the-leader'), script: [] }],
-    ['on a rung of the ladder', scenarioOfRung(preset(ladder.preset), 1)],
+    ['on a rung of the ladder', createRungScenario(preset(ladder.preset), 1)],
     ['where nothing is asked', { ...preset('naive'), question: undefined }],
   ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(false));
 

@@ -1,15 +1,15 @@
 import { cleanup, render } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { type Card, type LessonWords, stageIds } from '../../src/lessons/lesson.ts';
-import { plainWords, readMarkup } from '../../src/lessons/markup.ts';
-import { numberNamed, valueWords } from '../../src/lessons/value.ts';
+import { type Card, type LessonContent, stageIds } from '../../src/lessons/lesson.ts';
+import { markupToPlainText, parseMarkup } from '../../src/lessons/markup.ts';
+import { formatScenarioValue, parseValueReference } from '../../src/lessons/value.ts';
 import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { CardBody, StageCards } from '../../src/workshop/lesson/parts/Cards.tsx';
 import { runAt } from '../../src/workshop/lesson/parts/cardRun.ts';
 import { headingAt } from '../../src/workshop/lesson/projected/cards.ts';
 import { type CardParts, LessonRoom, ReadingContext } from '../../src/workshop/lesson/room.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
-import { presetNamed } from '../lessons/support/library.ts';
+import { getPreset } from '../lessons/support/library.ts';
 
 /** This many words were measured to fit beside the stage at 1280 × 720, with a heading, a run's button and the ways. */
 const MOST_WORDS = 90;
@@ -29,7 +29,7 @@ const PARTS: CardParts = {
 const ROOM = { notes: true, onOpen: () => {} };
 
 /** The paragraphs and list items that a reader finds there, in order. */
-function drawn(words: LessonWords, what: React.ReactNode, notes = true): readonly string[] {
+function drawn(words: LessonContent, what: React.ReactNode, notes = true): readonly string[] {
   const { container } = render(
     <LessonRoom value={{ ...ROOM, notes }}>
       <ReadingContext value={{ words, parts: PARTS }}>{what}</ReadingContext>
@@ -43,13 +43,13 @@ function drawn(words: LessonWords, what: React.ReactNode, notes = true): readonl
 /** What a card's own text says, its numbers in words. */
 function saidBy({ say = '', runs, guess, guessAgain, exercise, more = [], notes = '' }: Card): readonly string[] {
   const numberOf = (named: string) => {
-    const { preset, of, as } = numberNamed(named);
-    return valueWords(presetNamed(preset ?? runs![0]!.preset), of, as)!;
+    const { preset, of, as } = parseValueReference(named);
+    return formatScenarioValue(getPreset(preset ?? runs![0]!.preset), of, as)!;
   };
   const linesOf = (text: string) =>
-    readMarkup(text)
+    parseMarkup(text)
       .flatMap((block) => (block.is === 'paragraph' ? [block.pieces] : block.items))
-      .map((pieces) => plainWords(pieces, numberOf));
+      .map((pieces) => markupToPlainText(pieces, numberOf));
   return [
     ...linesOf(say),
     ...(guess ? [guess.ask] : []),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CodeNews } from '../../src/exercises/news.ts';
+import type { CodeEvent } from '../../src/exercises/news.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { runCode } from '../../src/workshop/lesson/codeTries.ts';
 import { onResult } from '../../src/worlds/work-queue/exercises/onResult/index.ts';
@@ -7,15 +7,15 @@ import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 
 /** All that the page hears of a learner's code. */
 const newsOf = (code: string, exercise = onResult.id) =>
-  new Promise<readonly CodeNews[]>((resolve) => {
-    const heard: CodeNews[] = [];
+  new Promise<readonly CodeEvent[]>((resolve) => {
+    const heard: CodeEvent[] = [];
     runCode({ do: 'try', exercise, code }, (news) => {
       heard.push(news);
       if (news.kind === 'over') resolve(heard);
     });
   });
 
-const faultsIn = (news: readonly CodeNews[]) =>
+const faultsIn = (news: readonly CodeEvent[]) =>
   news.flatMap((one) => (one.kind === 'tried' ? one.tried.checks.filter(({ fault }) => fault) : []));
 
 it('runs the code in every situation', async () => {

@@ -6,7 +6,7 @@ import CSharp from '../../src/workshop/lesson/build/CSharp.tsx';
 import { addressOf } from '../../src/workshop/lesson/build/packageAddress.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { catalogue } from '../../src/worlds/released.ts';
-import { ruleOf } from '../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
+import { generateRule } from '../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
 import type { Params } from '../../src/worlds/work-queue/parameters.ts';
 
 const exercise = exercises.find(({ id }) => id === 'after-failure')!;
@@ -15,7 +15,7 @@ const atOnce = catalogue.presets.find(({ preset }) => preset === 'retry-at-once'
 
 test('one command is there to copy, which writes the program that stands below', async () => {
   const user = userEvent.setup();
-  render(<CSharp exercise={exercise} lines={ruleOf(atOnce.parameters as Params).csharp} />);
+  render(<CSharp exercise={exercise} lines={generateRule(atOnce.parameters as Params).csharp} />);
   screen.getByText(/^It writes this program into/);
   await user.click(screen.getByRole('button', { name: 'Copy the command' }));
   expect(await navigator.clipboard.readText()).toMatch(/ exercise (-- )?after-failure after-failure\.cs --watch$/);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TriedSituation } from '../../src/exercises/tries.ts';
+import type { GradedSituation } from '../../src/exercises/tries.ts';
 import { nextHint, type TriedCode } from '../../src/workshop/lesson/build/useTried.ts';
 import type { Hint } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
@@ -15,7 +15,7 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
           id,
           { checks: about.map((check) => ({ id: check.id, fault: { atMicros: 0, because: 'It broke.' } })) },
         ]),
-      ) as unknown as ReadonlyMap<string, TriedSituation>;
+      ) as unknown as ReadonlyMap<string, GradedSituation>;
       const tried: TriedCode = { situations, isOver: true };
       const given: Hint[] = [];
       for (let next = nextHint(exercise, given, tried); next; next = nextHint(exercise, given, tried)) given.push(next);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario, Shown } from '../../src/scenarios/types.ts';
+import type { RunCondition, Scenario } from '../../src/scenarios/types.ts';
 import { isShown } from '../../src/workshop/onStage/isShown.ts';
 import { preset, sessionOf } from '../panels/withSession.tsx';
 
 const SECOND = 1_000_000;
-const scenarioWith = (shownWhen: Shown | undefined, more: Partial<Scenario> = {}) =>
+const scenarioWith = (shownWhen: RunCondition | undefined, more: Partial<Scenario> = {}) =>
   ({ ...preset('naive'), expects: [], ...more, shownWhen }) as Scenario;
 
 describe('the run has shown it', () => {
   it('when a figure comes into its range after the action, whenever that was done', () => {
-    const shown: Shown = { after: 'crash', figure: 'leadersNow', min: 1 };
+    const shown: RunCondition = { after: 'crash', figure: 'leadersNow', min: 1 };
     for (const atMs of [610, 700, 890]) {
       const session = sessionOf('kill-the-leader', { script: [{ atMs: 20, do: 'elect', target: 'server-1' }] });
       const state = session.getState();
@@ -36,7 +36,7 @@ describe('the run has shown it', () => {
   it('when a promise breaks; that it holds is shown by the end', () => {
     const session = sessionOf('naive');
     const { seek } = session.getState();
-    const is = (shown: Shown | undefined) => isShown(scenarioWith(shown), session.getState());
+    const is = (shown: RunCondition | undefined) => isShown(scenarioWith(shown), session.getState());
     const promise = session.getState().frame.promises.find(({ title }) => title === 'No job is lost')!.id;
     seek(SECOND);
     expect(is({ promise, is: 'broken' })).toBe(false);

@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { forReaders, linkToLesson } from '../../src/scenarios/ownLesson.ts';
+import { linkToLesson, withoutPresenterNotes } from '../../src/scenarios/ownLesson.ts';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
 import { getLessonPosition, setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
 import OwnPage from '../../src/workshop/lesson/own/OwnPage.tsx';
@@ -40,7 +40,7 @@ test.each([
 test('an author who opens their own link keeps the notes that it leaves out', async () => {
   const lesson = { ...LESSON, format: 1 as const, cards: [{ say: 'Talk about it.', notes: 'Wait for the last row.' }] };
   keepLesson({ key: 'mine', lesson });
-  const link = linkToLesson(forReaders(lesson))!;
+  const link = linkToLesson(withoutPresenterNotes(lesson))!;
   render(<OwnPage name={undefined} query={new URLSearchParams(link.slice(link.indexOf('?')))} />);
   await screen.findByRole('heading', { name: LESSON.title });
   expect(readLessons()).toEqual([{ key: 'mine', lesson }]);

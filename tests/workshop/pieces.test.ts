@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { piecesOf } from '../../src/lessons/pieces.ts';
+import { getLessonSections } from '../../src/lessons/pieces.ts';
 import { checkLesson } from '../../src/scenarios/ownLesson.ts';
 import { asOwnCards } from '../../src/workshop/lesson/own/pieces.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
@@ -37,7 +37,7 @@ const IDS: { readonly [lesson: string]: readonly string[] } = {
 
 describe.each(lessons)('the pieces of $title', (lesson) => {
   it('are named by their runs, and by ids that no scenario has', async () => {
-    const pieces = piecesOf(lesson, (await lesson.loadWords()).words);
+    const pieces = getLessonSections(lesson, (await lesson.loadWords()).words);
     const own = pieces.filter(({ id }) => worldOfPreset(id) === undefined).map(({ id }) => id);
     expect(own).toEqual(IDS[lesson.id]);
     for (const { id, cards } of pieces)
@@ -46,14 +46,14 @@ describe.each(lessons)('the pieces of $title', (lesson) => {
 
   it('leave out no card of the way through the workshop', async () => {
     const { words } = await lesson.loadWords();
-    const taken = new Set(piecesOf(lesson, words).flatMap(({ cards }) => cards));
+    const taken = new Set(getLessonSections(lesson, words).flatMap(({ cards }) => cards));
     const left = Object.values(words.stages).flatMap(({ cards }) => cards.filter((card) => !taken.has(card)));
     expect(left).toEqual([]);
   });
 
   it('can be written anew with their own words, and are then a lesson that everybody accepts', async () => {
     const { words } = await lesson.loadWords();
-    const own = piecesOf(lesson, words).flatMap((piece) => {
+    const own = getLessonSections(lesson, words).flatMap((piece) => {
       const cards = asOwnCards({ lesson, words, piece });
       return cards === undefined ? [] : [{ piece, cards }];
     });

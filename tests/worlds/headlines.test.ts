@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Figure } from '../../src/measures/measure.ts';
-import { widthOfWords } from '../../src/stage/parts/text.ts';
+import type { MetricValue } from '../../src/measures/measure.ts';
+import { estimateTextWidth } from '../../src/stage/parts/text.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /** The width available for 16 px text on a 320 px phone. The text width estimate is about a seventh too high. */
@@ -10,7 +10,7 @@ const ROOM_PX = 172 / 0.87;
 const all = (value: number) =>
   ({ get: (id: string) => ({ id, value: id.endsWith('Ms') ? value * 100 : value }) }) as unknown as ReadonlyMap<
     string,
-    Figure
+    MetricValue
   >;
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
@@ -19,7 +19,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
     const headlines = new Set(catalogue.presets.filter((one) => one.world === id).map(({ headline = '' }) => headline));
     const cut = [...headlines]
       .flatMap((headline) => [0, 1, 9, 28].map((value) => world.headline(headline, all(value), true)))
-      .filter((words) => widthOfWords(words, 16, true) > ROOM_PX);
+      .filter((words) => estimateTextWidth(words, 16, true) > ROOM_PX);
     expect(cut).toEqual([]);
   },
 );
@@ -27,7 +27,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
 it('does not report two leaders if there never were two', () => {
   const { headline } = catalogue.worlds.find(({ id }) => id === 'leader-election')!;
   const figures = (values: { readonly [id: string]: number }) =>
-    new Map(Object.entries(values).map(([id, value]) => [id, { id, value } as Figure]));
+    new Map(Object.entries(values).map(([id, value]) => [id, { id, value } as MetricValue]));
   const none = figures({ leadersNow: 1, splitBrainMs: 0, jobsAssignedTwice: 0 });
   expect(headline('splitBrain', none)).toBe('never two leaders at once · 0 jobs assigned twice');
   expect(headline('splitBrain', none, true)).toBe('never two at once');

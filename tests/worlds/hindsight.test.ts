@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { faultMs } from '../../src/lab/hindsight/singleFault.ts';
-import { figuresOf, startRun } from '../../src/lab/run.ts';
-import { sideOf } from '../../src/scenarios/compare.ts';
+import { getFaultDurationMs } from '../../src/lab/hindsight/singleFault.ts';
+import { getMetricValues, startRun } from '../../src/lab/run.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { checkParameter } from '../../src/scenarios/parameters.ts';
 import { hindsightOf } from '../../src/worlds/hindsight.ts';
 import { worlds } from '../../src/worlds/index.ts';
@@ -36,8 +36,11 @@ describe.each(worlds)('the hindsight configuration of $id', (world) => {
     expect(world.cast.map(({ kind }) => kind)).toEqual(expect.arrayContaining([...replaceable, ...exposed]));
     const verbs = world.commands.map((one) => one.do);
     expect(verbs).toEqual(expect.arrayContaining(repairs.map(({ command }) => command.do)));
-    const simulation = startRun(sideOf(catalogue.presets.find((one) => one.world === world.id)!, 'first'), world);
-    expect(figuresOf(simulation, world).map(({ id }) => id)).toEqual(
+    const simulation = startRun(
+      getSideScenario(catalogue.presets.find((one) => one.world === world.id)!, 'first'),
+      world,
+    );
+    expect(getMetricValues(simulation, world).map(({ id }) => id)).toEqual(
       expect.arrayContaining([...prices, ...Object.values(breakCounts)]),
     );
     expect(world.watchers.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(breakCounts)));
@@ -45,7 +48,7 @@ describe.each(worlds)('the hindsight configuration of $id', (world) => {
 
   test('defines a fault duration for any timeout settings', () => {
     for (const scenario of catalogue.presets.filter((one) => one.world === world.id))
-      expect(faultMs(scenario, hindsightOf[world.id]!)).toBeGreaterThan(0);
+      expect(getFaultDurationMs(scenario, hindsightOf[world.id]!)).toBeGreaterThan(0);
   });
 
   test('offers only valid parameter values', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { commandsOf } from '../../src/lab/hindsight/change.ts';
-import { saved } from '../../src/lab/hindsight/saved.ts';
+import { getInterventionCommands } from '../../src/lab/hindsight/change.ts';
+import { findFixes } from '../../src/lab/hindsight/saved.ts';
 import { runScenario, startRun } from '../../src/lab/run.ts';
 import { actionsOf } from '../../src/panels/actions.ts';
-import { ACTIONS_MOST, isOnCall } from '../../src/scenarios/onCall.ts';
+import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/scenarios/onCall.ts';
 import type { StageAction } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -23,7 +23,7 @@ describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, 
     const seconds = (breaksMs - (round.opensAtMs ?? 0)) / 1_000 / round.speed;
     expect(seconds).toBeGreaterThan(10);
     expect(seconds).toBeLessThan(90);
-    expect(ACTIONS_MOST).toBe(2);
+    expect(MAX_ON_CALL_ACTIONS).toBe(2);
   });
 
   test('can be won with one of its actions after the incident starts', () => {
@@ -34,10 +34,10 @@ describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, 
       action.kind === 'parameter'
         ? 'parameter' in command && command.parameter === action.parameter
         : action.kind === 'press' && action.command(simulation.view)?.do === command.do;
-    const winning = [...saved(round, world, promise)].filter(
+    const winning = [...findFixes(round, world, promise)].filter(
       ({ change, untilMicros }) =>
         untilMicros > beganMs * 1_000 &&
-        commandsOf(change).every((command) => actionsOf(world, round).some(isOffered(command))),
+        getInterventionCommands(change).every((command) => actionsOf(world, round).some(isOffered(command))),
     );
     expect(winning.length).toBeGreaterThan(0);
   });

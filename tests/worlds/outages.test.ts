@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { saved } from '../../src/lab/hindsight/saved.ts';
+import { findFixes } from '../../src/lab/hindsight/saved.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { outageOf, outages } from '../../src/worlds/outages.ts';
@@ -26,7 +26,7 @@ describe.each(outages)('$preset', ({ preset, date, report, different }) => {
     const world = worldOf(scenario.world)!;
     const broken = runScenario(scenario, world).promises.filter(({ kept }) => kept === false);
     expect(Math.min(...broken.map(({ brokenAtMs }) => brokenAtMs!)) / scenario.speed).toBeLessThan(60_000);
-    expect(broken.some(({ id }) => saved(scenario, world, id).next().done === false)).toBe(true);
+    expect(broken.some(({ id }) => findFixes(scenario, world, id).next().done === false)).toBe(true);
   });
 });
 

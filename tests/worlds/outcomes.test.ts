@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { sideOf } from '../../src/scenarios/compare.ts';
+import { getSideScenario } from '../../src/scenarios/compare.ts';
 import type { ScenarioEntry, SideName } from '../../src/scenarios/types.ts';
-import { gaps } from '../../src/worlds/leader-election/library/defaults.ts';
+import { failoverRangesSeconds } from '../../src/worlds/leader-election/library/defaults.ts';
 import { library } from '../../src/worlds/released.ts';
 import { DistributionRun, set } from '../support/distribution.ts';
 import { WatchedRun } from '../support/watchedRun.ts';
@@ -26,7 +26,7 @@ describe('outcomes quoted in questions and answers', () => {
 });
 
 describe('leaderless time, over all crash times', () => {
-  test.each(Object.entries(gaps))('%s: %j seconds', (service, [least, most]) => {
+  test.each(Object.entries(failoverRangesSeconds))('%s: %j seconds', (service, [least, most]) => {
     const scenario = library.find(({ preset }) => preset === `defaults-${service.toLowerCase()}`)!;
     const [crash] = scenario.script;
     // One standby gives the worst case: with several, the fastest wins.
@@ -49,7 +49,7 @@ describe('leaderless time, over all crash times', () => {
 
 describe('the lesson’s claims about retries and autoscaling', () => {
   const runOf = (id: string, side: SideName, deeds: readonly ScenarioEntry[] = []) => {
-    const { parameters, script, seed } = sideOf(library.find(({ preset }) => preset === id)!, side);
+    const { parameters, script, seed } = getSideScenario(library.find(({ preset }) => preset === id)!, side);
     return new DistributionRun(parameters, [...script, ...deeds], seed);
   };
 

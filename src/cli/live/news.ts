@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Gathering, Listener, Role } from '../../gathering/gathering.ts';
+import type { Listener, LiveSession, Role } from '../../gathering/gathering.ts';
 
 /** An answer goes on for about so long, then the page asks again: so a line that died in silence is found out. */
 const ANSWER_MS = 60_000;
@@ -17,7 +17,7 @@ type Asked = {
 
 /** One long answer, with a line for each piece of news. */
 export function answerNews(
-  gathering: Gathering,
+  gathering: LiveSession,
   request: IncomingMessage,
   response: ServerResponse,
   { role, id, query, isKnown }: Asked,
@@ -25,8 +25,8 @@ export function answerNews(
   const isOneLine = query.has('one');
   const listener: Listener = {
     role,
-    heard: gathering.versionOf(query.get('heard') ?? ''),
-    tell(line) {
+    lastVersion: gathering.parseCursor(query.get('heard') ?? ''),
+    send(line) {
       // A locked phone reads nothing, and must not fill our memory.
       if (response.writableNeedDrain || response.writableEnded) return false;
       response.write(`${line}\n`);
@@ -41,7 +41,7 @@ export function answerNews(
   });
   // The page learns at once that answers arrive, also where there is no news.
   if (!isOneLine) response.write('\n');
-  const leave = gathering.listen(listener, id, Date.now());
+  const leave = gathering.subscribe(listener, id, Date.now());
   if (leave === undefined) {
     response.end();
     return;
@@ -51,7 +51,7 @@ export function answerNews(
     else if (!isOneLine && !response.writableNeedDrain) response.write('\n');
   }, BEAT_MS);
   const end = setTimeout(() => response.end(), isOneLine ? ONE_LINE_MS : ANSWER_MS * (0.8 + Math.random() * 0.4));
-  response.on('drain', () => gathering.tell(listener));
+  response.on('drain', () => gathering.notify(listener));
   request.on('error', () => {});
   response.on('close', () => {
     clearInterval(beat);

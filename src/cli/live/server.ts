@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { CAPS } from '../../gathering/caps.ts';
-import type { Gathering, Role } from '../../gathering/gathering.ts';
-import { Gatherings } from '../../gathering/gatherings.ts';
-import { readLed, readPress, readSaid } from '../../gathering/messages.ts';
+import { LIVE_LIMITS } from '../../gathering/caps.ts';
+import type { LiveSession, Role } from '../../gathering/gathering.ts';
+import { LiveSessionRegistry } from '../../gathering/gatherings.ts';
+import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../gathering/messages.ts';
 import { FULL, filesForMany, filesForOne } from './files.ts';
 import { isOurHost, keyOf, nameOf, notesKeyOf, printOf, roleOf } from './guards.ts';
 import { answerNews } from './news.ts';
@@ -27,23 +27,23 @@ export type LiveOptions = {
 /** Serves the page to everyone in the room, and carries what they say to one another. */
 export function createLiveServer({ page, secret, addresses, publicHost, site = '' }: LiveOptions): Server {
   const only = secret === undefined ? undefined : nameOf(secret);
-  const gatherings = new Gatherings();
+  const gatherings = new LiveSessionRegistry();
   const answerFile =
-    only === undefined ? filesForMany(page, site, () => gatherings.hasPlace()) : filesForOne(page, site, only);
+    only === undefined ? filesForMany(page, site, () => gatherings.hasCapacity()) : filesForOne(page, site, only);
   let ways = addresses;
   let hasCome = false;
 
   /** Only its wall begins a gathering. The only one of a laptop is there before. */
-  function gatheringOf(name: string, role: Role, key: string): Gathering | undefined {
+  function gatheringOf(name: string, role: Role, key: string): LiveSession | undefined {
     const known = gatherings.find(name);
     if (known !== undefined || (role !== 'wall' && name !== only)) return known;
-    const begun = gatherings.begin(name, randomBytes(4).toString('hex'), Date.now());
+    const begun = gatherings.create(name, randomBytes(4).toString('hex'), Date.now());
     const own = only === undefined ? ways.map((way) => way + name) : ways;
-    begun?.openAt({ addresses: own, notesKey: notesKeyOf(secret ?? key) });
+    begun?.setJoinAddresses({ addresses: own, notesKey: notesKeyOf(secret ?? key) });
     return begun;
   }
 
-  const counting = setInterval(() => gatherings.count(Date.now()), COUNT_MS).unref();
+  const counting = setInterval(() => gatherings.tick(Date.now()), COUNT_MS).unref();
 
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { headers, method, url = '/' } = request;
@@ -69,7 +69,7 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
     }
     if (verb === 'lead' && role !== 'wall') return refuse(response, 403, 'Only the trainer can lead.');
     if (verb === 'steer' && role !== 'notes') return refuse(response, 403, 'Only the trainer’s phone can do that.');
-    const text = await textOf(request, role === 'wall' ? CAPS.lead : CAPS.say);
+    const text = await textOf(request, role === 'wall' ? LIVE_LIMITS.lead : LIVE_LIMITS.say);
     if (text === undefined) return refuse(response, 413, 'That is too long.');
     if (verb === 'lead') return hearLead(gathering, response, text);
     if (verb === 'say') return hearSaid(gathering, response, printOf(key), text);
@@ -78,26 +78,26 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
 
   const refuseMessage = (response: ServerResponse) => refuse(response, 400, 'That is no message of the page.');
 
-  function hearLead(gathering: Gathering, response: ServerResponse, text: string): void {
-    const led = readLed(text);
+  function hearLead(gathering: LiveSession, response: ServerResponse, text: string): void {
+    const led = parsePresenterUpdate(text);
     if (led === undefined) return refuseMessage(response);
-    if (!gathering.lead(led)) return refuse(response, 409, 'Another window leads.');
+    if (!gathering.updateFromPresenter(led)) return refuse(response, 409, 'Another window leads.');
     response.writeHead(204).end();
   }
 
-  function hearSaid(gathering: Gathering, response: ServerResponse, id: string, text: string): void {
-    const said = readSaid(text);
+  function hearSaid(gathering: LiveSession, response: ServerResponse, id: string, text: string): void {
+    const said = parseParticipantUpdate(text);
     if (said === undefined) return refuseMessage(response);
-    const answered = gathering.say(id, said, Date.now());
+    const answered = gathering.updateParticipant(id, said, Date.now());
     if (answered === undefined) return refuse(response, 429, 'That was too much at once.');
     answerWith(response, 200, answered);
   }
 
-  function hearPress(gathering: Gathering, response: ServerResponse, role: Role, id: string, text: string): void {
-    const press = readPress(text);
+  function hearPress(gathering: LiveSession, response: ServerResponse, role: Role, id: string, text: string): void {
+    const press = parseRemoteAction(text);
     if (press === undefined) return refuseMessage(response);
     if (role === 'notes') {
-      gathering.steer(press, Date.now());
+      gathering.remoteControl(press, Date.now());
       response.writeHead(204).end();
       return;
     }
@@ -112,13 +112,13 @@ export function createLiveServer({ page, secret, addresses, publicHost, site = '
   }
 
   /** The address by which the first phone comes in is right. */
-  function welcomeFirst(gathering: Gathering, host: string): void {
+  function welcomeFirst(gathering: LiveSession, host: string): void {
     if (secret === undefined || host.startsWith('localhost') || host === publicHost) return;
     hasCome = true;
     const right = `http://${host}`;
     if (!addresses.includes(right)) return;
     ways = [right, ...addresses.filter((one) => one !== right)];
-    gathering.openAt({ addresses: ways, notesKey: notesKeyOf(secret) });
+    gathering.setJoinAddresses({ addresses: ways, notesKey: notesKeyOf(secret) });
   }
 
   const server = createServer((request, response) => {

@@ -5,7 +5,7 @@ const MAX_PRINTED_LINE_LENGTH = 300;
  * JSON text. Code that overwrites any of it can only harm its own decisions, because grading happens outside the
  * sandbox.
  */
-export const GUEST = `((chance, print) => {
+export const SANDBOX_PRELUDE = `((chance, print) => {
   const { parse, stringify } = JSON;
   const { isArray } = Array;
   const { keys, setPrototypeOf } = Object;

@@ -1,10 +1,10 @@
 import { transform } from 'sucrase';
-import { RuleMistake } from '../ruleMistake.ts';
+import { RuleCodeError } from '../ruleMistake.ts';
 
 type SucraseError = Error & { readonly pos?: number; readonly loc?: { readonly line: number } };
 
 /** Transpiles a learner's TypeScript to JavaScript, preserving line numbers. */
-export function plainCode(code: string): string {
+export function transpileRule(code: string): string {
   try {
     return transform(code, {
       transforms: ['typescript', 'imports'],
@@ -13,8 +13,8 @@ export function plainCode(code: string): string {
     }).code;
   } catch (error) {
     const { message, pos, loc } = error as SucraseError;
-    if (loc === undefined) throw new RuleMistake('This is not valid TypeScript.');
-    throw new RuleMistake(describeSyntaxError(message, code.slice(pos)), loc.line);
+    if (loc === undefined) throw new RuleCodeError('This is not valid TypeScript.');
+    throw new RuleCodeError(describeSyntaxError(message, code.slice(pos)), loc.line);
   }
 }
 

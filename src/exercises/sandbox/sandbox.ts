@@ -1,9 +1,9 @@
 import type { QuickJS } from 'quickjs-wasi';
 import type { Json } from '../../kernel/types.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
-import { RuleMistake } from '../ruleMistake.ts';
-import { GUEST } from './guest.ts';
-import { plainCode } from './plainCode.ts';
+import { RuleCodeError } from '../ruleMistake.ts';
+import { SANDBOX_PRELUDE } from './guest.ts';
+import { transpileRule } from './plainCode.ts';
 
 /** The file name of the learner's code in stack traces. Other code in the sandbox uses other names. */
 const RULE_FILE = 'rule.ts';
@@ -24,7 +24,7 @@ const CONTROL_CHARACTERS = /[^\P{Cc}\n\t]/gu;
 export type Sandbox = { decide(question: Json): Json; close(): void };
 
 /** The parts of an exercise that the sandbox needs. */
-export type RuleWords = Pick<Exercise, 'rule' | 'words' | 'refuse'>;
+export type RuleSpec = Pick<Exercise, 'rule' | 'words' | 'refuse'>;
 
 /** QuickJS, compiled from the bytes of `quickjs-wasi/quickjs.wasm`, which the caller loads. */
 export type Engine = { readonly create: typeof QuickJS.create; readonly wasm: WebAssembly.Module };
@@ -40,14 +40,14 @@ export async function loadEngine(bytes: BufferSource): Promise<Engine> {
 export type OnPrint = (line: string) => void;
 
 /** Transpiles a learner's code once, and returns a function that opens a fresh sandbox for it. */
-export function readRule(engine: Engine, exercise: RuleWords, code: string): (onPrint?: OnPrint) => Promise<Sandbox> {
-  const plain = plainCode(code);
+export function compileRule(engine: Engine, exercise: RuleSpec, code: string): (onPrint?: OnPrint) => Promise<Sandbox> {
+  const plain = transpileRule(code);
   return (onPrint = () => {}) => openSandbox(engine, exercise, { code, plain }, onPrint);
 }
 
 async function openSandbox(
   engine: Engine,
-  exercise: RuleWords,
+  exercise: RuleSpec,
   { code, plain }: { readonly code: string; readonly plain: string },
   onPrint: OnPrint,
 ): Promise<Sandbox> {
@@ -68,7 +68,7 @@ async function openSandbox(
     try {
       return run();
     } catch (error) {
-      if (error instanceof RuleMistake) throw error;
+      if (error instanceof RuleCodeError) throw error;
       throw toRuleCodeError(error, { isEndless: polls > MAX_INTERRUPT_POLLS, code, rule });
     }
   }
@@ -80,7 +80,7 @@ async function openSandbox(
     return vm.undefined;
   });
   const chance = vm.newString(randomErrorMessage(exercise));
-  const guest = vm.callFunction(vm.evalCode(GUEST, 'guest.js'), vm.undefined, chance, print);
+  const guest = vm.callFunction(vm.evalCode(SANDBOX_PRELUDE, 'guest.js'), vm.undefined, chance, print);
 
   const callRule = guarded(() => {
     const exported = vm.newObject();
@@ -88,7 +88,7 @@ async function openSandbox(
     vm.callFunction(vm.evalCode(`(function (exports) {${plain}\n})`, RULE_FILE), vm.undefined, exported);
     const found = exported.getProp(rule);
     if (!found.isFunction)
-      throw new RuleMistake(`Keep the line "export function ${rule}(…)": it is how the workers find your rule.`);
+      throw new RuleCodeError(`Keep the line "export function ${rule}(…)": it is how the workers find your rule.`);
     return vm.callFunction(guest, vm.undefined, found);
   });
 
@@ -102,7 +102,7 @@ async function openSandbox(
         const decision = parseDecision(text);
         const expected = refuse(decision);
         if (expected !== undefined)
-          throw new RuleMistake(`It returned ${formatDecision(decision)}. Return ${expected}.`);
+          throw new RuleCodeError(`It returned ${formatDecision(decision)}. Return ${expected}.`);
         return decision;
       }),
     close: () => vm.dispose(),
@@ -110,11 +110,11 @@ async function openSandbox(
 }
 
 function parseDecision(text: string | undefined): Json {
-  if (text === undefined) throw new RuleMistake('It returned nothing. Is a "return" missing?');
-  if (text === 'function') throw new RuleMistake('It returned a function. Are the brackets () missing?');
-  if (text === 'promise') throw new RuleMistake('It must answer at once: no async.');
+  if (text === undefined) throw new RuleCodeError('It returned nothing. Is a "return" missing?');
+  if (text === 'function') throw new RuleCodeError('It returned a function. Are the brackets () missing?');
+  if (text === 'promise') throw new RuleCodeError('It must answer at once: no async.');
   if (text.length > MAX_DECISION_LENGTH)
-    throw new RuleMistake(`It returned more than ${MAX_DECISION_LENGTH} characters.`);
+    throw new RuleCodeError(`It returned more than ${MAX_DECISION_LENGTH} characters.`);
   return JSON.parse(text);
 }
 
@@ -144,7 +144,7 @@ const deterministicWasi = (memory: WebAssembly.Memory) => ({
   },
 });
 
-function randomErrorMessage({ words }: RuleWords): string {
+function randomErrorMessage({ words }: RuleSpec): string {
   const chance = words.find(({ word }) => word.endsWith('.random'));
   return chance === undefined
     ? 'There is no chance here: the same question always gets the same answer.'
@@ -161,14 +161,14 @@ const ENGINE_ERROR_MESSAGES: { readonly [message: string]: string } = {
 
 type ErrorContext = { readonly isEndless: boolean; readonly code: string; readonly rule: string };
 
-function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext): RuleMistake {
+function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext): RuleCodeError {
   const { message, stack } = error as Error;
   const line = Number(new RegExp(`${RULE_FILE}:(\\d+)`).exec(String(stack))?.[1]) || undefined;
   if (isEndless) {
     // QuickJS reports an empty loop at the first line of its function, which would mislead.
     const first = code.split('\n').findIndex((one) => one.includes(`function ${rule}`)) + 1;
-    return new RuleMistake('This never ends.', line === first ? undefined : line);
+    return new RuleCodeError('This never ends.', line === first ? undefined : line);
   }
   const sentence = ENGINE_ERROR_MESSAGES[message] ?? String(message).slice(0, MAX_MESSAGE_LENGTH);
-  return new RuleMistake(/[.!?]$/.test(sentence) ? sentence : `${sentence}.`, line);
+  return new RuleCodeError(/[.!?]$/.test(sentence) ? sentence : `${sentence}.`, line);
 }

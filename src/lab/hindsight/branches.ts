@@ -1,18 +1,18 @@
 import type { Micros } from '../../kernel/types.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
-import { type Change, doneAt } from './change.ts';
-import { recordUntil } from './snapshots.ts';
-import { begin, type LostRun, type Question, type Worth, worthOf } from './trial.ts';
+import { applyInterventionAt, type Intervention } from './change.ts';
+import { recordSnapshots } from './snapshots.ts';
+import { evaluateTrial, type FailingRun, type FixQuery, startTrial, type TrialOutcome } from './trial.ts';
 
 /** Evaluates a change that is applied at the given time. */
-export type Branch = (change: Change, atMicros: Micros) => Worth;
+export type BranchEvaluator = (change: Intervention, atMicros: Micros) => TrialOutcome;
 
 /** Runs the failing scenario once with snapshots. Each branch resumes from the last snapshot before its change. */
-export function branchesOf(question: Question, failing: LostRun): Branch {
-  const simulation = begin(question, failing.scenario);
-  const rewind = recordUntil(simulation, failing.breaksMicros);
+export function createBranchEvaluator(question: FixQuery, failing: FailingRun): BranchEvaluator {
+  const simulation = startTrial(question, failing.scenario);
+  const rewind = recordSnapshots(simulation, failing.violationMicros);
   return (change, atMicros) => {
-    rewind(atMicros, toKernelScript(doneAt(failing.scenario, change, atMicros), question.world));
-    return worthOf(question, failing, simulation);
+    rewind(atMicros, toKernelScript(applyInterventionAt(failing.scenario, change, atMicros), question.world));
+    return evaluateTrial(question, failing, simulation);
   };
 }

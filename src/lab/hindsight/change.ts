@@ -10,19 +10,19 @@ export type SettingChange = {
 };
 
 /** An operator action during a fault. */
-export type Action = { readonly kind: 'action'; readonly words: string; readonly commands: readonly Command[] };
+export type OperatorAction = { readonly kind: 'action'; readonly words: string; readonly commands: readonly Command[] };
 
 /** One intervention that might prevent a violation. */
-export type Change = SettingChange | Action;
+export type Intervention = SettingChange | OperatorAction;
 
-export const commandsOf = (change: Change): readonly Command[] =>
+export const getInterventionCommands = (change: Intervention): readonly Command[] =>
   change.kind === 'action'
     ? change.commands
     : Object.entries(change.set).map(([parameter, value]) => ({ do: 'set', parameter, value }));
 
 /** Adds the change to the script at the given time. */
-export function doneAt(scenario: Scenario, change: Change, atMicros: Micros): Scenario {
-  const entries = commandsOf(change).map((command) => ({ ...command, atMs: atMicros / 1_000 }));
+export function applyInterventionAt(scenario: Scenario, change: Intervention, atMicros: Micros): Scenario {
+  const entries = getInterventionCommands(change).map((command) => ({ ...command, atMs: atMicros / 1_000 }));
   return { ...scenario, script: mergeScripts(scenario.script, entries) };
 }
 

@@ -1,11 +1,11 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address } from '../../kernel/types.ts';
 import { mergeScripts } from '../../scenarios/compare.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { breakOf } from '../breaking.ts';
-import { type Hit, hitOf } from './hit.ts';
-import { momentsOf } from './moments.ts';
-import type { LostRun, Question } from './trial.ts';
+import { findViolation } from '../breaking.ts';
+import { findTriggerFault, type TriggerFault } from './hit.ts';
+import { collectProcessMoments } from './moments.ts';
+import type { FailingRun, FixQuery } from './trial.ts';
 
 const MAX_TRIALS = 8;
 /** Trials run this many times longer, so that late faults have time to cause a violation. */
@@ -16,11 +16,11 @@ const RUN_LENGTH_FACTOR = 2;
  * "fixed" by anything that shifts the run slightly. So the fault is injected again wherever the changed run has a
  * process in the same situation.
  */
-export function dodgeTest(
-  question: Question,
-  failing: LostRun,
+export function createTimingShiftTest(
+  question: FixQuery,
+  failing: FailingRun,
 ): (changed: (scenario: Scenario) => Scenario) => boolean {
-  const trigger = hitOf(question, failing);
+  const trigger = findTriggerFault(question, failing);
   const before = trigger && getViolationRate(question, failing.scenario, trigger);
   return (changed) => {
     // No baseline: the fault alone can't be shown to cause the violation.
@@ -34,11 +34,11 @@ export function dodgeTest(
  * The fraction of trials that violate the invariant when the fault hits a process in the same situation. Undefined if
  * that situation never occurs, or if the invariant is violated even without the fault.
  */
-function getViolationRate({ world, promise }: Question, scenario: Scenario, trigger: Hit): number | undefined {
-  const withoutFault = { ...scenario, script: scenario.script.filter((entry) => !trigger.unit.includes(entry)) };
-  if (breakOf(withoutFault, world, promise) !== undefined) return undefined;
-  const { moments } = momentsOf(withoutFault, world);
-  const endMicros = microsOfMs(scenario.untilMs);
+function getViolationRate({ world, promise }: FixQuery, scenario: Scenario, trigger: TriggerFault): number | undefined {
+  const withoutFault = { ...scenario, script: scenario.script.filter((entry) => !trigger.entries.includes(entry)) };
+  if (findViolation(withoutFault, world, promise) !== undefined) return undefined;
+  const { moments } = collectProcessMoments(withoutFault, world);
+  const endMicros = msToMicros(scenario.untilMs);
   const similar = moments.filter(({ situation, atMicros }) => situation === trigger.situation && atMicros > 0);
   const chosen = similar.filter((_, index) => index % Math.ceil(similar.length / MAX_TRIALS) === 0);
   if (chosen.length === 0) return undefined;
@@ -52,9 +52,10 @@ function getViolationRate({ world, promise }: Question, scenario: Scenario, trig
       const last = moments.findLast((one) => one.address === address && one.atMicros <= atMicros);
       return last !== undefined && last.kind !== 'left';
     };
-    const script = mergeScripts(withoutFault.script, trigger.again(moment.address, atMicros, isPresent));
+    const script = mergeScripts(withoutFault.script, trigger.replayAt(moment.address, atMicros, isPresent));
     return (
-      breakOf({ ...withoutFault, untilMs: RUN_LENGTH_FACTOR * scenario.untilMs, script }, world, promise) !== undefined
+      findViolation({ ...withoutFault, untilMs: RUN_LENGTH_FACTOR * scenario.untilMs, script }, world, promise) !==
+      undefined
     );
   });
   return harmful.length / chosen.length;

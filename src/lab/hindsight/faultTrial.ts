@@ -1,14 +1,14 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
-import { firstBreak } from '../breaking.ts';
+import { runUntilViolation } from '../breaking.ts';
 import { startRun } from '../run.ts';
-import { type FaultAt, trialEndMs, withFault } from './singleFault.ts';
-import { recordUntil } from './snapshots.ts';
+import { type FaultInjection, trialEndMs, withFault } from './singleFault.ts';
+import { recordSnapshots } from './snapshots.ts';
 
 /** The first invariant violation that a fault causes. */
-export type Harm = {
+export type FaultViolation = {
   readonly promise: string;
   readonly breaksMicros: Micros;
   /** The scenario with the fault, long enough to show the violation. */
@@ -16,25 +16,25 @@ export type Harm = {
 };
 
 /** Injects one fault, and checks the invariants that the original run keeps. */
-export type FaultTrial = (fault: FaultAt) => Harm | undefined;
+export type FaultTrial = (fault: FaultInjection) => FaultViolation | undefined;
 
 /** Runs the scenario once, past its end, as a baseline. Returns undefined if it keeps no invariant. */
-export function faultTrialOf(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
+export function createFaultTrial(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
   const endMs = trialEndMs(scenario, forMs);
   const simulation = startRun(scenario, { ...world, measures: [] });
-  const rewind = recordUntil(simulation, microsOfMs(scenario.untilMs));
-  simulation.runUntil(microsOfMs(endMs));
+  const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
+  simulation.runUntil(msToMicros(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const kept = world.watchers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
   if (kept.length === 0) return undefined;
   return (fault) => {
     rewind(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));
-    const violation = firstBreak(simulation, kept, microsOfMs(endMs));
+    const violation = runUntilViolation(simulation, kept, msToMicros(endMs));
     if (violation === undefined) return undefined;
     const seenMs = Math.ceil(simulation.nowMicros / 1_000);
     return {
       promise: violation.promise,
-      breaksMicros: microsOfMs(violation.atMs),
+      breaksMicros: msToMicros(violation.atMs),
       scenario: withFault(scenario, fault, Math.max(scenario.untilMs, seenMs)),
     };
   };

@@ -1,28 +1,28 @@
-import type { Harm } from './faultTrial.ts';
-import type { Station } from './stations.ts';
+import type { FaultViolation } from './faultTrial.ts';
+import type { FaultInterval } from './stations.ts';
 
 /** The trial results so far, with nearest-neighbour predictions for untested intervals. */
-export class Findings {
-  private readonly harms = new Map<Station, Harm | undefined>();
+export class TrialResults {
+  private readonly violations = new Map<FaultInterval, FaultViolation | undefined>();
   /** The tested intervals, by situation. */
-  private readonly alike = new Map<string, Station[]>();
+  private readonly bySituation = new Map<string, FaultInterval[]>();
 
   get size(): number {
-    return this.harms.size;
+    return this.violations.size;
   }
 
-  has(interval: Station): boolean {
-    return this.harms.has(interval);
+  has(interval: FaultInterval): boolean {
+    return this.violations.has(interval);
   }
 
-  harmAt(interval: Station): Harm | undefined {
-    return this.harms.get(interval);
+  violationAt(interval: FaultInterval): FaultViolation | undefined {
+    return this.violations.get(interval);
   }
 
-  add(interval: Station, violation: Harm | undefined): void {
-    this.harms.set(interval, violation);
-    const similar = this.alike.get(interval.situation);
-    if (similar === undefined) this.alike.set(interval.situation, [interval]);
+  add(interval: FaultInterval, violation: FaultViolation | undefined): void {
+    this.violations.set(interval, violation);
+    const similar = this.bySituation.get(interval.situation);
+    if (similar === undefined) this.bySituation.set(interval.situation, [interval]);
     else similar.push(interval);
   }
 
@@ -30,11 +30,13 @@ export class Findings {
    * The invariant that a fault in this interval violates: as tested, or else as in the nearest tested interval with the
    * same situation.
    */
-  likelyAt(interval: Station): string | undefined {
-    const distance = (other: Station) => Math.abs(other.fromMicros - interval.fromMicros);
+  predictViolation(interval: FaultInterval): string | undefined {
+    const distance = (other: FaultInterval) => Math.abs(other.fromMicros - interval.fromMicros);
     const nearest = this.has(interval)
       ? interval
-      : this.alike.get(interval.situation)?.reduce((best, other) => (distance(other) < distance(best) ? other : best));
-    return nearest && this.harms.get(nearest)?.promise;
+      : this.bySituation
+          .get(interval.situation)
+          ?.reduce((best, other) => (distance(other) < distance(best) ? other : best));
+    return nearest && this.violations.get(nearest)?.promise;
   }
 }

@@ -1,21 +1,21 @@
 import { parseAddress } from '../../kernel/addresses.ts';
-import { microsOfMs, msOfMicros } from '../../kernel/time.ts';
+import { microsToMs, msToMicros } from '../../kernel/time.ts';
 import { isKind } from '../../kernel/trace.ts';
 import type { Address, KernelEntry, Micros, TraceEntry } from '../../kernel/types.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
-import { unitsOf } from '../shrink.ts';
-import { FAULTS, momentsOf } from './moments.ts';
-import type { LostRun, Question } from './trial.ts';
+import { groupWithRecoveries } from '../shrink.ts';
+import { collectProcessMoments, FAULT_VERB_BY_ENTRY_KIND } from './moments.ts';
+import type { FailingRun, FixQuery } from './trial.ts';
 
 /** The fault that triggered the violation. */
-export type Hit = {
+export type TriggerFault = {
   /** The fault's script entry, and its recovery if there is one. */
-  readonly unit: readonly ScenarioEntry[];
+  readonly entries: readonly ScenarioEntry[];
   /** The target's situation when the fault hit. `sinceMicros` is how long it had lasted. */
   readonly situation: string;
   readonly sinceMicros: Micros;
   /** The same fault at another time and on another target. Absent processes are left out of partitions. */
-  readonly again: (
+  readonly replayAt: (
     victim: Address,
     atMicros: Micros,
     isPresent: (address: Address) => boolean,
@@ -23,27 +23,30 @@ export type Hit = {
 };
 
 /** The last scripted fault before the violation. Undefined if there is none, or its target had no earlier event. */
-export function hitOf({ world, hindsight }: Question, { scenario, breaksMicros }: LostRun): Hit | undefined {
-  const { moments, faults } = momentsOf(scenario, world);
+export function findTriggerFault(
+  { world, hindsight }: FixQuery,
+  { scenario, violationMicros: breaksMicros }: FailingRun,
+): TriggerFault | undefined {
+  const { moments, faults } = collectProcessMoments(scenario, world);
   const fault = faults.findLast(({ atMicros }) => atMicros <= breaksMicros);
   if (fault === undefined) return undefined;
-  const unit = unitsOf(scenario.script).find(
-    ([first]) => first?.do === FAULTS[fault.kind] && microsOfMs(first!.atMs) === fault.atMicros,
+  const unit = groupWithRecoveries(scenario.script).find(
+    ([first]) => first?.do === FAULT_VERB_BY_ENTRY_KIND[fault.kind] && msToMicros(first!.atMs) === fault.atMicros,
   );
   const ends = getAffectedProcesses(fault);
   const victim = ends.find((address) => hindsight.replaceable.includes(parseAddress(address).kind)) ?? ends[0];
   const before = moments.findLast(({ address, atMicros }) => address === victim && atMicros < fault.atMicros);
   if (unit === undefined || victim === undefined || before === undefined) return undefined;
   return {
-    unit,
+    entries: unit,
     situation: before.situation,
     sinceMicros: fault.atMicros - before.atMicros,
-    again: (other, atMicros, isPresent) => {
+    replayAt: (other, atMicros, isPresent) => {
       const swapped = (address: Address) => (address === victim ? other : address === other ? victim : address);
       return unit.map((entry) => ({
         ...entry,
         ...retarget(fault, entry, swapped, isPresent),
-        atMs: entry.atMs - unit[0]!.atMs + msOfMicros(atMicros),
+        atMs: entry.atMs - unit[0]!.atMs + microsToMs(atMicros),
       }));
     },
   };

@@ -1,19 +1,19 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
-import type { Figure } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/measure.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
 import { startRun } from '../run.ts';
-import { type Change, doneAt } from './change.ts';
-import { latest } from './latest.ts';
-import { type Readings, readingsOf } from './readings.ts';
-import type { Row } from './row.ts';
-import { momentsOf } from './settingRow.ts';
-import { recordUntil } from './snapshots.ts';
+import { applyInterventionAt, type Intervention } from './change.ts';
+import { findLatestHelpfulTime } from './latest.ts';
+import { type ParameterReads, recordParameterReads } from './readings.ts';
+import type { Fix } from './row.ts';
+import { getCandidateTimes } from './settingRow.ts';
+import { recordSnapshots } from './snapshots.ts';
 
 /** A change, and the last time at which it prevents the violation. */
-export type RowEnd = Pick<Row, 'change' | 'untilMicros'>;
+export type FixDeadline = Pick<Fix, 'change' | 'untilMicros'>;
 
 /** A change that is too late to prevent all violations, but reduces their number. */
 export type LateChange = {
@@ -23,9 +23,9 @@ export type LateChange = {
 };
 
 /** The partial benefit of applying a fix after its deadline. */
-export type Late = {
+export type PartialFix = {
   /** The metric that counts violations, in the original run. */
-  readonly lost: Figure;
+  readonly lost: MetricValue;
   /** In time order. A change after the last one has no benefit. */
   readonly changes: readonly LateChange[];
 };
@@ -37,7 +37,11 @@ const LATE_CHANGES_PER_FIX = 4;
  * Returns a function that tries a fix after its deadline. Only for parameter changes, and for invariants whose
  * violations a metric counts.
  */
-export function lateChangesIn(scenario: Scenario, world: World, promise: string): (row: RowEnd) => Late | undefined {
+export function createPartialFixFinder(
+  scenario: Scenario,
+  world: World,
+  promise: string,
+): (row: FixDeadline) => PartialFix | undefined {
   const metricId = hindsightOf[world.id]?.breakCounts[promise];
   let counter: ViolationCounter | undefined;
   return ({ change, untilMicros }) => {
@@ -45,10 +49,10 @@ export function lateChangesIn(scenario: Scenario, world: World, promise: string)
     counter ??= createViolationCounter(scenario, world, metricId);
     const { lost, readings, breaksWith } = counter;
     if (lost.value! < 2) return undefined;
-    const endMicros = microsOfMs(scenario.untilMs);
-    const later = momentsOf(world, readings, change, endMicros).filter((atMicros) => atMicros > untilMicros);
+    const endMicros = msToMicros(scenario.untilMs);
+    const later = getCandidateTimes(world, readings, change, endMicros).filter((atMicros) => atMicros > untilMicros);
     const tried: LateChange[] = [];
-    const lastMicros = latest(later, (atMicros) => {
+    const lastMicros = findLatestHelpfulTime(later, (atMicros) => {
       const breaks = breaksWith(change, atMicros);
       tried.push({ atMicros, breaks });
       return breaks < lost.value!;
@@ -67,26 +71,26 @@ export function lateChangesIn(scenario: Scenario, world: World, promise: string)
 }
 
 type ViolationCounter = {
-  readonly lost: Figure;
-  readonly readings: Readings;
-  readonly breaksWith: (change: Change, atMicros: Micros) => number;
+  readonly lost: MetricValue;
+  readonly readings: ParameterReads;
+  readonly breaksWith: (change: Intervention, atMicros: Micros) => number;
 };
 
 /** Runs the scenario once with snapshots, then to the end from the last snapshot before each change. */
 function createViolationCounter(scenario: Scenario, world: World, metricId: string): ViolationCounter {
   const metric = world.measures.find((one) => one.figures(one.start, 0).some(({ id }) => id === metricId))!;
-  const endMicros = microsOfMs(scenario.untilMs);
+  const endMicros = msToMicros(scenario.untilMs);
   const simulation = startRun(scenario, { ...world, watchers: [], measures: [metric] });
-  const rewind = recordUntil(simulation, endMicros);
-  const atEnd = (): Figure => {
+  const rewind = recordSnapshots(simulation, endMicros);
+  const atEnd = (): MetricValue => {
     simulation.runUntil(endMicros);
     return metric.figures(simulation.foldState(metric.id), endMicros).find(({ id }) => id === metricId)!;
   };
   return {
     lost: atEnd(),
-    readings: readingsOf(scenario, world, endMicros),
+    readings: recordParameterReads(scenario, world, endMicros),
     breaksWith(change, atMicros) {
-      rewind(atMicros, toKernelScript(doneAt(scenario, change, atMicros), world));
+      rewind(atMicros, toKernelScript(applyInterventionAt(scenario, change, atMicros), world));
       return atEnd().value!;
     },
   };

@@ -7,7 +7,10 @@ const SPOT_CHECK_FRACTIONS = [0.25, 0.5, 0.75];
  * Binary search for the latest time at which `helps` is true, assuming that it is true up to some point. If a spot
  * check finds a gap, the search is repeated before that gap.
  */
-export function latest(moments: readonly Micros[], helps: (atMicros: Micros) => boolean): Micros | undefined {
+export function findLatestHelpfulTime(
+  moments: readonly Micros[],
+  helps: (atMicros: Micros) => boolean,
+): Micros | undefined {
   let low = -1;
   let high = moments.length;
   while (high - low > 1) {
@@ -18,7 +21,7 @@ export function latest(moments: readonly Micros[], helps: (atMicros: Micros) => 
   if (low < 0) return undefined;
   for (const fraction of SPOT_CHECK_FRACTIONS) {
     const index = Math.floor(low * fraction);
-    if (index < low && !helps(moments[index]!)) return latest(moments.slice(0, index), helps);
+    if (index < low && !helps(moments[index]!)) return findLatestHelpfulTime(moments.slice(0, index), helps);
   }
   return moments[low];
 }

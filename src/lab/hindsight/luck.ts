@@ -1,6 +1,6 @@
-import { SEED_MOST } from '../../scenarios/change.ts';
+import { MAX_SEED } from '../../scenarios/change.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { begin, type LostRun, loseRun, type Question, worthOf } from './trial.ts';
+import { evaluateTrial, type FailingRun, type FixQuery, runFailingScenario, startTrial } from './trial.ts';
 
 const MAX_SIMILAR_RUNS = 10;
 /** Some invariants are violated in only a few runs, so many seeds may be needed. */
@@ -11,20 +11,20 @@ const MIN_FIXED_FRACTION = 0.8;
 const SEED_STEP = 7_919;
 
 /** Finds other seeds that violate the same invariant. */
-export function runsAlike(question: Question, { scenario }: LostRun): readonly LostRun[] {
-  const similarRuns: LostRun[] = [];
+export function findSimilarRuns(question: FixQuery, { scenario }: FailingRun): readonly FailingRun[] {
+  const similarRuns: FailingRun[] = [];
   for (let tried = 1; tried <= MAX_SEEDS && similarRuns.length < MAX_SIMILAR_RUNS; tried++) {
-    const seed = (scenario.seed + SEED_STEP * tried) % (SEED_MOST + 1);
-    const failing = loseRun(question, { ...scenario, seed }, 1);
+    const seed = (scenario.seed + SEED_STEP * tried) % (MAX_SEED + 1);
+    const failing = runFailingScenario(question, { ...scenario, seed }, 1);
     if (failing !== undefined) similarRuns.push(failing);
   }
   return similarRuns;
 }
 
 /** Whether a change also fixes similar runs, rather than working by luck. */
-export function helpsOthers(
-  question: Question,
-  similarRuns: readonly LostRun[],
+export function fixesSimilarRuns(
+  question: FixQuery,
+  similarRuns: readonly FailingRun[],
   changed: (scenario: Scenario) => Scenario,
   isCostly: boolean,
 ): boolean {
@@ -33,7 +33,7 @@ export function helpsOthers(
   for (const [tried, failing] of similarRuns.entries()) {
     // Stop once the remaining runs can't change the result.
     if (helped === needed || helped + similarRuns.length - tried < needed) break;
-    const outcome = worthOf(question, failing, begin(question, changed(failing.scenario)));
+    const outcome = evaluateTrial(question, failing, startTrial(question, changed(failing.scenario)));
     if (outcome === 'all' || (isCostly && outcome === 'half')) helped++;
   }
   return helped === needed;

@@ -1,5 +1,5 @@
 import { parseAddress } from '../../kernel/addresses.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import { isKind } from '../../kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
 import { isObject } from '../../scenarios/json.ts';
@@ -7,7 +7,7 @@ import type { Scenario, World } from '../../scenarios/types.ts';
 import { startRun } from '../run.ts';
 
 /** An event at a process. Events with the same `situation` are treated as equivalent. */
-export type Moment = {
+export type ProcessMoment = {
   readonly address: Address;
   readonly atMicros: Micros;
   /** The kind of entry in the trace. */
@@ -18,7 +18,7 @@ export type Moment = {
 };
 
 /** The script verb for each trace entry kind of a fault that can be replayed. */
-export const FAULTS: { readonly [entry: string]: string } = {
+export const FAULT_VERB_BY_ENTRY_KIND: { readonly [entry: string]: string } = {
   crashed: 'crash',
   paused: 'pause',
   linkCut: 'cut',
@@ -27,12 +27,16 @@ export const FAULTS: { readonly [entry: string]: string } = {
 };
 
 /** Runs a scenario, and collects its process events, its sends (listed under the recipient) and its faults. */
-export function momentsOf(
+export function collectProcessMoments(
   scenario: Scenario,
   world: World,
-): { readonly moments: readonly Moment[]; readonly sent: readonly Moment[]; readonly faults: readonly TraceEntry[] } {
-  const moments: Moment[] = [];
-  const sent: Moment[] = [];
+): {
+  readonly moments: readonly ProcessMoment[];
+  readonly sent: readonly ProcessMoment[];
+  readonly faults: readonly TraceEntry[];
+} {
+  const moments: ProcessMoment[] = [];
+  const sent: ProcessMoment[] = [];
   const faults: TraceEntry[] = [];
   const simulation = startRun(
     scenario,
@@ -40,8 +44,8 @@ export function momentsOf(
     {
       onEntry(entry, view) {
         const { atMicros, kind, data } = entry;
-        if (kind in FAULTS) faults.push(entry);
-        if (kind in FAULTS || kind === 'stateEntered') return;
+        if (kind in FAULT_VERB_BY_ENTRY_KIND) faults.push(entry);
+        if (kind in FAULT_VERB_BY_ENTRY_KIND || kind === 'stateEntered') return;
         const isSent = isKind(entry, 'messageSent');
         const address = isSent ? entry.data.to : entry.address;
         const process = view.process(address);
@@ -52,6 +56,6 @@ export function momentsOf(
       },
     },
   );
-  simulation.runUntil(microsOfMs(scenario.untilMs));
+  simulation.runUntil(msToMicros(scenario.untilMs));
   return { moments, sent, faults };
 }

@@ -1,10 +1,14 @@
 import type { Micros } from '../../kernel/types.ts';
-import type { Findings } from './findings.ts';
-import type { Station } from './stations.ts';
-import { weakGroups } from './strips.ts';
+import type { TrialResults } from './findings.ts';
+import type { FaultInterval } from './stations.ts';
+import { groupVulnerableIntervals } from './strips.ts';
 
 /** The intervals to test first: the longest of each situation, and an evenly spaced sample for each process. */
-export function firstStations(intervals: readonly Station[], untilMicros: Micros, count: number): readonly Station[] {
+export function selectInitialIntervals(
+  intervals: readonly FaultInterval[],
+  untilMicros: Micros,
+  count: number,
+): readonly FaultInterval[] {
   const longest = groupIntervals(intervals, 'situation').map((similar) =>
     similar.reduce((best, one) => (spanMicros([one]) > spanMicros([best]) ? one : best)),
   );
@@ -20,12 +24,18 @@ export function firstStations(intervals: readonly Station[], untilMicros: Micros
  * The intervals to test next. In order of priority: unconfirmed predicted violations; gaps between trials of one
  * situation that disagree; the longest untested gap.
  */
-export function nextStations(intervals: readonly Station[], results: Findings): readonly Station[] {
-  const predicted = weakGroups(intervals, results).filter((group) => !group.some((interval) => results.has(interval)));
+export function selectNextIntervals(
+  intervals: readonly FaultInterval[],
+  results: TrialResults,
+): readonly FaultInterval[] {
+  const predicted = groupVulnerableIntervals(intervals, results).filter(
+    (group) => !group.some((interval) => results.has(interval)),
+  );
   if (predicted.length > 0) return predicted.map(middle);
   const disputed = groupIntervals(intervals, 'situation').flatMap((similar) =>
     findGaps(similar, results).filter(
-      ({ before, after }) => before && after && results.harmAt(before)?.promise !== results.harmAt(after)?.promise,
+      ({ before, after }) =>
+        before && after && results.violationAt(before)?.promise !== results.violationAt(after)?.promise,
     ),
   );
   if (disputed.length > 0) return disputed.map(({ untried }) => middle(untried));
@@ -36,16 +46,16 @@ export function nextStations(intervals: readonly Station[], results: Findings): 
 }
 
 type Gap = {
-  readonly before: Station | undefined;
-  readonly untried: readonly Station[];
-  readonly after: Station | undefined;
+  readonly before: FaultInterval | undefined;
+  readonly untried: readonly FaultInterval[];
+  readonly after: FaultInterval | undefined;
 };
 
 /** The runs of untested intervals between tested ones. */
-function findGaps(intervals: readonly Station[], results: Findings): readonly Gap[] {
+function findGaps(intervals: readonly FaultInterval[], results: TrialResults): readonly Gap[] {
   const gaps: Gap[] = [];
-  let before: Station | undefined;
-  let untried: Station[] = [];
+  let before: FaultInterval | undefined;
+  let untried: FaultInterval[] = [];
   for (const interval of [...intervals, undefined]) {
     if (interval !== undefined && !results.has(interval)) {
       untried.push(interval);
@@ -58,8 +68,11 @@ function findGaps(intervals: readonly Station[], results: Findings): readonly Ga
   return gaps;
 }
 
-function groupIntervals(intervals: readonly Station[], key: 'address' | 'situation'): readonly (readonly Station[])[] {
-  const groups = new Map<string, Station[]>();
+function groupIntervals(
+  intervals: readonly FaultInterval[],
+  key: 'address' | 'situation',
+): readonly (readonly FaultInterval[])[] {
+  const groups = new Map<string, FaultInterval[]>();
   for (const interval of intervals) {
     const group = groups.get(interval[key]);
     if (group === undefined) groups.set(interval[key], [interval]);
@@ -69,6 +82,7 @@ function groupIntervals(intervals: readonly Station[], key: 'address' | 'situati
   return [...groups.values()].map((group) => group.sort((a, b) => a.fromMicros - b.fromMicros));
 }
 
-const middle = (intervals: readonly Station[]): Station => intervals[intervals.length >> 1]!;
+const middle = (intervals: readonly FaultInterval[]): FaultInterval => intervals[intervals.length >> 1]!;
 
-const spanMicros = (intervals: readonly Station[]): Micros => intervals.at(-1)!.toMicros - intervals[0]!.fromMicros;
+const spanMicros = (intervals: readonly FaultInterval[]): Micros =>
+  intervals.at(-1)!.toMicros - intervals[0]!.fromMicros;

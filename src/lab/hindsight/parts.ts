@@ -1,35 +1,38 @@
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
 import { withSettings } from './change.ts';
-import { rowOfRepair } from './repairRow.ts';
-import { repairsOf } from './repairs.ts';
-import type { Row } from './row.ts';
-import { type Search, searchIn } from './search.ts';
-import { rowOfSetting } from './settingRow.ts';
-import { type Alternatives, alternativesOf, endOfReplay } from './settings.ts';
-import { loseRun, type Question } from './trial.ts';
+import { findRepairFix } from './repairRow.ts';
+import { findRepairs } from './repairs.ts';
+import type { Fix } from './row.ts';
+import { createFixSearch, type FixSearch } from './search.ts';
+import { findSettingFix } from './settingRow.ts';
+import { getReplayOffParameters, getSettingAlternatives, type SettingAlternatives } from './settings.ts';
+import { type FixQuery, runFailingScenario } from './trial.ts';
 
 /** Runs are doubled in length, so that a postponed violation doesn't count as fixed. */
 const RUN_LENGTH_FACTOR = 2;
 
 /** The result of one part of the search. There is one part per setting, and a last one for operator actions. */
-export type Part<R = Row> = { readonly isRule: boolean; readonly rows: readonly R[] };
+export type SearchPart<R = Fix> = { readonly isRule: boolean; readonly rows: readonly R[] };
 
 /** Runs the part of the search with this index. Parts can run in any order. */
-export type Find = (index: number) => Part;
+export type SearchPartRunner = (index: number) => SearchPart;
 
 /** The settings that have alternative values. Undefined if the search doesn't apply to this scenario. */
-function getCandidateSettings({ parameters, rule }: Scenario, world: World): readonly Alternatives[] | undefined {
+function getCandidateSettings(
+  { parameters, rule }: Scenario,
+  world: World,
+): readonly SettingAlternatives[] | undefined {
   const hindsight = hindsightOf[world.id];
   // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
   if (hindsight === undefined || rule !== undefined) return undefined;
-  return alternativesOf(parameters, world, hindsight).filter(({ lists }) =>
+  return getSettingAlternatives(parameters, world, hindsight).filter(({ lists }) =>
     lists.some((changes) => changes.length > 0),
   );
 }
 
 /** The number of parts in the search, or 0 if it doesn't apply. */
-export function countParts(scenario: Scenario, world: World): number {
+export function countSearchParts(scenario: Scenario, world: World): number {
   const settings = getCandidateSettings(scenario, world);
   return settings === undefined ? 0 : settings.length + 1;
 }
@@ -38,42 +41,43 @@ export function countParts(scenario: Scenario, world: World): number {
  * Whether the invariant is still violated when an imported log's settings are simulated instead of replayed. A
  * simulation that doesn't reproduce the violation can't say what would fix it.
  */
-function failsWithoutReplay(question: Question, scenario: Scenario): boolean {
-  const end = endOfReplay(scenario.parameters, question.world);
-  return Object.keys(end).length === 0 || loseRun(question, withSettings(scenario, end), 1) !== undefined;
+function failsWithoutReplay(question: FixQuery, scenario: Scenario): boolean {
+  const end = getReplayOffParameters(scenario.parameters, question.world);
+  return Object.keys(end).length === 0 || runFailingScenario(question, withSettings(scenario, end), 1) !== undefined;
 }
 
-export function findIn(scenario: Scenario, world: World, promise: string): Find {
+export function createSearchPartRunner(scenario: Scenario, world: World, promise: string): SearchPartRunner {
   const settings = getCandidateSettings(scenario, world) ?? [];
   const question = { world, hindsight: hindsightOf[world.id]!, promise };
-  const failing = loseRun(question, scenario, RUN_LENGTH_FACTOR);
+  const failing = runFailingScenario(question, scenario, RUN_LENGTH_FACTOR);
   if (failing === undefined || !failsWithoutReplay(question, scenario)) return () => ({ isRule: false, rows: [] });
-  let search: Search | undefined;
+  let search: FixSearch | undefined;
   return (index) => {
     const alternatives = settings[index];
     const isRule = alternatives?.isRule === true;
     // Protocol rules come first, so the context is rarely rebuilt.
-    if (search?.question.isAboutRules !== isRule) search = searchIn({ ...question, isAboutRules: isRule }, failing);
+    if (search?.question.isAboutRules !== isRule)
+      search = createFixSearch({ ...question, isAboutRules: isRule }, failing);
     if (alternatives === undefined) return { isRule, rows: findRepairFixes(search) };
-    const fix = rowOfSetting(search, alternatives.lists);
+    const fix = findSettingFix(search, alternatives.lists);
     return { isRule, rows: fix === undefined ? [] : [fix] };
   };
 }
 
 /** One fix for each action. If a fault recurs, the last occurrence at which the action helps is used. */
-function findRepairFixes(search: Search): readonly Row[] {
-  const rows = new Map<string, Row>();
-  for (const repair of repairsOf(search.question, search.lost)) {
+function findRepairFixes(search: FixSearch): readonly Fix[] {
+  const rows = new Map<string, Fix>();
+  for (const repair of findRepairs(search.question, search.failing)) {
     const { words } = repair.change;
-    const fix = rows.has(words) ? undefined : rowOfRepair(search, repair);
+    const fix = rows.has(words) ? undefined : findRepairFix(search, repair);
     if (fix !== undefined) rows.set(words, fix);
   }
   return [...rows.values()];
 }
 
 /** Selects the fixes to report from the parts finished so far, and says whether the result is final. */
-export function rowsThatCount<R extends Pick<Row, 'isCostly'>>(
-  parts: readonly Part<R>[],
+export function selectFixes<R extends Pick<Fix, 'isCostly'>>(
+  parts: readonly SearchPart<R>[],
   count: number,
 ): { readonly rows: readonly R[]; readonly isOver: boolean } {
   const isGood = ({ isCostly }: R) => !isCostly;

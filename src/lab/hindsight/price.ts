@@ -1,10 +1,10 @@
-import { microsOfMs } from '../../kernel/time.ts';
-import type { Figure } from '../../measures/measure.ts';
+import { msToMicros } from '../../kernel/time.ts';
+import type { MetricValue } from '../../measures/measure.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { formatDuration, formatNumber } from '../../words/format.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
-import { figuresOf, startRun } from '../run.ts';
-import { playedMicros, playedWith, type Row } from './row.ts';
+import { getMetricValues, startRun } from '../run.ts';
+import { applyFix, type Fix, getFixTimeMicros } from './row.ts';
 
 /** A metric must grow by more than this factor to count as a cost. */
 const COST_THRESHOLD_FACTOR = 1.25;
@@ -13,21 +13,21 @@ const COST_THRESHOLD_FACTOR = 1.25;
  * Returns a function that describes a fix's costs: metrics that grow by more than a quarter, and any declared hidden
  * cost.
  */
-export function pricesIn(scenario: Scenario, world: World): (fix: Row) => readonly string[] {
+export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
   const ids = hindsightOf[world.id]?.prices ?? [];
   const measures = world.measures.filter((one) => one.figures(one.start, 0).some(({ id }) => ids.includes(id)));
   const counted = { ...world, watchers: [], measures };
-  const getFinalMetrics = (played: Scenario): readonly Figure[] => {
+  const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {
     const simulation = startRun(played, counted);
-    simulation.runUntil(microsOfMs(played.untilMs));
-    return figuresOf(simulation, counted);
+    simulation.runUntil(msToMicros(played.untilMs));
+    return getMetricValues(simulation, counted);
   };
-  let baseline: readonly Figure[] | undefined;
+  let baseline: readonly MetricValue[] | undefined;
   return (fix) => {
     baseline ??= getFinalMetrics(scenario);
-    const fixed = getFinalMetrics(playedWith(fix, scenario));
+    const fixed = getFinalMetrics(applyFix(fix, scenario));
     // An action's cost depends on when it is taken.
-    const when = fix.change.kind === 'action' ? `, if done at ${formatDuration(playedMicros(fix))}` : '';
+    const when = fix.change.kind === 'action' ? `, if done at ${formatDuration(getFixTimeMicros(fix))}` : '';
     const costs = ids.flatMap((id) => {
       const [before, after] = [baseline!, fixed].map((all) => all.find((one) => one.id === id));
       if (
@@ -43,5 +43,5 @@ export function pricesIn(scenario: Scenario, world: World): (fix: Row) => readon
   };
 }
 
-const formatMetricValue = ({ unit, value }: Figure): string =>
+const formatMetricValue = ({ unit, value }: MetricValue): string =>
   unit === 'ms' ? formatDuration(value! * 1_000) : formatNumber(value!);

@@ -3,10 +3,10 @@ import type { Scenario, World } from '../../scenarios/types.ts';
 import { startRun } from '../run.ts';
 
 /** The times at which processes read each parameter, by name. */
-export type Readings = ReadonlyMap<string, readonly Micros[]>;
+export type ParameterReads = ReadonlyMap<string, readonly Micros[]>;
 
 /** Runs a scenario and records its processes' parameter reads. Reads by the kernel are not recorded. */
-export function readingsOf(scenario: Scenario, world: World, untilMicros: Micros): Readings {
+export function recordParameterReads(scenario: Scenario, world: World, untilMicros: Micros): ParameterReads {
   const reads = new Map<string, Micros[]>();
   let nowMicros = () => 0;
   const trackReads = createReadTracker((name) => {

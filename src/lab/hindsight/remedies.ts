@@ -1,17 +1,17 @@
 import type { Address, Command, ProcessView, Rule, WorldView } from '../../kernel/types.ts';
 import type { Hindsight } from '../../scenarios/hindsight.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
-import { RIGHT_CLOCK } from '../faults.ts';
+import { NO_CLOCK_SKEW } from '../faults.ts';
 
 /** An operator action against a fault. */
-export type Remedy = { readonly words: string; readonly commands: readonly Command[] };
+export type FaultRemedy = { readonly words: string; readonly commands: readonly Command[] };
 
 /**
  * The actions available against the currently active faults: end the fault, or shut down the affected process. Healthy
  * processes are left alone.
  */
-export function remediesAt(view: WorldView, world: World, hindsight: Hindsight): readonly Remedy[] {
+export function getAvailableRemedies(view: WorldView, world: World, hindsight: Hindsight): readonly FaultRemedy[] {
   const { replaceable, repairs = [] } = hindsight;
   const all = view.addresses().flatMap((address) => view.process(address) ?? []);
   const faults = view.rules().filter(({ kind }) => kind !== 'awaitedMessage');
@@ -39,21 +39,24 @@ export function remediesAt(view: WorldView, world: World, hindsight: Hindsight):
 }
 
 const isHealthy = ({ status, slowFactor, clock }: ProcessView): boolean =>
-  status === 'up' && slowFactor === 1 && clock.ratePpm === RIGHT_CLOCK.ratePpm;
+  status === 'up' && slowFactor === 1 && clock.ratePpm === NO_CLOCK_SKEW.ratePpm;
 
-const createRemedy = (verb: string, command: Command & { readonly target: Address }, world: World): Remedy => ({
-  words: `${verb} ${spoken(world, command.target)}`,
+const createRemedy = (verb: string, command: Command & { readonly target: Address }, world: World): FaultRemedy => ({
+  words: `${verb} ${withDisplayNames(world, command.target)}`,
   commands: [command],
 });
 
-function getRecoveries({ address: target, status, slowFactor, clock }: ProcessView, world: World): readonly Remedy[] {
+function getRecoveries(
+  { address: target, status, slowFactor, clock }: ProcessView,
+  world: World,
+): readonly FaultRemedy[] {
   if (status === 'crashed') return [createRemedy('Restart', { do: 'restart', target }, world)];
   return [
     ...(status === 'paused' ? [createRemedy('End the pause of', { do: 'resume', target }, world)] : []),
     ...(slowFactor === 1 ? [] : [createRemedy('Restore the speed of', { do: 'slow', target, factor: 1 }, world)]),
-    ...(clock.ratePpm === RIGHT_CLOCK.ratePpm
+    ...(clock.ratePpm === NO_CLOCK_SKEW.ratePpm
       ? []
-      : [createRemedy('Correct the clock of', { do: 'skew', target, ...RIGHT_CLOCK }, world)]),
+      : [createRemedy('Correct the clock of', { do: 'skew', target, ...NO_CLOCK_SKEW }, world)]),
   ];
 }
 

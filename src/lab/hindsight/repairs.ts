@@ -1,12 +1,12 @@
 import type { Command, Micros } from '../../kernel/types.ts';
 import { startRun } from '../run.ts';
-import type { Action } from './change.ts';
-import { type Remedy, remediesAt } from './remedies.ts';
-import type { LostRun, Question } from './trial.ts';
+import type { OperatorAction } from './change.ts';
+import { type FaultRemedy, getAvailableRemedies } from './remedies.ts';
+import type { FailingRun, FixQuery } from './trial.ts';
 
 /** An operator action, and the period in which it was applicable. */
 export type Repair = {
-  readonly change: Action;
+  readonly change: OperatorAction;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
 };
@@ -15,7 +15,10 @@ export type Repair = {
 const FAULT_ENTRY_KINDS = ['crashed', 'restarted', 'paused', 'resumed', 'slowed', 'skewed', 'commandGiven'];
 
 /** All actions that were available against the run's faults before the violation, latest first. */
-export function repairsOf({ world, hindsight }: Question, { scenario, breaksMicros }: LostRun): readonly Repair[] {
+export function findRepairs(
+  { world, hindsight }: FixQuery,
+  { scenario, violationMicros: breaksMicros }: FailingRun,
+): readonly Repair[] {
   const repairs: Repair[] = [];
   const open = new Map<string, Repair>();
   let faultsChanged = false;
@@ -24,7 +27,7 @@ export function repairsOf({ world, hindsight }: Question, { scenario, breaksMicr
     { ...world, watchers: [], measures: [] },
     { onEntry: ({ kind }) => (faultsChanged ||= FAULT_ENTRY_KINDS.includes(kind)) },
   );
-  const update = (toMicros: Micros, remedies: readonly Remedy[]) => {
+  const update = (toMicros: Micros, remedies: readonly FaultRemedy[]) => {
     for (const [words, repair] of open) {
       if (remedies.some((remedy) => remedy.words === words)) continue;
       repairs.push({ ...repair, toMicros });
@@ -37,11 +40,11 @@ export function repairsOf({ world, hindsight }: Question, { scenario, breaksMicr
       open.set(words, { change: { kind: 'action', words, commands: all }, fromMicros, toMicros });
     }
   };
-  update(0, remediesAt(simulation.view, world, hindsight));
+  update(0, getAvailableRemedies(simulation.view, world, hindsight));
   while ((simulation.nextAtMicros() ?? breaksMicros) < breaksMicros) {
     faultsChanged = false;
     simulation.step();
-    if (faultsChanged) update(simulation.nowMicros, remediesAt(simulation.view, world, hindsight));
+    if (faultsChanged) update(simulation.nowMicros, getAvailableRemedies(simulation.view, world, hindsight));
   }
   update(breaksMicros, []);
   return repairs.reverse();

@@ -1,10 +1,10 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Scenario } from '../../scenarios/types.ts';
-import { type Change, doneAt, withSettings } from './change.ts';
+import { applyInterventionAt, type Intervention, withSettings } from './change.ts';
 
 /** A single change that would have prevented a violation, and the period in which it works. */
-export type Row = {
-  readonly change: Change;
+export type Fix = {
+  readonly change: Intervention;
   /** When the change became applicable. 0 for a setting. */
   readonly fromMicros: Micros;
   /** The last time at which the change works. 0 if it must be in place from the start. */
@@ -14,11 +14,11 @@ export type Row = {
 };
 
 /** When the demonstration run applies an action: a third into its period, to allow for reaction time. */
-export const playedMicros = ({ fromMicros, untilMicros }: Row): Micros =>
+export const getFixTimeMicros = ({ fromMicros, untilMicros }: Fix): Micros =>
   Math.floor(fromMicros + (untilMicros - fromMicros) / 3);
 
 /** The scenario with the fix applied. A setting applies from the start. */
-export const playedWith = (fix: Row, scenario: Scenario): Scenario =>
+export const applyFix = (fix: Fix, scenario: Scenario): Scenario =>
   fix.change.kind === 'setting'
     ? withSettings(scenario, fix.change.set)
-    : doneAt(scenario, fix.change, playedMicros(fix));
+    : applyInterventionAt(scenario, fix.change, getFixTimeMicros(fix));

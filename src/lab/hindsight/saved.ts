@@ -1,17 +1,17 @@
 import type { Scenario, World } from '../../scenarios/types.ts';
-import { countParts, findIn, type Part, rowsThatCount } from './parts.ts';
-import type { Row } from './row.ts';
+import { countSearchParts, createSearchPartRunner, type SearchPart, selectFixes } from './parts.ts';
+import type { Fix } from './row.ts';
 
 /** Answers "What would have saved it?". Yields each fix as soon as it is found, and none if the invariant holds. */
-export function* saved(scenario: Scenario, world: World, promise: string): Generator<Row> {
-  const count = countParts(scenario, world);
+export function* findFixes(scenario: Scenario, world: World, promise: string): Generator<Fix> {
+  const count = countSearchParts(scenario, world);
   if (count === 0) return;
-  const runPart = findIn(scenario, world, promise);
-  const parts: Part[] = [];
+  const runPart = createSearchPartRunner(scenario, world, promise);
+  const parts: SearchPart[] = [];
   let yielded = 0;
   while (parts.length < count) {
     parts.push(runPart(parts.length));
-    const { rows, isOver } = rowsThatCount(parts, count);
+    const { rows, isOver } = selectFixes(parts, count);
     yield* rows.slice(yielded);
     if (isOver) return;
     yielded = rows.length;

@@ -1,32 +1,32 @@
 import type { Micros } from '../../kernel/types.ts';
-import { type Branch, branchesOf } from './branches.ts';
-import { cureTest } from './cure.ts';
-import { type Readings, readingsOf } from './readings.ts';
-import type { Row } from './row.ts';
-import type { LostRun, Question } from './trial.ts';
+import { type BranchEvaluator, createBranchEvaluator } from './branches.ts';
+import { createRobustnessTest } from './cure.ts';
+import { type ParameterReads, recordParameterReads } from './readings.ts';
+import type { Fix } from './row.ts';
+import type { FailingRun, FixQuery } from './trial.ts';
 
 /** The shared context for finding the fixes of one failing run. */
-export type Search = {
-  readonly question: Question;
-  readonly lost: LostRun;
-  readonly branch: Branch;
-  readonly readings: Readings;
-  readonly isCure: (row: Row) => boolean;
+export type FixSearch = {
+  readonly question: FixQuery;
+  readonly failing: FailingRun;
+  readonly branch: BranchEvaluator;
+  readonly parameterReads: ParameterReads;
+  readonly isRobust: (row: Fix) => boolean;
 };
 
-export const searchIn = (question: Question, lost: LostRun): Search => ({
+export const createFixSearch = (question: FixQuery, lost: FailingRun): FixSearch => ({
   question,
-  lost,
-  branch: branchesOf(question, lost),
-  readings: readingsOf(lost.scenario, question.world, lost.breaksMicros),
-  isCure: cureTest(question, lost),
+  failing: lost,
+  branch: createBranchEvaluator(question, lost),
+  parameterReads: recordParameterReads(lost.scenario, question.world, lost.violationMicros),
+  isRobust: createRobustnessTest(question, lost),
 });
 
 /** The number of sample steps, for a change that may help at any time. */
 const SAMPLE_STEPS = 200;
 
 /** Evenly spaced times from just after `fromMicros` to just before `toMicros`. */
-export function spread(fromMicros: Micros, toMicros: Micros): readonly Micros[] {
+export function sampleTimes(fromMicros: Micros, toMicros: Micros): readonly Micros[] {
   const firstMicros = Math.min(fromMicros + 1, toMicros - 1);
   const stepMicros = (toMicros - 1 - firstMicros) / SAMPLE_STEPS;
   return Array.from({ length: SAMPLE_STEPS + 1 }, (_, index) => Math.floor(firstMicros + index * stepMicros));

@@ -5,7 +5,7 @@ import type { ParameterDescription, World } from '../../scenarios/types.ts';
 import type { SettingChange } from './change.ts';
 
 /** The alternative values of one setting. */
-export type Alternatives = {
+export type SettingAlternatives = {
   readonly setting: string;
   readonly isRule: boolean;
   /** The first change that works is taken from each list, and the best of those wins. */
@@ -20,18 +20,18 @@ const MIN_STEP_FACTOR = 1.2;
  * The parameters that switch off the replay of an imported log, so that other settings take effect. Empty if there is
  * no replay.
  */
-export const endOfReplay = (parameters: Parameters, world: World): Parameters =>
+export const getReplayOffParameters = (parameters: Parameters, world: World): Parameters =>
   Object.fromEntries(
     world.parameters.flatMap(({ name, ofRecord }) => (ofRecord && parameters[name] === true ? [[name, false]] : [])),
   );
 
-export function alternativesOf(
+export function getSettingAlternatives(
   parameters: Parameters,
   world: World,
   { choices, rules = [] }: Hindsight,
-): readonly Alternatives[] {
+): readonly SettingAlternatives[] {
   const described = new Map(world.parameters.map((one) => [one.name, one]));
-  const end = endOfReplay(parameters, world);
+  const end = getReplayOffParameters(parameters, world);
   const names = [...new Set(choices.map(({ setting }) => setting))];
   return names.map((setting) => ({
     setting,

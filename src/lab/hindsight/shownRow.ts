@@ -1,23 +1,23 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
-import { lateChangesIn, type RowEnd } from './lateChanges.ts';
-import { pricesIn } from './price.ts';
-import { playedWith, type Row } from './row.ts';
-import { changeWords, lateWords, partWords, timeWords } from './words.ts';
+import { createPartialFixFinder, type FixDeadline } from './lateChanges.ts';
+import { createCostDescriber } from './price.ts';
+import { applyFix, type Fix } from './row.ts';
+import { describeFix, describeFixPeriod, describeLateChange, describePartialFix } from './words.ts';
 
 /** A fix with its display texts, as plain data for `postMessage`. */
-export type ShownRow = Row & {
+export type FixView = Fix & {
   readonly words: string;
   readonly when: string;
   readonly prices: readonly string[];
   /** The scenario with the fix applied. */
   readonly scenario: Scenario;
   /** Absent if a later change has no benefit, or until that has been computed. */
-  readonly late?: ShownLate | undefined;
+  readonly late?: PartialFixView | undefined;
 };
 
 /** The partial benefit of applying the fix late, for display. */
-export type ShownLate = {
+export type PartialFixView = {
   readonly when: string;
   readonly changes: readonly {
     readonly atMicros: Micros;
@@ -27,27 +27,31 @@ export type ShownLate = {
   }[];
 };
 
-export function rowsShownOf(scenario: Scenario, world: World): (fix: Row) => ShownRow {
-  const describeCosts = pricesIn(scenario, world);
+export function createFixViewBuilder(scenario: Scenario, world: World): (fix: Fix) => FixView {
+  const describeCosts = createCostDescriber(scenario, world);
   return (fix) => ({
     ...fix,
-    words: changeWords(fix, world),
-    when: timeWords(fix, scenario.speed),
+    words: describeFix(fix, world),
+    when: describeFixPeriod(fix, scenario.speed),
     prices: describeCosts(fix),
-    scenario: playedWith(fix, scenario),
+    scenario: applyFix(fix, scenario),
   });
 }
 
-export function lateShownOf(scenario: Scenario, world: World, promise: string): (fix: RowEnd) => ShownLate | undefined {
-  const findPartialFix = lateChangesIn(scenario, world, promise);
+export function createPartialFixViewBuilder(
+  scenario: Scenario,
+  world: World,
+  promise: string,
+): (fix: FixDeadline) => PartialFixView | undefined {
+  const findPartialFix = createPartialFixFinder(scenario, world, promise);
   return (fix) => {
     const late = findPartialFix(fix);
     if (late === undefined) return undefined;
     const changes = late.changes.map((one) => ({
       atMicros: one.atMicros,
       share: 1 - one.breaks / late.lost.value!,
-      words: lateWords(late, one),
+      words: describeLateChange(late, one),
     }));
-    return { when: partWords(late), changes };
+    return { when: describePartialFix(late), changes };
   };
 }

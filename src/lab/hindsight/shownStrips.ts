@@ -1,10 +1,10 @@
 import type { Micros } from '../../kernel/types.ts';
-import { spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
-import type { Strip } from './strips.ts';
+import type { VulnerabilityStrip } from './strips.ts';
 
 /** A period in which a fault violates an invariant, as plain data for `postMessage`. */
-export type ShownStretch = {
+export type VulnerablePeriodView = {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
   /** The title of the violated invariant. */
@@ -15,12 +15,12 @@ export type ShownStretch = {
 };
 
 /** The vulnerable periods of one process. */
-export type ShownStrip = { readonly name: string; readonly stretches: readonly ShownStretch[] };
+export type VulnerabilityStripView = { readonly name: string; readonly stretches: readonly VulnerablePeriodView[] };
 
-export function shownStrips(strips: readonly Strip[], world: World): readonly ShownStrip[] {
+export function toStripViews(strips: readonly VulnerabilityStrip[], world: World): readonly VulnerabilityStripView[] {
   const titles = new Map(world.watchers.map(({ id, title }) => [id, title]));
   return strips.map(({ address, stretches }) => ({
-    name: spokenFirst(world, address),
+    name: withDisplayNamesCapitalised(world, address),
     stretches: stretches.map(({ fromMicros, toMicros, promise, triedMicros, scenario }) => ({
       ...{ fromMicros, toMicros, scenario, hitMicros: triedMicros },
       title: titles.get(promise)!,

@@ -1,5 +1,5 @@
 import type { Address, Command, Micros } from '../../kernel/types.ts';
-import { longestMs } from '../../scenarios/commands.ts';
+import { getMaxRunMs } from '../../scenarios/commands.ts';
 import { mergeScripts } from '../../scenarios/compare.ts';
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import type { Scenario } from '../../scenarios/types.ts';
@@ -18,13 +18,13 @@ const MIN_DURATION_FRACTION = 0.025;
  */
 const RUN_EXTENSION_FACTOR = 3;
 
-export const faultMs = ({ parameters, untilMs }: Scenario, { waitMs }: Hindsight): number =>
+export const getFaultDurationMs = ({ parameters, untilMs }: Scenario, { waitMs }: Hindsight): number =>
   Math.ceil(Math.max(TIMEOUT_FACTOR * waitMs(parameters), MIN_DURATION_FRACTION * untilMs));
 
 export const trialEndMs = ({ untilMs }: Scenario, forMs: number): number =>
-  Math.min(longestMs(untilMs), untilMs + RUN_EXTENSION_FACTOR * forMs);
+  Math.min(getMaxRunMs(untilMs), untilMs + RUN_EXTENSION_FACTOR * forMs);
 
-export type FaultAt = {
+export type FaultInjection = {
   readonly fault: SingleFault;
   readonly target: Address;
   readonly atMicros: Micros;
@@ -32,10 +32,14 @@ export type FaultAt = {
 };
 
 /** Adds one fault to the scenario, which then ends at `untilMs` or when the fault ends, whichever is later. */
-export function withFault(scenario: Scenario, { fault, target, atMicros, forMs }: FaultAt, untilMs: number): Scenario {
+export function withFault(
+  scenario: Scenario,
+  { fault, target, atMicros, forMs }: FaultInjection,
+  untilMs: number,
+): Scenario {
   const atMs = atMicros / 1_000;
   const endMs = (atMicros + 1_000 * forMs) / 1_000;
-  const maxMs = longestMs(scenario.untilMs);
+  const maxMs = getMaxRunMs(scenario.untilMs);
   // The script length makes the partition id unique.
   const [start, end] = getFaultCommands(fault, target, forMs, `cut-off-${scenario.script.length}`);
   const entries = [{ atMs, ...start }, ...(end === undefined || endMs > maxMs ? [] : [{ atMs: endMs, ...end }])];

@@ -4,10 +4,10 @@ import type { Micros, ScriptEntry } from '../../kernel/types.ts';
 const SNAPSHOT_COUNT = 32;
 
 /** Restores the last snapshot before `atMicros`, to continue with another script. */
-export type GoBack = (atMicros: Micros, script: readonly ScriptEntry[]) => void;
+export type Rewind = (atMicros: Micros, script: readonly ScriptEntry[]) => void;
 
 /** Takes evenly spaced snapshots of a run before `untilMicros`. */
-export function recordUntil(simulation: Simulation, untilMicros: Micros): GoBack {
+export function recordSnapshots(simulation: Simulation, untilMicros: Micros): Rewind {
   const snapshots: Snapshot[] = [];
   for (let index = 0; index < SNAPSHOT_COUNT; index++) {
     simulation.runUntil(Math.floor((untilMicros * index) / SNAPSHOT_COUNT));

@@ -1,12 +1,12 @@
 import { parseAddress } from '../../kernel/addresses.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
-import { momentsOf } from './moments.ts';
+import { collectProcessMoments } from './moments.ts';
 import type { SingleFault } from './singleFault.ts';
 
 /** The interval between two events of a process. One trial represents the whole interval. */
-export type Station = {
+export type FaultInterval = {
   readonly address: Address;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
@@ -23,14 +23,14 @@ const MAX_INTERVAL_FRACTION = 0.02;
 /**
  * The intervals of all processes of these kinds, by process and then by time. Crashed and paused periods are excluded.
  */
-export function stationsOf(
+export function getFaultIntervals(
   scenario: Scenario,
   world: World,
   kinds: readonly string[],
   fault: SingleFault,
-): readonly Station[] {
-  const untilMicros = microsOfMs(scenario.untilMs);
-  const { moments, sent, faults } = momentsOf(scenario, world);
+): readonly FaultInterval[] {
+  const untilMicros = msToMicros(scenario.untilMs);
+  const { moments, sent, faults } = collectProcessMoments(scenario, world);
   const downs = faults
     .filter(({ kind }) => kind === 'crashed' || kind === 'paused')
     .map(({ address, atMicros }) => ({ address, atMicros, situation: '', isUp: false }));
@@ -50,7 +50,7 @@ export function stationsOf(
 }
 
 /** Splits a long interval. Pieces at the same offset from the event share a situation. */
-function splitInterval(interval: Station, maxMicros: Micros): readonly Station[] {
+function splitInterval(interval: FaultInterval, maxMicros: Micros): readonly FaultInterval[] {
   const { fromMicros, toMicros, situation } = interval;
   const count = Math.ceil((toMicros - fromMicros) / maxMicros);
   return Array.from({ length: count }, (_, index) => ({
@@ -62,4 +62,5 @@ function splitInterval(interval: Station, maxMicros: Micros): readonly Station[]
 }
 
 /** The time at which the fault is injected. Rounding up is safe, because script entries run first within an instant. */
-export const middleOf = ({ fromMicros, toMicros }: Station): Micros => Math.ceil((fromMicros + toMicros) / 2);
+export const getIntervalMidpoint = ({ fromMicros, toMicros }: FaultInterval): Micros =>
+  Math.ceil((fromMicros + toMicros) / 2);

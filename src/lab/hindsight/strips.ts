@@ -1,24 +1,27 @@
 import type { Address, Micros } from '../../kernel/types.ts';
-import type { Harm } from './faultTrial.ts';
-import type { Findings } from './findings.ts';
-import { middleOf, type Station } from './stations.ts';
+import type { FaultViolation } from './faultTrial.ts';
+import type { TrialResults } from './findings.ts';
+import { type FaultInterval, getIntervalMidpoint } from './stations.ts';
 
 /** A period in which a fault violates an invariant. `scenario` reproduces it, with the fault at `triedMicros`. */
-export type WeakStretch = Harm & {
+export type VulnerablePeriod = FaultViolation & {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
   readonly triedMicros: Micros;
 };
 
 /** The vulnerable periods of one process. */
-export type Strip = { readonly address: Address; readonly stretches: readonly WeakStretch[] };
+export type VulnerabilityStrip = { readonly address: Address; readonly stretches: readonly VulnerablePeriod[] };
 
 /** Groups a process's adjacent intervals that are known or predicted to violate the same invariant. */
-export function weakGroups(intervals: readonly Station[], results: Findings): readonly (readonly Station[])[] {
-  const groups: Station[][] = [];
-  let before: { readonly interval: Station; readonly promise: string } | undefined;
+export function groupVulnerableIntervals(
+  intervals: readonly FaultInterval[],
+  results: TrialResults,
+): readonly (readonly FaultInterval[])[] {
+  const groups: FaultInterval[][] = [];
+  let before: { readonly interval: FaultInterval; readonly promise: string } | undefined;
   for (const interval of intervals) {
-    const promise = results.likelyAt(interval);
+    const promise = results.predictViolation(interval);
     if (promise === undefined) continue;
     const isAdjacent =
       before?.promise === promise &&
@@ -32,17 +35,17 @@ export function weakGroups(intervals: readonly Station[], results: Findings): re
 }
 
 /** Builds each process's strip. A period is included only if a trial in it has confirmed the violation. */
-export function stripsOf(intervals: readonly Station[], results: Findings): readonly Strip[] {
-  const strips = new Map<Address, WeakStretch[]>(intervals.map(({ address }) => [address, []]));
-  for (const group of weakGroups(intervals, results)) {
+export function buildStrips(intervals: readonly FaultInterval[], results: TrialResults): readonly VulnerabilityStrip[] {
+  const strips = new Map<Address, VulnerablePeriod[]>(intervals.map(({ address }) => [address, []]));
+  for (const group of groupVulnerableIntervals(intervals, results)) {
     const tried = group.filter((interval) => results.has(interval));
     if (tried.length === 0) continue;
     const sample = tried[tried.length >> 1]!;
     strips.get(sample.address)!.push({
-      ...results.harmAt(sample)!,
+      ...results.violationAt(sample)!,
       fromMicros: group[0]!.fromMicros,
       toMicros: group.at(-1)!.toMicros,
-      triedMicros: middleOf(sample),
+      triedMicros: getIntervalMidpoint(sample),
     });
   }
   return [...strips].map(([address, stretches]) => ({ address, stretches }));

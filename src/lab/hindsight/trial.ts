@@ -1,12 +1,12 @@
 import { createSimulation, type Simulation } from '../../kernel/simulation.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Fold, Micros } from '../../kernel/types.ts';
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 
 /** The invariant to find fixes for, and its world. */
-export type Question = {
+export type FixQuery = {
   readonly world: World;
   readonly hindsight: Hindsight;
   readonly promise: string;
@@ -15,7 +15,7 @@ export type Question = {
 };
 
 /** A run's verdicts and progress at one time. */
-export type Standing = {
+export type RunStatus = {
   readonly kept: readonly string[];
   readonly broken: readonly string[];
   /** How much useful work was done. */
@@ -23,15 +23,15 @@ export type Standing = {
 };
 
 /** A run that violates the invariant. */
-export type LostRun = {
+export type FailingRun = {
   readonly scenario: Scenario;
-  readonly breaksMicros: Micros;
+  readonly violationMicros: Micros;
   /** The status at the run's end, at twice that time, and so on. A changed run is compared with each. */
-  readonly standings: readonly Standing[];
+  readonly statuses: readonly RunStatus[];
 };
 
 /** How much of the useful work a fixed run completes. `nothing` also means that it is not fixed. */
-export type Worth = 'all' | 'half' | 'nothing';
+export type TrialOutcome = 'all' | 'half' | 'nothing';
 
 /** How many times the verdict is polled per run length. */
 const VERDICT_POLLS = 40;
@@ -39,7 +39,7 @@ const USEFUL_WORK = 'usefulWork';
 
 const createUsefulWorkCounter = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => ({
   id: USEFUL_WORK,
-  hears: [kind],
+  entryKinds: [kind],
   start: 0,
   step: (count, entry) => {
     const isUseful = Object.entries(data).every(([field, value]) => entry.data[field] === value);
@@ -48,7 +48,7 @@ const createUsefulWorkCounter = ({ usefulWork: { kind, data } }: Hindsight): Fol
 });
 
 /** Creates a simulation with only the checkers and the useful-work counter. */
-export function begin({ world, hindsight }: Question, scenario: Scenario): Simulation {
+export function startTrial({ world, hindsight }: FixQuery, scenario: Scenario): Simulation {
   return createSimulation({
     world: world.kernel,
     parameters: scenario.parameters,
@@ -60,7 +60,7 @@ export function begin({ world, hindsight }: Question, scenario: Scenario): Simul
 }
 
 /** The time of the violation, if there has been one so far. */
-function getViolationMicros({ world, promise }: Question, simulation: Simulation): Micros | undefined {
+function getViolationMicros({ world, promise }: FixQuery, simulation: Simulation): Micros | undefined {
   const checker = world.watchers.find(({ id }) => id === promise)!;
   const verdict = checker.verdict(simulation.foldState(promise), {
     atMicros: simulation.nowMicros,
@@ -69,7 +69,7 @@ function getViolationMicros({ world, promise }: Question, simulation: Simulation
   return verdict.kind === 'broken' ? verdict.atMicros : undefined;
 }
 
-function getRunStatus({ world }: Question, simulation: Simulation): Standing {
+function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const verdicts = world.watchers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
   const idsWithVerdict = (kind: string) => verdicts.filter((one) => one.kind === kind).map(({ id }) => id);
@@ -81,31 +81,31 @@ function getRunStatus({ world }: Question, simulation: Simulation): Standing {
 }
 
 /** Runs a scenario for `times` times its length. Returns undefined if the invariant holds at its original end. */
-export function loseRun(question: Question, scenario: Scenario, times: number): LostRun | undefined {
-  const simulation = begin(question, scenario);
-  const standings: Standing[] = [];
+export function runFailingScenario(question: FixQuery, scenario: Scenario, times: number): FailingRun | undefined {
+  const simulation = startTrial(question, scenario);
+  const standings: RunStatus[] = [];
   let breaksMicros: Micros | undefined;
   while (standings.length < times) {
-    simulation.runUntil((standings.length + 1) * microsOfMs(scenario.untilMs));
+    simulation.runUntil((standings.length + 1) * msToMicros(scenario.untilMs));
     breaksMicros ??= getViolationMicros(question, simulation);
     if (breaksMicros === undefined) return undefined;
     standings.push(getRunStatus(question, simulation));
   }
-  return { scenario, breaksMicros: breaksMicros!, standings };
+  return { scenario, violationMicros: breaksMicros!, statuses: standings };
 }
 
 /** How much useful work a run does until its end. */
-export function workIn(question: Question, scenario: Scenario): number {
-  const simulation = begin(question, scenario);
-  simulation.runUntil(microsOfMs(scenario.untilMs));
+export function countUsefulWork(question: FixQuery, scenario: Scenario): number {
+  const simulation = startTrial(question, scenario);
+  simulation.runUntil(msToMicros(scenario.untilMs));
   return simulation.foldState<number>(USEFUL_WORK);
 }
 
 /** Continues a changed run and compares it with the failing one. Stops early at a violation. */
-export function worthOf(question: Question, failing: LostRun, simulation: Simulation): Worth {
-  const wholeMicros = microsOfMs(failing.scenario.untilMs);
-  let outcome: Worth = 'all';
-  for (const [index, status] of failing.standings.entries()) {
+export function evaluateTrial(question: FixQuery, failing: FailingRun, simulation: Simulation): TrialOutcome {
+  const wholeMicros = msToMicros(failing.scenario.untilMs);
+  let outcome: TrialOutcome = 'all';
+  for (const [index, status] of failing.statuses.entries()) {
     const fromMicros = simulation.nowMicros;
     const leftMicros = (index + 1) * wholeMicros - fromMicros;
     for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
@@ -120,7 +120,7 @@ export function worthOf(question: Question, failing: LostRun, simulation: Simula
 }
 
 /** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
-function compare({ promise, isAboutRules }: Question, failing: Standing, changed: Standing): Worth {
+function compare({ promise, isAboutRules }: FixQuery, failing: RunStatus, changed: RunStatus): TrialOutcome {
   if (!changed.kept.includes(promise) || !changed.broken.every((id) => failing.broken.includes(id))) return 'nothing';
   if (isAboutRules || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
   return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';

@@ -1,33 +1,33 @@
 import { isKernelCommand } from '../../kernel/kernelCommand.ts';
 import type { Command } from '../../kernel/types.ts';
-import { commandWords } from '../../scenarios/commandWords.ts';
+import { formatCommand } from '../../scenarios/commandWords.ts';
 import type { World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../words/format.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
-import { commandsOf } from './change.ts';
-import type { Late, LateChange } from './lateChanges.ts';
-import type { Row } from './row.ts';
+import { getInterventionCommands } from './change.ts';
+import type { LateChange, PartialFix } from './lateChanges.ts';
+import type { Fix } from './row.ts';
 
 /** The fastest that a viewer can react, in real time. */
 const REACTION_TIME_MICROS = 1_000_000;
 
 /** Describes a fix: "Visibility timeout: 5 s", "Pre-vote", "Restart worker 2". */
-export const changeWords = ({ change }: Row, world: World): string => {
+export const describeFix = ({ change }: Fix, world: World): string => {
   const getCustomLabel = (command: Command) =>
     isKernelCommand(command) && command.do === 'set'
       ? hindsightOf[world.id]?.choices.find(({ setting }) => setting === command.parameter)?.words?.(command.value)
       : undefined;
   return change.kind === 'action'
     ? change.words
-    : commandsOf(change)
+    : getInterventionCommands(change)
         .filter(({ parameter }) => !world.parameters.some(({ name, ofRecord }) => ofRecord && name === parameter))
         // Boolean settings are only ever turned on.
-        .map((command) => getCustomLabel(command) ?? commandWords(command, world).replace(/: on$/, ''))
+        .map((command) => getCustomLabel(command) ?? formatCommand(command, world).replace(/: on$/, ''))
         .join(', ');
 };
 
 /** Describes when a fix works, at this playback speed: "until 2.3 s". */
-export function timeWords({ change, fromMicros, untilMicros }: Row, speed: number): string {
+export function describeFixPeriod({ change, fromMicros, untilMicros }: Fix, speed: number): string {
   if (untilMicros === 0) return 'only from the start';
   const until = `until ${formatDuration(untilMicros)}`;
   if (change.kind === 'setting') return until;
@@ -37,8 +37,9 @@ export function timeWords({ change, fromMicros, untilMicros }: Row, speed: numbe
 }
 
 /** Describes the deadline for a partial fix: "partly until 8.2 s". */
-export const partWords = ({ changes }: Late): string => `partly until ${formatDuration(changes.at(-1)!.atMicros)}`;
+export const describePartialFix = ({ changes }: PartialFix): string =>
+  `partly until ${formatDuration(changes.at(-1)!.atMicros)}`;
 
 /** Describes a late change's benefit: "Lost: 9 → 4, if done at 6 s". */
-export const lateWords = ({ lost }: Late, { atMicros, breaks }: LateChange): string =>
+export const describeLateChange = ({ lost }: PartialFix, { atMicros, breaks }: LateChange): string =>
   `${lost.label}: ${lost.value} → ${breaks}, if done at ${formatDuration(atMicros)}`;

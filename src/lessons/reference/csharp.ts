@@ -1,5 +1,5 @@
 /** The public C# workshop series. Its interfaces are in `Core/`, its tests in `Workshop1/`. */
-export const SERIES = 'https://github.com/ketilaa/work-distribution-workshop';
+export const CSHARP_SERIES_URL = 'https://github.com/ketilaa/work-distribution-workshop';
 
 /** An interface of our C# programs, with its namesake in the series and its counterpart in the simulation. */
 export type CSharpInterface = {

@@ -1,5 +1,5 @@
 import type { Mark, OffMark } from '../../playback/types.ts';
-import { commandWords } from '../../scenarios/commandWords.ts';
+import { formatCommand } from '../../scenarios/commandWords.ts';
 import { Button, cx, formatTime, Panel, Tick } from '../../ui/index.ts';
 import { Moments } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';
@@ -17,7 +17,7 @@ export function Actions() {
   for (const one of offMarks) all.splice(one.place, 0, one);
   const moments = all.map((mark, key) => {
     const { atMicros, command, own } = mark;
-    const words = commandWords(command, world);
+    const words = formatCommand(command, world);
     const isOn = 'index' in mark;
     const { removeEntry, putEntryBack } = session.getState();
     return {

@@ -1,5 +1,5 @@
 import type { Command, WorldView } from '../../kernel/types.ts';
-import { spoken, spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 
 /** Something that can be done now, without choosing to whom: a button. */
@@ -28,8 +28,8 @@ export function offeredActions(world: World, view: WorldView): readonly Offered[
       ? [{ label: 'Heal the network', sentence: 'Ends all network partitions.', command: { do: 'heal' } }]
       : []),
     ...down.map((address) => ({
-      label: `Restart ${spoken(world, address)}`,
-      sentence: `${spokenFirst(world, address)} starts again, with what is on its disk.`,
+      label: `Restart ${withDisplayNames(world, address)}`,
+      sentence: `${withDisplayNamesCapitalised(world, address)} starts again, with what is on its disk.`,
       command: { do: 'restart', target: address },
     })),
   ];

@@ -1,6 +1,6 @@
 import { type MouseEvent, memo, useMemo, useState } from 'react';
-import type { ChartSeries, FigureUnit } from '../../measures/measure.ts';
-import { chartOf, valueAt } from '../../stage/charts/charts.ts';
+import type { ChartSeries, MetricUnit } from '../../measures/measure.ts';
+import { layoutChart, valueAt } from '../../stage/charts/charts.ts';
 import { formatDuration, formatNumber, formatShare, Panel, VisuallyHidden } from '../../ui/index.ts';
 import shared from '../parts/shared.module.css';
 import { useJump } from '../parts/useJump.ts';
@@ -48,7 +48,7 @@ function Chart({ title, series, ghost }: ChartProps) {
   const innerWidth = Math.max(40, width - (MARGIN.left + MARGIN.right) * text);
   const innerHeight = (HEIGHT - MARGIN.top - MARGIN.bottom) * text;
   const chart = useMemo(
-    () => chartOf(series, ghost, { width: innerWidth, height: innerHeight, untilMicros }),
+    () => layoutChart(series, ghost, { width: innerWidth, height: innerHeight, untilMicros }),
     [series, ghost, innerWidth, innerHeight, untilMicros],
   );
   const unit = series[0]?.unit ?? 'count';
@@ -102,7 +102,7 @@ const Lines = memo(function Lines({
   chart,
   series,
 }: {
-  readonly chart: ReturnType<typeof chartOf>;
+  readonly chart: ReturnType<typeof layoutChart>;
   readonly series: readonly ChartSeries[];
 }) {
   return (
@@ -196,7 +196,7 @@ function AsTable({ series, title }: Omit<ChartProps, 'ghost'>) {
   );
 }
 
-function words(value: number | undefined, unit: FigureUnit): string {
+function words(value: number | undefined, unit: MetricUnit): string {
   if (value === undefined) return '–';
   if (unit === 'ms') return formatDuration(value * 1000);
   return unit === 'share' ? formatShare(value) : formatNumber(value);

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
 import type { Json } from '../../kernel/types.ts';
-import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
+import { formatParameterValue, getUnitLabel } from '../../scenarios/parameterWords.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
 import { NumberField, Select, Slider, Switch } from '../../ui/index.ts';
 import styles from './Controls.module.css';
@@ -29,11 +29,11 @@ export function ParameterControl({
           min={parameter.min}
           max={parameter.max}
           step={parameter.step}
-          unit={unitWord(parameter)}
+          unit={getUnitLabel(parameter)}
           scale={parameter.scale}
           words={parameter.words}
           shownTimes={parameter.unit === 'probability' ? 100 : 1}
-          say={(one) => valueWords(parameter, one)}
+          say={(one) => formatParameterValue(parameter, one)}
           description={sentence}
           changed={changed}
           onCommit={onCommit}

@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
-import { doneAt } from '../../lab/hindsight/change.ts';
-import type { ShownLate, ShownRow } from '../../lab/hindsight/shownRow.ts';
+import { applyInterventionAt } from '../../lab/hindsight/change.ts';
+import type { FixView, PartialFixView } from '../../lab/hindsight/shownRow.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import { besideIt } from './besideIt.ts';
@@ -10,8 +10,8 @@ import styles from './Hindsight.module.css';
 import type { HindsightProps } from './types.ts';
 
 export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
-  readonly row: ShownRow;
-  readonly late: ShownLate;
+  readonly row: FixView;
+  readonly late: PartialFixView;
   readonly run: Scenario;
   /** Of the timeline. */
   readonly share: (micros: Micros) => number;
@@ -44,8 +44,8 @@ export function LateChanges({ row, late: { changes }, run, share, onOpen }: Late
           aria-label={`${row.words}. ${words}`}
           onClick={() => {
             const name = `${row.words}, at ${formatDuration(atMicros)}`;
-            const scenario = doneAt(run, row.change, atMicros);
-            onOpen(besideIt(run, { words: name, scenario }), microsOfMs(run.untilMs));
+            const scenario = applyInterventionAt(run, row.change, atMicros);
+            onOpen(besideIt(run, { words: name, scenario }), msToMicros(run.untilMs));
           }}
         />
       ))}

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { Micros } from '../../kernel/types.ts';
-import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
+import type { FixView } from '../../lab/hindsight/shownRow.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
 import { Button, formatDuration } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
@@ -63,7 +63,7 @@ function Row({
   own,
   onPress,
 }: {
-  readonly row: ShownRow;
+  readonly row: FixView;
   readonly share: (micros: Micros) => number;
   /** When the person here did the same. */
   readonly own: ScenarioEntry | undefined;

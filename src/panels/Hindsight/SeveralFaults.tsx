@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { usualMix } from '../../lab/faults.ts';
-import { triedWords } from '../../lab/tookWords.ts';
-import type { ShortRun } from '../../lab/worker.ts';
+import { getDefaultFaultMix } from '../../lab/faults.ts';
+import { describeFruitlessSearch } from '../../lab/tookWords.ts';
+import type { ShrunkRun } from '../../lab/worker.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { Button } from '../../ui/index.ts';
 import { askLab } from '../labWorker.ts';
@@ -14,7 +14,7 @@ const RUNS_AT_A_TIME = 300;
 type Search = {
   readonly tried: number;
   readonly state: 'trying' | 'over' | 'failed';
-  readonly found?: ShortRun;
+  readonly found?: ShrunkRun;
 };
 
 export type SeveralFaultsProps = {
@@ -26,7 +26,7 @@ export type SeveralFaultsProps = {
 export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
   const world = useSession((state) => state.world);
   const promises = useSession((state) => state.frontier.promises);
-  const mix = usualMix(run, world);
+  const mix = getDefaultFaultMix(run, world);
   const [search, setSearch] = useState<Search>();
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
@@ -72,7 +72,7 @@ export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
     <div className={styles.several}>
       {search && (
         <p role="status">
-          {search.state === 'failed' ? 'The search ended with an error.' : triedWords(search.tried, mix)}
+          {search.state === 'failed' ? 'The search ended with an error.' : describeFruitlessSearch(search.tried, mix)}
         </p>
       )}
       <Button size="small" onClick={() => attack((search?.tried ?? 0) + 1)}>

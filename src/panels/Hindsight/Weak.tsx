@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { ShownStretch, ShownStrip } from '../../lab/hindsight/shownStrips.ts';
+import type { VulnerabilityStripView, VulnerablePeriodView } from '../../lab/hindsight/shownStrips.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import { formatDuration, formatShare, Segmented } from '../../ui/index.ts';
 import { useSession, useTheSession } from '../useSession.ts';
@@ -68,7 +68,7 @@ function Red({
   untilMicros,
   onPress,
 }: {
-  readonly stretch: ShownStretch;
+  readonly stretch: VulnerablePeriodView;
   readonly untilMicros: number;
   readonly onPress: () => void;
 }) {
@@ -77,7 +77,7 @@ function Red({
   return <button type="button" className={styles.red} style={place} aria-label={name} title={name} onClick={onPress} />;
 }
 
-function shareWords({ stretches }: ShownStrip, untilMicros: number, isOver: boolean): string {
+function shareWords({ stretches }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
   const weak = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
   if (weak === 0) return isOver ? 'none found' : '';
   return `${formatShare(weak / untilMicros)} of the time`;

@@ -1,7 +1,7 @@
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import type { Session } from '../../playback/session.ts';
 import { withTargetsOf } from '../../playback/targets.ts';
-import { sideOf } from '../../scenarios/compare.ts';
+import { getSideScenario } from '../../scenarios/compare.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { askOwnLab } from '../labWorker.ts';
@@ -72,7 +72,7 @@ function isKnown(session: Session, promise: string): boolean {
 /** The run that stands here, without the one beside it. */
 export function runIn(session: Session): Scenario {
   const { scenario, side, frontier } = session.getState();
-  return withTargetsOf(frontier, sideOf(scenario, side));
+  return withTargetsOf(frontier, getSideScenario(scenario, side));
 }
 
 function open(session: Session, news: Partial<HindsightQuery>): void {

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { Micros } from '../../kernel/types.ts';
-import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
-import type { ShownStrip } from '../../lab/hindsight/shownStrips.ts';
+import type { FixView } from '../../lab/hindsight/shownRow.ts';
+import type { VulnerabilityStripView } from '../../lab/hindsight/shownStrips.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../scenarios/types.ts';
@@ -23,7 +23,7 @@ export type RepairQuery = BaseQuery & {
   readonly promise: string;
   readonly title: string;
   readonly breaksMicros: Micros;
-  readonly rows: readonly ShownRow[];
+  readonly rows: readonly FixView[];
   /** Set if the user tried to save the run. */
   readonly tried?: RescueAttempt;
 };
@@ -41,7 +41,7 @@ export type RescueAttempt = {
 export type WeakSpotQuery = BaseQuery & {
   readonly question: 'weak';
   readonly fault: SingleFault;
-  readonly strips: readonly ShownStrip[];
+  readonly strips: readonly VulnerabilityStripView[];
 };
 
 export type HindsightQuery = RepairQuery | WeakSpotQuery;

@@ -1,10 +1,10 @@
-import { countParts, type Part, rowsThatCount } from '../../lab/hindsight/parts.ts';
-import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
-import { type LabWorker, shareOut } from '../../lab/pool.ts';
+import { countSearchParts, type SearchPart, selectFixes } from '../../lab/hindsight/parts.ts';
+import type { FixView } from '../../lab/hindsight/shownRow.ts';
+import { type AnalysisWorker, runInPool } from '../../lab/pool.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { askOwnLab, newLabWorker, workerCount } from '../labWorker.ts';
 
-export type SavedNews = { readonly rows: readonly ShownRow[]; readonly isOver: boolean };
+export type SavedNews = { readonly rows: readonly FixView[]; readonly isOver: boolean };
 
 /**
  * Looks for what would have kept a promise, with several workers at once, and then for what later changes still save. Gives the way to
@@ -17,12 +17,12 @@ export function searchSaved(
   onNews: (news: SavedNews) => void,
   onError: () => void,
 ): () => void {
-  const count = countParts(scenario, world);
-  const parts: Part<ShownRow>[] = [];
-  const workers: LabWorker[] = [];
+  const count = countSearchParts(scenario, world);
+  const parts: SearchPart<FixView>[] = [];
+  const workers: AnalysisWorker[] = [];
   let isOver = false;
   let endLate = () => {};
-  const lookLater = (rows: readonly ShownRow[]) => {
+  const lookLater = (rows: readonly FixView[]) => {
     const ends = rows.map(({ change, untilMicros }) => ({ change, untilMicros }));
     endLate = askOwnLab({ kind: 'late', scenario, promise, rows: ends }, (message) => {
       endLate();
@@ -31,12 +31,12 @@ export function searchSaved(
       onNews({ rows: rows.map((row, place) => ({ ...row, late: message.late[place] })), isOver });
     });
   };
-  shareOut<Part<ShownRow>>(
+  runInPool<SearchPart<FixView>>(
     {
       open: { kind: 'search', scenario, promise },
       count,
       jobAt: (index) => ({ kind: 'part', index }),
-      lineIn: (message) => (message.kind === 'searched' ? message : undefined),
+      getResult: (message) => (message.kind === 'searched' ? message : undefined),
     },
     {
       createWorker() {
@@ -49,7 +49,7 @@ export function searchSaved(
       onLine(part) {
         if (isOver) return;
         parts.push(part);
-        const news = rowsThatCount(parts, count);
+        const news = selectFixes(parts, count);
         isOver = news.isOver;
         onNews(news);
         if (isOver && news.rows.length > 0) lookLater(news.rows);

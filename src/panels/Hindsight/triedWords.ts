@@ -1,16 +1,17 @@
 import type { Command, Micros } from '../../kernel/types.ts';
-import { commandsOf } from '../../lab/hindsight/change.ts';
-import type { ShownRow } from '../../lab/hindsight/shownRow.ts';
-import { commandWords } from '../../scenarios/commandWords.ts';
+import { getInterventionCommands } from '../../lab/hindsight/change.ts';
+import type { FixView } from '../../lab/hindsight/shownRow.ts';
+import { formatCommand } from '../../scenarios/commandWords.ts';
 import type { ScenarioEntry, World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import type { RescueAttempt } from './hindsightStore.ts';
 
 /** The action that is the same as a row's change, whatever value a setting was given. */
 export const actionLike = (
-  { change }: Pick<ShownRow, 'change'>,
+  { change }: Pick<FixView, 'change'>,
   { actions }: Pick<RescueAttempt, 'actions'>,
-): ScenarioEntry | undefined => actions.find((action) => commandsOf(change).some((one) => isLike(one, action)));
+): ScenarioEntry | undefined =>
+  actions.find((action) => getInterventionCommands(change).some((one) => isLike(one, action)));
 
 /** What ends a fault of the network. */
 const REPAIRS = ['heal', 'mend'];
@@ -32,11 +33,11 @@ export const microsOf = ({ atMs }: ScenarioEntry): Micros => Math.round(atMs * 1
 /** How it went for a person who tried to save a run, as far as the rows are known: in a few words, and in a sentence. */
 export function triedWords(
   tried: Pick<RescueAttempt, 'actions' | 'end'>,
-  rows: readonly ShownRow[],
+  rows: readonly FixView[],
   world: World,
 ): { readonly title: string; readonly sentence: string } {
   const { actions, end } = tried;
-  const done = actions.map((action) => `${commandWords(action, world)}, at ${formatDuration(microsOf(action))}`);
+  const done = actions.map((action) => `${formatCommand(action, world)}, at ${formatDuration(microsOf(action))}`);
   const sentence = done.length === 0 ? 'You did nothing.' : `You did this: ${done.join('; ')}.`;
   if (end === 'dear')
     return {
@@ -45,7 +46,7 @@ export function triedWords(
     };
   const lateBy = (isOne: typeof isLike): number | undefined => {
     const late = rows.flatMap(({ change, untilMicros }) => {
-      const action = actions.find((one) => commandsOf(change).some((command) => isOne(command, one)));
+      const action = actions.find((one) => getInterventionCommands(change).some((command) => isOne(command, one)));
       return action === undefined ? [] : [microsOf(action) - untilMicros];
     });
     return late.length === 0 ? undefined : Math.min(...late);

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Micros, ProcessView, RunningTimer } from '../../kernel/types.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import { Button, CloseIcon, formatCounted, formatDuration, formatTime, IconButton, Panel } from '../../ui/index.ts';
 import { nodeActions } from '../NodeMenu/nodeActions.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
@@ -51,7 +51,7 @@ function Process({ address }: { readonly address: string }) {
   const world = useSession((state) => state.world);
   const [isToldOf, setToldOf] = useState<string>();
   const process = view.process(address);
-  const question = `What is ${spoken(world, address)} doing?`;
+  const question = `What is ${withDisplayNames(world, address)} doing?`;
   if (process === undefined)
     return <Panel question={question} actions={<Close />} empty="It does not exist at this moment." />;
   const { status, statusSinceMicros, timers, disk } = process;
@@ -117,8 +117,8 @@ function Data({ title, value, nowMicros, isOpen }: DataProps) {
       <dl>
         {rows.map(({ path, label, depth, words }) => (
           <div key={path} className={styles.row} style={{ paddingInlineStart: `${depth * 0.9}rem` }}>
-            <dt>{spoken(world, label)}</dt>
-            <dd>{spoken(world, words)}</dd>
+            <dt>{withDisplayNames(world, label)}</dt>
+            <dd>{withDisplayNames(world, words)}</dd>
           </div>
         ))}
       </dl>
@@ -137,7 +137,7 @@ function Timers({ timers, nowMicros }: { readonly timers: readonly RunningTimer[
       <dl>
         {timers.slice(0, TIMERS_MOST).map(({ name, dueMicros }) => (
           <div key={name} className={styles.row}>
-            <dt>{spoken(world, name.replace(/^after:xstate\.after\./, 'after ').replaceAll(':', ' '))}</dt>
+            <dt>{withDisplayNames(world, name.replace(/^after:xstate\.after\./, 'after ').replaceAll(':', ' '))}</dt>
             <dd>
               {dueMicros > nowMicros ? formatDuration(Math.round((dueMicros - nowMicros) / 10_000) * 10_000) : 'late'}
             </dd>

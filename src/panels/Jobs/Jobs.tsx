@@ -1,5 +1,5 @@
-import type { JobAction, JobPlace, JobThere } from '../../measures/jobPlaces.ts';
-import { spoken } from '../../scenarios/names.ts';
+import type { JobAction, JobLocation, ListedJob } from '../../measures/jobPlaces.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import { Button, formatDuration, Panel } from '../../ui/index.ts';
 import { AddressChip, ItemChip } from '../parts/ItemChip.tsx';
 import shared from '../parts/shared.module.css';
@@ -21,7 +21,7 @@ export function Jobs() {
   );
 }
 
-function Place({ place, atMicros }: { readonly place: JobPlace; readonly atMicros: number }) {
+function Place({ place, atMicros }: { readonly place: JobLocation; readonly atMicros: number }) {
   const { title, count, jobs, actions = [] } = place;
   return (
     <section className={shared.section}>
@@ -46,7 +46,7 @@ function Place({ place, atMicros }: { readonly place: JobPlace; readonly atMicro
   );
 }
 
-function Job({ job, atMicros }: { readonly job: JobThere; readonly atMicros: number }) {
+function Job({ job, atMicros }: { readonly job: ListedJob; readonly atMicros: number }) {
   const world = useSession((state) => state.world);
   const { id, isPoison, who, words, backMicros, action } = job;
   const isTold = Boolean(who || words || backMicros);
@@ -61,7 +61,7 @@ function Job({ job, atMicros }: { readonly job: JobThere; readonly atMicros: num
           {who !== undefined && <AddressChip address={who} />}
           {who !== undefined && leftMicros !== undefined ? ', ' : ' '}
           {leftMicros !== undefined && `back in ${formatDuration(Math.round(leftMicros / 100_000) * 100_000)} `}
-          {words && spoken(world, words)}
+          {words && withDisplayNames(world, words)}
         </span>
       )}
       {action && <ActionButton action={action} />}

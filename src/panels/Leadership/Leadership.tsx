@@ -1,4 +1,4 @@
-import { isOfLeading } from '../../stage/charts/timelineBands.ts';
+import { isLeadershipBand } from '../../stage/charts/timelineBands.ts';
 import { Panel } from '../../ui/index.ts';
 import { bandsOf, bandWords } from '../bandWords.ts';
 import { Moments } from '../parts/Moments.tsx';
@@ -8,7 +8,7 @@ import { useFrame, useSession } from '../useSession.ts';
 export function Leadership() {
   const frame = useFrame(250);
   const world = useSession((state) => state.world);
-  const bands = bandsOf(world, frame).filter(isOfLeading);
+  const bands = bandsOf(world, frame).filter(isLeadershipBand);
   return (
     <Panel question="Who led, and for how long?" empty={bands.length === 0 && 'Nobody has led yet. Press Play.'}>
       <Moments

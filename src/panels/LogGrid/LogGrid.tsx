@@ -1,11 +1,11 @@
 import { type KeyboardEvent, type SyntheticEvent, useLayoutEffect, useRef, useState } from 'react';
-import { spoken, spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import { Panel } from '../../ui/index.ts';
 import {
-  type Columns,
+  buildLogGrid,
   type LogGrid as Grid,
+  type LogColumnRange,
   type LogPlan,
-  logGrid,
   planLogGrid,
 } from '../../worlds/replicated-queue/logGrid.ts';
 import { type Discard, recentDiscards } from '../../worlds/replicated-queue/measures/discards.ts';
@@ -43,11 +43,12 @@ export function LogGrid() {
     plan.servers.length === 0
       ? 'There are no servers in this world.'
       : isEmpty && 'All logs are empty. The first leader writes the first entry. Press Play.';
-  const leader = plan.leader === undefined ? 'Nobody leads.' : `${spokenFirst(world, plan.leader)} leads.`;
+  const leader =
+    plan.leader === undefined ? 'Nobody leads.' : `${withDisplayNamesCapitalised(world, plan.leader)} leads.`;
   return (
     <Panel question={QUESTION} empty={why} actions={<span className={styles.leader}>{leader}</span>}>
       <div ref={box}>
-        <Rows plan={plan} widthPx={width} remPx={text} gridOf={(columns) => logGrid(plan, columns, struck)} />
+        <Rows plan={plan} widthPx={width} remPx={text} gridOf={(columns) => buildLogGrid(plan, columns, struck)} />
         <LogLegend />
       </div>
     </Panel>
@@ -63,7 +64,7 @@ function Rows({
   readonly plan: LogPlan;
   readonly widthPx: number;
   readonly remPx: number;
-  readonly gridOf: (columns: Columns) => Grid;
+  readonly gridOf: (columns: LogColumnRange) => Grid;
 }) {
   const world = useSession((state) => state.world);
   const scroller = useRef<HTMLDivElement>(null);
@@ -175,8 +176,8 @@ function Rows({
         {read === undefined || readRow === undefined
           ? 'Point at an entry, or move to it with the arrow keys, to read it.'
           : [
-              placeInWords(readRow, read.index, spokenFirst(world, readRow.address)),
-              marksInWords(readRow) && spoken(world, marksInWords(readRow)!),
+              placeInWords(readRow, read.index, withDisplayNamesCapitalised(world, readRow.address)),
+              marksInWords(readRow) && withDisplayNames(world, marksInWords(readRow)!),
             ]
               .filter(Boolean)
               .join(' ')}
@@ -198,7 +199,7 @@ const STEPS: { readonly [key: string]: Step } = {
   End: (_, _page, _first, last) => ({ index: last }),
 };
 
-function IndexRow({ plan, columns }: { readonly plan: LogPlan; readonly columns: Columns }) {
+function IndexRow({ plan, columns }: { readonly plan: LogPlan; readonly columns: LogColumnRange }) {
   const places = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight

@@ -1,9 +1,9 @@
 import { type CSSProperties, memo } from 'react';
-import { spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
-import type { Columns, LogCell, LogPlan, LogRow, StruckCell } from '../../worlds/replicated-queue/logGrid.ts';
+import type { DiscardedCell, LogCell, LogColumnRange, LogPlan, LogRow } from '../../worlds/replicated-queue/logGrid.ts';
 import { AddressChip } from '../parts/ItemChip.tsx';
 import styles from './LogGrid.module.css';
 import { COLUMN_REM, placeOfColumn } from './places.ts';
@@ -17,7 +17,7 @@ type RowProps = {
   readonly plan: LogPlan;
   readonly row: LogRow;
   readonly at: number;
-  readonly columns: Columns;
+  readonly columns: LogColumnRange;
   readonly isLeader: boolean;
   /** The entry that is read: it is marked on every server that has it. */
   readonly read: { readonly index: number; readonly term: number | undefined } | undefined;
@@ -27,7 +27,7 @@ type RowProps = {
 
 /** One server: who it is, its snapshot, its entries, how far it knows them committed, and the leader's marks below. */
 export function LogRowOf({ world, plan, row, at, columns, isLeader, read, stop }: RowProps) {
-  const name = spokenFirst(world, row.address);
+  const name = withDisplayNamesCapitalised(world, row.address);
   const left = (index: number) => `${placeOfColumn(index, plan)}rem`;
   const { snapshot, commitIndex, marks } = row;
   const isShown = (index: number) => index >= columns.from - 1 && index <= columns.to + 1;
@@ -97,7 +97,7 @@ type CellProps = {
   readonly index: number;
   readonly left: string;
   readonly cell: LogCell | undefined;
-  readonly struck: StruckCell | undefined;
+  readonly struck: DiscardedCell | undefined;
   readonly words: string;
   readonly isRead: boolean;
   readonly isStop: boolean;
@@ -137,5 +137,5 @@ const Cell = memo(
 );
 
 function hue(term: number): CSSProperties {
-  return { '--hue': hueOfTerm(term) } as CSSProperties;
+  return { '--hue': getTermHue(term) } as CSSProperties;
 }

@@ -1,4 +1,4 @@
-import type { Columns, LogPlan } from '../../worlds/replicated-queue/logGrid.ts';
+import type { LogColumnRange, LogPlan } from '../../worlds/replicated-queue/logGrid.ts';
 
 /** In rem, so that larger type enlarges it. The sheet has the same. */
 export const COLUMN_REM = 2.25;
@@ -17,7 +17,7 @@ export function placeOfColumn(index: number, { firstIndex, hasSnapshot }: LogPla
 export function columnsInSight(
   plan: LogPlan,
   seen: { readonly widthPx: number; readonly scrollPx: number; readonly remPx: number; readonly isAtEnd: boolean },
-): Columns {
+): LogColumnRange {
   const { firstIndex, lastIndex } = plan;
   const widthRem = seen.widthPx > 0 ? seen.widthPx / seen.remPx : WIDTH_GUESSED_REM;
   const count = Math.ceil(widthRem / COLUMN_REM) + 2;

@@ -1,4 +1,4 @@
-import type { LogRow, LogStanding } from '../../worlds/replicated-queue/logGrid.ts';
+import type { LogEntryStatus, LogRow } from '../../worlds/replicated-queue/logGrid.ts';
 
 /** What stands at a place of a row, in sentences. `name`: what people call the server. */
 export function placeInWords(row: LogRow, index: number, name: string): string {
@@ -18,7 +18,7 @@ export function placeInWords(row: LogRow, index: number, name: string): string {
   return `${name} has no entry ${index}.${gone}`;
 }
 
-const STANDINGS: { readonly [standing in LogStanding]: string } = {
+const STANDINGS: { readonly [standing in LogEntryStatus]: string } = {
   applied: 'The server knows that it is committed, and has applied it.',
   committed: 'The server knows that it is committed, but has not applied it yet.',
   uncommitted: 'The server does not know whether it is committed.',

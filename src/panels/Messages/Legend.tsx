@@ -1,5 +1,5 @@
 import type { ReactNode, Ref } from 'react';
-import { colourOf, SIGN_SIZES } from '../../stage/spaceTime/crossing.ts';
+import { getMessageColour, SYMBOL_SIZES } from '../../stage/spaceTime/crossing.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { marksOf } from '../Stage/faces.ts';
 import { Marks } from '../Stage/Marks.tsx';
@@ -24,12 +24,12 @@ export function Legend({ world, bottom, ref }: LegendProps) {
                 <path
                   d="M-11 6L11 -6"
                   className={styles.line}
-                  style={{ stroke: colourOf(face) }}
+                  style={{ stroke: getMessageColour(face) }}
                   strokeDasharray={face.isHollow ? '5 4' : undefined}
                 />
               </Sign>
             ) : (
-              <Sign width={SIGN_SIZES[face.form].width}>
+              <Sign width={SYMBOL_SIZES[face.form].width}>
                 <Marks marks={marksOf(face, 1, false)} />
               </Sign>
             )}

@@ -1,5 +1,5 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { Room } from '../../stage/picture.ts';
+import type { Viewport } from '../../stage/picture.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { cx, Lazy, VisuallyHidden } from '../../ui/index.ts';
 import type { Show } from '../Stage/index.ts';
@@ -18,7 +18,7 @@ import { useWalking } from './useWalking.ts';
 
 export type MessagesProps = {
   /** What floats over it, in pixels: actions above, the caption below. */
-  readonly insets: Room['insets'];
+  readonly insets: Viewport['insets'];
   /** Hears where something may float without hiding the answer. */
   readonly onShow?: ((show: Pick<Show, 'quietPlace'>) => void) | undefined;
 };

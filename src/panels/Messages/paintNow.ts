@@ -1,10 +1,10 @@
 import type { Micros } from '../../kernel/types.ts';
-import { widthOfNumber } from '../../stage/parts/text.ts';
-import { linkOf } from '../../stage/spaceTime/chain.ts';
-import type { Found, LaneStop } from '../../stage/spaceTime/finding.ts';
-import { pointOf, scaleOf } from '../../stage/spaceTime/lanes.ts';
+import { estimateNumberWidth } from '../../stage/parts/text.ts';
+import { findChainMessage } from '../../stage/spaceTime/chain.ts';
+import type { DiagramTarget, LaneStop } from '../../stage/spaceTime/finding.ts';
+import { createTimeScale, toDiagramPoint } from '../../stage/spaceTime/lanes.ts';
 import type { TimeWindow } from '../../stage/spaceTime/timeWindow.ts';
-import type { Told } from '../../stage/spaceTime/told.ts';
+import type { TraceSegment } from '../../stage/spaceTime/told.ts';
 import { formatTime } from '../../ui/index.ts';
 import { type Brush, timesOn } from './paintPicture.ts';
 
@@ -12,8 +12,8 @@ export type Now = {
   readonly window: TimeWindow;
   readonly viewMicros: Micros;
   readonly frontierMicros: Micros;
-  readonly told: readonly Told[];
-  readonly pointed: Found | undefined;
+  readonly told: readonly TraceSegment[];
+  readonly pointed: DiagramTarget | undefined;
   readonly stop: LaneStop | undefined;
 };
 
@@ -23,7 +23,7 @@ const VEIL = 0.62;
 /** The moment in view; what is pointed at, and the stop of whoever walks along a lane. */
 export function paintNow(brush: Brush, now: Now): void {
   const { pen, lanes, unit } = brush;
-  const { at } = scaleOf(lanes, now.window);
+  const { at } = createTimeScale(lanes, now.window);
   const here = at(now.viewMicros);
   const ends = at(now.frontierMicros);
   if (ends > here && here < lanes.end) {
@@ -35,15 +35,16 @@ export function paintNow(brush: Brush, now: Now): void {
     pen.globalAlpha = 1;
   }
   brush.inside(() => {
-    const link = now.pointed?.kind === 'entry' && now.pointed.isMessage ? linkOf(now.told, now.pointed.id) : undefined;
-    const [one, other] = [link && lanes.places.get(link.from), link && lanes.places.get(link.to)];
+    const link =
+      now.pointed?.kind === 'entry' && now.pointed.isMessage ? findChainMessage(now.told, now.pointed.id) : undefined;
+    const [one, other] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
     if (link !== undefined && one !== undefined && other !== undefined) {
       brush.stroke('var(--surface)', 6 * unit);
       brush.line(at(link.sentMicros), one, at(link.endMicros), other);
       brush.stroke('var(--accent)', 3 * unit);
       brush.line(at(link.sentMicros), one, at(link.endMicros), other);
     }
-    const across = now.stop && lanes.places.get(now.stop.address);
+    const across = now.stop && lanes.positions.get(now.stop.address);
     if (now.stop !== undefined && across !== undefined) {
       brush.dot(at(now.stop.atMicros), across, 9 * unit);
       brush.stroke('var(--surface)', 6 * unit);
@@ -69,9 +70,9 @@ function paintClock(brush: Brush, here: number, viewMicros: Micros): Span {
   const seconds = (Math.floor(viewMicros / 1_000) / 1_000).toFixed(3);
   const words = viewMicros < 60_000_000 ? `${seconds} s` : formatTime(viewMicros);
   const px = 13 * unit;
-  const [width, height] = [widthOfNumber(words, px) + 14 * unit, 23 * unit];
+  const [width, height] = [estimateNumberWidth(words, px) + 14 * unit, 23 * unit];
   const along = isWide ? Math.min(here, lanes.end - width / 2 + 6 * unit) : here;
-  const { x, y } = pointOf(lanes, along, isWide ? lanes.top - 15 * unit : lanes.top + width / 2 - 40 * unit);
+  const { x, y } = toDiagramPoint(lanes, along, isWide ? lanes.top - 15 * unit : lanes.top + width / 2 - 40 * unit);
   pen.beginPath();
   pen.roundRect(x - width / 2, y - height / 2, width, height, 5 * unit);
   brush.fill('var(--ink)');
@@ -93,7 +94,7 @@ function paintTimes(brush: Brush, window: TimeWindow, clock: Span | undefined): 
   brush.font(px, 450, true);
   pen.textAlign = isWide ? 'center' : 'right';
   for (const { along, words } of timesOn(lanes, window)) {
-    const half = (isWide ? widthOfNumber(words, px) : px) / 2 + 3 * unit;
+    const half = (isWide ? estimateNumberWidth(words, px) : px) / 2 + 3 * unit;
     if (clock !== undefined && along + half > clock.from && along - half < clock.to) continue;
     if (!isWide) brush.words(words, lanes.top - 8 * unit, along, 'var(--ink-soft)');
     else if (lanes.end - along >= 22 * unit) brush.words(words, along, lanes.top - 14 * unit, 'var(--ink-soft)');

@@ -1,13 +1,18 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Point } from '../../stage/parts/box.ts';
-import { widthOfWords } from '../../stage/parts/text.ts';
-import { inkOf, lineOfHue, softOfHue } from '../../stage/pen.ts';
-import { type LaneBand, PADDING } from '../../stage/spaceTime/bands.ts';
-import type { Chain, ChainSign, Link } from '../../stage/spaceTime/chain.ts';
-import { type Crossing, colourOf, type Density, type Sign } from '../../stage/spaceTime/crossing.ts';
-import { type Lanes, pointOf, scaleOf } from '../../stage/spaceTime/lanes.ts';
-import type { Standing } from '../../stage/spaceTime/laneWorld.ts';
-import { type TimeWindow, ticksIn } from '../../stage/spaceTime/timeWindow.ts';
+import { estimateTextWidth } from '../../stage/parts/text.ts';
+import { getSoftColour, getStrokeColour, getTextColour } from '../../stage/pen.ts';
+import { BAND_LABEL_PADDING, type LaneBand } from '../../stage/spaceTime/bands.ts';
+import type { CausalChain, ChainLabel, ChainMessage } from '../../stage/spaceTime/chain.ts';
+import {
+  type Density,
+  getMessageColour,
+  type MessageLines,
+  type MessageSymbol,
+} from '../../stage/spaceTime/crossing.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from '../../stage/spaceTime/lanes.ts';
+import type { LaneStatus } from '../../stage/spaceTime/laneWorld.ts';
+import { getTimeTicks, type TimeWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { marksOf } from '../Stage/faces.ts';
 import { paint, type Resolve } from '../Stage/paint.ts';
 
@@ -24,12 +29,12 @@ const LEAST = 0.4;
 const SHAPE = 0.72;
 
 export type Seen = {
-  readonly lanes: Lanes;
+  readonly lanes: LaneLayout;
   readonly window: TimeWindow;
   /** Stretches in which nobody led. */
   readonly leaderless: readonly TimeWindow[];
   readonly bands: readonly LaneBand[];
-  readonly crossing: Crossing;
+  readonly crossing: MessageLines;
 };
 
 /** Draws in places along the time and across it, whichever way it runs. */
@@ -39,7 +44,7 @@ export class Brush {
 
   constructor(
     readonly pen: CanvasRenderingContext2D,
-    readonly lanes: Lanes,
+    readonly lanes: LaneLayout,
     readonly resolve: Resolve,
   ) {
     this.unit = lanes.unit;
@@ -79,7 +84,7 @@ export class Brush {
   }
 
   dot(along: number, across: number, radius: number): void {
-    const { x, y } = pointOf(this.lanes, along, across);
+    const { x, y } = toDiagramPoint(this.lanes, along, across);
     this.pen.beginPath();
     this.pen.arc(x, y, radius, 0, 2 * Math.PI);
   }
@@ -124,7 +129,7 @@ export class Brush {
 }
 
 /** Lanes, what everybody was, and all messages. `signs`: what an answer that lies on them will write. */
-export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainSign[] | undefined): void {
+export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainLabel[] | undefined): void {
   const isBack = signs !== undefined;
   const { pen } = brush;
   paintTimes(brush, seen.window);
@@ -132,7 +137,7 @@ export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainSign
   brush.inside(() => {
     paintLeaderless(brush, seen);
     for (const band of seen.bands) paintBand(brush, band);
-    const { strokes, losses, signs: shapes, density } = seen.crossing;
+    const { strokes, losses, symbols: shapes, density } = seen.crossing;
     const shown = isBack ? STEPPED_BACK : 1;
     const thin = Math.max(LEAST, Math.min(1, MANY / seen.crossing.count));
     if (density !== undefined) paintDensity(brush, density, shown);
@@ -152,7 +157,7 @@ export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainSign
     paintLosses(brush, losses);
     pen.globalAlpha = 1;
     if (!isBack) for (const shape of shapes) paintShape(brush, shape);
-    brush.font(seen.lanes.wordsPx - 2, 650);
+    brush.font(seen.lanes.fontPx - 2, 650);
     pen.textAlign = 'left';
     for (const band of seen.bands) paintBandWords(brush, band, signs ?? []);
     if (!isBack) inviteToAsk(brush, seen);
@@ -162,12 +167,12 @@ export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainSign
 
 /** Round instants of a window, at their places. */
 export function timesOn(
-  lanes: Lanes,
+  lanes: LaneLayout,
   window: TimeWindow,
 ): readonly { readonly along: number; readonly words: string }[] {
   const { start, end, axis, unit } = lanes;
-  const { at } = scaleOf(lanes, window);
-  return ticksIn(window, (end - start) / (TICK[axis] * unit))
+  const { at } = createTimeScale(lanes, window);
+  return getTimeTicks(window, (end - start) / (TICK[axis] * unit))
     .map(({ atMicros, words }) => ({ along: at(atMicros), words }))
     .filter(({ along }) => along >= start && along <= end);
 }
@@ -193,7 +198,7 @@ function paintLanes(brush: Brush, { lanes }: Seen): void {
 const GROUND = 0.45;
 
 function paintLeaderless(brush: Brush, { lanes, window, leaderless }: Seen): void {
-  const { at } = scaleOf(lanes, window);
+  const { at } = createTimeScale(lanes, window);
   brush.fill('var(--state-failed-soft)');
   brush.pen.globalAlpha = GROUND;
   for (const { fromMicros, toMicros } of leaderless) brush.area(at(fromMicros), at(toMicros));
@@ -205,22 +210,23 @@ const INVITATIONS = ['nobody leads · why?', 'why?'];
 /** Where nobody led, the question stands between the lanes in the middle, if it has room. */
 function inviteToAsk(brush: Brush, { lanes, window, leaderless }: Seen): void {
   const { unit } = brush;
-  const { at } = scaleOf(lanes, window);
+  const { at } = createTimeScale(lanes, window);
   const middle = Math.floor(lanes.lanes.length / 2);
   const across = (lanes.lanes[middle - 1]!.at + lanes.lanes[middle]!.at) / 2;
   for (const { fromMicros, toMicros } of leaderless) {
     const [from, to] = [Math.max(lanes.start, at(fromMicros)), Math.min(lanes.end, at(toMicros))];
-    const room = to - from - 2 * PADDING * unit;
-    const widthOf = (words: string) => widthOfWords(words, PILL_WORDS * unit, true) + 2 * PILL_PADDING * unit;
+    const room = to - from - 2 * BAND_LABEL_PADDING * unit;
+    const widthOf = (words: string) => estimateTextWidth(words, PILL_WORDS * unit, true) + 2 * PILL_PADDING * unit;
     const words = INVITATIONS.find((one) => (lanes.axis === 'x' ? widthOf(one) : PILL * unit) <= room);
-    if (words !== undefined) paintPill(brush, pointOf(lanes, (from + to) / 2, across), widthOf(words), words, 'failed');
+    if (words !== undefined)
+      paintPill(brush, toDiagramPoint(lanes, (from + to) / 2, across), widthOf(words), words, 'failed');
   }
 }
 
-const faceOf = ({ hue, tone = 'waiting' }: Standing): string =>
-  hue === undefined ? `var(--state-${tone}-soft)` : softOfHue(hue);
-const edgeOf = ({ hue, tone = 'waiting' }: Standing): string =>
-  hue === undefined ? `var(--state-${tone})` : lineOfHue(hue);
+const faceOf = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+  hue === undefined ? `var(--state-${tone}-soft)` : getSoftColour(hue);
+const edgeOf = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+  hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
 
 function paintBand(brush: Brush, { standing, from, to, across }: LaneBand): void {
   const { pen, lanes, unit } = brush;
@@ -252,12 +258,12 @@ function paintBand(brush: Brush, { standing, from, to, across }: LaneBand): void
 function paintBandWords(
   brush: Brush,
   { standing, words, from, to, across }: LaneBand,
-  signs: readonly ChainSign[],
+  signs: readonly ChainLabel[],
 ): void {
   if (words === undefined) return;
   const { pen, lanes, unit } = brush;
-  const ink = standing.hue === undefined ? inkOf(standing.tone ?? 'waiting') : edgeOf(standing);
-  const padding = PADDING * unit;
+  const ink = standing.hue === undefined ? getTextColour(standing.tone ?? 'waiting') : edgeOf(standing);
+  const padding = BAND_LABEL_PADDING * unit;
   let start = from + padding;
   const width = pen.measureText(words).width;
   // Beside a number, or not at all.
@@ -265,7 +271,7 @@ function paintBandWords(
     if (sign.across === across && sign.along + sign.size / 2 > start && sign.along - sign.size / 2 < start + width)
       start = sign.along + sign.size / 2 + padding / 2;
   if (start + width > to) return;
-  const { x, y } = pointOf(lanes, start, across);
+  const { x, y } = toDiagramPoint(lanes, start, across);
   pen.save();
   pen.translate(x, y);
   if (lanes.axis === 'y') pen.rotate(Math.PI / 2);
@@ -276,7 +282,7 @@ function paintBandWords(
 function paintNames(brush: Brush, { lanes, bands }: Seen): void {
   const { pen, unit } = brush;
   const isWide = lanes.axis === 'x';
-  brush.font(lanes.wordsPx, 650);
+  brush.font(lanes.fontPx, 650);
   pen.textAlign = isWide ? 'right' : 'center';
   for (const { address, at, name } of lanes.lanes) {
     if (name === undefined) continue;
@@ -303,7 +309,7 @@ function paintLosses(brush: Brush, losses: readonly number[]): void {
   brush.pen.lineCap = 'butt';
 }
 
-function paintShape({ pen, unit, resolve }: Brush, { face, x, y }: Sign): void {
+function paintShape({ pen, unit, resolve }: Brush, { face, x, y }: MessageSymbol): void {
   pen.save();
   pen.translate(x, y);
   pen.scale(SHAPE, SHAPE);
@@ -319,7 +325,7 @@ const DEEPEST = 0.55;
  * Traffic that is too dense for lines: the more messages cross, the deeper. A pixel for each count, stretched between its
  * lanes: thousands of rectangles would take the browser ten times as long.
  */
-function paintDensity(brush: Brush, { steps, gaps, counts, most }: Density, shown: number): void {
+function paintDensity(brush: Brush, { steps, gaps, counts, maxCount: most }: Density, shown: number): void {
   const { pen, lanes } = brush;
   const small = document.createElement('canvas');
   [small.width, small.height] = [steps, gaps];
@@ -344,10 +350,10 @@ function paintDensity(brush: Brush, { steps, gaps, counts, most }: Density, show
 }
 
 /** An answer to "why?", bold and numbered. */
-export function paintChain(brush: Brush, chain: Chain, window: TimeWindow): void {
+export function paintChain(brush: Brush, chain: CausalChain, window: TimeWindow): void {
   const { pen, lanes, unit } = brush;
-  const { at } = scaleOf(lanes, window);
-  const acrossOf = (address: string) => lanes.places.get(address) ?? lanes.top;
+  const { at } = createTimeScale(lanes, window);
+  const acrossOf = (address: string) => lanes.positions.get(address) ?? lanes.top;
   brush.inside(() => {
     pen.lineCap = 'round';
     for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
@@ -370,13 +376,13 @@ export function paintChain(brush: Brush, chain: Chain, window: TimeWindow): void
 
 function paintLink(
   brush: Brush,
-  { from, to, sentMicros, endMicros, isLost, told, row }: Link,
+  { from, to, sentMicros, endMicros, isLost, told, row }: ChainMessage,
   at: (micros: Micros) => number,
 ) {
   const { lanes, unit, pen } = brush;
-  const [one, other] = [lanes.places.get(from), lanes.places.get(to)];
+  const [one, other] = [lanes.positions.get(from), lanes.positions.get(to)];
   if (one === undefined || other === undefined) return;
-  const colour = isLost ? 'var(--state-failed)' : colourOf(told.faces[row], 'var(--ink-soft)');
+  const colour = isLost ? 'var(--state-failed)' : getMessageColour(told.faces[row], 'var(--ink-soft)');
   const [start, end] = [at(sentMicros), at(endMicros)];
   brush.stroke('var(--surface)', 7 * unit);
   brush.line(start, one, end, other);
@@ -388,10 +394,10 @@ function paintLink(
 }
 
 /** The numbers of the sentences, and how long a silence was; over all else. */
-export function paintSigns(brush: Brush, signs: readonly ChainSign[]): void {
+export function paintSigns(brush: Brush, signs: readonly ChainLabel[]): void {
   const { pen, unit, lanes } = brush;
   for (const sign of signs) {
-    const { x, y } = pointOf(lanes, sign.along, sign.across);
+    const { x, y } = toDiagramPoint(lanes, sign.along, sign.across);
     pen.textAlign = 'center';
     if (sign.kind === 'number') {
       brush.dot(sign.along, sign.across, sign.size / 2);

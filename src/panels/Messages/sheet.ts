@@ -1,27 +1,40 @@
 import { createStore } from 'zustand/vanilla';
-import { meanOf } from '../../kernel/distributions.ts';
+import { distributionMean } from '../../kernel/distributions.ts';
 import type { Address, Micros, TraceEntry } from '../../kernel/types.ts';
 import { Retelling } from '../../playback/retelling.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Sides } from '../../stage/islands.ts';
 import type { Box, Point, Size } from '../../stage/parts/box.ts';
-import type { Face, Room } from '../../stage/picture.ts';
-import { bandsIn, type LaneBand, wordsOn } from '../../stage/spaceTime/bands.ts';
-import { boxesOf, type Chain, type ChainSign, chainOf, signsOf, spanOf } from '../../stage/spaceTime/chain.ts';
-import { type Crossing, type CrossingOptions, crossingOf } from '../../stage/spaceTime/crossing.ts';
-import { emptyPlace } from '../../stage/spaceTime/emptyPlace.ts';
-import { type Found, findAt, type LaneStop } from '../../stage/spaceTime/finding.ts';
-import { inOrder, type Lanes, planLanes, pointOf, scaleOf } from '../../stage/spaceTime/lanes.ts';
+import type { MessageAppearance, Viewport } from '../../stage/picture.ts';
+import { getBandLabelBoxes, getLaneBands, type LaneBand } from '../../stage/spaceTime/bands.ts';
+import {
+  buildCausalChain,
+  type CausalChain,
+  type ChainLabel,
+  getChainBoxes,
+  getChainTimeSpan,
+  placeChainLabels,
+} from '../../stage/spaceTime/chain.ts';
+import { layoutMessageLines, type MessageLineOptions, type MessageLines } from '../../stage/spaceTime/crossing.ts';
+import { placeDiagramOverlay } from '../../stage/spaceTime/emptyPlace.ts';
+import { type DiagramTarget, hitTestDiagram, type LaneStop } from '../../stage/spaceTime/finding.ts';
+import {
+  createTimeScale,
+  type LaneLayout,
+  layoutLanes,
+  sortByCast,
+  toDiagramPoint,
+} from '../../stage/spaceTime/lanes.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import {
-  around,
+  createTimeWindow,
+  getWindowWidth,
+  revealRange,
+  scrollToPlayhead,
   type TimeWindow,
-  widthOf,
-  windowFrom,
-  windowOn,
-  withMoment,
+  windowAround,
 } from '../../stage/spaceTime/timeWindow.ts';
-import { sidesIn, Told } from '../../stage/spaceTime/told.ts';
+import { getLastPartition, TraceSegment } from '../../stage/spaceTime/told.ts';
 import type { Step } from '../../telling/why.ts';
 import { bandsOf } from '../bandWords.ts';
 import type { Resolve } from '../Stage/paint.ts';
@@ -55,26 +68,26 @@ export type Canvases = {
  * messages are drawn when the window moves or more was told, an answer when there is one, the moment in view in each frame.
  */
 export function createSheet(session: Session, world: LaneWorld, canvases: Canvases, resolve: Resolve) {
-  const faces = new Map<string, Face>();
-  const retelling = new Retelling(session, () => new Told(world, faces));
-  let room: Room | undefined;
+  const faces = new Map<string, MessageAppearance>();
+  const retelling = new Retelling(session, () => new TraceSegment(world, faces));
+  let room: Viewport | undefined;
   let axis: 'x' | 'y' = 'x';
   let window: TimeWindow = firstWindow();
   let glide: { readonly from: TimeWindow; readonly to: TimeWindow; readonly startMs: number } | undefined;
-  let lanes: Lanes | undefined;
+  let lanes: LaneLayout | undefined;
   let sides: Sides = [];
   let isHeld = false;
   let movedMs = Number.NEGATIVE_INFINITY;
   let bands: readonly LaneBand[] = [];
   let leaderless: readonly TimeWindow[] = [];
-  let crossing: Crossing | undefined;
+  let crossing: MessageLines | undefined;
   let steps: readonly Pick<Step, 'entryIds' | 'silence'>[] | undefined;
   let askedId: number | undefined;
-  let chain: Chain | undefined;
-  let signs: readonly ChainSign[] = [];
+  let chain: CausalChain | undefined;
+  let signs: readonly ChainLabel[] = [];
   /** The answer has been brought into sight: more of it moves nothing. */
   let isShown = false;
-  let pointed: Found | undefined;
+  let pointed: DiagramTarget | undefined;
   let stop: LaneStop | undefined;
   let isFollowing = session.getState().playing;
   let isTold = false;
@@ -88,7 +101,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   /** What the canvas of the moment in view shows. */
   let drawnNow: readonly unknown[] = [];
   let frame: number | undefined;
-  const store = createStore<{ readonly chain: Chain | undefined }>(() => ({ chain: undefined }));
+  const store = createStore<{ readonly chain: CausalChain | undefined }>(() => ({ chain: undefined }));
 
   function usualWidth(): Micros {
     return OPENS_WITH_S * 1_000_000 * session.getState().opened.speed;
@@ -98,9 +111,9 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   function firstWindow(): TimeWindow {
     const { playing, viewMicros, untilMicros } = session.getState();
     const last = playing ? undefined : withoutLeader(viewMicros).at(-1);
-    if (last !== undefined) return around(last.fromMicros, last.toMicros, untilMicros, usualWidth());
+    if (last !== undefined) return windowAround(last.fromMicros, last.toMicros, untilMicros, usualWidth());
     const width = usualWidth();
-    return windowFrom(viewMicros - 0.8 * width, width, untilMicros);
+    return createTimeWindow(viewMicros - 0.8 * width, width, untilMicros);
   }
 
   /** When nobody led, up to an instant. At the beginning of a run nobody has led yet: that is no news. */
@@ -114,7 +127,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   const told = () => retelling.heard();
   const isStill = () => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? true;
 
-  function options(): CrossingOptions {
+  function options(): MessageLineOptions {
     const { frontier, frontierMicros, world: described } = session.getState();
     const { parameters } = frontier.view;
     const dues = new Map(frontier.view.inFlight().map(({ id, dueMicros }) => [id, dueMicros]));
@@ -126,7 +139,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
         const key = `${from} ${to}`;
         let mean = latencies.get(key);
         if (mean === undefined) {
-          mean = meanOf(described.kernel.link(from, to, parameters).latency);
+          mean = distributionMean(described.kernel.link(from, to, parameters).latency);
           latencies.set(key, mean);
         }
         return mean;
@@ -135,17 +148,17 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   }
 
   /** Who has a lane: all who ever had a part in what was told; on a narrow picture only those in the answer. */
-  function layOut(): Lanes {
+  function layOut(): LaneLayout {
     const { frontier, world: described } = session.getState();
     const present = new Set<Address>();
     for (const stretch of told()) {
-      for (const address of stretch.partners) present.add(address);
+      for (const address of stretch.participants) present.add(address);
     }
     const all = present.size > 0 ? present : new Set(frontier.view.addresses());
     const isNarrow = axis === 'y' && chain !== undefined && chain.addresses.size > 1;
     const shown = isNarrow ? [...all].filter((address) => chain!.addresses.has(address)) : all;
     const first = chain?.addresses;
-    return planLanes(inOrder(shown, described.cast), room!, axis, {
+    return layoutLanes(sortByCast(shown, described.cast), room!, axis, {
       nameOf: world.shortName,
       sides,
       ...(first !== undefined && { first }),
@@ -212,10 +225,11 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     if (ids.length + silences.length === 0) return;
     const [from, to] = ids.length > 0 ? retelling.stretchWith(ids) : [Number.POSITIVE_INFINITY, 0];
     if (!retelling.tell(Math.min(from, ...silences), Math.max(to, ...silences), TELL_MS)) return wake();
-    chain = chainOf(steps, told(), askedId);
+    chain = buildCausalChain(steps, told(), askedId);
     isStale = true;
-    const span = spanOf(chain);
-    if (span !== undefined && !isShown) goTo(windowOn(window, ...span, usualWidth(), session.getState().untilMicros));
+    const span = getChainTimeSpan(chain);
+    if (span !== undefined && !isShown)
+      goTo(revealRange(window, ...span, usualWidth(), session.getState().untilMicros));
     isShown = true;
   }
 
@@ -223,7 +237,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   function part(): void {
     if (isHeld || glide !== undefined) return;
     if (performance.now() - movedMs < SETTLES_MS) return wake();
-    const next = sidesIn(told(), window);
+    const next = getLastPartition(told(), window);
     if (JSON.stringify(next) === JSON.stringify(sides)) return;
     sides = next;
     isStale = true;
@@ -247,11 +261,12 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     const { playing, viewMicros, untilMicros, frontierMicros } = session.getState();
     findChain();
     glideOn();
-    if (isFollowing && glide === undefined) moveTo(withMoment(window, viewMicros, untilMicros, { follows: playing }));
+    if (isFollowing && glide === undefined)
+      moveTo(scrollToPlayhead(window, viewMicros, untilMicros, { follows: playing }));
     // One frame tells a part of the run, the next one draws it, now and then while there is much.
     const isDue = isStale || performance.now() - drawnMs > DRAWN_EVERY_MS;
     if (!isTold && !(isDue && hasJustTold)) {
-      const beside = BESIDE * widthOf(window);
+      const beside = BESIDE * getWindowWidth(window);
       isTold = retelling.tell(window.fromMicros - beside, window.toMicros + beside, TELL_MS);
       hasJustTold = !isTold;
       if (!isTold) return wake();
@@ -267,9 +282,12 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       const next = layOut();
       if (JSON.stringify(next) !== JSON.stringify(lanes)) lanes = next;
       leaderless = withoutLeader(frontierMicros);
-      bands = bandsIn(lanes!, told(), window, frontierMicros);
-      crossing = crossingOf(lanes!, told(), window, { ...options(), written: wordsOn(lanes!, bands) });
-      signs = chain === undefined ? [] : signsOf(chain, lanes!, window);
+      bands = getLaneBands(lanes!, told(), window, frontierMicros);
+      crossing = layoutMessageLines(lanes!, told(), window, {
+        ...options(),
+        labelBoxes: getBandLabelBoxes(lanes!, bands),
+      });
+      signs = chain === undefined ? [] : placeChainLabels(chain, lanes!, window);
     }
     // At first all of it is new to the browser: one thing a frame.
     if (isNew) {
@@ -307,7 +325,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
 
   const leave = session.subscribe((state, before) => {
     if (state.playing && !before.playing) isFollowing = true;
-    const isNear = before.frontierMicros <= window.toMicros + BESIDE * widthOf(window);
+    const isNear = before.frontierMicros <= window.toMicros + BESIDE * getWindowWidth(window);
     if (state.scenario !== before.scenario || (isNear && state.frontierMicros !== before.frontierMicros))
       isTold = false;
     if (state.viewMicros !== before.viewMicros && !state.playing) isFollowing = true;
@@ -316,7 +334,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   setVisibleRange({ window, show });
 
   return {
-    resize(next: Room, along: 'x' | 'y') {
+    resize(next: Viewport, along: 'x' | 'y') {
       room = next;
       axis = along;
       drawnNow = [];
@@ -368,7 +386,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       const margin = MARGIN * unit;
       const top = lanes.axis === 'x' ? lanes.top : insets.top;
       const free = { x: margin, y: top, width: size.width - 2 * margin, height: size.height - insets.bottom - top };
-      return emptyPlace(lanes, crossing, bands, free, boxesOf(chain, signs, lanes, window), sizes);
+      return placeDiagramOverlay(lanes, crossing, bands, free, getChainBoxes(chain, signs, lanes, window), sizes);
     },
     show,
     goTo,
@@ -377,21 +395,23 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
       isHeld = next;
       wake();
     },
-    microsAt: (place: number): Micros => scaleOf(lanes!, window).microsAt(place),
+    microsAt: (place: number): Micros => createTimeScale(lanes!, window).microsAt(place),
     placeOf(address: Address, atMicros: Micros): Point | undefined {
-      const across = lanes?.places.get(address);
-      return across === undefined ? undefined : pointOf(lanes!, scaleOf(lanes!, window).at(atMicros), across);
+      const across = lanes?.positions.get(address);
+      return across === undefined
+        ? undefined
+        : toDiagramPoint(lanes!, createTimeScale(lanes!, window).at(atMicros), across);
     },
-    find: (point: Point, reachPx: number): Found | undefined =>
+    find: (point: Point, reachPx: number): DiagramTarget | undefined =>
       lanes &&
       crossing &&
-      findAt(point, reachPx, lanes, told(), window, bands, {
+      hitTestDiagram(point, reachPx, lanes, told(), window, bands, {
         ...options(),
-        leastRank: crossing.leastRank,
+        minRank: crossing.minRank,
         // Beside an answer, a press on nothing closes it.
         leaderless: steps === undefined ? leaderless : [],
       }),
-    point(next: Found | undefined) {
+    point(next: DiagramTarget | undefined) {
       if (JSON.stringify(next) === JSON.stringify(pointed)) return;
       pointed = next;
       wake();

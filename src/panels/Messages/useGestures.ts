@@ -1,9 +1,9 @@
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import type { Session } from '../../playback/session.ts';
 import type { Point } from '../../stage/parts/box.ts';
-import type { Found } from '../../stage/spaceTime/finding.ts';
+import type { DiagramTarget } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
-import { type TimeWindow, widthOf, windowFrom, zoomed } from '../../stage/spaceTime/timeWindow.ts';
+import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
@@ -58,14 +58,14 @@ export function useGestures(
         sheet.show(moved(shown, sheet.microsAt(along + by) - sheet.microsAt(along), session.getState().untilMicros));
       } else {
         const factor = ZOOM_PER_PX ** (event.deltaY * (event.ctrlKey ? 6 : event.deltaMode === 1 ? 16 : 1));
-        sheet.show(zoomed(shown, factor, sheet.microsAt(along), session.getState().untilMicros));
+        sheet.show(zoomWindow(shown, factor, sheet.microsAt(along), session.getState().untilMicros));
       }
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
   }, [session, sheet, box]);
 
-  const say = (found: Found | undefined, at: Point) => {
+  const say = (found: DiagramTarget | undefined, at: Point) => {
     sheet!.point(found);
     setOver(found !== undefined);
     forget.current();
@@ -110,7 +110,7 @@ export function useGestures(
         // What was between two fingers stays between them.
         const [fixed, old, now] = [alongOf(other), alongOf(before), alongOf(at)];
         const factor = Math.abs(old - fixed) / Math.max(10, Math.abs(now - fixed));
-        sheet.show(zoomed(window, factor, sheet.microsAt(fixed), untilMicros()));
+        sheet.show(zoomWindow(window, factor, sheet.microsAt(fixed), untilMicros()));
       }
       held.current.set(event.pointerId, at);
     },
@@ -150,7 +150,7 @@ export function useGestures(
 }
 
 const moved = (window: TimeWindow, byMicros: number, untilMicros: number): TimeWindow =>
-  windowFrom(window.fromMicros + byMicros, widthOf(window), untilMicros);
+  createTimeWindow(window.fromMicros + byMicros, getWindowWidth(window), untilMicros);
 
 function isOnAxis(sheet: Sheet, { x, y }: Point): boolean {
   const { axis, top, start } = sheet.lanes()!;

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
-import { type LaneStop, nextStop, otherEnd, stopNear } from '../../stage/spaceTime/finding.ts';
+import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
-import { zoomed } from '../../stage/spaceTime/timeWindow.ts';
+import { zoomWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { askWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
@@ -60,7 +60,7 @@ export function useWalking(session: Session, sheet: Sheet | undefined, world: La
     const stop = sheet.stop();
     const isWide = lanes.axis === 'x';
     const last = addresses.find((one) => one === lane.current) ?? addresses[0]!;
-    const here = stop ?? stopNear(told, last, viewMicros);
+    const here = stop ?? nearestStop(told, last, viewMicros);
     switch (event.key) {
       case isWide ? 'ArrowRight' : 'ArrowDown':
       case isWide ? 'ArrowLeft' : 'ArrowUp': {
@@ -80,11 +80,11 @@ export function useWalking(session: Session, sheet: Sheet | undefined, world: La
         const by = event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : -1;
         const place = here === undefined ? 0 : addresses.indexOf(here.address) + (stop === undefined ? 0 : by);
         const next = addresses[Math.max(0, Math.min(addresses.length - 1, place))]!;
-        go(stopNear(told, next, here?.atMicros ?? viewMicros));
+        go(nearestStop(told, next, here?.atMicros ?? viewMicros));
         return true;
       }
       case 'Enter':
-        if (stop !== undefined) go(otherEnd(told, stop.id));
+        if (stop !== undefined) go(findOtherEnd(told, stop.id));
         return true;
       case 'w':
       case 'W':
@@ -93,10 +93,10 @@ export function useWalking(session: Session, sheet: Sheet | undefined, world: La
         return true;
       case '+':
       case '=':
-        sheet.goTo(zoomed(sheet.window(), ZOOM, viewMicros, untilMicros));
+        sheet.goTo(zoomWindow(sheet.window(), ZOOM, viewMicros, untilMicros));
         return true;
       case '-':
-        sheet.goTo(zoomed(sheet.window(), 1 / ZOOM, viewMicros, untilMicros));
+        sheet.goTo(zoomWindow(sheet.window(), 1 / ZOOM, viewMicros, untilMicros));
         return true;
       case '0':
         sheet.goTo({ fromMicros: 0, toMicros: untilMicros });

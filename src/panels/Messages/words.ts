@@ -1,26 +1,28 @@
 import { isKind } from '../../kernel/trace.ts';
 import type { TraceEntry } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
-import { spoken, spokenFirst } from '../../scenarios/names.ts';
-import { linkOf } from '../../stage/spaceTime/chain.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../scenarios/names.ts';
+import { findChainMessage } from '../../stage/spaceTime/chain.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
-import type { Told } from '../../stage/spaceTime/told.ts';
+import type { TraceSegment } from '../../stage/spaceTime/told.ts';
 import { formatDuration } from '../../ui/index.ts';
 
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */
-export function wordsOf(session: Session, world: LaneWorld, told: readonly Told[], entry: TraceEntry): string {
+export function wordsOf(session: Session, world: LaneWorld, told: readonly TraceSegment[], entry: TraceEntry): string {
   const { world: described } = session.getState();
   const { id, kind, address, causeId } = entry;
   if (isKind(entry, 'messageSent') || isKind(entry, 'messageDelivered') || isKind(entry, 'messageDropped')) {
     const isSent = entry.kind === 'messageSent';
     const [from, to] = isSent ? [address, entry.data.to] : [entry.data.from, address];
     const { message } = entry.data;
-    const link = linkOf(told, isSent ? id : causeId);
+    const link = findChainMessage(told, isSent ? id : causeId);
     const took = link && `${link.isLost ? 'lost after' : 'takes'} ${formatDuration(link.endMicros - link.sentMicros)}`;
     const says = world.read?.(message) ?? inWords(message.kind);
-    return `${spokenFirst(described, from)} to ${spoken(described, to)}: ${says}${took === undefined ? '' : ` (${took})`}`;
+    return `${withDisplayNamesCapitalised(described, from)} to ${withDisplayNames(described, to)}: ${says}${took === undefined ? '' : ` (${took})`}`;
   }
-  return described.tell(entry)?.text ?? `${spokenFirst(described, address)}: ${inWords(kind).toLowerCase()}`;
+  return (
+    described.tell(entry)?.text ?? `${withDisplayNamesCapitalised(described, address)}: ${inWords(kind).toLowerCase()}`
+  );
 }
 
 /** `requestVote` → "Request vote". */

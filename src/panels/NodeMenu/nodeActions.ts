@@ -1,5 +1,5 @@
 import type { Address, Command, ProcessView, WorldView } from '../../kernel/types.ts';
-import { commandsOf } from '../../scenarios/commands.ts';
+import { getCommands } from '../../scenarios/commands.ts';
 import type { CommandDescription, World } from '../../scenarios/types.ts';
 
 /** Something that can be done to a node now: a button of its menu. */
@@ -22,7 +22,7 @@ const REDRIVE_PER_SECOND = 1;
 export function nodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
-  const descriptions = commandsOf(world).filter((one) => one.on?.includes(process.kind));
+  const descriptions = getCommands(world).filter((one) => one.on?.includes(process.kind));
   const own = new Set(world.commands.map((one) => one.do));
   // What only this kind of node can do stands first, but for those that come later.
   const rankOf = ({ do: verb }: CommandDescription) => (LATER.includes(verb) ? 2 : own.has(verb) ? 0 : 1);

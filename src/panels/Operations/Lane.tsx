@@ -1,10 +1,10 @@
 import { memo } from 'react';
 import type { Micros } from '../../kernel/types.ts';
-import { spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
-import { widthOfWords } from '../../stage/parts/text.ts';
+import { estimateTextWidth } from '../../stage/parts/text.ts';
 import { cx, formatDuration } from '../../ui/index.ts';
-import type { ClientLane, Gap, OperationBar } from '../../worlds/replicated-queue/operationBars.ts';
+import type { ClientLane, OperationBar, UnavailabilityGap } from '../../worlds/replicated-queue/operationBars.ts';
 import { AddressChip } from '../parts/ItemChip.tsx';
 import styles from './Operations.module.css';
 import { MARKS, operationInWords, shortWords } from './words.ts';
@@ -30,7 +30,7 @@ type LaneProps = {
 
 /** One client: its operations as bars, those that were open at once below one another, and the gaps behind them. */
 export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, remPx, onChoose, onPoint }: LaneProps) {
-  const who = spokenFirst(world, lane.client);
+  const who = withDisplayNamesCapitalised(world, lane.client);
   return (
     <li className={styles.lane}>
       <div className={styles.head}>
@@ -66,11 +66,11 @@ export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, rem
   );
 }
 
-function GapMark({ gap: { x, width, micros, isOpen } }: { readonly gap: Gap }) {
+function GapMark({ gap: { x, width, micros, isOpen } }: { readonly gap: UnavailabilityGap }) {
   const words = `no answer for ${formatDuration(micros)}${isOpen ? ' so far' : ''}`;
   return (
     <span className={styles.gap} style={{ left: x, width }} title={words}>
-      <span className={cx(widthOfWords(words, WORDS_PX) > width - 8 && styles.hidden)}>{words}</span>
+      <span className={cx(estimateTextWidth(words, WORDS_PX) > width - 8 && styles.hidden)}>{words}</span>
     </span>
   );
 }
@@ -91,7 +91,7 @@ const Bar = memo(
     const { operation, look, x, width, line, ticks, markX } = bar;
     const { serial } = operation;
     const short = shortWords(operation, look);
-    const isWritten = widthOfWords(short, (WORDS_PX * remPx) / 16) <= width - 8;
+    const isWritten = estimateTextWidth(short, (WORDS_PX * remPx) / 16) <= width - 8;
     return (
       <>
         <button

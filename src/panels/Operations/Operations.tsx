@@ -1,21 +1,21 @@
 import { type KeyboardEvent, useCallback, useState } from 'react';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
 import type { Frame } from '../../playback/types.ts';
-import { spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import { Button, formatDuration, formatTime, Lamp, Panel, Segmented } from '../../ui/index.ts';
 import type { ReplicatedQueueLedger } from '../../worlds/replicated-queue/measures/ledger.ts';
 import {
-  type OperationsSeen,
   operationsInOrder,
-  operationsSeen,
+  type RecentOperations,
+  recentOperations,
 } from '../../worlds/replicated-queue/measures/operations.ts';
 import {
   axisTicks,
   type ClientLane,
   operationLanes,
-  placeOf,
   type TimeWindow,
+  timeToX,
   windowAround,
 } from '../../worlds/replicated-queue/operationBars.ts';
 import { getRaftView } from '../../worlds/replicated-queue/view.ts';
@@ -53,13 +53,13 @@ export function Operations() {
   const choose = useCallback((serial: number) => setChosen(serial), []);
   const point = useCallback((serial: number | undefined) => setPointed(serial), []);
 
-  const seen = frame.fold<OperationsSeen | undefined>(operationsSeen.id);
+  const seen = frame.fold<RecentOperations | undefined>(recentOperations.id);
   const clients = frame.view.addresses().filter((address) => address.startsWith('client-'));
   const operations = seen === undefined ? [] : operationsInOrder(seen);
   const viewMicros = frame.atMicros;
   const plotPx = width || WIDTH_GUESSED_PX;
-  const window = windowAround(viewMicros, microsOfMs(Number(span)));
-  const timeoutMicros = microsOfMs(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
+  const window = windowAround(viewMicros, msToMicros(Number(span)));
+  const timeoutMicros = msToMicros(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
   const lanes = operationLanes(operations, clients, { window, widthPx: plotPx, viewMicros, timeoutMicros });
   const drawn = lanes.flatMap(({ bars }) => bars);
   const judged = judgedAt(frame);
@@ -109,7 +109,12 @@ export function Operations() {
       <p className={styles.readout}>
         {read === undefined
           ? 'Point at a bar, or move to it with the arrow keys, to read it.'
-          : operationInWords(read.operation, read.look, spokenFirst(world, read.operation.client), viewMicros)}
+          : operationInWords(
+              read.operation,
+              read.look,
+              withDisplayNamesCapitalised(world, read.operation.client),
+              viewMicros,
+            )}
       </p>
       <Legend>
         {LOOKS.map(({ look, words }) => (
@@ -175,7 +180,7 @@ function Verdict({
 function notesOf(client: Address, frame: Frame): readonly string[] {
   const notes: string[] = [];
   const ledger = frame.fold<ReplicatedQueueLedger | undefined>('replicatedQueueLedger');
-  const side = ledger?.books.sides.get(client)?.side;
+  const side = ledger?.stats.sides.get(client)?.side;
   if (side !== undefined) notes.push(side === 'big' ? 'on the larger side' : 'on the smaller side');
   const unavailableMs = frame.figures.get(`unavailableMs:${client}`)?.value ?? 0;
   if (unavailableMs > 0) notes.push(`waited ${formatDuration(Math.round(unavailableMs) * 1000)}`);
@@ -185,7 +190,7 @@ function notesOf(client: Address, frame: Frame): readonly string[] {
 /** The moment that is looked at. */
 function Cursor({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx: number }) {
   const viewMicros = useSession((state) => state.viewMicros);
-  const x = Math.min(plotPx, Math.max(0, placeOf(viewMicros, window, plotPx)));
+  const x = Math.min(plotPx, Math.max(0, timeToX(viewMicros, window, plotPx)));
   return <li className={styles.cursor} style={{ left: x }} aria-hidden="true" />;
 }
 
@@ -193,7 +198,7 @@ function Axis({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx
   return (
     <div className={styles.axis} aria-hidden="true">
       {axisTicks(window, plotPx).map((at: Micros) => (
-        <span key={at} style={{ left: placeOf(at, window, plotPx) }}>
+        <span key={at} style={{ left: timeToX(at, window, plotPx) }}>
           {formatDuration(at)}
         </span>
       ))}

@@ -1,5 +1,5 @@
 import type { Frame, PromiseLamp } from '../../playback/types.ts';
-import { type History, verdictOf } from '../../promises/linearizability/index.ts';
+import { getHistoryVerdict, type History } from '../../promises/linearizability/index.ts';
 
 /** The promise's id in every world that has clients with a store. */
 const LINEARIZABLE = 'linearizable';
@@ -19,7 +19,7 @@ export function judgedAt(frame: Frame): Judged {
   const lamp = frame.promises.find(({ id }) => id === LINEARIZABLE);
   if (lamp?.verdict.kind !== 'broken') return { lamp, window: NONE };
   const { history } = frame.fold<{ readonly history: History<unknown, unknown, unknown> }>(LINEARIZABLE);
-  const verdict = verdictOf(history);
+  const verdict = getHistoryVerdict(history);
   if (verdict.kind !== 'broken') return { lamp, window: NONE };
   return { lamp, window: new Set(verdict.window.map(({ invokedEntryId }) => invokedEntryId)) };
 }

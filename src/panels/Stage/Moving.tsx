@@ -1,6 +1,6 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../stage/parts/box.ts';
-import type { Picture, PictureNode } from '../../stage/picture.ts';
+import type { Scene, SceneNode } from '../../stage/picture.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
 import { useTheSession } from '../useSession.ts';
 import { useWhyQuery } from '../whyStore.ts';
@@ -19,7 +19,7 @@ const LIVELY_SPEED_MOST = 4;
 /** More nodes than that are a crowd, in which single cards no longer glide. */
 const CROWD = 24;
 
-type Move = (svg: SVGSVGElement, before: readonly PictureNode[], after: readonly PictureNode[]) => void;
+type Move = (svg: SVGSVGElement, before: readonly SceneNode[], after: readonly SceneNode[]) => void;
 
 type Hand = {
   readonly move: Move;
@@ -33,7 +33,7 @@ export type MovingProps = {
   readonly show: Show;
   /** The elements of the nodes, and the nodes as they show them. */
   readonly svg: RefObject<SVGSVGElement | null>;
-  readonly nodes: readonly PictureNode[];
+  readonly nodes: readonly SceneNode[];
   readonly size: Size;
   /** A sentence is about some nodes, and all else is dimmed. */
   readonly isDim: boolean;
@@ -98,8 +98,8 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
     const drawing = started.current!;
     const { resolve, forget } = createResolve(probe.current!);
     const pen = createCanvas(drawing, resolve);
-    let adopted: Picture | undefined;
-    let painted: Picture | undefined;
+    let adopted: Scene | undefined;
+    let painted: Scene | undefined;
     let { opened } = session.getState();
     let moves: Moves | undefined;
     let pulsesEndMs: number | undefined;
@@ -155,7 +155,7 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
       frame = undefined;
       draw();
     };
-    const pulse = (before: Picture, after: Picture) => {
+    const pulse = (before: Scene, after: Scene) => {
       const pulses = pulsesBetween(before.nodes, after.nodes);
       if (pulses.length === 0) return;
       pulsesEndMs = performance.now() + PULSE_MS;

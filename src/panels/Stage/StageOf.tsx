@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Room } from '../../stage/picture.ts';
-import type { StageWorld } from '../../stage/stage.ts';
+import type { Viewport } from '../../stage/picture.ts';
+import type { SceneDescription } from '../../stage/stage.ts';
 import { cx, VisuallyHidden } from '../../ui/index.ts';
 import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreviewStore.ts';
@@ -20,15 +20,15 @@ import { useWalking } from './useWalking.ts';
 
 export type StageProps = {
   /** What floats over the stage, in pixels: actions above, the caption below. It keeps clear of them. */
-  readonly insets?: Room['insets'];
+  readonly insets?: Viewport['insets'];
   /** Hears what is drawn, and again when the stage has another size. */
   readonly onShow?: ((show: Show) => void) | undefined;
 };
 
-const NO_INSETS: Room['insets'] = { top: 0, bottom: 0 };
+const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
 
 /** The stage of a world, from its description. */
-export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: StageWorld }) {
+export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
   const box = useRef<HTMLElement>(null);
   const measure = useRef<HTMLElement>(null);
   const heading = useId();
@@ -49,8 +49,8 @@ function Drawing({
   room,
   onShow,
 }: {
-  readonly world: StageWorld;
-  readonly room: Room;
+  readonly world: SceneDescription;
+  readonly room: Viewport;
   readonly onShow: StageProps['onShow'];
 }) {
   const session = useTheSession();

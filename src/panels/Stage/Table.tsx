@@ -1,5 +1,5 @@
 import { memo, useDeferredValue, useRef } from 'react';
-import type { PictureNode } from '../../stage/picture.ts';
+import type { SceneNode } from '../../stage/picture.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 
@@ -7,7 +7,7 @@ import { useSession } from '../useSession.ts';
 const EVERY_MS = 2_000;
 
 /** The stage in words, for those who don't see it. */
-export function Table({ nodes }: { readonly nodes: readonly PictureNode[] }) {
+export function Table({ nodes }: { readonly nodes: readonly SceneNode[] }) {
   const isPlaying = useSession((state) => state.playing);
   const kept = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();
@@ -16,7 +16,7 @@ export function Table({ nodes }: { readonly nodes: readonly PictureNode[] }) {
   return <Written nodes={useDeferredValue(kept.current.nodes)} />;
 }
 
-const Written = memo(function Written({ nodes }: { readonly nodes: readonly PictureNode[] }) {
+const Written = memo(function Written({ nodes }: { readonly nodes: readonly SceneNode[] }) {
   return (
     <VisuallyHidden>
       <table>

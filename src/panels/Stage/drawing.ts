@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Point, Size } from '../../stage/parts/box.ts';
-import type { Flow, Gauge, Mark, Traveller } from '../../stage/picture.ts';
-import { standOn } from '../../stage/ways.ts';
+import type { EdgeFlow, Gauge, Mark, Sprite } from '../../stage/picture.ts';
+import { pointOnEdge } from '../../stage/ways.ts';
 import { formatNumber } from '../../words/format.ts';
 import { type Change, changed } from './changes.ts';
 import { createFlows, type ShownFlow } from './flows.ts';
@@ -20,7 +20,7 @@ import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
 
 /** Someone on the way, with the number of its look and of its way. */
 export type Moving = Pick<
-  Traveller,
+  Sprite,
   'kind' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 > & {
   readonly look: Id;
@@ -37,7 +37,7 @@ export type Scene = {
   readonly ratio: number;
   readonly moving: readonly Moving[];
   readonly rings: readonly Gauge[];
-  readonly flows: readonly Flow[];
+  readonly flows: readonly EdgeFlow[];
 };
 
 /** What changes with each frame. */
@@ -244,7 +244,7 @@ function drawRing(pen: Pen, ring: Gauge, path: Path2D, { viewMicros, inSteps }: 
 /** The way that a message has come tells who sent it. */
 function drawTail(
   pen: Pen,
-  { kind, points, tail }: Moving & Pick<Traveller, 'points'>,
+  { kind, points, tail }: Moving & Pick<Sprite, 'points'>,
   { share, opacity }: Stand,
   unit: number,
   resolve: Resolve,
@@ -257,7 +257,7 @@ function drawTail(
   pen.beginPath();
   const start = isLost ? Math.max(0, share - LOST_TAIL) : 0;
   for (let step = 0; step <= TAIL_STEPS; step++) {
-    const { x, y } = standOn({ points }, start + ((share - start) * step) / TAIL_STEPS);
+    const { x, y } = pointOnEdge({ points }, start + ((share - start) * step) / TAIL_STEPS);
     pen.lineTo(x, y);
   }
   pen.stroke();

@@ -1,12 +1,12 @@
-import type { Flow } from '../../stage/picture.ts';
+import type { EdgeFlow } from '../../stage/picture.ts';
 
 /** A way as it is drawn: how many are on it, and how many a second, where that can be said. */
-export type ShownFlow = Pick<Flow, 'key' | 'd' | 'at'> & {
+export type ShownFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {
   readonly load: number;
   readonly perSecond: number | undefined;
 };
 
-type Seen = { readonly flow: Flow; readonly sinceMs: number; readonly lastMs: number; readonly load: number };
+type Seen = { readonly flow: EdgeFlow; readonly sinceMs: number; readonly lastMs: number; readonly load: number };
 
 /** The load follows what is there within about this long; single messages would make it flicker. */
 const FOLLOWS_MS = 800;
@@ -25,7 +25,7 @@ export function createFlows() {
   let lastMs: number | undefined;
   return {
     /** How the ways look now, at a moment of wall time. */
-    look(flows: readonly Flow[], nowMs: number): readonly ShownFlow[] {
+    look(flows: readonly EdgeFlow[], nowMs: number): readonly ShownFlow[] {
       const share = 1 - Math.exp((lastMs === undefined ? 0 : lastMs - nowMs) / FOLLOWS_MS);
       lastMs = nowMs;
       for (const flow of flows) {

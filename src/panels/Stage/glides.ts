@@ -1,5 +1,5 @@
 import { easeBackOut, easeBounceOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
-import { between } from '../../stage/parts/transform.ts';
+import { interpolateTransform } from '../../stage/parts/transform.ts';
 import type { Mark } from '../../stage/picture.ts';
 import { MOVE_MS, startOfMove } from './moves.ts';
 
@@ -50,7 +50,7 @@ const comingDown = (sinceMs: number): Glide => ({
 const going = (from: string, sinceMs: number, ms: number, ease: (share: number) => number): Glide => ({
   sinceMs,
   ms,
-  at: (mark, share) => having(mark, { transform: between(from, transformOf(mark), ease(share)) }),
+  at: (mark, share) => having(mark, { transform: interpolateTransform(from, transformOf(mark), ease(share)) }),
 });
 
 const isOn = ({ sinceMs, ms }: Glide, nowMs: number) => nowMs - sinceMs < ms;

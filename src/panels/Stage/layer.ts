@@ -1,4 +1,4 @@
-import { extentOf } from '../../stage/extent.ts';
+import { getMarkBounds } from '../../stage/extent.ts';
 import { type Box, overlap, type Size } from '../../stage/parts/box.ts';
 import type { Mark } from '../../stage/picture.ts';
 import { paint, type Resolve } from './paint.ts';
@@ -35,7 +35,7 @@ export function createLayer(resolve: Resolve) {
       const [before, now] = [painted, new Set(marks)];
       painted = now;
       const placeOf = (mark: Mark): Box[] => {
-        const extent = extentOf(mark);
+        const extent = getMarkBounds(mark);
         return extent === undefined ? [] : [onPixels(extent, ratio)];
       };
       const damaged =

@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types.ts';
 import type { Point } from '../../stage/parts/box.ts';
-import type { Traveller } from '../../stage/picture.ts';
-import { standOn } from '../../stage/ways.ts';
+import type { Sprite } from '../../stage/picture.ts';
+import { pointOnEdge } from '../../stage/ways.ts';
 
 /** Where a traveller is at an instant. */
 export type Stand = Point & {
@@ -11,7 +11,7 @@ export type Stand = Point & {
 };
 
 type Moved = Pick<
-  Traveller,
+  Sprite,
   'kind' | 'points' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 >;
 
@@ -32,5 +32,5 @@ export function standOf(traveller: Moved, viewMicros: Micros, inSteps = false): 
     inSteps && !isThere ? (Math.min(WAY_STEPS - 1, Math.floor(walked * WAY_STEPS)) + 0.5) / WAY_STEPS : walked;
   const brokeMicros = startMicros + stop * (endMicros - startMicros);
   const left = kind === 'lost' ? (goneMicros - viewMicros) / Math.max(1, (goneMicros - brokeMicros) * FADING_SHARE) : 1;
-  return { ...standOn({ points }, share, asidePx), share, opacity: traveller.opacity * Math.min(1, left) };
+  return { ...pointOnEdge({ points }, share, asidePx), share, opacity: traveller.opacity * Math.min(1, left) };
 }

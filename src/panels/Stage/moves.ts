@@ -1,5 +1,5 @@
-import { type Box, centreOf, type Point } from '../../stage/parts/box.ts';
-import type { PictureNode } from '../../stage/picture.ts';
+import { type Box, getCentre, type Point } from '../../stage/parts/box.ts';
+import type { SceneNode } from '../../stage/picture.ts';
 
 export const MOVE_MS = 320;
 /** Less than that is no move, in pixels. */
@@ -7,7 +7,7 @@ const LEAST_PX = 2;
 
 /** How to shift and scale a node in its new place so that it is seen in the old one. Undefined where it has not moved. */
 export function startOfMove(old: Box, body: Box): (Point & { readonly scale: number }) | undefined {
-  const [from, to] = [centreOf(old), centreOf(body)];
+  const [from, to] = [getCentre(old), getCentre(body)];
   if (Math.abs(from.x - to.x) < LEAST_PX && Math.abs(from.y - to.y) < LEAST_PX) return undefined;
   const scale = old.width / body.width;
   return { x: from.x - to.x * scale, y: from.y - to.y * scale, scale };
@@ -19,8 +19,8 @@ export type Moves = { readonly isOver: () => boolean };
 /** Lets the elements of those who have another place now go there, all at once. Undefined where nobody moved. */
 export function moveNodes(
   svg: SVGSVGElement,
-  before: readonly PictureNode[],
-  after: readonly PictureNode[],
+  before: readonly SceneNode[],
+  after: readonly SceneNode[],
 ): Moves | undefined {
   const olds = new Map(before.map((node) => [node.address, node]));
   const animations: Animation[] = [];

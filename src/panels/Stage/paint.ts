@@ -1,4 +1,4 @@
-import { stepsOf } from '../../stage/parts/transform.ts';
+import { parseTransform } from '../../stage/parts/transform.ts';
 import type { Mark } from '../../stage/picture.ts';
 
 /** What a colour or a font of the page's style is at present, as a canvas understands it. */
@@ -74,7 +74,7 @@ function box(x: number, y: number, width: number, height: number, radius: number
 }
 
 function transform(context: Brush, text: string): void {
-  for (const { name, numbers } of stepsOf(text)) {
+  for (const { name, numbers } of parseTransform(text)) {
     const [a = 0, b] = numbers;
     if (name === 'translate') context.translate(a, b ?? 0);
     else if (name === 'rotate') context.rotate((a * Math.PI) / 180);

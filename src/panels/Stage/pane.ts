@@ -1,7 +1,7 @@
 import type { Session } from '../../playback/session.ts';
 import type { Size } from '../../stage/parts/box.ts';
-import type { PictureNode } from '../../stage/picture.ts';
-import type { StageWorld } from '../../stage/stage.ts';
+import type { SceneNode } from '../../stage/picture.ts';
+import type { SceneDescription } from '../../stage/stage.ts';
 import { createCanvas } from './canvas.ts';
 import { createDrawing } from './drawing.ts';
 import { paint, type Resolve } from './paint.ts';
@@ -21,7 +21,7 @@ const EDGE_PX = 10;
 
 export function createPane(
   session: Session,
-  stage: StageWorld,
+  stage: SceneDescription,
   { size, ratio }: { readonly size: Size; readonly ratio: number },
   resolve: Resolve,
   clock: () => number,
@@ -94,7 +94,7 @@ export function createPane(
 }
 
 /** Round whoever is meant, as on the page (`NodeMark.tsx`). */
-function ringOf({ body, isRound }: PictureNode, unit: number): Path2D {
+function ringOf({ body, isRound }: SceneNode, unit: number): Path2D {
   const grow = 4 * unit;
   const [width, height] = [body.width + 2 * grow, body.height + 2 * grow];
   const ring = new Path2D();

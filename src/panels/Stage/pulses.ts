@@ -1,6 +1,6 @@
 import { easeQuadOut } from 'd3-ease';
-import { type Box, centreOf } from '../../stage/parts/box.ts';
-import type { PictureNode } from '../../stage/picture.ts';
+import { type Box, getCentre } from '../../stage/parts/box.ts';
+import type { SceneNode } from '../../stage/picture.ts';
 import type { Resolve } from './paint.ts';
 
 export const PULSE_MS = 600;
@@ -12,7 +12,7 @@ const CORNER_PX = 12;
 export type Pulse = { readonly body: Box; readonly isRound: boolean; readonly isCrash: boolean };
 
 /** One for each node that had another role in the picture before. */
-export function pulsesBetween(before: readonly PictureNode[], after: readonly PictureNode[]): Pulse[] {
+export function pulsesBetween(before: readonly SceneNode[], after: readonly SceneNode[]): Pulse[] {
   const pulses: Pulse[] = [];
   for (const [place, { address, role, state, body, isRound }] of after.entries()) {
     if (role === undefined) continue;
@@ -31,7 +31,7 @@ export function drawPulse(
 ): void {
   const share = easeQuadOut(ageMs / PULSE_MS);
   const [width, height] = [body.width + share * GROWTH_PX, body.height + share * GROWTH_PX];
-  const { x, y } = centreOf(body);
+  const { x, y } = getCentre(body);
   pen.globalAlpha = 0.7 * (1 - share);
   pen.strokeStyle = resolve(isCrash ? 'var(--state-failed)' : 'var(--state-active)');
   pen.lineWidth = isCrash ? 6 : 4;

@@ -4,12 +4,19 @@ import { recentDropsOf } from '../../playback/folds.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Box, Size } from '../../stage/parts/box.ts';
-import type { Furniture, Picture, PictureNode, Room } from '../../stage/picture.ts';
-import { quietPlace } from '../../stage/quietPlace.ts';
-import { type Plan, pictureOf, planKey, planStage, type StageOptions, type StageWorld } from '../../stage/stage.ts';
+import type { Scene, SceneNode, SceneObject, Viewport } from '../../stage/picture.ts';
+import { placeOverlay } from '../../stage/quietPlace.ts';
+import {
+  buildScene,
+  getLayoutKey,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../stage/stage.ts';
 
 /** What React draws of a picture: only events change it, and never all of it. */
-export type Elements = Pick<Picture, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
+export type Elements = Pick<Scene, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;
 
 /** While the canvas has the figures, what is said of the nodes is renewed this often: nobody listens faster. */
 const SAID_EVERY_MS = 1_000;
@@ -24,8 +31,8 @@ type Seen = Pick<SessionState, 'frame' | 'selection' | 'playing' | 'speed' | 'sc
  * The pictures of one session on one stage. A new one is made where an event, a look or an action may have changed it; what
  * moves with time alone is read from the same picture.
  */
-export function createShow(session: Session, world: StageWorld, room: Room) {
-  let plan: { readonly key: string; readonly made: Plan } | undefined;
+export function createShow(session: Session, world: SceneDescription, room: Viewport) {
+  let plan: { readonly key: string; readonly made: SceneLayout } | undefined;
   let seen: Seen = session.getState();
   let picture = draw(seen);
   let isPainted = () => false;
@@ -36,11 +43,11 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
   /** Which picture the store's elements come from, and when they were taken. */
   let taken = { scenario: session.getState().scenario, picture, atMs: performance.now(), isWhole: true };
 
-  function draw(state: Seen): Picture {
+  function draw(state: Seen): Scene {
     const { frame, selection, playing, speed } = state;
     const { view } = frame;
     const { viewMicros, tell } = session.getState();
-    const options: StageOptions = {
+    const options: SceneOptions = {
       selection,
       speed: playing ? speed : undefined,
       drops: recentDropsOf(frame),
@@ -51,9 +58,9 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
           ? world.visitedBy?.(tell({ itemId: selection.id, untilMicros: viewMicros }).map(({ entry }) => entry))
           : undefined,
     };
-    const key = planKey(world, view, room);
-    if (plan?.key !== key) plan = { key, made: planStage(world, view, options, room) };
-    return pictureOf(world, plan.made, view, viewMicros, options);
+    const key = getLayoutKey(world, view, room);
+    if (plan?.key !== key) plan = { key, made: layoutScene(world, view, options, room) };
+    return buildScene(world, plan.made, view, viewMicros, options);
   }
 
   /** Makes a new picture if anything happened. */
@@ -104,7 +111,7 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
       const { size, unit, insets } = room;
       const margin = FLOAT_MARGIN * unit;
       const height = size.height - insets.top - insets.bottom;
-      return quietPlace(picture, { x: margin, y: insets.top, width: size.width - 2 * margin, height }, sizes);
+      return placeOverlay(picture, { x: margin, y: insets.top, width: size.width - 2 * margin, height }, sizes);
     },
     /** The nodes that exchange messages with this one. */
     peersOf(address: Address): readonly Address[] {
@@ -114,7 +121,7 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
         ({ group: { as, members } }) => as === 'ring' && members.includes(address),
       );
       const peers = [
-        ...(world.alsoTalk?.(frame.view) ?? []).filter((ends) => ends.includes(address)).flat(),
+        ...(world.hiddenLinks?.(frame.view) ?? []).filter((ends) => ends.includes(address)).flat(),
         ...links.filter((ends) => ends.includes(address)).flat(),
         ...rings.flatMap(({ group }) => group.members),
       ];
@@ -128,7 +135,7 @@ export function createShow(session: Session, world: StageWorld, room: Room) {
 }
 
 /** A node that has changed only in what the canvas draws stays the same object for React. */
-function kept<One extends Furniture>(before: readonly One[], after: readonly One[]): readonly One[] {
+function kept<One extends SceneObject>(before: readonly One[], after: readonly One[]): readonly One[] {
   const olds = new Map(before.map((one) => [one.key, one]));
   return after.map((one) => {
     const old = olds.get(one.key);
@@ -137,7 +144,7 @@ function kept<One extends Furniture>(before: readonly One[], after: readonly One
 }
 
 /** The nodes as they are now, with the marks that they had. */
-function said(before: readonly PictureNode[], after: readonly PictureNode[]): readonly PictureNode[] {
+function said(before: readonly SceneNode[], after: readonly SceneNode[]): readonly SceneNode[] {
   const olds = new Map(before.map((one) => [one.key, one]));
   return kept(
     before,
@@ -146,12 +153,14 @@ function said(before: readonly PictureNode[], after: readonly PictureNode[]): re
 }
 
 /** Nobody has come, gone or moved. */
-const standAlike = (a: readonly PictureNode[], b: readonly PictureNode[]): boolean =>
+const standAlike = (a: readonly SceneNode[], b: readonly SceneNode[]): boolean =>
   a.length === b.length && a.every(({ box }, i) => box === b[i]!.box);
 
-const isDrawnAlike = (a: Furniture, b: Furniture): boolean =>
+const isDrawnAlike = (a: SceneObject, b: SceneObject): boolean =>
   a === b ||
-  (Object.keys(b) as (keyof Furniture)[]).every((part) => part === 'gauges' || part === 'cards' || a[part] === b[part]);
+  (Object.keys(b) as (keyof SceneObject)[]).every(
+    (part) => part === 'gauges' || part === 'cards' || a[part] === b[part],
+  );
 
 /** `requestVote` → "Request vote". */
 function inWords(kind: string): string {

@@ -1,22 +1,28 @@
 import { recentDropsOf } from '../../playback/folds.ts';
 import type { Frame } from '../../playback/types.ts';
 import type { Size } from '../../stage/parts/box.ts';
-import type { Mark, Traveller } from '../../stage/picture.ts';
-import { type Plan, pictureOf, planStage, type StageOptions, type StageWorld } from '../../stage/stage.ts';
+import type { Mark, Sprite } from '../../stage/picture.ts';
+import {
+  buildScene,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../stage/stage.ts';
 import { brokenMarksOf, marksOf } from './faces.ts';
 import { gaugeAt } from './gauge.ts';
 import { standOf } from './motion.ts';
 
 /** A moment of a run as marks alone: also what the stage draws on its canvas, because it moves. */
 export function stillOf(
-  stage: StageWorld,
+  stage: SceneDescription,
   frame: Frame,
   size: Size,
-): { readonly plan: Plan; readonly marks: readonly Mark[] } {
+): { readonly plan: SceneLayout; readonly marks: readonly Mark[] } {
   const { atMicros } = frame;
-  const options: StageOptions = { drops: recentDropsOf(frame), fold: (id) => frame.fold(id) };
-  const plan = planStage(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
-  const picture = pictureOf(stage, plan, frame.view, atMicros, options);
+  const options: SceneOptions = { drops: recentDropsOf(frame), fold: (id) => frame.fold(id) };
+  const plan = layoutScene(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
+  const picture = buildScene(stage, plan, frame.view, atMicros, options);
   const all = [...picture.furniture, ...picture.nodes];
   const marks = [
     ...picture.ground,
@@ -27,7 +33,7 @@ export function stillOf(
   return { plan, marks };
 }
 
-function travellerAt(traveller: Traveller, atMicros: number): readonly Mark[] {
+function travellerAt(traveller: Sprite, atMicros: number): readonly Mark[] {
   const stand = standOf(traveller, atMicros);
   if (stand === undefined) return [];
   const { face, kind } = traveller;

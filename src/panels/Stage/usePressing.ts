@@ -1,8 +1,8 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useCallback, useRef, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
-import { nodeAt, type Picked, pick } from '../../stage/picking.ts';
-import { pointAt } from '../../stage/traffic.ts';
+import { type HitTarget, hitTest, nodeAt } from '../../stage/picking.ts';
+import { getSpritePosition } from '../../stage/traffic.ts';
 import type { Rect } from '../../ui/index.ts';
 import { canTap, tap } from '../actions.ts';
 import { isEditingRemark, toggleRemarkTarget } from '../remarkStore.ts';
@@ -61,9 +61,9 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
   const pickedAt = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }) => {
     const { left, top } = svg.current!.getBoundingClientRect();
     const at = { x: clientX - left, y: clientY - top };
-    return pick(show.picture(), session.getState().viewMicros, at, REACH_PX);
+    return hitTest(show.picture(), session.getState().viewMicros, at, REACH_PX);
   };
-  const openFor = (picked: Picked | undefined) => {
+  const openFor = (picked: HitTarget | undefined) => {
     if (picked?.kind === 'address') {
       svg.current!.querySelector<SVGGElement>(`[data-address="${picked.id}"]`)?.focus({ preventScroll: true });
       askNode(picked.id);
@@ -72,7 +72,7 @@ export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGE
     } else if (picked?.kind === 'message') {
       const traveller = show.picture().travellers.find(({ messageId }) => messageId === picked.id)!;
       const { left, top } = svg.current!.getBoundingClientRect();
-      const { x, y } = pointAt(traveller, session.getState().viewMicros)!;
+      const { x, y } = getSpritePosition(traveller, session.getState().viewMicros)!;
       const at = { left: left + x - REACH_PX / 2, top: top + y - REACH_PX / 2, width: REACH_PX, height: REACH_PX };
       ask({ kind: 'message', id: picked.id, jobId: traveller.jobId, at });
     } else {

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
-import type { Room } from '../../stage/picture.ts';
+import type { Viewport } from '../../stage/picture.ts';
 
 /** The measure is so many units wide, so that parts of a pixel count. */
 const MEASURE_UNITS = 100;
@@ -11,15 +11,15 @@ const MEASURE_UNITS = 100;
 export function useRoom(
   box: RefObject<HTMLElement | null>,
   measure: RefObject<HTMLElement | null>,
-  { top, bottom }: Room['insets'],
-): Room | undefined {
-  const [room, setRoom] = useState<Room>();
+  { top, bottom }: Viewport['insets'],
+): Viewport | undefined {
+  const [room, setRoom] = useState<Viewport>();
   useLayoutEffect(() => {
     const look = () => {
       const { clientWidth: width, clientHeight: height } = box.current!;
       if (width === 0 || height === 0) return;
       const unit = (measure.current!.offsetWidth || MEASURE_UNITS) / MEASURE_UNITS;
-      const next: Room = { size: { width, height }, unit, insets: { top, bottom } };
+      const next: Viewport = { size: { width, height }, unit, insets: { top, bottom } };
       setRoom((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
     };
     look();

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
-import { type Direction, neighbourOf } from '../../stage/picking.ts';
+import { type Direction, findNeighbour } from '../../stage/picking.ts';
 import type { Show } from './show.ts';
 
 const ARROWS: { readonly [key: string]: Direction } = {
@@ -27,7 +27,7 @@ export function useWalking(show: Show, svg: RefObject<SVGSVGElement | null>, pre
       else if (direction !== undefined || event.key === 'Home' || event.key === 'End') {
         const next =
           direction !== undefined
-            ? neighbourOf(all, address, direction)
+            ? findNeighbour(all, address, direction)
             : all.at(event.key === 'Home' ? 0 : -1)?.address;
         if (next !== undefined) svg.current?.querySelector<SVGGElement>(`[data-address="${next}"]`)?.focus();
       } else return;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { OFF } from '../../machines/statechart.ts';
-import { capital } from '../../telling/wording.ts';
+import { capitalise } from '../../telling/wording.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../ui/index.ts';
 import { clockWords } from '../clockWords.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
@@ -35,7 +35,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
     setOpenDrawer({ drawer: 'story', panel: 'inspector' });
   };
   const showKind = ({ isMain, processes }: ChartKind) => model.select(isMain ? undefined : processes[0]!.address);
-  const getKindName = ({ label, processes }: ChartKind) => capital(processes.length > 1 ? `${label}s` : label);
+  const getKindName = ({ label, processes }: ChartKind) => capitalise(processes.length > 1 ? `${label}s` : label);
   const getMenuItems = (): (MenuItem | 'line')[] => [
     { id: 'inspect', label: 'Inspect it', onSelect: inspect },
     ...kinds

@@ -4,9 +4,9 @@ import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address, ProcessView, WorldView } from '../../kernel/types.ts';
 import { getMachineProcess, hasStatechart, type MachineProcess } from '../../machines/machineProcess.ts';
 import { type ChartArrow, type ChartState, createStatechart, listStates, OFF } from '../../machines/statechart.ts';
-import { spokenFirst } from '../../scenarios/names.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
-import { capital } from '../../telling/wording.ts';
+import { capitalise } from '../../telling/wording.ts';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
 import { getInitials, getStateId, isCutOff } from './processState.ts';
 import { useTransitionLog } from './useTransitionLog.ts';
@@ -94,12 +94,12 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
     focused,
     lastStep: isCurrent && getStateId(focused) !== OFF ? log.getLastStepOf(focused.address) : undefined,
     getState,
-    getStateName: (id: string) => capital(getState(id).label),
+    getStateName: (id: string) => capitalise(getState(id).label),
     getArrowName: ({ from, to }: ChartArrow) =>
       from === to
-        ? `${capital(getState(from).label)} again`
-        : `${capital(getState(from).label)} to ${getState(to).label}`,
-    getName: (address: Address) => spokenFirst(world, address),
+        ? `${capitalise(getState(from).label)} again`
+        : `${capitalise(getState(from).label)} to ${getState(to).label}`,
+    getName: (address: Address) => withDisplayNamesCapitalised(world, address),
     getInitials: (address: Address) => getInitials(address, label),
     isCutOff: (address: Address) => isCutOff(address, view.rules()),
     describeState: (process: ProcessView) =>

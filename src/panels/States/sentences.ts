@@ -1,7 +1,7 @@
 import { isKind } from '../../kernel/trace.ts';
 import type { Micros, RunningTimer, TraceEntry } from '../../kernel/types.ts';
 import { humanize } from '../../machines/statechart.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import type { Step } from './transitionLog.ts';
@@ -13,7 +13,7 @@ const formatTimerName = (name: string): string =>
 function formatTrigger(world: World, entry: TraceEntry): string | undefined {
   if (isKind(entry, 'timerFired')) return `“${formatTimerName(entry.data.name)}” timer`;
   if (isKind(entry, 'messageDelivered'))
-    return `“${humanize(entry.data.message.kind)}” from ${spoken(world, entry.data.from)}`;
+    return `“${humanize(entry.data.message.kind)}” from ${withDisplayNames(world, entry.data.from)}`;
   if (entry.kind === 'commanded') return 'forced by a command';
   return entry.kind === 'diskSyncHeard' ? 'its disk write is complete' : undefined;
 }

@@ -34,7 +34,7 @@ export class TransitionRecorder {
   /** By kind of process, then by arrow, then by cause. */
   readonly byKind = new Map<string, Map<string, StepsByKey>>();
 
-  readonly hear = (entry: TraceEntry, view: WorldView): void => {
+  readonly addEntry = (entry: TraceEntry, view: WorldView): void => {
     const transitions = HANDLED_KINDS.has(entry.kind) ? view.process(entry.address)?.lastTransitions : undefined;
     if (transitions === undefined) return;
     const step = { entry, transitions };

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { spoken } from '../../scenarios/names.ts';
-import { type PlacedBand, timelineBands } from '../../stage/charts/timelineBands.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
+import { layoutTimelineBands, type PlacedBand } from '../../stage/charts/timelineBands.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
 import { cx, formatDuration, VisuallyHidden } from '../../ui/index.ts';
 import { bandsOf, bandWords } from '../bandWords.ts';
 import { useSession, useTheSession } from '../useSession.ts';
@@ -22,7 +22,7 @@ export function Bands() {
   const untilMicros = useSession((state) => state.untilMicros);
   const bar = useRef<HTMLDivElement>(null);
   const { widthPx, letterPx } = useMeasures(bar);
-  const { leaders, troubles, marks } = timelineBands(bandsOf(world, frontier), frontierMicros, untilMicros);
+  const { leaders, troubles, marks } = layoutTimelineBands(bandsOf(world, frontier), frontierMicros, untilMicros);
   const all = [...leaders, ...troubles, ...marks];
   const sentence = ({ band }: PlacedBand) => bandWords(world, band, frontierMicros);
 
@@ -38,7 +38,7 @@ export function Bands() {
   const wordsIn = ({ band, from, freeTo }: PlacedBand) => {
     const room = (freeTo - from) * widthPx - PADDING_PX;
     const texts = band.kind === 'nobody' ? withWhy(band.short) : band.short;
-    const words = texts.map((one) => spoken(world, one)).find((one) => one.length * letterPx <= room);
+    const words = texts.map((one) => withDisplayNames(world, one)).find((one) => one.length * letterPx <= room);
     return words && <span>{words}</span>;
   };
   const laneCount = Math.max(1, ...troubles.map(({ lane }) => lane + 1));
@@ -60,7 +60,7 @@ export function Bands() {
                   insetInlineStart: `${(100 * from).toFixed(3)}%`,
                   width: `${(100 * (to - from)).toFixed(3)}%`,
                   ...(isTrouble && { top: 'auto', bottom: `${lane * height}%`, height: `${height}%` }),
-                  '--hue': hueOfTerm(band.term ?? 0),
+                  '--hue': getTermHue(band.term ?? 0),
                 } as React.CSSProperties
               }
             >

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import { partedAt } from '../../playback/parting.ts';
 import type { Mark } from '../../playback/types.ts';
-import { commandWords } from '../../scenarios/commandWords.ts';
+import { formatCommand } from '../../scenarios/commandWords.ts';
 import { cx, formatTime, Menu } from '../../ui/index.ts';
 import { useSecondSide } from '../useSecondSide.ts';
 import { isShallowSame, useSession, useTheSession } from '../useSession.ts';
@@ -21,7 +21,7 @@ export function Marks() {
   const flags = useSession(
     (state) =>
       [...state.stops, ...(state.scenario.stops ?? []).filter(({ stale }) => stale)]
-        .flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: microsOfMs(stop.when.atMs) }] : []))
+        .flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: msToMicros(stop.when.atMs) }] : []))
         .sort((a, b) => a.atMicros - b.atMicros),
     (a, b) => a.length === b.length && a.every((one, index) => one.stop === b[index]!.stop),
   );
@@ -74,8 +74,8 @@ export function Marks() {
           type="button"
           className={cx(styles.mark, mark.own ? styles.own : styles.opened, mark.missed && styles.missed)}
           style={place(mark.atMicros)}
-          aria-label={`${commandWords(mark.command, world)} at ${formatTime(mark.atMicros)}${mark.missed ? ', it had no effect' : ''}`}
-          title={commandWords(mark.command, world)}
+          aria-label={`${formatCommand(mark.command, world)} at ${formatTime(mark.atMicros)}${mark.missed ? ', it had no effect' : ''}`}
+          title={formatCommand(mark.command, world)}
           aria-haspopup="menu"
           onClick={(event) => setOpen({ mark, anchor: event.currentTarget })}
         />
@@ -93,7 +93,7 @@ export function Marks() {
       ))}
       {open && (
         <Menu
-          label={commandWords(open.mark.command, world)}
+          label={formatCommand(open.mark.command, world)}
           showLabel
           anchor={open.anchor}
           sides={['above', 'below', 'right', 'left']}

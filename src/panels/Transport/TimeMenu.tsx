@@ -1,4 +1,4 @@
-import { longestMs } from '../../scenarios/commands.ts';
+import { getMaxRunMs } from '../../scenarios/commands.ts';
 import { Menu, type MenuProps } from '../../ui/index.ts';
 import { hasMoments, stepMoment } from '../moments.ts';
 import { secondWords, speedsOf, speedWords } from '../speeds.ts';
@@ -17,7 +17,7 @@ export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) 
     <Menu
       {...menu}
       items={[
-        ...(isAtEnd && untilMs < longestMs(untilMs)
+        ...(isAtEnd && untilMs < getMaxRunMs(untilMs)
           ? [{ id: 'on', label: 'Let the run continue', onSelect: state.goOn }]
           : []),
         ...(isRewound ? [{ id: 'live', label: 'Go to the latest moment (L)', onSelect: state.goLive }] : []),

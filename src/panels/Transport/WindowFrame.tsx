@@ -1,5 +1,5 @@
 import { type PointerEvent, useLayoutEffect, useRef } from 'react';
-import { widthOf, windowFrom } from '../../stage/spaceTime/timeWindow.ts';
+import { createTimeWindow, getWindowWidth } from '../../stage/spaceTime/timeWindow.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { getVisibleRange, useVisibleRangeStore } from '../visibleRangeStore.ts';
 import styles from './WindowFrame.module.css';
@@ -31,7 +31,7 @@ export function WindowFrame() {
       if (window === undefined || frame.current === null) return;
       const share = (micros: number) => `${((100 * micros) / untilMicros).toFixed(3)}%`;
       frame.current.style.insetInlineStart = share(window.fromMicros);
-      frame.current.style.width = share(widthOf(window));
+      frame.current.style.width = share(getWindowWidth(window));
     };
     place();
     return useVisibleRangeStore.subscribe(place);
@@ -62,11 +62,11 @@ export function WindowFrame() {
     const by = (x - current.x) * microsPerPx();
     const show = getVisibleRange()!.show;
     if (what === 'head' || (what === 'all' && toMicros - fromMicros >= untilMicros)) look(microsAt(x));
-    else if (what === 'all') show(windowFrom(fromMicros + by, toMicros - fromMicros, untilMicros));
-    else if (what === 'to') show(windowFrom(fromMicros, toMicros + by - fromMicros, untilMicros));
+    else if (what === 'all') show(createTimeWindow(fromMicros + by, toMicros - fromMicros, untilMicros));
+    else if (what === 'to') show(createTimeWindow(fromMicros, toMicros + by - fromMicros, untilMicros));
     else {
       const from = Math.min(Math.max(0, fromMicros + by), toMicros);
-      show(windowFrom(from, toMicros - from, untilMicros));
+      show(createTimeWindow(from, toMicros - from, untilMicros));
     }
   };
 

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import { spokenFirst } from '../../scenarios/names.ts';
-import { hueOfItem } from '../../stage/parts/hue.ts';
+import { withDisplayNamesCapitalised } from '../../scenarios/names.ts';
+import { getItemHue } from '../../stage/parts/hue.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import styles from './shared.module.css';
 
@@ -12,7 +12,7 @@ export function ItemChip({ id, poison }: { readonly id: number; readonly poison?
     <button
       type="button"
       className={styles.chip}
-      style={{ '--hue': hueOfItem(id) } as CSSProperties}
+      style={{ '--hue': getItemHue(id) } as CSSProperties}
       aria-pressed={isSelected}
       aria-label={`Job ${id}${poison ? ', poison' : ''}`}
       onClick={() => session.getState().select(isSelected ? undefined : { kind: 'item', id })}
@@ -35,7 +35,7 @@ export function AddressChip({ address }: { readonly address: string }) {
       aria-pressed={isSelected}
       onClick={() => session.getState().select(isSelected ? undefined : { kind: 'address', id: address })}
     >
-      {spokenFirst(world, address)}
+      {withDisplayNamesCapitalised(world, address)}
     </button>
   );
 }

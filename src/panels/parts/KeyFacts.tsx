@@ -1,6 +1,6 @@
 import type { ProcessView } from '../../kernel/types.ts';
 import { type KeyFacts as Facts, getMachineProcess } from '../../machines/machineProcess.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
 import { cx, formatNumber } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
@@ -12,7 +12,7 @@ function formatFact(world: World, value: Facts[string]): string {
   if (value === undefined) return '–';
   // "server-4" becomes "S4", as on the stage.
   const [, initial, number] = /^([a-z])[a-z]*-(\d+)$/.exec(value) ?? [];
-  return initial === undefined ? spoken(world, value) : `${initial.toUpperCase()}${number}`;
+  return initial === undefined ? withDisplayNames(world, value) : `${initial.toUpperCase()}${number}`;
 }
 
 /** The few values of a process that its machine names as the most important. A crashed process has none. */

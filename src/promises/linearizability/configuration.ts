@@ -27,7 +27,7 @@ export type Return<I, O> = {
 };
 
 /** The calls and returns of one key. They keep their indexes after the oldest are dropped. */
-export type Events<S, I, O> = {
+export type KeyEvents<S, I, O> = {
   readonly model: Model<S, I, O>;
   readonly calls: ChunkedVector<Call<I>>;
   readonly returns: ChunkedVector<Return<I, O>>;
@@ -53,31 +53,31 @@ export type Configuration<S, I> = {
 };
 
 /** The remaining model steps. This is a search's only mutable state, and it never escapes the search. */
-export type Budget = { stepsLeft: number };
+export type StepBudget = { stepsLeft: number };
 
 /** Scanning this many predictions costs as much as one model step, and counts as one. */
 const PREDICTIONS_PER_STEP = 16;
 
 /** Adds the calls with an index below `callsBefore` to the configuration. */
-export function withCalls<S, I, O>(
+export function addCallsUpTo<S, I, O>(
   config: Configuration<S, I>,
-  events: Events<S, I, O>,
+  events: KeyEvents<S, I, O>,
   callsBefore: number,
-  budget: Budget,
+  budget: StepBudget,
 ): Configuration<S, I> {
   if (config.callsSeen >= callsBefore) return config;
   const waiting = [...config.waiting, ...events.calls.slice(config.callsSeen, callsBefore)];
-  return withLooks({ ...config, waiting, callsSeen: callsBefore }, events, budget);
+  return linearizeReads({ ...config, waiting, callsSeen: callsBefore }, events, budget);
 }
 
 /**
  * Evaluates all waiting calls against the current state. A read-only call that has observed its actual output is
  * linearized immediately, since waiting longer gains nothing.
  */
-export function withLooks<S, I, O>(
+export function linearizeReads<S, I, O>(
   config: Configuration<S, I>,
-  events: Events<S, I, O>,
-  budget: Budget,
+  events: KeyEvents<S, I, O>,
+  budget: StepBudget,
 ): Configuration<S, I> {
   const { model, outputs, abandoned } = events;
   if (model.answer === undefined) return config;
@@ -124,7 +124,7 @@ function containsCall<I>(calls: readonly Call<I>[], index: number): boolean {
 }
 
 /** Whether some waiting call's known output is unreachable from this state. */
-function isDeadEnd<S, I, O>({ state, waiting }: Configuration<S, I>, { model, outputs }: Events<S, I, O>): boolean {
+function isDeadEnd<S, I, O>({ state, waiting }: Configuration<S, I>, { model, outputs }: KeyEvents<S, I, O>): boolean {
   if (model.canStillAnswer === undefined) return false;
   return waiting.some(
     ({ index, invocation }) =>
@@ -133,11 +133,11 @@ function isDeadEnd<S, I, O>({ state, waiting }: Configuration<S, I>, { model, ou
 }
 
 /** Linearizes a waiting call that changes the state. Returns undefined if that is impossible or useless. */
-export function withEffect<S, I, O>(
+export function linearizeCall<S, I, O>(
   config: Configuration<S, I>,
   call: Call<I>,
-  events: Events<S, I, O>,
-  budget: Budget,
+  events: KeyEvents<S, I, O>,
+  budget: StepBudget,
 ): Configuration<S, I> | undefined {
   if (mustWait(config, call, events)) return undefined;
   budget.stepsLeft -= 1;
@@ -164,7 +164,7 @@ export function withEffect<S, I, O>(
     seen: config.seen.filter((item) => item.call !== call),
     callsSeen: config.callsSeen,
   };
-  const after = withLooks(next, events, budget);
+  const after = linearizeReads(next, events, budget);
   return isDeadEnd(after, events) ? undefined : after;
 }
 
@@ -172,7 +172,7 @@ export function withEffect<S, I, O>(
 function hasOlderEquivalent<S, I, O>(
   config: Configuration<S, I>,
   call: Call<I>,
-  { abandoned }: Events<S, I, O>,
+  { abandoned }: KeyEvents<S, I, O>,
 ): boolean {
   for (const other of config.waiting) {
     if (other.index >= call.index) return false;
@@ -182,7 +182,11 @@ function hasOlderEquivalent<S, I, O>(
 }
 
 /** Whether an earlier call of the same client must be linearized first. */
-function mustWait<S, I, O>(config: Configuration<S, I>, { after }: Call<I>, { abandoned }: Events<S, I, O>): boolean {
+function mustWait<S, I, O>(
+  config: Configuration<S, I>,
+  { after }: Call<I>,
+  { abandoned }: KeyEvents<S, I, O>,
+): boolean {
   return after.some((item) => !abandoned.has(item) && config.waiting.some((other) => other.index === item));
 }
 
@@ -190,11 +194,11 @@ function mustWait<S, I, O>(config: Configuration<S, I>, { after }: Call<I>, { ab
  * Checks a return against a configuration. Returns `waits` if the call is not linearized yet, `contradicted` if it was
  * linearized with a different output, and otherwise the configuration to continue from.
  */
-export function standingOf<S, I, O>(
+export function checkReturn<S, I, O>(
   config: Configuration<S, I>,
   { call, output }: Return<I, O>,
-  events: Events<S, I, O>,
-  budget: Budget,
+  events: KeyEvents<S, I, O>,
+  budget: StepBudget,
 ): 'waits' | 'contradicted' | Configuration<S, I> {
   if (config.waiting.some((other) => other.index === call.index)) return 'waits';
   const predicted = config.predicted.find((other) => other.call.index === call.index);
@@ -209,7 +213,7 @@ export function standingOf<S, I, O>(
  * outputs. Within a group, one covers another if it has at least the same optional calls waiting and the same observed
  * outputs: every continuation of the other is then also one of its own.
  */
-export class Places<S, I, O> {
+export class ConfigurationSet<S, I, O> {
   private readonly byKey = new Map<string, Configuration<S, I>[]>();
   size = 0;
 
@@ -219,7 +223,7 @@ export class Places<S, I, O> {
     private readonly isFree: (call: Call<I>) => boolean,
   ) {}
 
-  private keyOf(config: Configuration<S, I>): string {
+  private groupKey(config: Configuration<S, I>): string {
     let key = `${config.callsSeen}`;
     for (const call of config.waiting) if (!this.isFree(call)) key += ` ${call.index}`;
     // Sort by call index, so that the linearization order doesn't affect the key.
@@ -232,20 +236,20 @@ export class Places<S, I, O> {
 
   /** Whether the set contains this configuration or one that covers it. */
   covers(config: Configuration<S, I>): boolean {
-    return this.byKey.get(this.keyOf(config))?.some((other) => this.isCover(other, config)) ?? false;
+    return this.byKey.get(this.groupKey(config))?.some((other) => this.subsumes(other, config)) ?? false;
   }
 
   /** Adds a configuration and removes those that it covers. Returns false if it was already covered. */
   add(config: Configuration<S, I>): boolean {
-    const key = this.keyOf(config);
+    const key = this.groupKey(config);
     const others = this.byKey.get(key);
     if (others === undefined) {
       this.byKey.set(key, [config]);
       this.size += 1;
       return true;
     }
-    if (others.some((other) => this.isCover(other, config))) return false;
-    const kept = others.filter((other) => !this.isCover(config, other));
+    if (others.some((other) => this.subsumes(other, config))) return false;
+    const kept = others.filter((other) => !this.subsumes(config, other));
     this.size += kept.length + 1 - others.length;
     kept.push(config);
     this.byKey.set(key, kept);
@@ -256,7 +260,7 @@ export class Places<S, I, O> {
     return [...this.byKey.values()].flat();
   }
 
-  private isCover(a: Configuration<S, I>, b: Configuration<S, I>): boolean {
+  private subsumes(a: Configuration<S, I>, b: Configuration<S, I>): boolean {
     let i = 0;
     for (const call of b.waiting) {
       if (!this.isFree(call)) continue;

@@ -5,16 +5,16 @@
 import { emptyVector } from '../../kernel/chunkedVector.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { emptyMap } from '../../kernel/persistentMap.ts';
-import type { Call, Configuration, Events, Return } from './configuration.ts';
-import { frontierAfter } from './frontier.ts';
+import type { Call, Configuration, KeyEvents, Return } from './configuration.ts';
+import { advanceFrontier } from './frontier.ts';
 import type { Model } from './model.ts';
-import { extendWitness, type Witness, witnessAt } from './witness.ts';
+import { createWitness, extendWitness, type Witness } from './witness.ts';
 
 /** All configurations that are possible after the first `stage` returns. */
 export type Checkpoint<S, I> = { readonly stage: number; readonly configurations: readonly Configuration<S, I>[] };
 
-export type Course<S, I, O> = {
-  readonly events: Events<S, I, O>;
+export type KeyCheck<S, I, O> = {
+  readonly events: KeyEvents<S, I, O>;
   /** Oldest first; the last is where the search starts. */
   readonly checkpoints: readonly Checkpoint<S, I>[];
   /** How many calls may still return. */
@@ -39,29 +39,29 @@ const MAX_FRONTIER_SIZE = 1_024;
 /** How many returns before the checkpoint are kept. */
 const RETAINED_RETURNS = 16;
 
-export function startCourse<S, I, O>(model: Model<S, I, O>): Course<S, I, O> {
+export function createKeyCheck<S, I, O>(model: Model<S, I, O>): KeyCheck<S, I, O> {
   const configurations = [{ state: model.initial, waiting: [], predicted: [], seen: [], callsSeen: 0 }];
   return {
     events: { model, calls: emptyVector(), returns: emptyVector(), outputs: emptyMap(), abandoned: emptyMap() },
     checkpoints: [{ stage: 0, configurations }],
     openCount: 0,
     checkpointFromStage: 0,
-    status: { kind: 'kept', witness: witnessAt(configurations, 0, 0) },
+    status: { kind: 'kept', witness: createWitness(configurations, 0, 0) },
   };
 }
 
-export function baseOf<S, I, O>(check: Course<S, I, O>): Checkpoint<S, I> {
+export function getLastCheckpoint<S, I, O>(check: KeyCheck<S, I, O>): Checkpoint<S, I> {
   const base = check.checkpoints[check.checkpoints.length - 1];
   invariant(base !== undefined, 'a course has a checkpoint');
   return base;
 }
 
-export function withCall<S, I, O>(check: Course<S, I, O>, call: Call<I>): Course<S, I, O> {
+export function recordCall<S, I, O>(check: KeyCheck<S, I, O>, call: Call<I>): KeyCheck<S, I, O> {
   const events = { ...check.events, calls: check.events.calls.append(call) };
   return { ...check, events, openCount: check.openCount + 1 };
 }
 
-export function withAbandoned<S, I, O>(check: Course<S, I, O>, call: Call<I>): Course<S, I, O> {
+export function recordAbandoned<S, I, O>(check: KeyCheck<S, I, O>, call: Call<I>): KeyCheck<S, I, O> {
   const events = { ...check.events, abandoned: check.events.abandoned.set(call.index, true) };
   return maybeCheckpoint({ ...check, events, openCount: check.openCount - 1 });
 }
@@ -70,11 +70,11 @@ export function withAbandoned<S, I, O>(check: Course<S, I, O>, call: Call<I>): C
  * Adds the returns of one instant and searches for a linearization, with `stepLimit` model steps for each of the two
  * searches. All returns are added first, because a call at the same instant may depend on one of them.
  */
-export function withReturns<S, I, O>(
-  check: Course<S, I, O>,
+export function recordReturns<S, I, O>(
+  check: KeyCheck<S, I, O>,
   newReturns: readonly Omit<Return<I, O>, 'callsBefore'>[],
   stepLimit: number,
-): Course<S, I, O> {
+): KeyCheck<S, I, O> {
   if (check.status.kind === 'broken' || newReturns.length === 0) return check;
   let { returns, outputs } = check.events;
   for (const item of newReturns) {
@@ -85,16 +85,16 @@ export function withReturns<S, I, O>(
   return maybeCheckpoint(search({ ...check, events, openCount: check.openCount - newReturns.length }, stepLimit));
 }
 
-function search<S, I, O>(check: Course<S, I, O>, stepLimit: number): Course<S, I, O> {
+function search<S, I, O>(check: KeyCheck<S, I, O>, stepLimit: number): KeyCheck<S, I, O> {
   const { events, status } = check;
   const end = events.returns.endIndex;
   if (status.kind === 'unknown' && end < status.againAtStage) return check;
-  const { stage, configurations } = baseOf(check);
-  const from = status.kind === 'kept' ? status.witness : witnessAt(configurations, 0, stage);
+  const { stage, configurations } = getLastCheckpoint(check);
+  const from = status.kind === 'kept' ? status.witness : createWitness(configurations, 0, stage);
   const witness = extendWitness(events, configurations, stage, from, { stepsLeft: stepLimit });
   if (witness === 'none') return { ...check, status: { kind: 'broken' } };
   if (witness !== 'outOfSteps') return { ...check, status: { kind: 'kept', witness } };
-  const after = frontierAfter(events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft: stepLimit });
+  const after = advanceFrontier(events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft: stepLimit });
   if (after === undefined) {
     // Exponential backoff: all attempts together cost at most twice the last one.
     const againAtStage = end + Math.max(RETURNS_PER_CHECKPOINT, end - stage);
@@ -104,22 +104,22 @@ function search<S, I, O>(check: Course<S, I, O>, stepLimit: number): Course<S, I
 }
 
 /** Takes a checkpoint when that is cheap: if no call is open, or else periodically. */
-function maybeCheckpoint<S, I, O>(check: Course<S, I, O>): Course<S, I, O> {
+function maybeCheckpoint<S, I, O>(check: KeyCheck<S, I, O>): KeyCheck<S, I, O> {
   if (check.status.kind !== 'kept') return check;
   const end = check.events.returns.endIndex;
-  const { stage, configurations } = baseOf(check);
+  const { stage, configurations } = getLastCheckpoint(check);
   const isDue = check.openCount === 0 || end - stage >= RETURNS_PER_CHECKPOINT;
   if (!isDue || end === stage || end < check.checkpointFromStage) return check;
   const stepsLeft = CHECKPOINT_STEPS_PER_RETURN * Math.max(RETURNS_PER_CHECKPOINT, end - stage);
-  const after = frontierAfter(check.events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft });
+  const after = advanceFrontier(check.events, configurations, stage, MAX_FRONTIER_SIZE, { stepsLeft });
   if (after !== undefined && after.length <= MAX_CHECKPOINT_CONFIGURATIONS) return addCheckpoint(check, after);
   return { ...check, checkpointFromStage: end + Math.max(RETURNS_PER_CHECKPOINT, end - stage) };
 }
 
 function addCheckpoint<S, I, O>(
-  check: Course<S, I, O>,
+  check: KeyCheck<S, I, O>,
   configurations: readonly Configuration<S, I>[],
-): Course<S, I, O> {
+): KeyCheck<S, I, O> {
   invariant(configurations.length > 0, 'a linearizable course has at least one possible state');
   const { events } = check;
   const stage = events.returns.endIndex;
@@ -136,7 +136,7 @@ function addCheckpoint<S, I, O>(
     },
     checkpoints,
     checkpointFromStage: stage,
-    status: { kind: 'kept', witness: witnessAt(configurations, 0, stage) },
+    status: { kind: 'kept', witness: createWitness(configurations, 0, stage) },
   };
 }
 

@@ -7,10 +7,10 @@
 import { vectorOf } from '../../kernel/chunkedVector.ts';
 import { mapOf } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
-import type { Budget, Events, Return } from './configuration.ts';
-import { baseOf, type Checkpoint, type Course } from './course.ts';
-import { frontierAfter } from './frontier.ts';
-import { begunOperation, type Operation } from './model.ts';
+import type { KeyEvents, Return, StepBudget } from './configuration.ts';
+import { type Checkpoint, getLastCheckpoint, type KeyCheck } from './course.ts';
+import { advanceFrontier } from './frontier.ts';
+import { createOpenOperation, type Operation } from './model.ts';
 
 /** Budgets for a whole explanation and for each check in it. If they run out, the explanation may not be minimal. */
 const MAX_EXPLANATION_STEPS = 400_000;
@@ -29,10 +29,10 @@ export type Explanation<I, O> = {
 };
 
 /** Explains a key whose history is not linearizable. */
-export function explainBreak<S, I, O>(check: Course<S, I, O>, key: string): Explanation<I, O> {
+export function explainViolation<S, I, O>(check: KeyCheck<S, I, O>, key: string): Explanation<I, O> {
   const { events, checkpoints } = check;
-  const total: Budget = { stepsLeft: MAX_EXPLANATION_STEPS };
-  let from = baseOf(check);
+  const total: StepBudget = { stepsLeft: MAX_EXPLANATION_STEPS };
+  let from = getLastCheckpoint(check);
   let core = findUnsatisfiableCore(events, from, total);
   // Try earlier checkpoints: two conflicting operations explain more than one operation that conflicts with a state.
   for (let i = checkpoints.length - 2; i >= 0 && core.length < 2 && total.stepsLeft >= 0; i -= 1) {
@@ -53,9 +53,9 @@ export function explainBreak<S, I, O>(check: Course<S, I, O>, key: string): Expl
 
 /** An unsatisfiable core: returns that can't all hold from the checkpoint on. It is minimal if the budget suffices. */
 function findUnsatisfiableCore<S, I, O>(
-  events: Events<S, I, O>,
+  events: KeyEvents<S, I, O>,
   from: Checkpoint<S, I>,
-  total: Budget,
+  total: StepBudget,
 ): readonly Return<I, O>[] {
   let core = events.returns.slice(from.stage);
   // Delta debugging: remove chunks of halving size, oldest first.
@@ -71,15 +71,15 @@ function findUnsatisfiableCore<S, I, O>(
 
 /** Whether these returns are impossible when all others are forgotten. False if the budget ran out. */
 function isImpossible<S, I, O>(
-  { model, calls, returns, abandoned }: Events<S, I, O>,
+  { model, calls, returns, abandoned }: KeyEvents<S, I, O>,
   from: Checkpoint<S, I>,
   core: readonly Return<I, O>[],
-  total: Budget,
+  total: StepBudget,
 ): boolean {
   if (total.stepsLeft < 0) return false;
   const kept = new Set(core.map((item) => item.call.index));
   const forgotten = returns.slice(from.stage).filter((item) => !kept.has(item.call.index));
-  const relaxed: Events<S, I, O> = {
+  const relaxed: KeyEvents<S, I, O> = {
     model,
     calls,
     returns: vectorOf(core),
@@ -87,22 +87,22 @@ function isImpossible<S, I, O>(
     abandoned: mapOf([...abandoned.keys(), ...forgotten.map((item) => item.call.index)].map((index) => [index, true])),
   };
   const granted = Math.min(MAX_STEPS_PER_CHECK, total.stepsLeft);
-  const budget: Budget = { stepsLeft: granted };
-  const after = frontierAfter(relaxed, from.configurations, 0, MAX_FRONTIER_SIZE, budget);
+  const budget: StepBudget = { stepsLeft: granted };
+  const after = advanceFrontier(relaxed, from.configurations, 0, MAX_FRONTIER_SIZE, budget);
   // Charge one extra step, so that checks which take no steps still exhaust the budget.
   total.stepsLeft -= granted - budget.stepsLeft + 1;
   return after !== undefined && after.length === 0;
 }
 
 /** "At first, x was 1. Then ", where there are few enough states to name. */
-function describeInitialState<S, I, O>({ model }: Events<S, I, O>, from: Checkpoint<S, I>, key: string): string {
+function describeInitialState<S, I, O>({ model }: KeyEvents<S, I, O>, from: Checkpoint<S, I>, key: string): string {
   const clauses = [...new Set(from.configurations.map((at) => model.describeState(at.state, key)))];
   if (clauses.length > MAX_NAMED_STATES) return '';
   return `At first, ${clauses.join(', or ')}. Then `;
 }
 
 /** Describes each client's operation and their real-time order. */
-function describeOrder<S, I, O>({ model }: Events<S, I, O>, byCall: readonly Return<I, O>[]): string {
+function describeOrder<S, I, O>({ model }: KeyEvents<S, I, O>, byCall: readonly Return<I, O>[]): string {
   return byCall
     .map(({ call, output }, i) => {
       const before = byCall[i - 1];
@@ -115,5 +115,5 @@ function describeOrder<S, I, O>({ model }: Events<S, I, O>, byCall: readonly Ret
 }
 
 function toOperation<I, O>({ call, output, atMicros, entryId }: Return<I, O>, key: string): Operation<I, O> {
-  return { ...begunOperation(call.invocation, key), outcome: { kind: 'returned', output, atMicros, entryId } };
+  return { ...createOpenOperation(call.invocation, key), outcome: { kind: 'returned', output, atMicros, entryId } };
 }

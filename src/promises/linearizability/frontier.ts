@@ -4,35 +4,35 @@
  * call is always linearized last.
  */
 import {
-  type Budget,
+  addCallsUpTo,
   type Call,
   type Configuration,
-  type Events,
-  Places,
-  standingOf,
-  withCalls,
-  withEffect,
-  withLooks,
+  ConfigurationSet,
+  checkReturn,
+  type KeyEvents,
+  linearizeCall,
+  linearizeReads,
+  type StepBudget,
 } from './configuration.ts';
 
 /** Advances the frontier over one return. Returns undefined if it exceeds `limit` or the budget runs out. */
 function afterReturn<S, I, O>(
-  events: Events<S, I, O>,
+  events: KeyEvents<S, I, O>,
   before: readonly Configuration<S, I>[],
   stage: number,
   limit: number,
-  budget: Budget,
+  budget: StepBudget,
 ): readonly Configuration<S, I>[] | undefined {
   const returned = events.returns.get(stage)!;
   const isFree = (call: Call<I>) => events.abandoned.has(call.index);
-  const after = new Places(events.model, isFree);
-  const visited = new Places(events.model, isFree);
+  const after = new ConfigurationSet(events.model, isFree);
+  const visited = new ConfigurationSet(events.model, isFree);
   // FIFO order: configurations with fewer linearized calls come first, and cover those with more.
   const queue: Configuration<S, I>[] = [];
   for (const earlier of before) {
     // A read whose output has become known may match a state that it observed earlier.
-    const config = withLooks(withCalls(earlier, events, returned.callsBefore, budget), events, budget);
-    const result = standingOf(config, returned, events, budget);
+    const config = linearizeReads(addCallsUpTo(earlier, events, returned.callsBefore, budget), events, budget);
+    const result = checkReturn(config, returned, events, budget);
     if (result === 'waits') {
       if (visited.add(config)) queue.push(config);
     } else if (result !== 'contradicted') after.add(result);
@@ -40,7 +40,7 @@ function afterReturn<S, I, O>(
   for (let i = 0; i < queue.length; i += 1) {
     const config = queue[i]!;
     for (const call of config.waiting) {
-      const next = withEffect(config, call, events, budget);
+      const next = linearizeCall(config, call, events, budget);
       if (next === undefined) continue;
       if (next.waiting.every((other) => other.index !== returned.call.index)) after.add(next);
       else if (visited.add(next)) queue.push(next);
@@ -54,17 +54,17 @@ function afterReturn<S, I, O>(
  * Advances the frontier `base` over all returns from index `stage` on. The result is empty if the history is not
  * linearizable, and undefined if the frontier exceeded `limit` or the budget ran out.
  */
-export function frontierAfter<S, I, O>(
-  events: Events<S, I, O>,
+export function advanceFrontier<S, I, O>(
+  events: KeyEvents<S, I, O>,
   base: readonly Configuration<S, I>[],
   stage: number,
   limit: number,
-  budget: Budget,
+  budget: StepBudget,
 ): readonly Configuration<S, I>[] | undefined {
   let frontier: readonly Configuration<S, I>[] | undefined = base;
   for (let i = stage; i < events.returns.endIndex; i += 1) {
     frontier = afterReturn(events, frontier, i, limit, budget);
     if (frontier === undefined || frontier.length === 0) return frontier;
   }
-  return frontier.map((config) => withCalls(config, events, events.calls.endIndex, budget));
+  return frontier.map((config) => addCallsUpTo(config, events, events.calls.endIndex, budget));
 }

@@ -6,9 +6,9 @@ import { invariant } from '../../kernel/invariant.ts';
 import { emptyMap, type PersistentMap } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
 import type { Call, Return } from './configuration.ts';
-import { type Course, startCourse, withAbandoned, withCall, withReturns } from './course.ts';
-import { type Explanation, explainBreak } from './explanation.ts';
-import { begunOperation, type Invocation, type Model, type Operation } from './model.ts';
+import { createKeyCheck, type KeyCheck, recordAbandoned, recordCall, recordReturns } from './course.ts';
+import { type Explanation, explainViolation } from './explanation.ts';
+import { createOpenOperation, type Invocation, type Model, type Operation } from './model.ts';
 
 export type HistoryOptions = {
   /**
@@ -27,11 +27,11 @@ export type HistoryVerdict<I, O> =
 
 type KeyHistory<S, I, O> = {
   /** The check without the returns of the latest instant. */
-  readonly settled: Course<S, I, O>;
+  readonly settled: KeyCheck<S, I, O>;
   /** The returns of the latest instant. A call that arrives later in the same microsecond is ordered before them. */
   readonly unsettled: readonly Omit<Return<I, O>, 'callsBefore'>[];
   /** The check including `unsettled`. */
-  readonly current: Course<S, I, O>;
+  readonly current: KeyCheck<S, I, O>;
   readonly verdict: HistoryVerdict<I, O>;
 };
 
@@ -42,7 +42,7 @@ export type History<S, I, O> = {
   readonly open: PersistentMap<string, { readonly key: string; readonly call: Call<I> }>;
   readonly keys: PersistentMap<string, KeyHistory<S, I, O>>;
   /** The keys whose verdict is not `kept`, ordered by when their verdict last changed. */
-  readonly troubled: readonly string[];
+  readonly failingKeys: readonly string[];
 };
 
 export function startHistory<S, I, O>(model: Model<S, I, O>, options: Partial<HistoryOptions> = {}): History<S, I, O> {
@@ -52,7 +52,7 @@ export function startHistory<S, I, O>(model: Model<S, I, O>, options: Partial<Hi
     atMicros: 0,
     open: emptyMap(),
     keys: emptyMap(),
-    troubled: [],
+    failingKeys: [],
   };
 }
 
@@ -67,8 +67,8 @@ export function invoke<S, I, O>(history: History<S, I, O>, invocation: Invocatio
   const after = own.map((item) => item.call.index);
   const inputKey = JSON.stringify(invocation.input);
   const call: Call<I> = { index: before.settled.events.calls.endIndex, invocation, inputKey, after };
-  const settled = withCall(before.settled, call);
-  const current = withReturns(settled, before.unsettled, history.options.stepLimit);
+  const settled = recordCall(before.settled, call);
+  const current = recordReturns(settled, before.unsettled, history.options.stepLimit);
   const open = history.open.set(id, { key, call });
   return withKey({ ...history, atMicros, open }, key, { settled, unsettled: before.unsettled, current });
 }
@@ -86,7 +86,7 @@ export function complete<S, I, O>(
   const before = settledBefore(history, key, atMicros);
   const returned = { call, output, atMicros, entryId };
   const unsettled = [...before.unsettled, returned];
-  const current = withReturns(before.current, [returned], history.options.stepLimit);
+  const current = recordReturns(before.current, [returned], history.options.stepLimit);
   const open = history.open.delete(id);
   return withKey({ ...history, atMicros, open }, key, { settled: before.settled, unsettled, current });
 }
@@ -95,14 +95,14 @@ export function complete<S, I, O>(
 export function abandon<S, I, O>(history: History<S, I, O>, id: string): History<S, I, O> {
   const { key, call } = openCall(history, id);
   const before = history.keys.get(key)!;
-  const settled = withAbandoned(before.settled, call);
-  const current = before.unsettled.length === 0 ? settled : withAbandoned(before.current, call);
+  const settled = recordAbandoned(before.settled, call);
+  const current = before.unsettled.length === 0 ? settled : recordAbandoned(before.current, call);
   return withKey({ ...history, open: history.open.delete(id) }, key, { settled, unsettled: before.unsettled, current });
 }
 
 /** Whether the history so far is linearizable. Open operations may or may not have taken effect. */
-export function verdictOf<S, I, O>(history: History<S, I, O>): HistoryVerdict<I, O> {
-  const verdicts = history.troubled.map((key) => history.keys.get(key)!.verdict);
+export function getHistoryVerdict<S, I, O>(history: History<S, I, O>): HistoryVerdict<I, O> {
+  const verdicts = history.failingKeys.map((key) => history.keys.get(key)!.verdict);
   return verdicts.find((item) => item.kind === 'broken') ?? verdicts[0] ?? { kind: 'kept' };
 }
 
@@ -110,7 +110,7 @@ export function verdictOf<S, I, O>(history: History<S, I, O>): HistoryVerdict<I,
 export function openOperations<S, I, O>(history: History<S, I, O>): readonly Operation<I, O>[] {
   return [...history.open.values()]
     .sort((a, b) => a.call.invocation.entryId - b.call.invocation.entryId)
-    .map(({ key, call }) => begunOperation(call.invocation, key));
+    .map(({ key, call }) => createOpenOperation(call.invocation, key));
 }
 
 function getKey<S, I, O>(history: History<S, I, O>, invocation: Invocation<I>): string {
@@ -131,7 +131,7 @@ function settledBefore<S, I, O>(
 ): Omit<KeyHistory<S, I, O>, 'verdict'> {
   const known = history.keys.get(key);
   if (known === undefined) {
-    const check = startCourse(history.model);
+    const check = createKeyCheck(history.model);
     return { settled: check, unsettled: [], current: check };
   }
   const last = known.unsettled[known.unsettled.length - 1];
@@ -149,14 +149,14 @@ function withKey<S, I, O>(
   const verdict = computeVerdict(history, key, current, before);
   const keys = history.keys.set(key, { settled, unsettled, current, verdict });
   if (verdict.kind === (before?.verdict.kind ?? 'kept')) return { ...history, keys };
-  const others = history.troubled.filter((other) => other !== key);
-  return { ...history, keys, troubled: verdict.kind === 'kept' ? others : [...others, key] };
+  const others = history.failingKeys.filter((other) => other !== key);
+  return { ...history, keys, failingKeys: verdict.kind === 'kept' ? others : [...others, key] };
 }
 
 function computeVerdict<S, I, O>(
   history: History<S, I, O>,
   key: string,
-  current: Course<S, I, O>,
+  current: KeyCheck<S, I, O>,
   before: KeyHistory<S, I, O> | undefined,
 ): HistoryVerdict<I, O> {
   switch (current.status.kind) {
@@ -167,7 +167,7 @@ function computeVerdict<S, I, O>(
       if (before?.verdict.kind === 'broken' && before.current.events.returns === current.events.returns) {
         return before.verdict;
       }
-      return { kind: 'broken', ...explainBreak(current, key) };
+      return { kind: 'broken', ...explainViolation(current, key) };
     case 'unknown': {
       const { stepLimit } = history.options;
       const because = `The operations on ${key} overlap in so many ways that ${stepLimit} steps did not decide.`;

@@ -2,13 +2,13 @@
 export {
   abandon,
   complete,
+  getHistoryVerdict,
   type History,
   type HistoryOptions,
   type HistoryVerdict,
   invoke,
   openOperations,
   startHistory,
-  verdictOf,
 } from './history.ts';
 export { type Invocation, type Model, type Operation, type Outcome, UNKNOWN, type Unknown } from './model.ts';
 export { type JobQueueInput, type JobQueueOutput, type JobQueueState, jobQueueModel } from './models/jobQueue.ts';

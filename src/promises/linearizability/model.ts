@@ -67,7 +67,7 @@ export type Operation<I, O> = {
   readonly outcome: Outcome<O>;
 };
 
-export function begunOperation<I>(invocation: Invocation<I>, key: string): Operation<I, never> {
+export function createOpenOperation<I>(invocation: Invocation<I>, key: string): Operation<I, never> {
   return {
     id: invocation.id,
     client: invocation.client,

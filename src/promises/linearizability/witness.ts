@@ -4,15 +4,15 @@
  * Dead ends stay dead, because further returns only add constraints.
  */
 import {
-  type Budget,
+  addCallsUpTo,
   type Call,
   type Configuration,
-  type Events,
-  Places,
-  standingOf,
-  withCalls,
-  withEffect,
-  withLooks,
+  ConfigurationSet,
+  checkReturn,
+  type KeyEvents,
+  linearizeCall,
+  linearizeReads,
+  type StepBudget,
 } from './configuration.ts';
 
 type Frame<S, I> = {
@@ -34,20 +34,24 @@ export type Witness<S, I> = {
 };
 
 /** An empty witness that starts from `base[baseIndex]`. */
-export function witnessAt<S, I>(base: readonly Configuration<S, I>[], baseIndex: number, stage: number): Witness<S, I> {
+export function createWitness<S, I>(
+  base: readonly Configuration<S, I>[],
+  baseIndex: number,
+  stage: number,
+): Witness<S, I> {
   return { baseIndex, frames: undefined, stage, at: base[baseIndex]! };
 }
 
 /** Extends a witness over all returns. `none`: no linearization exists. `outOfSteps`: the budget ran out. */
 export function extendWitness<S, I, O>(
-  events: Events<S, I, O>,
+  events: KeyEvents<S, I, O>,
   base: readonly Configuration<S, I>[],
   baseStage: number,
   from: Witness<S, I>,
-  budget: Budget,
+  budget: StepBudget,
 ): Witness<S, I> | 'none' | 'outOfSteps' {
   // A call is optional until it returns.
-  const deadEnds = new Places(events.model, (call: Call<I>) => !events.outputs.has(call.index));
+  const deadEnds = new ConfigurationSet(events.model, (call: Call<I>) => !events.outputs.has(call.index));
   let { baseIndex, frames, stage, at } = from;
   let choice = 0;
   while (stage < events.returns.endIndex) {
@@ -57,8 +61,8 @@ export function extendWitness<S, I, O>(
     let culprit: Call<I> | undefined;
     if (choice === 0) {
       // A read whose output has become known may match a state that it observed earlier.
-      at = withLooks(withCalls(at, events, returned.callsBefore, budget), events, budget);
-      const result = standingOf(at, returned, events, budget);
+      at = linearizeReads(addCallsUpTo(at, events, returned.callsBefore, budget), events, budget);
+      const result = checkReturn(at, returned, events, budget);
       if (result === 'contradicted') {
         isStuck = true;
         culprit = returned.call;
@@ -75,7 +79,7 @@ export function extendWitness<S, I, O>(
       for (; choice <= at.waiting.length; choice += 1) {
         chosen = choice === 0 ? returned.call : at.waiting[choice - 1]!;
         if (choice > 0 && chosen.index === returned.call.index) continue;
-        next = withEffect(at, chosen, events, budget);
+        next = linearizeCall(at, chosen, events, budget);
         if (next !== undefined) break;
       }
       if (next !== undefined) {

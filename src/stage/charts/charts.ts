@@ -2,13 +2,13 @@ import { extent } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
 import type { Micros } from '../../kernel/types.ts';
-import type { FigureUnit, Series } from '../../measures/measure.ts';
+import type { MetricUnit, Series } from '../../measures/measure.ts';
 
 /** A chart line as SVG path data, in pixels. `ghost` is the same series in the twin run, if there is one. */
 export type ChartLine = {
   readonly id: string;
   readonly label: string;
-  readonly unit: FigureUnit;
+  readonly unit: MetricUnit;
   readonly path: string;
   readonly ghost: string | undefined;
 };
@@ -32,7 +32,7 @@ const X_TICK_PX = 80;
 const Y_TICK_PX = 34;
 
 /** Lays out a chart against simulated time, on the same axis as the scrub bar: from 0 to the end of the run. */
-export function chartOf(series: readonly Series[], ghosts: readonly Series[], box: ChartBox): Chart {
+export function layoutChart(series: readonly Series[], ghosts: readonly Series[], box: ChartBox): Chart {
   const x = scaleLinear([0, Math.max(1, box.untilMicros)], [0, box.width]);
   const values = [...series, ...ghosts].flatMap((one) => one.values.filter((value) => value !== undefined));
   const maxValue = extent(values)[1] ?? 0;

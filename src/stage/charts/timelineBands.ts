@@ -25,10 +25,14 @@ const MAX_PROBLEM_LANES = 3;
 
 const LEADERSHIP_KINDS: ReadonlySet<Band['kind']> = new Set(['leader', 'nobody', 'two']);
 
-export const isOfLeading = ({ kind }: Band): boolean => LEADERSHIP_KINDS.has(kind);
+export const isLeadershipBand = ({ kind }: Band): boolean => LEADERSHIP_KINDS.has(kind);
 
 /** Positions a run's bands. Open-ended bands extend to `frontierMicros`, the time simulated so far. */
-export function timelineBands(bands: readonly Band[], frontierMicros: Micros, untilMicros: Micros): TimelineBands {
+export function layoutTimelineBands(
+  bands: readonly Band[],
+  frontierMicros: Micros,
+  untilMicros: Micros,
+): TimelineBands {
   const toFraction = (micros: Micros): number => Math.min(1, micros / Math.max(1, untilMicros));
   const marks = bands.filter(({ fromMicros, toMicros }) => fromMicros === toMicros);
   const place = (subset: readonly Band[], covers: readonly Band[], laneOf: (band: Band) => number = () => 0) =>
@@ -39,8 +43,8 @@ export function timelineBands(bands: readonly Band[], frontierMicros: Micros, un
       const freeTo = Math.min(to, ...next);
       return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, freeTo, lane: laneOf(band) }] : [];
     });
-  const leaders = bands.filter((band) => isOfLeading(band) && !marks.includes(band));
-  const troubles = bands.filter((band) => !isOfLeading(band) && !marks.includes(band));
+  const leaders = bands.filter((band) => isLeadershipBand(band) && !marks.includes(band));
+  const troubles = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
   return {
     leaders: place(leaders, leaders),
     troubles: place(troubles, [], createLaneAllocator()),

@@ -1,6 +1,6 @@
-import type { Figure } from '../stageWorld.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type CallsLooks = {
+export type ServiceProps = {
   readonly title: string;
   readonly says: readonly string[];
   readonly busy: number;
@@ -9,7 +9,7 @@ export type CallsLooks = {
 };
 
 /** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
-export const calls: Figure<CallsLooks> = {
+export const serviceShape: Shape<ServiceProps> = {
   sizes: [
     { name: 'wide', width: [196, 312], height: [76, 76] },
     { name: 'small', width: [140, 340], height: [70, 76] },
@@ -25,8 +25,8 @@ export const calls: Figure<CallsLooks> = {
       stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
       strokeWidth: 1.8 * u,
     });
-    pen.words({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
-    pen.words({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
+    pen.text({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    pen.text({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
     const step = Math.min(16 * u, widthPx / most);
     for (let i = 0; i < most; i++) {
       const slot = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };

@@ -1,14 +1,14 @@
-import type { Figure } from '../stageWorld.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type ChevronLooks = { readonly name: string; readonly isDead: boolean };
+export type ChevronProps = { readonly name: string; readonly isDead: boolean };
 
 /** An external producer of work, drawn as a chevron that points into the system. */
-export const chevron: Figure<ChevronLooks> = {
+export const chevron: Shape<ChevronProps> = {
   sizes: [
     { name: 'named', width: [72, 72], height: [92, 92] },
     { name: 'plain', width: [34, 34], height: [40, 40] },
   ],
-  bodyIn: (box, size, unit) => (size === 'named' ? { ...box, height: box.height - 26 * unit } : box),
+  getBody: (box, size, unit) => (size === 'named' ? { ...box, height: box.height - 26 * unit } : box),
   draw({ name, isDead }, { body, box, size }, pen) {
     const { x, y, width, height } = body;
     const notch = width * 0.32;
@@ -21,12 +21,12 @@ export const chevron: Figure<ChevronLooks> = {
     });
     if (size !== 'named') return;
     const at = { x: x + width / 2, y: box.y + box.height - 9 * pen.unit };
-    pen.words(at, name, { px: width * 0.22, isStrong: true, anchor: 'middle' });
+    pen.text(at, name, { px: width * 0.22, isStrong: true, anchor: 'middle' });
   },
 };
 
 /** A cluster's client: a smaller chevron. */
-export const client: Figure<ChevronLooks> = {
+export const client: Shape<ChevronProps> = {
   ...chevron,
   sizes: [
     { name: 'named', width: [60, 60], height: [64, 64] },

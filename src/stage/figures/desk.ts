@@ -1,15 +1,15 @@
-import { around } from '../parts/box.ts';
-import { CARD, type Running } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
+import { centredBox } from '../parts/box.ts';
+import { CARD, type GaugeSpan } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type DeskLooks = {
+export type DeskProps = {
   /** The job that the player must assign next, if any. */
-  readonly job?: JobLooks | undefined;
+  readonly job?: JobAppearance | undefined;
   /** Set while that job is still in transit to the desk. */
-  readonly comes?: Running | undefined;
+  readonly comes?: GaugeSpan | undefined;
   /** The jobs waiting behind it, in order. */
-  readonly then: readonly JobLooks[];
+  readonly then: readonly JobAppearance[];
   /** No more jobs will arrive. */
   readonly isLast: boolean;
 };
@@ -19,7 +19,7 @@ const TITLE_HEIGHT = 28;
 const ROW_HEIGHT = 42;
 
 /** The desk where the player assigns jobs: the next job is enlarged, and the others wait below it. */
-export const desk: Figure<DeskLooks> = {
+export const desk: Shape<DeskProps> = {
   sizes: [
     { name: 'large', width: [270, 480], height: [190, 340] },
     { name: 'low', width: [230, 360], height: [136, 190] },
@@ -32,7 +32,7 @@ export const desk: Figure<DeskLooks> = {
     const middle = box.x + box.width / 2;
     pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * u }, 14);
     if (!isSmall)
-      pen.words({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
+      pen.text({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
         px: 16 * u,
         isStrong: true,
         anchor: 'middle',
@@ -50,7 +50,7 @@ export const desk: Figure<DeskLooks> = {
     const place = { x: middle, y: box.y + ((title - row) * u + box.height) / 2 };
     const available = { width: box.width / u - 32, height: box.height / u - title - row - 20 };
     const scale = Math.min(3, available.width / (CARD.width * 3), available.height / CARD.height);
-    const glow = around(place, CARD.width * (job.width ?? 1) * scale * u + 14 * u, (CARD.height * scale + 14) * u);
+    const glow = centredBox(place, CARD.width * (job.width ?? 1) * scale * u + 14 * u, (CARD.height * scale + 14) * u);
     const edge = comes === undefined ? 'var(--accent)' : 'none';
     pen.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * u }, 12);
     const look = { widthPx: 4 * u, colour: 'var(--accent)', shows: 'elapsed' } as const;
@@ -59,7 +59,7 @@ export const desk: Figure<DeskLooks> = {
   },
 };
 
-function getTitle(job: JobLooks | undefined, waitingCount: number, isLast: boolean): readonly string[] {
+function getTitle(job: JobAppearance | undefined, waitingCount: number, isLast: boolean): readonly string[] {
   if (job === undefined && isLast) return ['That was the last job'];
   if (job === undefined) return ['The next job comes in a moment', 'The next job is coming'];
   return [waitingCount > 0 ? 'These jobs wait for you' : 'Pick a worker'];

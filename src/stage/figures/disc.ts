@@ -1,9 +1,9 @@
-import { around, type Box, centreOf, type Point } from '../parts/box.ts';
-import { lineOfHue, type Pen, type Running, r, softOfHue, type Tone } from '../pen.ts';
-import type { Figure, Place, WordsPlace } from '../stageWorld.ts';
+import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
+import { type GaugeSpan, getSoftColour, getStrokeColour, type Painter, round1, type Tone } from '../pen.ts';
+import type { LabelPlacement, Placement, Shape } from '../stageWorld.ts';
 
 /** A process that can become leader: a server or a coordinator. */
-export type DiscLooks = {
+export type DiscProps = {
   readonly name: string;
   readonly isLeader: boolean;
   /** The hue of its term or token, while it is leader. */
@@ -15,7 +15,7 @@ export type DiscLooks = {
   /** It is a non-voter, or is joining or leaving. */
   readonly isGuest?: boolean;
   /** The countdown ring for an election timeout or a lease. */
-  readonly ring?: (Running & { readonly tone: Tone }) | undefined;
+  readonly ring?: (GaugeSpan & { readonly tone: Tone }) | undefined;
   /** A candidate's votes: received and required. */
   readonly votes?: { readonly has: number; readonly needs: number } | undefined;
   /** The status label, or alternatives from longest to shortest. */
@@ -29,7 +29,7 @@ export type DiscLooks = {
 /** The ring's thickness, as a fraction of the disc's diameter. */
 const RING_THICKNESS = 0.07;
 
-export const disc: Figure<DiscLooks> = {
+export const disc: Shape<DiscProps> = {
   isRound: true,
   sizes: [
     { name: 'large', width: [88, 112], height: [128, 156] },
@@ -42,7 +42,7 @@ export const disc: Figure<DiscLooks> = {
   /**
    * Reserves space for labels that the layout does not place: below the disc, or above it when edges leave downwards.
    */
-  bodyIn: (box, size, unit, axis) => {
+  getBody: (box, size, unit, axis) => {
     if (size === 'pill' || size === 'bare') return box;
     const diameter = Math.min(box.width, box.height - LABEL_HEIGHT * unit);
     const y = axis === 'x' ? box.y : box.y + box.height - diameter;
@@ -52,7 +52,7 @@ export const disc: Figure<DiscLooks> = {
     const isPill = place.size === 'pill';
     const body = isPill ? { ...place.box, width: place.box.height } : place.body;
     const u = pen.unit;
-    const centre = centreOf(body);
+    const centre = getCentre(body);
     const thickness = RING_THICKNESS * body.width;
     const outer = body.width / 2 - thickness / 2;
     const { isDead, isLeader, isGuest, ring, votes } = props;
@@ -60,10 +60,10 @@ export const disc: Figure<DiscLooks> = {
     const px = Math.min(24 * u, body.width * 0.25);
     if (isPill) pen.box(place.box, { fill: 'var(--surface)', stroke: 'var(--line-strong)', strokeWidth: 1.5 * u }, 40);
     pen.circle(centre, body.width / 2, { fill: 'var(--surface)' });
-    pen.circle(centre, outer, { fill: 'none', stroke: 'var(--surface-sunk)', strokeWidth: r(thickness) });
+    pen.circle(centre, outer, { fill: 'none', stroke: 'var(--surface-sunk)', strokeWidth: round1(thickness) });
     if (ring !== undefined) {
       const look = { widthPx: thickness, colour: `var(--state-${ring.tone})`, shows: 'left' } as const;
-      pen.gauge(around(centre, 2 * outer, 2 * outer), outer, ring, look);
+      pen.gauge(centredBox(centre, 2 * outer, 2 * outer), outer, ring, look);
     }
     pen.circle(centre, outer - thickness * 1.15, {
       fill: ground,
@@ -74,7 +74,7 @@ export const disc: Figure<DiscLooks> = {
     const above = { x: centre.x, y: centre.y - px * 0.72 };
     if (isDead) pen.cross(above, px / u / 4);
     else if (votes !== undefined && !isLeader) drawVotes(votes, above, px, edge, pen);
-    pen.words({ x: centre.x, y: centre.y + (isLeader || isDead || votes ? px * 0.46 : 0) }, props.name, {
+    pen.text({ x: centre.x, y: centre.y + (isLeader || isDead || votes ? px * 0.46 : 0) }, props.name, {
       px,
       anchor: 'middle',
       isStrong: true,
@@ -91,16 +91,16 @@ export const disc: Figure<DiscLooks> = {
   },
 };
 
-function getColours({ hue, tone, isDead }: DiscLooks): { readonly ground: string; readonly edge: string } {
+function getColours({ hue, tone, isDead }: DiscProps): { readonly ground: string; readonly edge: string } {
   if (isDead) return { ground: 'var(--state-failed-soft)', edge: 'var(--state-failed)' };
-  if (hue !== undefined) return { ground: softOfHue(hue), edge: lineOfHue(hue) };
+  if (hue !== undefined) return { ground: getSoftColour(hue), edge: getStrokeColour(hue) };
   if (tone !== undefined) return { ground: `var(--state-${tone}-soft)`, edge: `var(--state-${tone})` };
   return { ground: 'var(--surface)', edge: 'var(--line-strong)' };
 }
 
 const LABEL_HEIGHT = 40;
 
-function placeLabels(props: DiscLooks, { body, box, words, size }: Place, pen: Pen): void {
+function placeLabels(props: DiscProps, { body, box, words, size }: Placement, pen: Painter): void {
   const u = pen.unit;
   if (size === 'pill') {
     const left = box.x + box.height + 6 * u;
@@ -116,39 +116,39 @@ function placeLabels(props: DiscLooks, { body, box, words, size }: Place, pen: P
   drawLabels(props, words ?? { box: below, anchor: 'middle' }, pen);
 }
 
-function drawLabels(props: DiscLooks, { box: area, anchor }: WordsPlace, pen: Pen): void {
+function drawLabels(props: DiscProps, { box: area, anchor }: LabelPlacement, pen: Painter): void {
   const u = pen.unit;
   const x = anchor === 'middle' ? area.x + area.width / 2 : anchor === 'start' ? area.x : area.x + area.width;
   const line = area.height / 2;
   const more = { anchor, widthPx: area.width, isStrong: true };
   const tone = props.saysTone ?? 'soft';
-  pen.words({ x, y: area.y + line * 0.5 }, props.says, { ...more, px: 16 * u, tone });
+  pen.text({ x, y: area.y + line * 0.5 }, props.says, { ...more, px: 16 * u, tone });
   const number = props.number ?? '';
-  pen.words({ x, y: area.y + line * 1.5 }, number, { ...more, px: 14 * u, hue: props.numberHue, tone: 'soft' });
+  pen.text({ x, y: area.y + line * 1.5 }, number, { ...more, px: 14 * u, hue: props.numberHue, tone: 'soft' });
 }
 
 /** One dot per required vote, filled for each vote received. */
 function drawVotes(
-  { has, needs }: NonNullable<DiscLooks['votes']>,
+  { has, needs }: NonNullable<DiscProps['votes']>,
   { x, y }: Point,
   px: number,
   colour: string,
-  pen: Pen,
+  pen: Painter,
 ) {
   const step = px * 0.62;
   for (let i = 0; i < needs; i++) {
     const at = { x: x + (i - (needs - 1) / 2) * step, y };
-    const style = { fill: i < has ? colour : 'var(--surface)', stroke: colour, strokeWidth: r(1.8 * pen.unit) };
+    const style = { fill: i < has ? colour : 'var(--surface)', stroke: colour, strokeWidth: round1(1.8 * pen.unit) };
     pen.circle(at, px * 0.2, style);
   }
 }
 
-function drawCrown(at: Point, width: number, colour: string, degrees: number, pen: Pen): void {
+function drawCrown(at: Point, width: number, colour: string, degrees: number, pen: Painter): void {
   const [w, h] = [width / 2, width * 0.6];
   const [x, y] = [0, 0];
-  const d = `M${r(x - w)} ${r(y + h / 2)}v${r(-h)}l${r(w / 2)} ${r(h / 2)}l${r(w / 2)} ${r(-h * 0.75)}l${r(w / 2)} ${r(h * 0.75)}l${r(w / 2)} ${r(-h / 2)}v${r(h)}Z`;
-  const transform = `translate(${r(at.x)} ${r(at.y)}) rotate(${degrees})`;
-  const halo = { stroke: 'var(--surface)', strokeWidth: r(8 * pen.unit), strokeLinejoin: 'round' };
+  const d = `M${round1(x - w)} ${round1(y + h / 2)}v${round1(-h)}l${round1(w / 2)} ${round1(h / 2)}l${round1(w / 2)} ${round1(-h * 0.75)}l${round1(w / 2)} ${round1(h * 0.75)}l${round1(w / 2)} ${round1(-h / 2)}v${round1(h)}Z`;
+  const transform = `translate(${round1(at.x)} ${round1(at.y)}) rotate(${degrees})`;
+  const halo = { stroke: 'var(--surface)', strokeWidth: round1(8 * pen.unit), strokeLinejoin: 'round' };
   pen.group('crown', { className: 'crown', transform }, () => {
     if (degrees !== 0) pen.path(d, { fill: 'none', ...halo });
     pen.path(d, { fill: colour, stroke: colour, strokeWidth: 1.5, strokeLinejoin: 'round' });

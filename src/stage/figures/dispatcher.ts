@@ -1,7 +1,7 @@
-import { r } from '../pen.ts';
-import type { Figure } from '../stageWorld.ts';
+import { round1 } from '../pen.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type DispatcherLooks = {
+export type DispatcherProps = {
   readonly says: readonly string[];
   /** The number of jobs not yet assigned to a worker. */
   readonly waiting: number;
@@ -9,12 +9,12 @@ export type DispatcherLooks = {
 };
 
 /** The dispatcher, drawn as a hexagon. */
-export const dispatcher: Figure<DispatcherLooks> = {
+export const dispatcher: Shape<DispatcherProps> = {
   sizes: [
     { name: 'named', width: [96, 110], height: [112, 112] },
     { name: 'plain', width: [52, 60], height: [50, 58] },
   ],
-  bodyIn(box, size, unit) {
+  getBody(box, size, unit) {
     if (size !== 'named') return box;
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
@@ -25,7 +25,7 @@ export const dispatcher: Figure<DispatcherLooks> = {
     const quarter = width / 4;
     const middle = y + height / 2;
     pen.path(
-      `M${r(x + quarter)} ${r(y + 2 * u)}H${r(x + 3 * quarter)}L${r(x + width)} ${r(middle)}L${r(x + 3 * quarter)} ${r(y + height - 2 * u)}H${r(x + quarter)}L${r(x)} ${r(middle)}Z`,
+      `M${round1(x + quarter)} ${round1(y + 2 * u)}H${round1(x + 3 * quarter)}L${round1(x + width)} ${round1(middle)}L${round1(x + 3 * quarter)} ${round1(y + height - 2 * u)}H${round1(x + quarter)}L${round1(x)} ${round1(middle)}Z`,
       {
         fill: isDead ? 'var(--state-failed-soft)' : 'var(--surface)',
         stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
@@ -34,10 +34,10 @@ export const dispatcher: Figure<DispatcherLooks> = {
       },
     );
     const centre = { x: x + width / 2, y: middle };
-    if (waiting > 0) pen.words(centre, String(waiting), { px: 18 * u, isStrong: true, anchor: 'middle' });
+    if (waiting > 0) pen.text(centre, String(waiting), { px: 18 * u, isStrong: true, anchor: 'middle' });
     else
       pen.path(
-        `M${r(centre.x - 9 * u)} ${r(middle)}h${18 * u}m${-6 * u} ${-6 * u}l${6 * u} ${6 * u}l${-6 * u} ${6 * u}`,
+        `M${round1(centre.x - 9 * u)} ${round1(middle)}h${18 * u}m${-6 * u} ${-6 * u}l${6 * u} ${6 * u}l${-6 * u} ${6 * u}`,
         {
           fill: 'none',
           stroke: 'var(--ink)',
@@ -48,7 +48,7 @@ export const dispatcher: Figure<DispatcherLooks> = {
       );
     if (size !== 'named') return;
     const at = { x: box.x + box.width / 2, y: y + height + 12 * u };
-    pen.words(at, 'dispatcher', { px: 15 * u, isStrong: true, anchor: 'middle', widthPx: box.width });
-    pen.words({ ...at, y: at.y + 18 * u }, says, { tone: 'soft', anchor: 'middle', widthPx: box.width });
+    pen.text(at, 'dispatcher', { px: 15 * u, isStrong: true, anchor: 'middle', widthPx: box.width });
+    pen.text({ ...at, y: at.y + 18 * u }, says, { tone: 'soft', anchor: 'middle', widthPx: box.width });
   },
 };

@@ -1,12 +1,12 @@
-import { around, type Point } from '../parts/box.ts';
-import { CARD, type Pen, r } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import { print } from '../print.ts';
-import type { Figure } from '../stageWorld.ts';
+import { centredBox, type Point } from '../parts/box.ts';
+import { CARD, type Painter, round1 } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import { drawPhotoCard } from '../print.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type FloorLooks = {
+export type FloorProps = {
   /** The lost jobs to show. */
-  readonly jobs: readonly JobLooks[];
+  readonly jobs: readonly JobAppearance[];
   /** Ids of jobs that are still falling. Their slots are reserved but left empty. */
   readonly falling: readonly number[];
   readonly says: string;
@@ -16,13 +16,13 @@ export type FloorLooks = {
 const EMPTY_LABEL_WIDTH = 130;
 
 /** The floor, where lost jobs lie as torn photos. */
-export const floor: Figure<FloorLooks> = {
+export const floor: Shape<FloorProps> = {
   sizes: [
     { name: 'wide', width: [300, 4_000], height: [74, 74] },
     { name: 'low', width: [200, 4_000], height: [72, 72] },
   ],
   // An empty floor occupies only its label, so a question card may cover the rest.
-  takes: ({ jobs }, box, unit) =>
+  getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
   draw({ jobs, falling, says, emptyWords }, { box }, pen) {
     const u = pen.unit;
@@ -30,15 +30,15 @@ export const floor: Figure<FloorLooks> = {
     const step = (CARD.width + 14) * u;
     const slots = Math.max(1, Math.floor((box.width - 20 * u) / step));
     const line = { stroke: 'var(--line-strong)', strokeWidth: 1.8 * u, strokeLinecap: 'round' };
-    pen.path(`M${r(box.x)} ${r(y)}H${r(box.x + box.width)}`, line);
+    pen.path(`M${round1(box.x)} ${round1(y)}H${round1(box.x + box.width)}`, line);
     // Always keep the first lost job visible: it is the one that users look for.
     const shown = jobs.length <= slots ? jobs : [jobs[0]!, ...(slots > 1 ? jobs.slice(1 - slots) : [])];
     shown.forEach((job, i) => {
       const at = { x: box.x + (CARD.width / 2 + 8) * u + i * step, y: y - (CARD.height / 2 + 2) * u };
-      pen.cardPlaces.push({ jobId: job.id, box: around(at, CARD.width * u, CARD.height * u) });
-      if (!falling.includes(job.id)) torn(job, at, pen);
+      pen.cardPlaces.push({ jobId: job.id, box: centredBox(at, CARD.width * u, CARD.height * u) });
+      if (!falling.includes(job.id)) drawTornPhoto(job, at, pen);
     });
-    pen.words({ x: box.x, y: y + 14 * u }, jobs.length === 0 ? emptyWords : says, {
+    pen.text({ x: box.x, y: y + 14 * u }, jobs.length === 0 ? emptyWords : says, {
       px: 16 * u,
       isStrong: jobs.length > 0,
       tone: jobs.length === 0 ? 'soft' : 'failed',
@@ -48,24 +48,24 @@ export const floor: Figure<FloorLooks> = {
 };
 
 /** Draws a torn photo. It keeps its colours and an intact number, so that the lost job is recognisable. */
-export function torn(job: JobLooks, { x, y }: Point, pen: Pen): void {
+export function drawTornPhoto(job: JobAppearance, { x, y }: Point, pen: Painter): void {
   const u = pen.unit;
   const isFollowed = job.id === pen.followedJob;
   const stroke = isFollowed ? 'var(--accent)' : 'var(--state-failed)';
-  const style = { stroke, strokeWidth: r((isFollowed ? 3 : 2) * u), strokeLinejoin: 'round' };
+  const style = { stroke, strokeWidth: round1((isFollowed ? 3 : 2) * u), strokeLinejoin: 'round' };
   const tiltDegrees = ((job.id * 37) % 9) - 4;
   const edge = (offset: number) =>
-    `${TEAR_POINTS.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${r((tx + offset) * u)} ${r(ty * u)}`).join('')}`;
+    `${TEAR_POINTS.map(([tx, ty], i) => `${i === 0 ? 'M' : 'L'}${round1((tx + offset) * u)} ${round1(ty * u)}`).join('')}`;
   const back = TEAR_POINTS.toReversed()
-    .map(([tx, ty]) => `L${r((tx + TEAR_GAP) * u)} ${r(ty * u)}`)
+    .map(([tx, ty]) => `L${round1((tx + TEAR_GAP) * u)} ${round1(ty * u)}`)
     .join('');
   pen.group(
     `job ${job.id}`,
-    { className: 'torn', transform: `translate(${r(x)} ${r(y)}) rotate(${tiltDegrees})` },
+    { className: 'torn', transform: `translate(${round1(x)} ${round1(y)}) rotate(${tiltDegrees})` },
     () => {
-      print({ id: job.id }, { x: 0, y: 0 }, pen, { unit: u, edge: style, number: { tone: 'failed' } });
-      pen.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: r(u) });
-      const line = { fill: 'none', ...style, strokeWidth: r(1.3 * u) };
+      drawPhotoCard({ id: job.id }, { x: 0, y: 0 }, pen, { unit: u, edge: style, number: { tone: 'failed' } });
+      pen.path(`${edge(0)}${back}Z`, { fill: 'var(--surface)', stroke: 'var(--surface)', strokeWidth: round1(u) });
+      const line = { fill: 'none', ...style, strokeWidth: round1(1.3 * u) };
       pen.path(edge(0), line);
       pen.path(edge(TEAR_GAP), line);
     },

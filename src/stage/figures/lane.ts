@@ -1,17 +1,17 @@
-import { around, type Box } from '../parts/box.ts';
-import { CARD, type Pen, type Running } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
+import { type Box, centredBox } from '../parts/box.ts';
+import { CARD, type GaugeSpan, type Painter } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type LaneLooks = {
+export type QueueLaneProps = {
   readonly title: string;
   /** In queue order. The head is drawn at the right, next to the workers. */
-  readonly jobs: readonly JobLooks[];
+  readonly jobs: readonly JobAppearance[];
   /** The queue's length, which may exceed `jobs.length`. */
   readonly count: number;
   readonly emptyWords: string;
   /** Delayed jobs that return to the queue when their timer expires, soonest first. */
-  readonly later?: readonly { readonly job: JobLooks; readonly until: Running }[];
+  readonly later?: readonly { readonly job: JobAppearance; readonly until: GaugeSpan }[];
   readonly isDead: boolean;
 };
 
@@ -20,13 +20,13 @@ const TITLE_HEIGHT = 24;
 const RETRY_ROW_HEIGHT = 48;
 
 /** A queue, drawn as a lane of jobs. */
-export const lane: Figure<LaneLooks> = {
+export const lane: Shape<QueueLaneProps> = {
   sizes: [
     { name: 'long', width: [190, 330], height: [82, 82] },
     { name: 'short', width: [120, 230], height: [74, 74] },
     { name: 'slim', width: [104, 120], height: [74, 74] },
   ],
-  bodyIn: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
+  getBody: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
   draw({ title, jobs, count, emptyWords, isDead, later = [] }, { box, body }, pen) {
     const u = pen.unit;
     const inside = {
@@ -35,7 +35,7 @@ export const lane: Figure<LaneLooks> = {
       width: body.width - 20 * u,
       height: CARD.height * u,
     };
-    pen.words({ x: box.x + 2 * u, y: box.y + 9 * u }, title, { px: 16 * u, isStrong: true, widthPx: box.width });
+    pen.text({ x: box.x + 2 * u, y: box.y + 9 * u }, title, { px: 16 * u, isStrong: true, widthPx: box.width });
     pen.box(body, {
       fill: isDead ? 'var(--state-failed-soft)' : 'var(--ground)',
       stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
@@ -43,27 +43,27 @@ export const lane: Figure<LaneLooks> = {
     });
     const middle = { x: body.x + body.width / 2, y: body.y + body.height / 2 };
     if (count > 0) pen.cards(jobs, inside, { fromRight: true, gap: 6, count });
-    else pen.words(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
+    else pen.text(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
     drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, pen);
   },
 };
 
 /** A lane with a row below it for delayed retries. */
-export const laneWithRetries: Figure<LaneLooks> = {
+export const laneWithRetries: Shape<QueueLaneProps> = {
   ...lane,
   sizes: lane.sizes.map(({ name, width, height: [min, max] }) => ({
     name,
     width,
     height: [min + RETRY_ROW_HEIGHT, max + RETRY_ROW_HEIGHT],
   })),
-  bodyIn: (box, _, unit) => ({
+  getBody: (box, _, unit) => ({
     ...box,
     y: box.y + TITLE_HEIGHT * unit,
     height: box.height - (TITLE_HEIGHT + RETRY_ROW_HEIGHT) * unit,
   }),
 };
 
-function drawRetries(later: NonNullable<LaneLooks['later']>, row: Box, pen: Pen): void {
+function drawRetries(later: NonNullable<QueueLaneProps['later']>, row: Box, pen: Painter): void {
   const u = pen.unit;
   const step = (CARD.width + 10) * u;
   const max = Math.max(1, Math.floor((row.width + 10 * u) / step));
@@ -71,9 +71,9 @@ function drawRetries(later: NonNullable<LaneLooks['later']>, row: Box, pen: Pen)
   const at = (i: number) => ({ x: row.x + row.width - (CARD.width / 2) * u - i * step, y: row.y + row.height / 2 });
   shown.forEach(({ job, until }, i) => {
     pen.card(job, at(i), { isGhost: true });
-    const edge = around(at(i), (CARD.width + 4) * u, (CARD.height + 4) * u);
+    const edge = centredBox(at(i), (CARD.width + 4) * u, (CARD.height + 4) * u);
     pen.gauge(edge, 7 * u, until, { widthPx: 3.5 * u, colour: 'var(--state-delayed)', shows: 'left' });
   });
   if (later.length > shown.length)
-    pen.words(at(shown.length), `+${later.length - shown.length}`, { anchor: 'middle', isStrong: true, tone: 'soft' });
+    pen.text(at(shown.length), `+${later.length - shown.length}`, { anchor: 'middle', isStrong: true, tone: 'soft' });
 }

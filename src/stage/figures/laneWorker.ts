@@ -1,20 +1,20 @@
-import { around, type Box } from '../parts/box.ts';
-import { outlinePath } from '../parts/outline.ts';
-import { CARD, type Pen, type Running, r, type Tone } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
+import { type Box, centredBox } from '../parts/box.ts';
+import { roundedRectPath } from '../parts/outline.ts';
+import { CARD, type GaugeSpan, type Painter, round1, type Tone } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type LaneWorkerLooks = {
+export type LaneWorkerProps = {
   readonly name: string;
   /** Used when the full name does not fit: "W3". */
   readonly shortName: string;
   /** A note on anything unusual, such as "4× slower". Otherwise empty. */
   readonly says: string;
   readonly tone: Tone;
-  readonly job?: JobLooks | undefined;
-  readonly work?: Running | undefined;
+  readonly job?: JobAppearance | undefined;
+  readonly work?: GaugeSpan | undefined;
   /** The worker's own queue, head first. */
-  readonly queue: readonly JobLooks[];
+  readonly queue: readonly JobAppearance[];
   /** The width of the widest job it may receive, as a multiple of a normal card. */
   readonly widest?: number;
   readonly isDead: boolean;
@@ -30,14 +30,14 @@ const BADGE_WIDTH = 14;
 const PREFIX_WIDTH = 34;
 
 /** A worker with its own queue: a lane that leads to a rounded square whose border shows progress. */
-export const laneWorker: Figure<LaneWorkerLooks> = {
+export const laneWorker: Shape<LaneWorkerProps> = {
   sizes: [
     { name: 'named', width: [300, 560], height: [70, 84] },
     { name: 'plain', width: [250, 420], height: [44, 52] },
     { name: 'flat', width: [165, 420], height: [28, 44] },
     { name: 'small', width: [92, 230], height: [26, 44] },
   ],
-  bodyIn: (box, size, unit) =>
+  getBody: (box, size, unit) =>
     size === 'named' || size === 'large'
       ? { ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }
       : box,
@@ -63,12 +63,12 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     if (size === 'named' || size === 'large') {
       const y = box.y + 9 * u;
       // Indented to leave space for the fault badge.
-      pen.words({ x: box.x + 16 * u, y }, name, {
+      pen.text({ x: box.x + 16 * u, y }, name, {
         ...(size === 'large' ? { px: 16 * u, isStrong: true } : { tone: 'soft' }),
         widthPx: box.width / 2,
       });
       const right = { x: box.x + box.width, y };
-      if (says !== '') pen.words(right, says, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
+      if (says !== '') pen.text(right, says, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
     }
     pen.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * u });
     if (gate !== undefined) drawGate(lane, gate, pen);
@@ -77,9 +77,9 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
     const isCovered = lane.width < (PREFIX_WIDTH + 10) * u + Math.min(queue.length, 2) * (cardWidth + 4 * u);
     const prefixPx = isNamed || isCovered ? 0 : PREFIX_WIDTH * u;
     const middle = lane.y + lane.height / 2;
-    if (prefixPx > 0) pen.words({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
+    if (prefixPx > 0) pen.text({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
     if (queue.length > 0) {
-      const inside = around(
+      const inside = centredBox(
         { x: lane.x + (lane.width + prefixPx) / 2, y: middle },
         lane.width - prefixPx - 10 * u,
         CARD.height * scale * u,
@@ -91,7 +91,7 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
       : job || isStarting
         ? `var(--state-${tone})`
         : 'var(--state-waiting-fill)';
-    pen.path(outlinePath(square, 10 * u), {
+    pen.path(roundedRectPath(square, 10 * u), {
       fill: 'var(--surface)',
       stroke: work ? `var(--state-${tone}-soft)` : edge,
       strokeWidth: 4 * u,
@@ -108,11 +108,11 @@ export const laneWorker: Figure<LaneWorkerLooks> = {
 };
 
 /** A bar across the lane's entrance, shortened when one job may pass. */
-function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Pen): void {
+function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Painter): void {
   const u = pen.unit;
   const [top, bottom] = [lane.y - 2 * u, lane.y + lane.height + 2 * u];
   const length = gate === 'shut' ? bottom - top : (bottom - top) * 0.4;
-  pen.path(`M${r(lane.x)} ${r(top)}v${r(length)}`, {
+  pen.path(`M${round1(lane.x)} ${round1(top)}v${round1(length)}`, {
     stroke: gate === 'shut' ? 'var(--state-failed)' : 'var(--state-suspect)',
     strokeWidth: 7 * u,
     strokeLinecap: 'round',
@@ -120,7 +120,7 @@ function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Pen): void {
 }
 
 /** A larger variant for the game, easy to tap in a hurry. */
-export const largeLaneWorker: Figure<LaneWorkerLooks> = {
+export const largeLaneWorker: Shape<LaneWorkerProps> = {
   ...laneWorker,
   isLong: true,
   sizes: [

@@ -1,11 +1,11 @@
 import type { Box } from '../parts/box.ts';
-import { hueOfTerm } from '../parts/hue.ts';
-import type { Pen } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
+import { getTermHue } from '../parts/hue.ts';
+import type { Painter } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
 
 export type LedgerRow = {
-  readonly job: JobLooks;
+  readonly job: JobAppearance;
   readonly token: number;
   /** "→ worker 2", or the reason for a rejected write: "33 is older than 34". */
   readonly says: readonly string[];
@@ -13,13 +13,13 @@ export type LedgerRow = {
   /** The write was accepted despite being stale. */
   readonly isStale?: boolean;
 };
-export type LedgerLooks = { readonly title: string; readonly highest: number; readonly rows: readonly LedgerRow[] };
+export type LedgerProps = { readonly title: string; readonly highest: number; readonly rows: readonly LedgerRow[] };
 
 const HEADER_HEIGHT = 62;
 const ROW_HEIGHT = 42;
 
 /** A storage service: its writes, newest first, and the highest fencing token it has seen. */
-export const ledger: Figure<LedgerLooks> = {
+export const ledger: Shape<LedgerProps> = {
   sizes: [
     { name: 'full', width: [232, 300], height: [190, 400] },
     { name: 'short', width: [176, 232], height: [104, 300] },
@@ -31,17 +31,17 @@ export const ledger: Figure<LedgerLooks> = {
     const left = box.x + 12 * u;
     const widthPx = box.width - 24 * u;
     pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * u });
-    pen.words({ x: left, y: box.y + 18 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    pen.text({ x: left, y: box.y + 18 * u }, title, { px: 16 * u, isStrong: true, widthPx });
     const seen = [`highest token seen: ${highest}`, `highest token ${highest}`, `token ${highest}`];
-    const hue = hueOfTerm(highest);
-    pen.words({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
+    const hue = getTermHue(highest);
+    pen.text({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
     rows.slice(0, count).forEach((row, i) => {
       drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * u, height: ROW_HEIGHT * u }, pen);
     });
   },
 };
 
-function drawRow(row: LedgerRow, box: Box, pen: Pen): void {
+function drawRow(row: LedgerRow, box: Box, pen: Painter): void {
   const u = pen.unit;
   const y = box.y + box.height / 2;
   const x = box.x + 72 * u;
@@ -53,9 +53,9 @@ function drawRow(row: LedgerRow, box: Box, pen: Pen): void {
   }
   pen.card(row.job, { x: box.x + 37 * u, y }, { isGhost: row.isRefused });
   if (row.isRefused || row.isStale) {
-    pen.words({ x, y }, says, { px: 15 * u, isStrong: true, tone: 'failed', widthPx: right - x });
+    pen.text({ x, y }, says, { px: 15 * u, isStrong: true, tone: 'failed', widthPx: right - x });
     return;
   }
-  pen.words({ x, y }, String(row.token), { px: 15 * u, isNumber: true, hue: hueOfTerm(row.token) });
-  pen.words({ x: x + 26 * u, y }, says, { px: 14 * u, widthPx: right - x - 26 * u });
+  pen.text({ x, y }, String(row.token), { px: 15 * u, isNumber: true, hue: getTermHue(row.token) });
+  pen.text({ x: x + 26 * u, y }, says, { px: 14 * u, widthPx: right - x - 26 * u });
 }

@@ -1,17 +1,17 @@
-import { lineOfHue, type Running, r } from '../pen.ts';
-import type { Figure } from '../stageWorld.ts';
+import { type GaugeSpan, getStrokeColour, round1 } from '../pen.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type LockLooks = {
+export type LockProps = {
   readonly title: string;
   readonly says: readonly string[];
   readonly hue?: number | undefined;
   /** The lease by the lock service's own clock, if the service decides expiry. */
-  readonly lease?: Running | undefined;
+  readonly lease?: GaugeSpan | undefined;
   readonly isDead: boolean;
 };
 
 /** The lock service, drawn with a key. */
-export const lock: Figure<LockLooks> = {
+export const lock: Shape<LockProps> = {
   sizes: [
     { name: 'key', width: [190, 250], height: [60, 60] },
     { name: 'small', width: [128, 190], height: [52, 60] },
@@ -29,17 +29,17 @@ export const lock: Figure<LockLooks> = {
       strokeWidth: 1.8 * u,
     });
     if (lease !== undefined) {
-      const colour = hue === undefined ? 'var(--state-active)' : lineOfHue(hue);
+      const colour = hue === undefined ? 'var(--state-active)' : getStrokeColour(hue);
       pen.gauge(box, 8 * u, lease, { widthPx: 4 * u, colour, shows: 'left' });
     }
     if (hasKey) {
-      const stroke = hue === undefined ? 'var(--line-strong)' : lineOfHue(hue);
+      const stroke = hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
       const style = { fill: 'none', stroke, strokeWidth: 3 * u, strokeLinecap: 'round' };
       pen.circle({ x: box.x + 19 * u, y }, 6.5 * u, style);
-      pen.path(`M${r(box.x + 25 * u)} ${r(y)}h${21 * u}v${6 * u}m${-7 * u} ${-6 * u}v${5 * u}`, style);
+      pen.path(`M${round1(box.x + 25 * u)} ${round1(y)}h${21 * u}v${6 * u}m${-7 * u} ${-6 * u}v${5 * u}`, style);
     }
-    pen.words({ x, y: y - 10 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    pen.text({ x, y: y - 10 * u }, title, { px: 16 * u, isStrong: true, widthPx });
     const tone = isDead ? 'failed' : 'soft';
-    pen.words({ x, y: y + 11 * u }, says, { px: 14 * u, isStrong: true, hue, tone, widthPx });
+    pen.text({ x, y: y + 11 * u }, says, { px: 14 * u, isStrong: true, hue, tone, widthPx });
   },
 };

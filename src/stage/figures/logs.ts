@@ -1,7 +1,7 @@
-import { type Box, centreOf } from '../parts/box.ts';
-import { hueOfTerm } from '../parts/hue.ts';
-import { fillOfHue, lineOfHue, type Pen, r } from '../pen.ts';
-import type { Figure } from '../stageWorld.ts';
+import { type Box, getCentre } from '../parts/box.ts';
+import { getTermHue } from '../parts/hue.ts';
+import { getFillColour, getStrokeColour, type Painter, round1 } from '../pen.ts';
+import type { Shape } from '../stageWorld.ts';
 
 export type LogRow = {
   readonly name: string;
@@ -12,7 +12,7 @@ export type LogRow = {
   /** The server knows that entries up to this index will never be deleted. */
   readonly safeIndex: number;
 };
-export type LogsLooks = {
+export type LogsProps = {
   readonly title: string;
   readonly legend: readonly string[];
   /** The range of log indexes to show as columns. */
@@ -26,7 +26,7 @@ const CELL_WIDTH = 34;
 const NAME_WIDTH = 42;
 
 /** The servers' logs as a grid: one row per server and one column per index, coloured by term. */
-export const logs: Figure<LogsLooks> = {
+export const logs: Shape<LogsProps> = {
   isRecord: true,
   sizes: [
     { name: 'long', width: [330, 500], height: [290, 360] },
@@ -41,14 +41,14 @@ export const logs: Figure<LogsLooks> = {
     const headerHeight = 54 * u;
     const pitch = Math.min(50 * u, (box.height - headerHeight - 26 * u - (sides.length - 1) * sideGap) / rows.length);
     const height = Math.min(34 * u, pitch - 6 * u);
-    pen.words({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
+    pen.text({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
     const rowsAt: { readonly row: LogRow; readonly y: number }[] = [];
     let y = box.y + headerHeight;
     sides.forEach((side, s) => {
       if (s > 0) y += sideGap;
       for (const row of side) {
         const tone = row.isDead ? 'failed' : undefined;
-        pen.words({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
+        pen.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
         rowsAt.push({ row, y });
         y += pitch;
       }
@@ -56,9 +56,9 @@ export const logs: Figure<LogsLooks> = {
     // Each column is a keyed group, so a new entry only translates the others and does not redraw them.
     for (let index = first; index <= lastIndex; index++) {
       const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * u;
-      pen.group(`entry ${index}`, { transform: `translate(${r(x)} 0)` }, () => {
+      pen.group(`entry ${index}`, { transform: `translate(${round1(x)} 0)` }, () => {
         const width = (CELL_WIDTH - 4) * u;
-        pen.words({ x: width / 2, y: box.y + 40 * u }, String(index), {
+        pen.text({ x: width / 2, y: box.y + 40 * u }, String(index), {
           anchor: 'middle',
           isNumber: true,
           tone: 'soft',
@@ -69,26 +69,26 @@ export const logs: Figure<LogsLooks> = {
         }
       });
     }
-    pen.words({ x: box.x, y: y + 12 * u }, legend, { tone: 'soft', widthPx: box.width });
+    pen.text({ x: box.x, y: y + 12 * u }, legend, { tone: 'soft', widthPx: box.width });
   },
 };
 
-function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, pen: Pen): void {
+function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, pen: Painter): void {
   const u = pen.unit;
-  const hue = hueOfTerm(term);
+  const hue = getTermHue(term);
   const isSafe = index <= safeIndex;
   pen.box(
     at,
     isDead
       ? { fill: 'var(--surface-sunk)', stroke: 'var(--line-strong)', strokeWidth: 1.2 }
       : {
-          fill: isSafe ? fillOfHue(hue) : 'var(--surface)',
-          stroke: lineOfHue(hue),
+          fill: isSafe ? getFillColour(hue) : 'var(--surface)',
+          stroke: getStrokeColour(hue),
           strokeWidth: 1.7 * u,
           ...(!isSafe && { strokeDasharray: `${4 * u} ${3 * u}` }),
         },
     4,
   );
   const tone = isDead ? 'soft' : undefined;
-  pen.words(centreOf(at), String(term), { px: 15 * u, anchor: 'middle', isNumber: true, tone });
+  pen.text(getCentre(at), String(term), { px: 15 * u, anchor: 'middle', isNumber: true, tone });
 }

@@ -1,13 +1,13 @@
 import type { Tone } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
-import { mounts, placesIn } from './mounts.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
+import { countPhotoSlots, drawEmptySlots } from './mounts.ts';
 
-export type ShelfLooks = {
+export type ShelfProps = {
   readonly title: string;
   /** "8 of 17". */
   readonly says?: string;
-  readonly jobs: readonly JobLooks[];
+  readonly jobs: readonly JobAppearance[];
   /** The total, if it exceeds `jobs.length`. */
   readonly count?: number;
   /** The total if no job were missing. Each expected job gets a slot. */
@@ -19,14 +19,14 @@ export type ShelfLooks = {
 /** Album photos are enlarged by this factor as long as they all fit. */
 const ALBUM_SCALE = 1.15;
 
-const draw: Figure<ShelfLooks>['draw'] = (
+const draw: Shape<ShelfProps>['draw'] = (
   { title, says = '', jobs, count, tone, emptyWords = '', expected = 0 },
   { box, size },
   pen,
 ) => {
   const u = pen.unit;
   const isRow = size === 'row';
-  const titleWidth = pen.widthOf(title, 16 * u, true);
+  const titleWidth = pen.measureText(title, 16 * u, true);
   const headerWidth = titleWidth + 24 * u;
   const inside = isRow
     ? {
@@ -43,23 +43,23 @@ const draw: Figure<ShelfLooks>['draw'] = (
     strokeWidth: 1.8 * u,
   });
   const heading = { px: 16 * u, isStrong: true, tone, widthPx: box.width - 20 * u };
-  pen.words({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
-  if (isRow) pen.words({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
+  pen.text({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
+  if (isRow) pen.text({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
   else {
     const widthPx = box.width - titleWidth - 30 * u;
     // Show nothing rather than a truncated number.
-    pen.words({ x: box.x + box.width - 12 * u, y }, [says, ''], { px: 15 * u, tone: 'soft', anchor: 'end', widthPx });
+    pen.text({ x: box.x + box.width - 12 * u, y }, [says, ''], { px: 15 * u, tone: 'soft', anchor: 'end', widthPx });
   }
   // Empty slots show how many accepted jobs are missing, but not which.
-  const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= placesIn(inside, u * scale);
+  const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= countPhotoSlots(inside, u * scale);
   const scale = fitsAtScale(ALBUM_SCALE) ? ALBUM_SCALE : 1;
-  if (fitsAtScale(scale)) mounts(pen, inside, jobs.length, expected, scale);
+  if (fitsAtScale(scale)) drawEmptySlots(pen, inside, jobs.length, expected, scale);
   if (jobs.length > 0) pen.cards(jobs, inside, { count: count ?? jobs.length, scale });
-  else pen.words({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
+  else pen.text({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
 };
 
 /** A titled box that fills with cards, such as an album of results. */
-export const album: Figure<ShelfLooks> = {
+export const album: Shape<ShelfProps> = {
   isRecord: true,
   sizes: [
     { name: 'grid', width: [196, 312], height: [130, 300] },
@@ -71,7 +71,7 @@ export const album: Figure<ShelfLooks> = {
 };
 
 /** A narrow album, for layouts that need the width elsewhere. */
-export const slimAlbum: Figure<ShelfLooks> = {
+export const slimAlbum: Shape<ShelfProps> = {
   isRecord: true,
   sizes: [
     { name: 'grid', width: [140, 250], height: [130, 300] },
@@ -81,7 +81,7 @@ export const slimAlbum: Figure<ShelfLooks> = {
 };
 
 /** A shallow box for jobs that were set aside. */
-export const tray: Figure<ShelfLooks> = {
+export const tray: Shape<ShelfProps> = {
   sizes: [
     { name: 'tray', width: [190, 330], height: [88, 88] },
     { name: 'small', width: [128, 190], height: [84, 84] },
@@ -91,7 +91,7 @@ export const tray: Figure<ShelfLooks> = {
 };
 
 /** Jobs waiting to be assigned to a worker. */
-export const board: Figure<ShelfLooks> = {
+export const board: Shape<ShelfProps> = {
   sizes: [
     { name: 'grid', width: [132, 190], height: [92, 176] },
     { name: 'small', width: [106, 132], height: [92, 176] },

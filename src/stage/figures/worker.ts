@@ -1,23 +1,23 @@
-import { around } from '../parts/box.ts';
-import { outlinePath } from '../parts/outline.ts';
-import { CARD, type Running, type Tone } from '../pen.ts';
-import type { JobLooks } from '../picture.ts';
-import type { Figure } from '../stageWorld.ts';
+import { centredBox } from '../parts/box.ts';
+import { roundedRectPath } from '../parts/outline.ts';
+import { CARD, type GaugeSpan, type Tone } from '../pen.ts';
+import type { JobAppearance } from '../picture.ts';
+import type { Shape } from '../stageWorld.ts';
 
-export type WorkerLooks = {
+export type WorkerProps = {
   readonly name: string;
   readonly says: string;
   readonly tone: Tone;
-  readonly job?: JobLooks | undefined;
+  readonly job?: JobAppearance | undefined;
   /** The current job's progress, shown on the border. */
-  readonly work?: Running | undefined;
+  readonly work?: GaugeSpan | undefined;
   /** The length of the worker's own queue. */
   readonly inLine?: number;
   readonly isDead: boolean;
 };
 
 /** A rounded square whose border shows progress. The wide size has its labels inside, so that no edge crosses them. */
-export const worker: Figure<WorkerLooks> = {
+export const worker: Shape<WorkerProps> = {
   sizes: [
     { name: 'wide', width: [152, 172], height: [52, 74] },
     { name: 'tall', width: [78, 104], height: [66, 84] },
@@ -34,11 +34,11 @@ export const worker: Figure<WorkerLooks> = {
     const inside = { x: body.x + 2 * u, y: body.y + 2 * u, width: body.width - 4 * u, height: body.height - 4 * u };
     const cardY = body.y + body.height / 2 - (size === 'tall' ? 9 * u : 0);
     const at = { x: isWide ? body.x + (11 + CARD.width / 2) * u : body.x + body.width / 2, y: cardY };
-    const slot = around(at, CARD.width * scale * u, CARD.height * scale * u);
+    const slot = centredBox(at, CARD.width * scale * u, CARD.height * scale * u);
     const x = slot.x + slot.width + 9 * u;
     const widthPx = isWide ? body.x + body.width - x - 5 * u : body.width - 8 * u;
     const words = inLine > 0 ? [`${says} +${inLine}`, says] : says;
-    pen.path(outlinePath(inside, 12 * u), {
+    pen.path(roundedRectPath(inside, 12 * u), {
       fill: 'var(--surface)',
       stroke: isBusy && work ? `var(--state-${tone}-soft)` : edge,
       strokeWidth: 4 * u,
@@ -49,10 +49,10 @@ export const worker: Figure<WorkerLooks> = {
     else pen.card(job, at, { scale });
     const middle = body.y + body.height / 2;
     if (isWide) {
-      pen.words({ x, y: middle - 10 * u }, name, { tone: 'soft', widthPx });
-      pen.words({ x, y: middle + 10 * u }, words, { px: 15 * u, tone, isStrong: true, widthPx });
+      pen.text({ x, y: middle - 10 * u }, name, { tone: 'soft', widthPx });
+      pen.text({ x, y: middle + 10 * u }, words, { px: 15 * u, tone, isStrong: true, widthPx });
     }
     if (size === 'tall')
-      pen.words({ x: at.x, y: cardY + 27 * u }, words, { tone, isStrong: true, anchor: 'middle', widthPx });
+      pen.text({ x: at.x, y: cardY + 27 * u }, words, { tone, isStrong: true, anchor: 'middle', widthPx });
   },
 };

@@ -6,7 +6,7 @@ export type Box = { readonly x: number; readonly y: number; readonly width: numb
 
 export type Size = { readonly width: number; readonly height: number };
 
-export function centreOf(box: Box): Point {
+export function getCentre(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
@@ -46,7 +46,7 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** A box of the given size, centred on a point. */
-export function around({ x, y }: Point, width: number, height: number): Box {
+export function centredBox({ x, y }: Point, width: number, height: number): Box {
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 

@@ -5,7 +5,7 @@ const HUE_COUNT = 14;
 const HUE_STEP = 5;
 
 /** An item's fixed OKLCH hue in degrees, derived from its id. */
-export function hueOfItem(itemId: number): number {
+export function getItemHue(itemId: number): number {
   return Math.round((((itemId * HUE_STEP) % HUE_COUNT) * 360) / HUE_COUNT);
 }
 
@@ -13,10 +13,10 @@ export function hueOfItem(itemId: number): number {
 const TERM_HUES = [285, 255, 145, 325, 200, 105, 350, 170];
 
 /** A term's OKLCH hue in degrees. Hues repeat, so the term number is always shown too. */
-export function hueOfTerm(term: number): number {
+export function getTermHue(term: number): number {
   return TERM_HUES[term % TERM_HUES.length]!;
 }
 
 /** A CSS colour with one hue and a separate lightness and chroma for each theme. */
-export const onBoth = (light: string, dark: string, hue: number): string =>
+export const themedColour = (light: string, dark: string, hue: number): string =>
   `light-dark(oklch(${light} ${hue}), oklch(${dark} ${hue}))`;

@@ -3,7 +3,7 @@ import type { Box } from './box.ts';
 const round2 = (value: number): number => Math.round(value * 100) / 100;
 
 /** SVG path data for a rounded rectangle, clockwise from the top centre. */
-export function outlinePath({ x, y, width, height }: Box, radius: number): string {
+export function roundedRectPath({ x, y, width, height }: Box, radius: number): string {
   const r = Math.min(radius, width / 2, height / 2);
   const [right, bottom] = [x + width, y + height];
   return [

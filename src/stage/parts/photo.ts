@@ -112,6 +112,6 @@ const PHOTOS: { readonly [subject in Subject]: readonly PhotoLayer[] } = {
 };
 
 /** The subject that matches the job's file name. */
-export const subjectOf = (jobId: number): Subject => SUBJECTS[jobId % SUBJECTS.length]!;
+export const getPhotoSubject = (jobId: number): Subject => SUBJECTS[jobId % SUBJECTS.length]!;
 
-export const photoOf = (jobId: number): readonly PhotoLayer[] => PHOTOS[subjectOf(jobId)];
+export const getPhotoLayers = (jobId: number): readonly PhotoLayer[] => PHOTOS[getPhotoSubject(jobId)];

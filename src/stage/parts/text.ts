@@ -13,7 +13,7 @@ const EXTRA_WIDE = 'mwMW%@—';
 const WIDE = '×ABCDEFGHJKLNOPQRSTUVXYZ';
 
 /** An upper bound on the text's width in pixels. `strong` means font weight 600. */
-export function widthOfWords(text: string, sizePx: number, strong = false): number {
+export function estimateTextWidth(text: string, sizePx: number, strong = false): number {
   let em = 0;
   for (const char of text) {
     if (NARROW.includes(char)) em += char === ' ' ? 0.29 : 0.4;
@@ -26,7 +26,7 @@ export function widthOfWords(text: string, sizePx: number, strong = false): numb
 }
 
 /** The width in pixels of a number in the monospace font. */
-export function widthOfNumber(text: string, sizePx: number): number {
+export function estimateNumberWidth(text: string, sizePx: number): number {
   return text.length * DIGIT_EM * sizePx;
 }
 
@@ -34,17 +34,17 @@ export function widthOfNumber(text: string, sizePx: number): number {
  * Returns the first candidate that fits in `widthPx`, or else the last one truncated with an ellipsis. Pass the longest
  * candidate first. Returns undefined if not even one character fits.
  */
-export function fitWords(
+export function fitText(
   candidates: readonly string[],
   widthPx: number,
   sizePx: number,
   strong = false,
 ): string | undefined {
-  for (const candidate of candidates) if (widthOfWords(candidate, sizePx, strong) <= widthPx) return candidate;
+  for (const candidate of candidates) if (estimateTextWidth(candidate, sizePx, strong) <= widthPx) return candidate;
   let rest = candidates.at(-1) ?? '';
   while (rest.length > 1) {
     rest = rest.slice(0, -1).trimEnd();
-    if (widthOfWords(`${rest}…`, sizePx, strong) <= widthPx) return `${rest}…`;
+    if (estimateTextWidth(`${rest}…`, sizePx, strong) <= widthPx) return `${rest}…`;
   }
   return undefined;
 }

@@ -1,32 +1,32 @@
 import type { Address, Micros } from '../../kernel/types.ts';
 import type { Step } from '../../telling/why.ts';
-import { span } from '../../telling/wording.ts';
-import { around, type Box, union } from '../parts/box.ts';
-import { widthOfWords } from '../parts/text.ts';
-import { type Lanes, pointOf, scaleOf } from './lanes.ts';
+import { formatSpan } from '../../telling/wording.ts';
+import { type Box, centredBox, union } from '../parts/box.ts';
+import { estimateTextWidth } from '../parts/text.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
 import type { TimeWindow } from './timeWindow.ts';
-import { ARRIVED, type Told, UNDER_WAY } from './told.ts';
+import { ARRIVED, IN_FLIGHT, type TraceSegment } from './told.ts';
 
 /** A message in a causal chain. */
-export type Link = {
+export type ChainMessage = {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
   readonly sentMicros: Micros;
   readonly endMicros: Micros;
   readonly isLost: boolean;
-  readonly told: Told;
+  readonly told: TraceSegment;
   readonly row: number;
 };
 
 /** A process and a time. No address means that it concerns all processes. */
-export type ChainEnd = { readonly address: Address | undefined; readonly atMicros: Micros };
+export type ChainPoint = { readonly address: Address | undefined; readonly atMicros: Micros };
 
 /** A trace entry that is not a message. */
-export type Note = ChainEnd & { readonly id: number };
+export type ChainEvent = ChainPoint & { readonly id: number };
 
 /** An interval on one lane: a silence, or the time between two entries of one explanation step. */
-export type Stay = {
+export type ChainInterval = {
   readonly address: Address;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
@@ -34,39 +34,41 @@ export type Stay = {
 };
 
 /** A "Why?" explanation, mapped onto the space-time diagram. */
-export type Chain = {
+export type CausalChain = {
   /** The position of each step's number. Steps count from 0. */
-  readonly numbers: readonly (ChainEnd & { readonly step: number })[];
-  readonly notes: readonly Note[];
-  readonly links: readonly Link[];
-  readonly stays: readonly Stay[];
+  readonly numbers: readonly (ChainPoint & { readonly step: number })[];
+  readonly notes: readonly ChainEvent[];
+  readonly links: readonly ChainMessage[];
+  readonly stays: readonly ChainInterval[];
   readonly addresses: ReadonlySet<Address>;
 };
 
 type Entry = { readonly id: number; readonly atMicros: Micros; readonly who: Address; readonly cause: number };
 
 /** Looks up a trace entry, if its segment is loaded. */
-export function entryOf(segments: readonly Told[], id: number): Entry | undefined {
+export function findSegmentEntry(segments: readonly TraceSegment[], id: number): Entry | undefined {
   const segment = findSegment(segments, id);
   if (segment === undefined) return undefined;
   const k = id - segment.firstId;
-  return { id, atMicros: segment.atMicros[k]!, who: segment.who[k]!, cause: segment.causes[k]! };
+  return { id, atMicros: segment.atMicros[k]!, who: segment.addresses[k]!, cause: segment.causes[k]! };
 }
 
-function findSegment(segments: readonly Told[], id: number): Told | undefined {
+function findSegment(segments: readonly TraceSegment[], id: number): TraceSegment | undefined {
   const segment = segments.findLast(({ firstId }) => firstId > 0 && firstId <= id);
   return segment !== undefined && id < segment.firstId + segment.atMicros.length ? segment : undefined;
 }
 
 /** The message sent by a trace entry. */
-export function linkOf(segments: readonly Told[], id: number): Link | undefined {
+export function findChainMessage(segments: readonly TraceSegment[], id: number): ChainMessage | undefined {
   const segment = findSegment(segments, id);
   const row = segment === undefined ? -1 : findRow(segment.ids, id);
   if (segment === undefined || row < 0) return undefined;
   let endMicros = segment.ended[row]!;
-  let outcome = segment.how[row]!;
-  if (outcome === UNDER_WAY) {
-    const end = segments.map(({ endsOfOthers }) => endsOfOthers.get(id)).find((one) => one !== undefined);
+  let outcome = segment.outcomes[row]!;
+  if (outcome === IN_FLIGHT) {
+    const end = segments
+      .map(({ earlierMessageEnds: endsOfOthers }) => endsOfOthers.get(id))
+      .find((one) => one !== undefined);
     if (end === undefined) return undefined;
     endMicros = end.atMicros;
     outcome = end.how;
@@ -94,48 +96,48 @@ const MAX_CAUSE_DEPTH = 400;
  * Locates an explanation's steps and the messages that causally connect their entries. `segments` must contain all of
  * these entries.
  */
-export function chainOf(
+export function buildCausalChain(
   steps: readonly Pick<Step, 'entryIds' | 'silence'>[],
-  segments: readonly Told[],
+  segments: readonly TraceSegment[],
   /** The entry being explained. */
   askedId?: number,
-): Chain {
-  const numbers: Chain['numbers'][number][] = [];
-  const notes: Note[] = [];
-  const stays: Stay[] = [];
-  const links = new Map<number, Link>();
-  const toChainEvent = ({ id, who, atMicros }: Entry): Note => ({
+): CausalChain {
+  const numbers: CausalChain['numbers'][number][] = [];
+  const notes: ChainEvent[] = [];
+  const stays: ChainInterval[] = [];
+  const links = new Map<number, ChainMessage>();
+  const toChainEvent = ({ id, who, atMicros }: Entry): ChainEvent => ({
     id,
     address: who === 'script' ? undefined : who,
     atMicros,
   });
 
-  const known = steps.map(({ entryIds }) => entryIds.flatMap((id) => entryOf(segments, id) ?? []));
-  const asked = askedId === undefined ? undefined : entryOf(segments, askedId);
+  const known = steps.map(({ entryIds }) => entryIds.flatMap((id) => findSegmentEntry(segments, id) ?? []));
+  const asked = askedId === undefined ? undefined : findSegmentEntry(segments, askedId);
   const all = [...known.flat(), ...(asked === undefined ? [] : [asked])];
   /** Entries at one process and instant count as one event, identified by the entry that triggered it. */
   const getEventId = (entry: Entry): number => {
-    const cause = entryOf(segments, entry.cause);
+    const cause = findSegmentEntry(segments, entry.cause);
     return cause !== undefined && cause.atMicros === entry.atMicros && cause.who === entry.who ? cause.id : entry.id;
   };
   const events = new Set(all.map(getEventId));
   const firstId = Math.min(...events);
 
   for (const entry of all) {
-    const own = linkOf(segments, entry.id) ?? linkOf(segments, entry.cause);
+    const own = findChainMessage(segments, entry.id) ?? findChainMessage(segments, entry.cause);
     if (own !== undefined && (own.id === entry.id || own.endMicros === entry.atMicros)) links.set(own.id, own);
-    const passed: Link[] = [];
+    const passed: ChainMessage[] = [];
     const start = getEventId(entry);
     let current: Entry | undefined = entry;
     for (let step = 0; current !== undefined && current.id >= firstId && step < MAX_CAUSE_DEPTH; step++) {
-      const link = linkOf(segments, current.id);
+      const link = findChainMessage(segments, current.id);
       if (link !== undefined) passed.push(link);
       const event = getEventId(current);
       if (event !== start && events.has(event)) {
         for (const one of passed) links.set(one.id, one);
         break;
       }
-      current = entryOf(segments, current.cause);
+      current = findSegmentEntry(segments, current.cause);
     }
   }
 
@@ -148,7 +150,7 @@ export function chainOf(
       if (last !== undefined) links.set(last.id, last);
     }
     const [first] = entries;
-    const own = entries.filter(({ id }) => linkOf(segments, id) === undefined);
+    const own = entries.filter(({ id }) => findChainMessage(segments, id) === undefined);
     notes.push(...own.map(toChainEvent));
     if (first !== undefined) numbers.push({ step, ...toChainEvent(first) });
     else if (silence !== undefined) numbers.push({ step, address: silence.address, atMicros: silence.untilMicros });
@@ -166,12 +168,16 @@ export function chainOf(
 }
 
 /** The message that reached a process at the given time. */
-function findMessageArrivingAt(segments: readonly Told[], address: Address, atMicros: Micros): Link | undefined {
+function findMessageArrivingAt(
+  segments: readonly TraceSegment[],
+  address: Address,
+  atMicros: Micros,
+): ChainMessage | undefined {
   for (const segment of segments) {
     const row = segment.ended.findIndex((micros, k) => micros === atMicros && segment.to[k] === address);
-    if (row >= 0) return linkOf(segments, segment.ids[row]!);
-    for (const [id, end] of segment.endsOfOthers) {
-      const link = end.atMicros === atMicros ? linkOf(segments, id) : undefined;
+    if (row >= 0) return findChainMessage(segments, segment.ids[row]!);
+    for (const [id, end] of segment.earlierMessageEnds) {
+      const link = end.atMicros === atMicros ? findChainMessage(segments, id) : undefined;
       if (link?.to === address) return link;
     }
   }
@@ -179,7 +185,7 @@ function findMessageArrivingAt(segments: readonly Told[], address: Address, atMi
 }
 
 /** A chain's start and end times. */
-export function spanOf({ numbers, notes, links, stays }: Chain): readonly [Micros, Micros] | undefined {
+export function getChainTimeSpan({ numbers, notes, links, stays }: CausalChain): readonly [Micros, Micros] | undefined {
   const instants = [
     ...[...numbers, ...notes].map(({ atMicros }) => atMicros),
     ...links.flatMap(({ sentMicros, endMicros }) => [sentMicros, endMicros]),
@@ -189,7 +195,7 @@ export function spanOf({ numbers, notes, links, stays }: Chain): readonly [Micro
 }
 
 /** A label on a chain: a step number, or the duration of a silence. `size` is its width. */
-export type ChainSign = {
+export type ChainLabel = {
   readonly kind: 'number' | 'silence';
   readonly words: string;
   readonly step: number;
@@ -203,13 +209,13 @@ const NUMBER_SIZE = 24;
 const FONT_SIZE = 14;
 
 /** Positions the step numbers and silence labels within a time window, avoiding overlaps where there is space. */
-export function signsOf(chain: Chain, lanes: Lanes, window: TimeWindow): readonly ChainSign[] {
-  const { at } = scaleOf(lanes, window);
+export function placeChainLabels(chain: CausalChain, lanes: LaneLayout, window: TimeWindow): readonly ChainLabel[] {
+  const { at } = createTimeScale(lanes, window);
   const { unit, start, end } = lanes;
   const size = NUMBER_SIZE * unit;
-  const labels: ChainSign[] = [];
+  const labels: ChainLabel[] = [];
   for (const { step, address, atMicros } of chain.numbers) {
-    const across = address === undefined ? lanes.top - size / 2 : lanes.places.get(address);
+    const across = address === undefined ? lanes.top - size / 2 : lanes.positions.get(address);
     let along = at(atMicros);
     if (across === undefined || along < start - 1 || along > end + 1) continue;
     const isTaken = () => labels.some((one) => one.across === across && Math.abs(one.along - along) < size);
@@ -217,12 +223,12 @@ export function signsOf(chain: Chain, lanes: Lanes, window: TimeWindow): readonl
     labels.push({ kind: 'number', words: String(step + 1), step, along, across, size });
   }
   for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
-    const across = lanes.places.get(address);
+    const across = lanes.positions.get(address);
     if (!isSilence || across === undefined) continue;
     const [from, to] = [Math.max(start, at(fromMicros)), Math.min(end, at(toMicros))];
-    const time = span((toMicros - fromMicros) / 1_000);
+    const time = formatSpan((toMicros - fromMicros) / 1_000);
     for (const words of [`${time} without a sign`, time]) {
-      const width = widthOfWords(words, FONT_SIZE * unit, true) + 24 * unit;
+      const width = estimateTextWidth(words, FONT_SIZE * unit, true) + 24 * unit;
       const availablePx =
         lanes.axis === 'x' ? to - from - 2 * size : Math.max(0, 2 * Math.min(across - 4, lanes.bottom - across));
       if (width > availablePx || to <= from) continue;
@@ -236,21 +242,30 @@ export function signsOf(chain: Chain, lanes: Lanes, window: TimeWindow): readonl
 const BOXES_PER_LINE = 6;
 
 /** Boxes that cover a chain and its labels. */
-export function boxesOf(chain: Chain, labels: readonly ChainSign[], lanes: Lanes, window: TimeWindow): readonly Box[] {
-  const { at } = scaleOf(lanes, window);
+export function getChainBoxes(
+  chain: CausalChain,
+  labels: readonly ChainLabel[],
+  lanes: LaneLayout,
+  window: TimeWindow,
+): readonly Box[] {
+  const { at } = createTimeScale(lanes, window);
   const side = NUMBER_SIZE * lanes.unit;
-  const boxes = labels.map(({ along, across, size }) => around(pointOf(lanes, along, across), size, side));
+  const boxes = labels.map(({ along, across, size }) => centredBox(toDiagramPoint(lanes, along, across), size, side));
   const line = (from: number, one: number, to: number, other: number) => {
-    const point = (fraction: number) => pointOf(lanes, from + fraction * (to - from), one + fraction * (other - one));
+    const point = (fraction: number) =>
+      toDiagramPoint(lanes, from + fraction * (to - from), one + fraction * (other - one));
     for (let piece = 0; piece < BOXES_PER_LINE; piece++) {
-      const [a, b] = [around(point(piece / BOXES_PER_LINE), 8, 8), around(point((piece + 1) / BOXES_PER_LINE), 8, 8)];
+      const [a, b] = [
+        centredBox(point(piece / BOXES_PER_LINE), 8, 8),
+        centredBox(point((piece + 1) / BOXES_PER_LINE), 8, 8),
+      ];
       boxes.push(union(a, b));
     }
   };
   for (const { from, to, sentMicros, endMicros } of chain.links)
-    line(at(sentMicros), lanes.places.get(from) ?? 0, at(endMicros), lanes.places.get(to) ?? 0);
+    line(at(sentMicros), lanes.positions.get(from) ?? 0, at(endMicros), lanes.positions.get(to) ?? 0);
   for (const { address, fromMicros, toMicros } of chain.stays) {
-    const across = lanes.places.get(address) ?? 0;
+    const across = lanes.positions.get(address) ?? 0;
     line(at(fromMicros), across, at(toMicros), across);
   }
   return boxes;

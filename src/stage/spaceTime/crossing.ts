@@ -1,11 +1,20 @@
 import type { Address, Micros } from '../../kernel/types.ts';
-import { around, type Box, overlap, type Point, type Size } from '../parts/box.ts';
-import { hueOfItem } from '../parts/hue.ts';
-import { lineOfHue } from '../pen.ts';
-import type { Face } from '../picture.ts';
-import { type Lanes, pointOf, scaleOf } from './lanes.ts';
-import { type TimeWindow, widthOf } from './timeWindow.ts';
-import { ANSWER, COURTESY, DECISIVE, LOST_AT_END, LOST_ON_WAY, ORDINARY, type Told, UNDER_WAY } from './told.ts';
+import { type Box, centredBox, overlap, type Point, type Size } from '../parts/box.ts';
+import { getItemHue } from '../parts/hue.ts';
+import { getStrokeColour } from '../pen.ts';
+import type { MessageAppearance } from '../picture.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
+import { getWindowWidth, type TimeWindow } from './timeWindow.ts';
+import {
+  IN_FLIGHT,
+  LOST_AT_RECIPIENT,
+  LOST_IN_TRANSIT,
+  RANK_ACK,
+  RANK_DECISIVE,
+  RANK_MINOR,
+  RANK_ORDINARY,
+  type TraceSegment,
+} from './told.ts';
 
 /** Lines of one style, batched into a single path. */
 export type Stroke = {
@@ -18,7 +27,7 @@ export type Stroke = {
 };
 
 /** A message's symbol, positioned on its line. */
-export type Sign = Point & { readonly face: Face };
+export type MessageSymbol = Point & { readonly face: MessageAppearance };
 
 /** A heat map for traffic too dense to draw as lines: messages crossing each gap between lanes, per time step. */
 export type Density = {
@@ -26,22 +35,22 @@ export type Density = {
   readonly gaps: number;
   /** Indexed by `gap * steps + step`. */
   readonly counts: Float32Array;
-  readonly most: number;
+  readonly maxCount: number;
 };
 
-export type Crossing = {
+export type MessageLines = {
   readonly strokes: readonly Stroke[];
   /** Where messages were lost, as pairs of coordinates along and across the time axis. */
   readonly losses: readonly number[];
-  readonly signs: readonly Sign[];
+  readonly symbols: readonly MessageSymbol[];
   readonly density: Density | undefined;
   /** Messages of lower rank are not drawn as lines. */
-  readonly leastRank: number;
+  readonly minRank: number;
   /** The number of messages in the window. */
   readonly count: number;
 };
 
-export type CrossingOptions = {
+export type MessageLineOptions = {
   /** The time simulated so far. Lines of in-flight messages end there. */
   readonly knownMicros: Micros;
   /** The arrival time of an in-flight message. */
@@ -49,12 +58,12 @@ export type CrossingOptions = {
   /** The typical latency between two processes, used to draw messages that were lost in transit. */
   readonly latencyOf: (from: Address, to: Address) => Micros;
   /** Skip messages of lower rank. By default none are skipped. */
-  readonly leastRank?: number;
+  readonly minRank?: number;
 };
 
-export type DrawingOptions = CrossingOptions & {
+export type DrawingOptions = MessageLineOptions & {
   /** Existing labels, which symbols must not cover. */
-  readonly written: readonly Box[];
+  readonly labelBoxes: readonly Box[];
 };
 
 /** More lines would be slow to draw and would blur together. */
@@ -62,7 +71,7 @@ const MAX_LINES = 1_500;
 /** Symbols are drawn only up to this many messages. */
 const MAX_SYMBOLS = 90;
 /** In layout units. */
-export const SIGN_SIZES: { readonly [form in Face['form']]: Size } = {
+export const SYMBOL_SIZES: { readonly [form in MessageAppearance['form']]: Size } = {
   card: { width: 40, height: 30 },
   capsule: { width: 30, height: 20 },
   diamond: { width: 18, height: 18 },
@@ -76,22 +85,22 @@ const FAILED_COLOUR = 'var(--state-failed)';
 const DEFAULT_COLOUR = 'var(--line-strong)';
 
 /** The colour of a message's line. `plain` is the fallback. */
-export function colourOf(face: Face | undefined, plain = DEFAULT_COLOUR): string {
+export function getMessageColour(face: MessageAppearance | undefined, plain = DEFAULT_COLOUR): string {
   const { hue, job, form, isRefused } = face ?? {};
   if (isRefused) return FAILED_COLOUR;
-  if (job !== undefined) return lineOfHue(hueOfItem(job.id));
-  if (hue !== undefined) return lineOfHue(hue);
+  if (job !== undefined) return getStrokeColour(getItemHue(job.id));
+  if (hue !== undefined) return getStrokeColour(hue);
   return form === 'diamond' ? 'var(--state-suspect)' : plain;
 }
 
 /** Calls `visit` with the endpoints of each message line in a window. */
-export function eachLine(
-  lanes: Lanes,
-  segments: readonly Told[],
+export function forEachMessageLine(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
   window: TimeWindow,
-  { knownMicros, dueOf, latencyOf, leastRank = ANSWER }: CrossingOptions,
+  { knownMicros, dueOf, latencyOf, minRank: leastRank = RANK_ACK }: MessageLineOptions,
   visit: (
-    segment: Told,
+    segment: TraceSegment,
     row: number,
     along1: number,
     across1: number,
@@ -102,16 +111,16 @@ export function eachLine(
   /** Only visit messages that are in flight during this range. */
   { fromMicros, toMicros }: TimeWindow = window,
 ): void {
-  const { at, perMicro } = scaleOf(lanes, window);
+  const { at, perMicro } = createTimeScale(lanes, window);
   const known = at(knownMicros);
   segments.forEach((segment, k) => {
-    const { ids, sent, from, to, ended, how, ranks, counts } = segment;
+    const { ids, sent, from, to, ended, outcomes: how, ranks, counts } = segment;
     if (segment.atMicros.length === 0 || segment.atMicros[0]! > toMicros) return;
     if (counts.every((some, rank) => some === 0 || rank < leastRank)) return;
     // In a segment that ended long before the range, only unfinished messages can be visible. The margin covers lost
     // messages, whose lines have no known end.
     const isOver = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
-    const rows = isOver ? segment.underWay() : undefined;
+    const rows = isOver ? segment.inFlightRows() : undefined;
     for (let index = 0; index < (rows ?? ids).length; index++) {
       const row = rows?.[index] ?? index;
       if (ranks[row]! < leastRank) continue;
@@ -119,24 +128,24 @@ export function eachLine(
       if (sentMicros > toMicros || sentMicros > knownMicros) continue;
       let endMicros = ended[row]!;
       let end = how[row]!;
-      if (end === UNDER_WAY) {
+      if (end === IN_FLIGHT) {
         const id = ids[row]!;
         const other = findMessageEnd(segments, k + 1, id);
         endMicros = other?.atMicros ?? dueOf(id) ?? Number.POSITIVE_INFINITY;
         if (other !== undefined) end = other.how;
         else if (endMicros === Number.POSITIVE_INFINITY) continue;
       }
-      if (endMicros < fromMicros && end !== LOST_ON_WAY) continue;
-      const [one, other] = [lanes.places.get(from[row]!), lanes.places.get(to[row]!)];
+      if (endMicros < fromMicros && end !== LOST_IN_TRANSIT) continue;
+      const [one, other] = [lanes.positions.get(from[row]!), lanes.positions.get(to[row]!)];
       if (one === undefined || other === undefined || one === other) continue;
       const start = at(sentMicros);
-      if (end === LOST_ON_WAY) {
+      if (end === LOST_IN_TRANSIT) {
         const along = start + BREAK_FRACTION * latencyOf(from[row]!, to[row]!) * perMicro;
         if (along >= lanes.start) visit(segment, row, start, one, along, one + BREAK_FRACTION * (other - one), end);
         continue;
       }
       const stop = at(endMicros);
-      if (end === LOST_AT_END) {
+      if (end === LOST_AT_RECIPIENT) {
         // Stop at the edge of the crashed recipient's band.
         const edge = other - (Math.sign(other - one) * lanes.bandPx) / 2;
         visit(segment, row, start, one, stop, edge, end);
@@ -149,7 +158,7 @@ export function eachLine(
           one,
           known,
           one + ((known - start) / Math.max(1e-9, stop - start)) * (other - one),
-          UNDER_WAY,
+          IN_FLIGHT,
         );
     }
   });
@@ -161,44 +170,44 @@ const MAX_LOST_LINE_MICROS: Micros = 5_000_000;
 /** The fraction of its line at which a lost message breaks off. */
 const BREAK_FRACTION = 0.45;
 
-function findMessageEnd(segments: readonly Told[], from: number, id: number) {
+function findMessageEnd(segments: readonly TraceSegment[], from: number, id: number) {
   for (let k = from; k < segments.length; k++) {
-    const end = segments[k]!.endsOfOthers.get(id);
+    const end = segments[k]!.earlierMessageEnds.get(id);
     if (end !== undefined) return end;
   }
   return undefined;
 }
 
 /** Batches a window's messages into a few strokes. If there are too many, the lowest ranks become a heat map. */
-export function crossingOf(
-  lanes: Lanes,
-  segments: readonly Told[],
+export function layoutMessageLines(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
   window: TimeWindow,
   options: DrawingOptions,
-): Crossing {
+): MessageLines {
   const counts = countByRank(segments, window);
   const count = counts.reduce((sum, one) => sum + one, 0);
   /** The lowest rank that is drawn as lines. */
-  let minRank = ANSWER;
-  for (let left = count; left > MAX_LINES && minRank < DECISIVE; minRank++) left -= counts[minRank]!;
+  let minRank = RANK_ACK;
+  for (let left = count; left > MAX_LINES && minRank < RANK_DECISIVE; minRank++) left -= counts[minRank]!;
 
   const strokes = new Map<string, Stroke>();
   const losses: number[] = [];
-  const signs: Sign[] = [];
-  const taken = [...options.written];
-  const hasSymbols = counts[ORDINARY]! + counts[DECISIVE]! <= MAX_SYMBOLS;
-  eachLine(
+  const signs: MessageSymbol[] = [];
+  const taken = [...options.labelBoxes];
+  const hasSymbols = counts[RANK_ORDINARY]! + counts[RANK_DECISIVE]! <= MAX_SYMBOLS;
+  forEachMessageLine(
     lanes,
     segments,
     window,
-    { ...options, leastRank: minRank },
+    { ...options, minRank },
     (segment, row, along1, across1, along2, across2, how) => {
       const face = segment.faces[row];
       const rank = segment.ranks[row]!;
-      const isLost = how === LOST_AT_END || how === LOST_ON_WAY;
-      const colour = isLost ? FAILED_COLOUR : colourOf(face);
+      const isLost = how === LOST_AT_RECIPIENT || how === LOST_IN_TRANSIT;
+      const colour = isLost ? FAILED_COLOUR : getMessageColour(face);
       const isDashed = !isLost && face?.isHollow === true;
-      const isFaint = !isLost && rank < ORDINARY;
+      const isFaint = !isLost && rank < RANK_ORDINARY;
       const key = `${colour} ${isDashed} ${isFaint}`;
       let stroke = strokes.get(key);
       if (stroke === undefined) {
@@ -207,7 +216,7 @@ export function crossingOf(
       }
       stroke.lines.push(along1, across1, along2, across2);
       if (isLost) losses.push(along2, across2);
-      else if (hasSymbols && face !== undefined && !face.isCourtesy && how !== UNDER_WAY) {
+      else if (hasSymbols && face !== undefined && !face.isCourtesy && how !== IN_FLIGHT) {
         const symbol = placeSymbol(lanes, face, [along1, across1, along2, across2], taken);
         if (symbol !== undefined) signs.push(symbol);
       }
@@ -215,12 +224,12 @@ export function crossingOf(
   );
   const faintFirst = [...strokes.values()].sort((a, b) => Number(b.isFaint) - Number(a.isFaint));
   const density =
-    minRank > COURTESY ? computeDensity(lanes, segments, window, options.knownMicros, minRank) : undefined;
-  return { strokes: faintFirst, losses, signs, density, leastRank: minRank, count };
+    minRank > RANK_MINOR ? computeDensity(lanes, segments, window, options.knownMicros, minRank) : undefined;
+  return { strokes: faintFirst, losses, symbols: signs, density, minRank, count };
 }
 
 /** The number of messages of each rank sent in a window. */
-function countByRank(segments: readonly Told[], { fromMicros, toMicros }: TimeWindow): readonly number[] {
+function countByRank(segments: readonly TraceSegment[], { fromMicros, toMicros }: TimeWindow): readonly number[] {
   const sums = [0, 0, 0, 0];
   for (const { atMicros, counts, sent, ranks } of segments) {
     if (atMicros.length === 0 || atMicros[0]! > toMicros || atMicros.at(-1)! < fromMicros) continue;
@@ -238,14 +247,19 @@ function countByRank(segments: readonly Told[], { fromMicros, toMicros }: TimeWi
 const SYMBOL_POSITIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
 
 /** Places a message's symbol near the middle of its line. Undefined if every candidate is occupied. */
-function placeSymbol(lanes: Lanes, face: Face, line: readonly number[], taken: Box[]): Sign | undefined {
+function placeSymbol(
+  lanes: LaneLayout,
+  face: MessageAppearance,
+  line: readonly number[],
+  taken: Box[],
+): MessageSymbol | undefined {
   const [along1, across1, along2, across2] = line as [number, number, number, number];
-  const { width, height } = SIGN_SIZES[face.form];
+  const { width, height } = SYMBOL_SIZES[face.form];
   for (const fraction of SYMBOL_POSITIONS) {
     const along = along1 + fraction * (along2 - along1);
     if (along < lanes.start || along > lanes.end) continue;
-    const at = pointOf(lanes, along, across1 + fraction * (across2 - across1));
-    const box = around(at, width * lanes.unit, height * lanes.unit);
+    const at = toDiagramPoint(lanes, along, across1 + fraction * (across2 - across1));
+    const box = centredBox(at, width * lanes.unit, height * lanes.unit);
     if (taken.some((other) => overlap(other, box))) continue;
     taken.push(box);
     return { ...at, face };
@@ -258,8 +272,8 @@ function placeSymbol(lanes: Lanes, face: Face, line: readonly number[], taken: B
  * so the loop does not allocate.
  */
 function computeDensity(
-  lanes: Lanes,
-  segments: readonly Told[],
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
   window: TimeWindow,
   knownMicros: Micros,
   leastRank: number,
@@ -269,7 +283,7 @@ function computeDensity(
   const places = new Map(lanes.lanes.map(({ address }, index) => [address, index]));
   const { fromMicros } = window;
   const toMicros = Math.min(window.toMicros, knownMicros);
-  const perMicro = steps / Math.max(1, widthOf(window));
+  const perMicro = steps / Math.max(1, getWindowWidth(window));
   /** A difference array across lanes, turned into counts by the prefix sum below. */
   const counts = new Float32Array((gaps + 1) * steps);
   for (const { atMicros, sent, ranks, from, to } of segments) {
@@ -277,7 +291,7 @@ function computeDensity(
     for (let row = 0; row < sent.length; row++) {
       const sentMicros = sent[row]!;
       const rank = ranks[row]!;
-      if (rank < COURTESY || rank >= leastRank || sentMicros < fromMicros || sentMicros >= toMicros) continue;
+      if (rank < RANK_MINOR || rank >= leastRank || sentMicros < fromMicros || sentMicros >= toMicros) continue;
       const one = places.get(from[row]!);
       const other = places.get(to[row]!);
       if (one === undefined || other === undefined) continue;
@@ -291,5 +305,5 @@ function computeDensity(
     if (index >= steps) counts[index]! += counts[index - steps]!;
     most = Math.max(most, counts[index]!);
   }
-  return { steps, gaps, counts: counts.subarray(0, gaps * steps), most };
+  return { steps, gaps, counts: counts.subarray(0, gaps * steps), maxCount: most };
 }

@@ -1,7 +1,7 @@
 import { type Box, overlap, type Size } from '../parts/box.ts';
 import type { LaneBand } from './bands.ts';
-import type { Crossing } from './crossing.ts';
-import { type Lanes, pointOf } from './lanes.ts';
+import type { MessageLines } from './crossing.ts';
+import { type LaneLayout, toDiagramPoint } from './lanes.ts';
 
 /** The search grid's cell size, in pixels. */
 const CELL_PX = 12;
@@ -14,9 +14,9 @@ const FAINT_WEIGHT = 0.3;
  * Finds a position for an overlay that avoids `taken` and covers as few lines as possible, using the first size that
  * fits. Returns undefined if there is none.
  */
-export function emptyPlace(
-  lanes: Lanes,
-  { strokes }: Pick<Crossing, 'strokes'>,
+export function placeDiagramOverlay(
+  lanes: LaneLayout,
+  { strokes }: Pick<MessageLines, 'strokes'>,
   bands: readonly LaneBand[],
   free: Box,
   taken: readonly Box[],
@@ -26,7 +26,7 @@ export function emptyPlace(
   /** A summed-area table of line weight per grid cell. */
   const sums = new Float32Array(columns * rows);
   const add = (along1: number, across1: number, along2: number, across2: number, weight: number) => {
-    const [from, to] = [pointOf(lanes, along1, across1), pointOf(lanes, along2, across2)];
+    const [from, to] = [toDiagramPoint(lanes, along1, across1), toDiagramPoint(lanes, along2, across2)];
     const pieces = Math.max(1, Math.ceil(Math.max(Math.abs(to.x - from.x), Math.abs(to.y - from.y)) / CELL_PX));
     for (let piece = 0; piece <= pieces; piece++) {
       const column = Math.ceil((from.x + (piece / pieces) * (to.x - from.x) - free.x) / CELL_PX);

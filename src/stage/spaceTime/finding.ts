@@ -1,46 +1,50 @@
 import type { Address, Micros } from '../../kernel/types.ts';
 import { distance, type Point } from '../parts/box.ts';
 import type { LaneBand } from './bands.ts';
-import { type Crossing, type CrossingOptions, eachLine } from './crossing.ts';
-import { type Lanes, pointOf, scaleOf } from './lanes.ts';
+import { forEachMessageLine, type MessageLineOptions, type MessageLines } from './crossing.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
 import type { TimeWindow } from './timeWindow.ts';
-import type { Told } from './told.ts';
+import type { TraceSegment } from './told.ts';
 
 /** The target of a click: a trace entry, a process's name, or a period without a leader. */
-export type Found =
+export type DiagramTarget =
   | { readonly kind: 'entry'; readonly id: number; readonly isMessage: boolean }
   | { readonly kind: 'address'; readonly address: Address }
   | { readonly kind: 'noLeader'; readonly atMicros: Micros };
 
 /** Hit test: the nearest message within reach, or else the band, name or leaderless period under the point. */
-export function findAt(
+export function hitTestDiagram(
   point: Point,
   reachPx: number,
-  lanes: Lanes,
-  segments: readonly Told[],
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
   window: TimeWindow,
   bands: readonly LaneBand[],
-  options: CrossingOptions & Pick<Crossing, 'leastRank'> & { readonly leaderless: readonly TimeWindow[] },
-): Found | undefined {
+  options: MessageLineOptions & Pick<MessageLines, 'minRank'> & { readonly leaderless: readonly TimeWindow[] },
+): DiagramTarget | undefined {
   const [along, across] = lanes.axis === 'x' ? [point.x, point.y] : [point.y, point.x];
   if (along < lanes.start) {
     const lane = lanes.lanes.find(({ at }) => Math.abs(at - across) <= lanes.step / 2);
     return lane && { kind: 'address', address: lane.address };
   }
-  const { microsAt } = scaleOf(lanes, window);
+  const { microsAt } = createTimeScale(lanes, window);
   const near = { fromMicros: microsAt(along - reachPx), toMicros: microsAt(along + reachPx) };
   let found: number | undefined;
   let nearest = reachPx;
-  const visit: Parameters<typeof eachLine>[4] = (segment, row, along1, across1, along2, across2) => {
-    if (segment.ranks[row]! < options.leastRank) return;
-    const lineDistance = distanceToSegment(point, pointOf(lanes, along1, across1), pointOf(lanes, along2, across2));
+  const visit: Parameters<typeof forEachMessageLine>[4] = (segment, row, along1, across1, along2, across2) => {
+    if (segment.ranks[row]! < options.minRank) return;
+    const lineDistance = distanceToSegment(
+      point,
+      toDiagramPoint(lanes, along1, across1),
+      toDiagramPoint(lanes, along2, across2),
+    );
     // Minor messages are drawn underneath, so they lose ties.
     const other = lineDistance + (segment.faces[row]?.isCourtesy ? 1 : 0);
     if (other > nearest) return;
     nearest = other;
     found = segment.ids[row]!;
   };
-  eachLine(lanes, segments, window, options, visit, near);
+  forEachMessageLine(lanes, segments, window, options, visit, near);
   if (found !== undefined) return { kind: 'entry', id: found, isMessage: true };
   const band = bands.findLast(
     ({ from, to, across: at }) => along >= from && along <= to && Math.abs(at - across) <= lanes.bandPx / 2 + 2,
@@ -64,22 +68,22 @@ function distanceToSegment(point: Point, from: Point, to: Point): number {
 /** A keyboard navigation stop on a lane. */
 export type LaneStop = { readonly id: number; readonly address: Address; readonly atMicros: Micros };
 
-const stopAt = (segment: Told, k: number): LaneStop => ({
+const stopAt = (segment: TraceSegment, k: number): LaneStop => ({
   id: segment.firstId + k,
-  address: segment.who[k]!,
+  address: segment.addresses[k]!,
   atMicros: segment.atMicros[k]!,
 });
 
 /** The next or previous stop on a process's lane. */
 export function nextStop(
-  segments: readonly Told[],
+  segments: readonly TraceSegment[],
   address: Address,
   fromId: number,
   direction: 1 | -1,
 ): LaneStop | undefined {
   const ordered = direction > 0 ? segments : segments.toReversed();
   for (const segment of ordered) {
-    const { firstId, who, isStop } = segment;
+    const { firstId, addresses: who, isStop } = segment;
     const last = firstId + who.length - 1;
     if (direction > 0 ? last <= fromId : firstId >= fromId) continue;
     const start = Math.max(firstId, Math.min(last, fromId + direction)) - firstId;
@@ -90,11 +94,15 @@ export function nextStop(
 }
 
 /** The stop on a lane that is nearest in time. */
-export function stopNear(segments: readonly Told[], address: Address, atMicros: Micros): LaneStop | undefined {
+export function nearestStop(
+  segments: readonly TraceSegment[],
+  address: Address,
+  atMicros: Micros,
+): LaneStop | undefined {
   let found: LaneStop | undefined;
   for (const segment of segments)
-    for (let k = 0; k < segment.who.length; k++) {
-      if (segment.who[k] !== address || !segment.isStop[k]) continue;
+    for (let k = 0; k < segment.addresses.length; k++) {
+      if (segment.addresses[k] !== address || !segment.isStop[k]) continue;
       const isNearer =
         found === undefined || Math.abs(segment.atMicros[k]! - atMicros) < Math.abs(found.atMicros - atMicros);
       if (isNearer) found = stopAt(segment, k);
@@ -103,14 +111,14 @@ export function stopNear(segments: readonly Told[], address: Address, atMicros: 
 }
 
 /** The other end of a message: its arrival or its sending. For any other entry, its cause. */
-export function otherEnd(segments: readonly Told[], id: number): LaneStop | undefined {
+export function findOtherEnd(segments: readonly TraceSegment[], id: number): LaneStop | undefined {
   for (const segment of segments) {
     const k = id - segment.firstId;
-    if (k < 0 || k >= segment.who.length) continue;
+    if (k < 0 || k >= segment.addresses.length) continue;
     const isSent = segment.ids.includes(id);
     if (!isSent) {
       const cause = segment.causes[k]!;
-      const other = segments.find(({ firstId, who }) => cause >= firstId && cause < firstId + who.length);
+      const other = segments.find(({ firstId, addresses: who }) => cause >= firstId && cause < firstId + who.length);
       return other && stopAt(other, cause - other.firstId);
     }
   }

@@ -1,10 +1,10 @@
 import type { Address, ProcessView, WorldTypes } from '../../kernel/types.ts';
 import type { Tone } from '../pen.ts';
-import type { Face } from '../picture.ts';
-import type { StageWorld } from '../stageWorld.ts';
+import type { MessageAppearance } from '../picture.ts';
+import type { SceneDescription } from '../stageWorld.ts';
 
 /** A process's status, shown as a band on its lane: "leads term 2", "job 3". */
-export type Standing = {
+export type LaneStatus = {
   /** Label alternatives, from longest to shortest. */
   readonly says: readonly string[];
   readonly hue?: number;
@@ -21,12 +21,12 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
    * The status of a running process, if it deserves a band. Called again after each significant trace entry of the
    * process.
    */
-  standing(process: ProcessView<W>): Standing | undefined;
+  standing(process: ProcessView<W>): LaneStatus | undefined;
   /** The legend of message symbols. */
-  readonly legend: readonly { readonly face: Face; readonly says: string }[];
+  readonly legend: readonly { readonly face: MessageAppearance; readonly says: string }[];
   /** A glossary of terms used on the bands and above the diagram. */
   readonly words?: readonly { readonly word: string; readonly means: string }[];
 };
 
 /** What the space-time diagram needs from a world. Messages look the same as in the scene. */
-export type LaneWorld = LaneDescription & Pick<StageWorld, 'faceOf' | 'read'>;
+export type LaneWorld = LaneDescription & Pick<SceneDescription, 'getMessageAppearance' | 'read'>;

@@ -3,8 +3,8 @@ import type { Address, Micros } from '../../kernel/types.ts';
 import type { CastDescription } from '../../scenarios/types.ts';
 import type { Sides } from '../islands.ts';
 import type { Point } from '../parts/box.ts';
-import { fitWords, widthOfWords } from '../parts/text.ts';
-import type { Room } from '../picture.ts';
+import { estimateTextWidth, fitText } from '../parts/text.ts';
+import type { Viewport } from '../picture.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
 /** One process's lane. `at` is its centre line, across the time axis. */
@@ -19,11 +19,11 @@ export type Lane = {
  * The geometry of the lanes. Time runs along `axis`: left to right, or downwards on a phone. "Along" and "across"
  * coordinates are pixels relative to that axis.
  */
-export type Lanes = {
+export type LaneLayout = {
   readonly axis: 'x' | 'y';
   readonly unit: number;
   readonly lanes: readonly Lane[];
-  readonly places: ReadonlyMap<Address, number>;
+  readonly positions: ReadonlyMap<Address, number>;
   /** The distance between adjacent lanes on the same side of a partition. */
   readonly step: number;
   /** The thickness of a status band. */
@@ -34,7 +34,7 @@ export type Lanes = {
   /** The extent across the time axis. */
   readonly top: number;
   readonly bottom: number;
-  readonly wordsPx: number;
+  readonly fontPx: number;
 };
 
 /** In layout units. */
@@ -55,7 +55,7 @@ const MIN_NAME_WIDTH_EM = 2.7;
 /** A long name may overflow its column by this factor, because its neighbours are short. */
 const NAME_OVERFLOW = 1.15;
 
-export type LanesOptions = {
+export type LaneLayoutOptions = {
   readonly nameOf: (address: Address) => string;
   /** These processes' names have priority when not all names fit. */
   readonly first?: ReadonlySet<Address>;
@@ -64,7 +64,7 @@ export type LanesOptions = {
 };
 
 /** Sorts addresses in pipeline order, as in the scene, and then by number. */
-export function inOrder(addresses: Iterable<Address>, cast: readonly CastDescription[]): readonly Address[] {
+export function sortByCast(addresses: Iterable<Address>, cast: readonly CastDescription[]): readonly Address[] {
   const rankOf = (address: Address): number => {
     const place = cast.findIndex(({ kind }) => kind === parseAddress(address).kind);
     return place < 0 ? cast.length : place;
@@ -82,12 +82,12 @@ function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
   return [...new Set(addresses.map(sideOf))].map((side) => addresses.filter((one) => sideOf(one) === side));
 }
 
-export function planLanes(
+export function layoutLanes(
   all: readonly Address[],
-  { size, unit, insets }: Room,
+  { size, unit, insets }: Viewport,
   axis: 'x' | 'y',
-  { nameOf, first = new Set(), sides = [] }: LanesOptions,
-): Lanes {
+  { nameOf, first = new Set(), sides = [] }: LaneLayoutOptions,
+): LaneLayout {
   const isWide = axis === 'x';
   const margin = MARGIN * unit;
   const parts = groupBySide(all, sides);
@@ -101,7 +101,7 @@ export function planLanes(
   const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
   const wordsPx = Math.max(MIN_FONT_PX[axis], Math.min(FONT_SIZE[axis] * unit, isWide ? step / LINE_HEIGHT : 99));
   const names = addresses.map(nameOf);
-  const widest = Math.max(0, ...names.map((name) => widthOfWords(name, wordsPx, true)));
+  const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, wordsPx, true)));
   const namesPx = isWide ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : wordsPx * 2;
   const minNamePx = wordsPx * (isWide ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
   /** With narrow lanes, only every nth lane can be named. */
@@ -110,7 +110,7 @@ export function planLanes(
   const availablePx = isWide ? namesPx - margin : NAME_OVERFLOW * every * step;
   const lanes = addresses.map((address, place): Lane => {
     const name = shown.has(address)
-      ? fitWords(getNameCandidates(address, names[place]!), availablePx, wordsPx, true)
+      ? fitText(getNameCandidates(address, names[place]!), availablePx, wordsPx, true)
       : undefined;
     return { address, at: centreAt(place), name };
   });
@@ -118,14 +118,14 @@ export function planLanes(
     axis,
     unit,
     lanes,
-    places: new Map(lanes.map(({ address, at }) => [address, at])),
+    positions: new Map(lanes.map(({ address, at }) => [address, at])),
     step,
     bandPx: Math.min(MAX_BAND_THICKNESS * unit, BAND_FRACTION * step),
     start: isWide ? namesPx : insets.top + namesPx,
     end: isWide ? size.width - margin : size.height - insets.bottom - margin / 2,
     top: across.from,
     bottom: across.to,
-    wordsPx,
+    fontPx: wordsPx,
   };
 }
 
@@ -162,7 +162,7 @@ function namesThatFit(addresses: readonly Address[], every: number, first: Reado
 }
 
 /** The linear scale between time and position along the time axis. */
-export function scaleOf({ start, end }: Lanes, { fromMicros, toMicros }: TimeWindow) {
+export function createTimeScale({ start, end }: LaneLayout, { fromMicros, toMicros }: TimeWindow) {
   const perMicro = (end - start) / Math.max(1, toMicros - fromMicros);
   return {
     perMicro,
@@ -172,5 +172,5 @@ export function scaleOf({ start, end }: Lanes, { fromMicros, toMicros }: TimeWin
 }
 
 /** Converts coordinates along and across the time axis to x and y. */
-export const pointOf = ({ axis }: Pick<Lanes, 'axis'>, along: number, across: number): Point =>
+export const toDiagramPoint = ({ axis }: Pick<LaneLayout, 'axis'>, along: number, across: number): Point =>
   axis === 'x' ? { x: along, y: across } : { x: across, y: along };

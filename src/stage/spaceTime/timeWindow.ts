@@ -9,20 +9,20 @@ const MIN_WINDOW_MICROS = 2_000;
 /** Context shown on each side of a revealed range, as a fraction of its length. */
 const MARGIN = 0.3;
 
-export const widthOf = ({ fromMicros, toMicros }: TimeWindow): Micros => toMicros - fromMicros;
+export const getWindowWidth = ({ fromMicros, toMicros }: TimeWindow): Micros => toMicros - fromMicros;
 
 /** A window with the given start and width, clamped to the run. */
-export function windowFrom(fromMicros: Micros, width: Micros, untilMicros: Micros): TimeWindow {
+export function createTimeWindow(fromMicros: Micros, width: Micros, untilMicros: Micros): TimeWindow {
   const clampedWidth = clamp(width, Math.min(MIN_WINDOW_MICROS, untilMicros), untilMicros);
   const from = clamp(fromMicros, 0, untilMicros - clampedWidth);
   return { fromMicros: from, toMicros: from + clampedWidth };
 }
 
 /** Multiplies the width by `factor`, keeping `atMicros` in the same position. */
-export function zoomed(window: TimeWindow, factor: number, atMicros: Micros, untilMicros: Micros): TimeWindow {
-  const width = clamp(widthOf(window) * factor, Math.min(MIN_WINDOW_MICROS, untilMicros), untilMicros);
-  const fraction = (atMicros - window.fromMicros) / Math.max(1, widthOf(window));
-  return windowFrom(atMicros - fraction * width, width, untilMicros);
+export function zoomWindow(window: TimeWindow, factor: number, atMicros: Micros, untilMicros: Micros): TimeWindow {
+  const width = clamp(getWindowWidth(window) * factor, Math.min(MIN_WINDOW_MICROS, untilMicros), untilMicros);
+  const fraction = (atMicros - window.fromMicros) / Math.max(1, getWindowWidth(window));
+  return createTimeWindow(atMicros - fraction * width, width, untilMicros);
 }
 
 /** A range that fills less of the window than this is too small to see. */
@@ -32,7 +32,7 @@ const MIN_VISIBLE_FRACTION = 0.2;
  * A window that shows a range clearly: the current one if it already does. `minWidth` is the minimum width of a new
  * window.
  */
-export function windowOn(
+export function revealRange(
   window: TimeWindow,
   fromMicros: Micros,
   toMicros: Micros,
@@ -40,15 +40,20 @@ export function windowOn(
   untilMicros: Micros,
 ): TimeWindow {
   const isIn = fromMicros >= window.fromMicros && toMicros <= window.toMicros;
-  const isClose = widthOf(window) <= Math.max(2 * minWidth, (toMicros - fromMicros) / MIN_VISIBLE_FRACTION);
-  return isIn && isClose ? window : around(fromMicros, toMicros, untilMicros, minWidth);
+  const isClose = getWindowWidth(window) <= Math.max(2 * minWidth, (toMicros - fromMicros) / MIN_VISIBLE_FRACTION);
+  return isIn && isClose ? window : windowAround(fromMicros, toMicros, untilMicros, minWidth);
 }
 
 /** A window around a range, with a margin, at least `minWidth` wide. */
-export function around(fromMicros: Micros, toMicros: Micros, untilMicros: Micros, minWidth: Micros = 0): TimeWindow {
+export function windowAround(
+  fromMicros: Micros,
+  toMicros: Micros,
+  untilMicros: Micros,
+  minWidth: Micros = 0,
+): TimeWindow {
   const duration = toMicros - fromMicros;
   const width = Math.max(minWidth, duration + 2 * Math.max(MARGIN * duration, MIN_WINDOW_MICROS));
-  return windowFrom((fromMicros + toMicros - width) / 2, width, untilMicros);
+  return createTimeWindow((fromMicros + toMicros - width) / 2, width, untilMicros);
 }
 
 /** The playhead's position while the window follows it, as a fraction of the width. */
@@ -57,23 +62,23 @@ const PLAYHEAD_FRACTION = 0.82;
 /**
  * Scrolls the window if the playhead is outside it. With `follows`, scrolling keeps the playhead at a fixed position.
  */
-export function withMoment(
+export function scrollToPlayhead(
   window: TimeWindow,
   viewMicros: Micros,
   untilMicros: Micros,
   { follows }: { readonly follows: boolean },
 ): TimeWindow {
-  const width = widthOf(window);
+  const width = getWindowWidth(window);
   const limit = window.fromMicros + PLAYHEAD_FRACTION * width;
   if (viewMicros >= window.fromMicros && viewMicros <= (follows ? limit : window.toMicros)) return window;
-  return windowFrom(viewMicros - PLAYHEAD_FRACTION * width, width, untilMicros);
+  return createTimeWindow(viewMicros - PLAYHEAD_FRACTION * width, width, untilMicros);
 }
 
 /** A labelled tick on the time axis. */
-export type Tick = { readonly atMicros: Micros; readonly words: string };
+export type TimeTick = { readonly atMicros: Micros; readonly words: string };
 
 /** Ticks at round times within a window, about `maxCount` of them. */
-export function ticksIn({ fromMicros, toMicros }: TimeWindow, maxCount: number): readonly Tick[] {
+export function getTimeTicks({ fromMicros, toMicros }: TimeWindow, maxCount: number): readonly TimeTick[] {
   // Beyond two minutes, count in minutes rather than hundreds of seconds.
   const unit = toMicros - fromMicros > 120_000_000 ? 60_000_000 : 1_000_000;
   const ticks = scaleLinear([fromMicros / unit, toMicros / unit], [0, 1]).ticks(Math.max(1, maxCount));

@@ -1,36 +1,36 @@
 import { isKind } from '../../kernel/trace.ts';
 import type { Address, Message, Micros, ProcessView, Rule, TraceEntry, WorldView } from '../../kernel/types.ts';
-import { type Sides, sidesOf } from '../islands.ts';
-import type { Face } from '../picture.ts';
-import type { LaneWorld, Standing } from './laneWorld.ts';
+import { getPartitionSides, type Sides } from '../islands.ts';
+import type { MessageAppearance } from '../picture.ts';
+import type { LaneStatus, LaneWorld } from './laneWorld.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
 /** Message outcomes. */
-export const UNDER_WAY = 0;
+export const IN_FLIGHT = 0;
 export const ARRIVED = 1;
 /** The recipient was down or did not exist. */
-export const LOST_AT_END = 2;
+export const LOST_AT_RECIPIENT = 2;
 /** Dropped in transit, so it has no arrival time. */
-export const LOST_ON_WAY = 3;
+export const LOST_IN_TRANSIT = 3;
 
 /**
  * Message ranks, by importance: acknowledgements, minor messages such as heartbeats, ordinary messages, and decisive
  * ones.
  */
-export const ANSWER = 0;
-export const COURTESY = 1;
-export const ORDINARY = 2;
-export const DECISIVE = 3;
+export const RANK_ACK = 0;
+export const RANK_MINOR = 1;
+export const RANK_ORDINARY = 2;
+export const RANK_DECISIVE = 3;
 
 type MessageEnd = { readonly atMicros: Micros; readonly how: number };
 
 /** A change of a process's status: "leads term 2", "works on job 3". `now` is undefined for no special status. */
-export type Change = {
+export type StatusChange = {
   /** The trace entry that caused it. */
   readonly id: number;
   readonly address: Address;
   readonly atMicros: Micros;
-  readonly now: Standing | undefined;
+  readonly now: LaneStatus | undefined;
 };
 
 /** Entry kinds that are not navigation stops and never change a process's status. */
@@ -43,31 +43,31 @@ const IGNORED_KINDS: ReadonlySet<string> = new Set([
  * A segment of the trace, indexed for the space-time diagram: messages and status changes. Stored as parallel arrays,
  * because there can be hundreds of thousands of messages.
  */
-export class Told {
+export class TraceSegment {
   /** Message columns, in send order. Duplicates share the original's id. */
   readonly ids: number[] = [];
   readonly sent: Micros[] = [];
   readonly from: Address[] = [];
   readonly to: Address[] = [];
-  readonly faces: (Face | undefined)[] = [];
+  readonly faces: (MessageAppearance | undefined)[] = [];
   readonly ended: Micros[] = [];
-  readonly how: number[] = [];
+  readonly outcomes: number[] = [];
   readonly ranks: number[] = [];
   /** The number of messages of each rank. */
   readonly counts: [number, number, number, number] = [0, 0, 0, 0];
   /** The latest end time of any finished message. */
   latestEndMicros: Micros = 0;
-  readonly changes: Change[] = [];
+  readonly changes: StatusChange[] = [];
   /** The partition sides from each time on; empty when there is no partition. */
-  readonly partings: { readonly atMicros: Micros; readonly sides: Sides }[] = [];
+  readonly partitions: { readonly atMicros: Micros; readonly sides: Sides }[] = [];
   /** Every sender and recipient. */
-  readonly partners = new Set<Address>();
+  readonly participants = new Set<Address>();
   /** The ends of messages sent in earlier segments, by id. */
-  readonly endsOfOthers = new Map<number, MessageEnd>();
+  readonly earlierMessageEnds = new Map<number, MessageEnd>();
   firstId = 0;
   /** Entry columns, indexed by `id - firstId`. */
   readonly atMicros: Micros[] = [];
-  readonly who: Address[] = [];
+  readonly addresses: Address[] = [];
   readonly causes: number[] = [];
   /** Whether keyboard navigation along a lane stops at the entry. */
   readonly isStop: boolean[] = [];
@@ -76,26 +76,26 @@ export class Told {
   /** The rows of in-flight messages, by id. */
   private readonly open = new Map<number, number[]>();
   private rules: readonly Rule[] | undefined;
-  private readonly says = new Map<Address, string | undefined>();
+  private readonly statusLabels = new Map<Address, string | undefined>();
 
   constructor(
     private readonly world: LaneWorld,
     /** Interns equal appearances; can be shared between segments. */
-    private readonly looks = new Map<string, Face>(),
+    private readonly looks = new Map<string, MessageAppearance>(),
   ) {}
 
-  hear(entry: TraceEntry, view: WorldView): void {
+  addEntry(entry: TraceEntry, view: WorldView): void {
     const { id, kind, address, atMicros, causeId } = entry;
     if (this.firstId === 0) {
       this.firstId = id;
-      for (const one of view.addresses()) this.look(id, one, atMicros, view);
+      for (const one of view.addresses()) this.recordStatus(id, one, atMicros, view);
     }
     if (view.rules() !== this.rules) {
       this.rules = view.rules();
-      this.partings.push({ atMicros, sides: sidesOf(view) });
+      this.partitions.push({ atMicros, sides: getPartitionSides(view) });
     }
     this.atMicros.push(atMicros);
-    this.who.push(address);
+    this.addresses.push(address);
     this.causes.push(causeId);
     this.isStop.push(!IGNORED_KINDS.has(kind) && kind !== 'stateEntered');
     this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
@@ -107,14 +107,14 @@ export class Told {
       this.send(entry.data.messageId, atMicros, address, entry.data.to, undefined);
     } else if (isKind(entry, 'messageDropped')) {
       const { messageId, reason } = entry.data;
-      const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_END : LOST_ON_WAY;
+      const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_RECIPIENT : LOST_IN_TRANSIT;
       this.end(messageId, { atMicros, how });
     } else if (!IGNORED_KINDS.has(kind)) {
-      this.look(id, address, atMicros, view);
+      this.recordStatus(id, address, atMicros, view);
     }
   }
 
-  private send(id: number, atMicros: Micros, from: Address, to: Address, face: Face | undefined): void {
+  private send(id: number, atMicros: Micros, from: Address, to: Address, face: MessageAppearance | undefined): void {
     const row = this.ids.length;
     const original = this.open.get(id);
     this.ids.push(id);
@@ -123,17 +123,17 @@ export class Told {
     this.to.push(to);
     this.faces.push(face ?? (original && this.faces[original[0]!]));
     this.ended.push(Number.POSITIVE_INFINITY);
-    this.how.push(UNDER_WAY);
+    this.outcomes.push(IN_FLIGHT);
     const rank = getMessageRank(this.faces[row]);
     this.ranks.push(rank);
     this.counts[rank]!++;
-    this.partners.add(from).add(to);
+    this.participants.add(from).add(to);
     if (original === undefined) this.open.set(id, [row]);
     else original.push(row);
   }
 
-  private faceOf(message: Message, from: Address, view: WorldView): Face | undefined {
-    const face = this.world.faceOf(message, from, view);
+  private faceOf(message: Message, from: Address, view: WorldView): MessageAppearance | undefined {
+    const face = this.world.getMessageAppearance(message, from, view);
     if (face === undefined) return undefined;
     const key = JSON.stringify(face);
     const known = this.looks.get(key);
@@ -144,37 +144,37 @@ export class Told {
   private end(id: number, { atMicros, how }: MessageEnd): void {
     const rows = this.open.get(id);
     if (rows === undefined) {
-      this.endsOfOthers.set(id, { atMicros, how });
+      this.earlierMessageEnds.set(id, { atMicros, how });
       return;
     }
     const row = rows.shift()!;
     if (rows.length === 0) this.open.delete(id);
     this.ended[row] = atMicros;
-    this.how[row] = how;
+    this.outcomes[row] = how;
     this.latestEndMicros = atMicros;
     if (how === ARRIVED) return;
     this.counts[this.ranks[row]!]!--;
-    this.counts[DECISIVE]++;
-    this.ranks[row] = DECISIVE;
+    this.counts[RANK_DECISIVE]++;
+    this.ranks[row] = RANK_DECISIVE;
   }
 
   /** The rows of messages that did not end within this segment. */
-  underWay(): readonly number[] {
+  inFlightRows(): readonly number[] {
     return [...this.open.values()].flat();
   }
 
   /** Records a process's status if it has changed. */
-  private look(id: number, address: Address, atMicros: Micros, view: WorldView): void {
+  private recordStatus(id: number, address: Address, atMicros: Micros, view: WorldView): void {
     const process = view.process(address);
-    if (process === undefined && !this.says.has(address)) return;
+    if (process === undefined && !this.statusLabels.has(address)) return;
     const now = process && this.standingOf(process);
     const says = now?.says[0];
-    if (this.says.has(address) && this.says.get(address) === says) return;
-    this.says.set(address, says);
+    if (this.statusLabels.has(address) && this.statusLabels.get(address) === says) return;
+    this.statusLabels.set(address, says);
     this.changes.push({ id, address, atMicros, now });
   }
 
-  private standingOf(process: ProcessView): Standing | undefined {
+  private standingOf(process: ProcessView): LaneStatus | undefined {
     if (process.status === 'crashed') return CRASHED;
     if (process.status === 'paused') return PAUSED;
     // A process has no data before it boots.
@@ -183,9 +183,9 @@ export class Told {
 }
 
 /** The sides of the last partition in a window, even if it heals within the window, so that lanes don't move. */
-export function sidesIn(segments: readonly Told[], { fromMicros, toMicros }: TimeWindow): Sides {
+export function getLastPartition(segments: readonly TraceSegment[], { fromMicros, toMicros }: TimeWindow): Sides {
   let last: Sides = [];
-  for (const { atMicros, sides } of segments.flatMap(({ partings }) => partings)) {
+  for (const { atMicros, sides } of segments.flatMap(({ partitions: partings }) => partings)) {
     if (atMicros > toMicros) break;
     if (sides.length > 0 || atMicros <= fromMicros) last = sides;
   }
@@ -193,11 +193,11 @@ export function sidesIn(segments: readonly Told[], { fromMicros, toMicros }: Tim
 }
 
 /** Vote requests, votes and rejections are decisive. */
-function getMessageRank(face: Face | undefined): number {
-  if (face === undefined || (face.isCourtesy && face.isHollow && face.form === 'dot')) return ANSWER;
-  if (face.isRefused || face.form === 'diamond' || face.form === 'ballot') return DECISIVE;
-  return face.isCourtesy ? COURTESY : ORDINARY;
+function getMessageRank(face: MessageAppearance | undefined): number {
+  if (face === undefined || (face.isCourtesy && face.isHollow && face.form === 'dot')) return RANK_ACK;
+  if (face.isRefused || face.form === 'diamond' || face.form === 'ballot') return RANK_DECISIVE;
+  return face.isCourtesy ? RANK_MINOR : RANK_ORDINARY;
 }
 
-const CRASHED: Standing = { says: ['crashed'], tone: 'failed', isDown: true };
-const PAUSED: Standing = { says: ['paused'], tone: 'suspect', isDown: true };
+const CRASHED: LaneStatus = { says: ['crashed'], tone: 'failed', isDown: true };
+const PAUSED: LaneStatus = { says: ['paused'], tone: 'suspect', isDown: true };

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { ChartSeries, Figure } from '../../measures/measure.ts';
+import type { ChartSeries, MetricValue } from '../../measures/measure.ts';
 import { useRoom } from '../../panels/parts/useRoom.ts';
 import { SessionContext, useSession } from '../../panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import type { World } from '../../scenarios/types.ts';
-import { chartOf } from '../../stage/charts/charts.ts';
+import { layoutChart } from '../../stage/charts/charts.ts';
 import styles from './Lines.module.css';
 
 /** In heights of the text. */
@@ -33,7 +33,7 @@ function useHeadlineSeries(): ChartSeries | undefined {
 /** The figures that a headline is made of, in the order in which it asks for them. */
 function figuresIn(world: World, headline: string): readonly string[] {
   const asked: string[] = [];
-  const figures = new Map<string, Figure>();
+  const figures = new Map<string, MetricValue>();
   figures.get = (id) => {
     asked.push(id);
     return undefined;
@@ -54,7 +54,7 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
     () =>
       first &&
       second &&
-      chartOf([first, { ...second, id: 'second' }], [], { width: innerWidth, height: height - 4, untilMicros }),
+      layoutChart([first, { ...second, id: 'second' }], [], { width: innerWidth, height: height - 4, untilMicros }),
     [first, second, innerWidth, height, untilMicros],
   );
   return (

@@ -1,5 +1,5 @@
 import type { Session } from '../../playback/session.ts';
-import { sideOf } from '../../scenarios/compare.ts';
+import { getSideScenario } from '../../scenarios/compare.ts';
 import { sortedJson } from '../../scenarios/json.ts';
 import type { Scenario, SideName } from '../../scenarios/types.ts';
 import { presetHere } from '../catalogues.ts';
@@ -9,7 +9,7 @@ const beginningOf = ({ seed, parameters, start = null }: Scenario): string => so
 
 /** The run of one side as a scenario of its own, under the name that it has in the library. */
 export function alone(scenario: Scenario, side: SideName): Scenario {
-  const run = sideOf(scenario, side);
+  const run = getSideScenario(scenario, side);
   const known = [presetHere(scenario.preset) ?? scenario, ...twinsOf(scenario)].find(
     (one) => one.compare === undefined && beginningOf(one) === beginningOf(run),
   );

@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react';
-import { msOfMicros } from '../../kernel/time.ts';
+import { microsToMs } from '../../kernel/time.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { linkOf } from '../address.ts';
 import { getViewKeys } from '../viewLink.ts';
@@ -12,7 +12,7 @@ export function OpenWhole() {
   const lead = (event: MouseEvent<HTMLAnchorElement>) => {
     const state = session.getState();
     const { scenario, viewMicros } = state;
-    const viewMs = msOfMicros(viewMicros);
+    const viewMs = microsToMs(viewMicros);
     const there = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
     if (there !== undefined) event.currentTarget.href = there;
   };

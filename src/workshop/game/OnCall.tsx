@@ -1,14 +1,14 @@
 import { useEffect } from 'react';
-import { breakOf } from '../../lab/breaking.ts';
-import { begin, loseRun, worthOf } from '../../lab/hindsight/trial.ts';
-import { times } from '../../measures/jobPlaces.ts';
+import { findViolation } from '../../lab/breaking.ts';
+import { evaluateTrial, runFailingScenario, startTrial } from '../../lab/hindsight/trial.ts';
+import { formatTimes } from '../../measures/jobPlaces.ts';
 import { closeAsked, searchRows } from '../../panels/Hindsight/asking.ts';
 import type { RescueAttempt } from '../../panels/Hindsight/hindsightStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';
 import { hitBy } from '../../playback/targets.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { ACTIONS_MOST } from '../../scenarios/onCall.ts';
+import { MAX_ON_CALL_ACTIONS } from '../../scenarios/onCall.ts';
 import type { Scenario, ScenarioEntry } from '../../scenarios/types.ts';
 import { Button, PlayIcon } from '../../ui/index.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
@@ -50,7 +50,7 @@ export function OnCall({ onClose }: OnCallProps) {
   const session = useTheSession();
   const isPlaying = useSession((state) => state.playing);
   const hasBegun = useSession(({ viewMicros, opened }) => viewMicros > (opened.opensAtMs ?? 0) * 1_000);
-  const left = Math.max(0, ACTIONS_MOST - useSession(countActions));
+  const left = Math.max(0, MAX_ON_CALL_ACTIONS - useSession(countActions));
   useReferee(session, onClose);
   useEffect(() => {
     if (left === 0) hurry(session);
@@ -60,7 +60,7 @@ export function OnCall({ onClose }: OnCallProps) {
   return (
     <div className={styles.left}>
       <span role="status">
-        {left === 0 ? 'Let’s see …' : left === 1 ? 'You can act once more' : `You can act ${times(left)}`}
+        {left === 0 ? 'Let’s see …' : left === 1 ? 'You can act once more' : `You can act ${formatTimes(left)}`}
       </span>
       <progress aria-label="How far the run has come" value={far} max={100} />
       {!isPlaying ? (
@@ -88,7 +88,7 @@ function Start({ onClose }: OnCallProps) {
         <p>
           Something is about to go wrong. Keep this promise: <strong>{title}</strong>.
         </p>
-        <p>{`You can act ${times(ACTIONS_MOST)}: with the buttons, with a setting under What if, or by a press on somebody on the stage.`}</p>
+        <p>{`You can act ${formatTimes(MAX_ON_CALL_ACTIONS)}: with the buttons, with a setting under What if, or by a press on somebody on the stage.`}</p>
         <div className={styles.row}>
           <Button kind="primary" size="large" icon={<PlayIcon size={20} />} data-next onClick={session.getState().play}>
             Start
@@ -107,7 +107,7 @@ function useReferee(session: Session, onClose: () => void): void {
   useEffect(() => {
     let isOver = false;
     return session.subscribe((state) => {
-      if (state.canUndo && countActions(state) > ACTIONS_MOST) {
+      if (state.canUndo && countActions(state) > MAX_ON_CALL_ACTIONS) {
         state.undo();
         state.play();
         return;
@@ -127,7 +127,7 @@ function endOf(state: SessionState, given: Scenario): RescueAttempt['end'] {
   if (isBroken(state)) return 'lost';
   const { world, scenario } = state;
   const question = { world, hindsight: hindsightOf[world.id]!, promise: promiseOf(given) };
-  const worth = worthOf(question, loseRun(question, given, 1)!, begin(question, scenario));
+  const worth = evaluateTrial(question, runFailingScenario(question, given, 1)!, startTrial(question, scenario));
   return worth === 'all' ? 'saved' : 'dear';
 }
 
@@ -150,6 +150,6 @@ function showHow(session: Session): void {
       session.getState().open(given);
     },
   };
-  const breaksMicros = breakOf(given, world, promise)!.atMs * 1_000;
+  const breaksMicros = findViolation(given, world, promise)!.atMs * 1_000;
   searchRows(session, { promise, title, breaksMicros, isAhead: false, tried }, given);
 }

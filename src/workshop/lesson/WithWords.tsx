@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import type { Lesson, LessonWords } from '../../lessons/lesson.ts';
+import type { Lesson, LessonContent } from '../../lessons/lesson.ts';
 import { Lazy } from '../../ui/index.ts';
 import { type CardParts, ReadingContext } from './room.ts';
 import { getLessonText } from './words.ts';
@@ -8,7 +8,7 @@ type WithWordsProps = {
   readonly lesson: Lesson;
   /** What its cards are shown with. */
   readonly parts: CardParts;
-  readonly children: (words: LessonWords) => ReactNode;
+  readonly children: (words: LessonContent) => ReactNode;
 };
 
 /** Renders its children once the lesson's text and world have loaded. */
@@ -29,7 +29,7 @@ function ReadingProvider({
   parts,
   children,
 }: {
-  readonly words: LessonWords;
+  readonly words: LessonContent;
   readonly parts: CardParts;
   readonly children: ReactNode;
 }) {

@@ -1,30 +1,36 @@
-import { type Challenge, type Chosen, type Goal, scenarioOfGoal, scenarioOfTest } from '../../lessons/challenge.ts';
+import {
+  type Challenge,
+  type ChosenSettings,
+  createGoalScenario,
+  createTestScenario,
+  type Goal,
+} from '../../lessons/challenge.ts';
 import { checkScenario } from '../../scenarios/schema.ts';
 import type { Json, Scenario } from '../../scenarios/types.ts';
 import { catalogueOf, presetHere } from '../catalogues.ts';
 import { readStored, useStored, writeStored } from '../storage.ts';
 
 const keyOf = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
-const isRecord = (value: unknown): value is Chosen =>
+const isRecord = (value: unknown): value is ChosenSettings =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** By lesson: what was kept, and what of it the challenge takes. */
-const chosenIn = new Map<string, { readonly kept: Chosen | undefined; readonly chosen: Chosen }>();
+const chosenIn = new Map<string, { readonly kept: ChosenSettings | undefined; readonly chosen: ChosenSettings }>();
 
 /** As the challenge begins, with what the person chose; what no longer fits is left out. */
-function read(challenge: Challenge): Chosen {
+function read(challenge: Challenge): ChosenSettings {
   const kept = readStored(keyOf(challenge), isRecord);
   const known = chosenIn.get(challenge.lesson);
   if (known !== undefined && known.kept === kept) return known.chosen;
   const { choices, goals } = challenge;
   const preset = presetOfGoal(goals[0]!);
-  const start: Chosen = {
+  const start: ChosenSettings = {
     ...Object.fromEntries(
       choices.flatMap((name) => (name in preset.parameters ? [[name, preset.parameters[name]!]] : [])),
     ),
     ...challenge.start,
   };
-  const wished: Chosen = {
+  const wished: ChosenSettings = {
     ...start,
     ...Object.fromEntries(choices.flatMap((name) => (kept !== undefined && name in kept ? [[name, kept[name]!]] : []))),
   };
@@ -42,7 +48,7 @@ export function choose(challenge: Challenge, name: string, value: Json): void {
 }
 
 /** The settings that were chosen in Implement; Test runs the same ones. */
-export const useChosen = (challenge: Challenge): Chosen => useStored(() => read(challenge));
+export const useChosen = (challenge: Challenge): ChosenSettings => useStored(() => read(challenge));
 
 export function presetOfGoal(goal: Goal): Scenario {
   const preset = presetHere(goal.preset);
@@ -51,11 +57,11 @@ export function presetOfGoal(goal: Goal): Scenario {
 }
 
 /** The goal's situation as it was shown, with the chosen settings. */
-export function scenarioOf(challenge: Challenge, goal: Goal, settings: Chosen): Scenario {
-  return scenarioOfGoal(challenge, goal, presetOfGoal(goal), settings);
+export function scenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings): Scenario {
+  return createGoalScenario(challenge, goal, presetOfGoal(goal), settings);
 }
 
 /** One of Test's runs: the same in rough conditions, with this seed. */
-export function testScenarioOf(challenge: Challenge, goal: Goal, settings: Chosen, seed: number): Scenario {
-  return scenarioOfTest(challenge, goal, presetOfGoal(goal), settings, seed);
+export function testScenarioOf(challenge: Challenge, goal: Goal, settings: ChosenSettings, seed: number): Scenario {
+  return createTestScenario(challenge, goal, presetOfGoal(goal), settings, seed);
 }

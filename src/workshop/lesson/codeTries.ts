@@ -1,10 +1,10 @@
 import type { FromCodeWorker, ToCodeWorker } from '../../exercises/codeWorker.ts';
-import type { CodeNews, CodeWish } from '../../exercises/news.ts';
+import type { CodeEvent, CodeRequest } from '../../exercises/news.ts';
 
-type Hearer = (news: CodeNews) => void;
+type Hearer = (news: CodeEvent) => void;
 
 /** A worker that runs the code of one exercise, and what it runs now. */
-type Runner = { readonly run: (wish: CodeWish, onNews: Hearer) => () => void };
+type Runner = { readonly run: (wish: CodeRequest, onNews: Hearer) => () => void };
 
 /** One for each exercise: a new wish takes the place of the one before. */
 const runners = new Map<string, Runner>();
@@ -14,7 +14,7 @@ const LOOKS = 4;
 const LOOK_MS = 500;
 
 /** Runs a learner's code beside the page, and hears what comes of it; the last news is `over`. Call what it returns to stop it. */
-export function runCode(wish: CodeWish, onNews: Hearer): () => void {
+export function runCode(wish: CodeRequest, onNews: Hearer): () => void {
   // Tests have no workers.
   if (typeof Worker === 'undefined') return runHere(wish, onNews);
   // What stands on the stage is no reason to stop trying what is written.
@@ -83,14 +83,14 @@ function startRunner(): Runner {
   };
 }
 
-function runHere(wish: CodeWish, onNews: Hearer): () => void {
+function runHere(wish: CodeRequest, onNews: Hearer): () => void {
   let isGone = false;
   const run = async () => {
-    const [{ runWish }, { fetchEngine }] = await Promise.all([
+    const [{ handleCodeRequest }, { fetchEngine }] = await Promise.all([
       import('../../exercises/codeRuns.ts'),
       import('../../exercises/engine.ts'),
     ]);
-    for await (const news of runWish(wish, await fetchEngine())) {
+    for await (const news of handleCodeRequest(wish, await fetchEngine())) {
       if (isGone) return;
       onNews(news);
     }

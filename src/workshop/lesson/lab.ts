@@ -1,6 +1,6 @@
-import { type LabWorker, runSweep } from '../../lab/pool.ts';
+import { type AnalysisWorker, runSweep } from '../../lab/pool.ts';
 import type { SweepLine } from '../../lab/sweep.ts';
-import type { FromWorker } from '../../lab/worker.ts';
+import type { AnalysisResponse } from '../../lab/worker.ts';
 import { workerCount } from '../../panels/labWorker.ts';
 import type { Parameters, Scenario } from '../../scenarios/types.ts';
 import { isReplaced } from '../../ui/index.ts';
@@ -10,9 +10,9 @@ import { worldOf } from '../catalogues.ts';
 export type Wanted = { readonly seed: number; readonly vary: Parameters };
 
 /** Runs jobs on this thread. Imported on demand, because it depends on every world. */
-function createFallbackWorker(): LabWorker {
+function createFallbackWorker(): AnalysisWorker {
   const local = import('../../lab/localWorker.ts').then(({ createLocalWorker }) => createLocalWorker(worldOf));
-  const whenLoaded = (use: (worker: LabWorker) => void) => void local.then(use, () => {});
+  const whenLoaded = (use: (worker: AnalysisWorker) => void) => void local.then(use, () => {});
   return {
     aheadCount: 1,
     post: (message) => whenLoaded((worker) => worker.post(message)),
@@ -26,13 +26,13 @@ function createFallbackWorker(): LabWorker {
   };
 }
 
-function createWorker(): LabWorker {
+function createWorker(): AnalysisWorker {
   if (typeof Worker === 'undefined') return createFallbackWorker();
   const worker = new Worker(new URL('../../lab/browserWorker.ts', import.meta.url), { type: 'module' });
   return {
     post: (message) => worker.postMessage(message),
     listen(onMessage, onError) {
-      worker.addEventListener('message', (event: MessageEvent<FromWorker>) => onMessage(event.data));
+      worker.addEventListener('message', (event: MessageEvent<AnalysisResponse>) => onMessage(event.data));
       worker.addEventListener('error', async ({ message }) => {
         // Without a message its script could not be fetched.
         if (message) onError(message);

@@ -1,10 +1,10 @@
-import type { MeasureResults } from '../../lab/run.ts';
+import type { MetricResults } from '../../lab/run.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { worldOf } from '../catalogues.ts';
 import { runMany } from './lab.ts';
 
 /** What a policy makes of the jobs of a scenario. */
-export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MeasureResults };
+export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MetricResults };
 
 /** Every policy on the same jobs, one after the other in the lab's workers; not the one that needs a hand. */
 export async function runPolicies(scenario: Scenario, isCancelled: () => boolean): Promise<readonly PolicyRun[]> {

@@ -1,7 +1,7 @@
 import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
 import type { Micros } from '../../kernel/types.ts';
 import type { Challenge } from '../../lessons/challenge.ts';
-import type { CardAsk, CardRun, LessonWords } from '../../lessons/lesson.ts';
+import type { CardAnalysis, CardRun, LessonContent } from '../../lessons/lesson.ts';
 import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 
@@ -16,7 +16,7 @@ export type ExerciseProps = {
 /** What a card has beside words. The page has it all; the notes name what only the page can do. */
 export type CardParts = {
   readonly Open: ComponentType<{ readonly run: CardRun }>;
-  readonly Ask: ComponentType<{ readonly ask: CardAsk }>;
+  readonly Ask: ComponentType<{ readonly ask: CardAnalysis }>;
   readonly Guess: ComponentType<TextFieldProps>;
   readonly GuessAgain: ComponentType<TextFieldProps>;
   readonly Exercise: ComponentType<ExerciseProps>;
@@ -39,7 +39,7 @@ export const LessonRoom = createContext<LessonRoomValue>({ notes: false, onOpen:
 export const useLessonRoom = (): LessonRoomValue => useContext(LessonRoom);
 
 /** The lesson that is read, and the parts with which its cards are shown. */
-export type Reading = { readonly words: LessonWords; readonly parts: CardParts };
+export type Reading = { readonly words: LessonContent; readonly parts: CardParts };
 
 export const ReadingContext = createContext<Reading | undefined>(undefined);
 

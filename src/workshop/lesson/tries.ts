@@ -1,20 +1,20 @@
-import type { FromTries } from '../../exercises/browserWorker.ts';
-import type { TriedSituation, Wish } from '../../exercises/tries.ts';
+import type { VersionWorkerResponse } from '../../exercises/browserWorker.ts';
+import type { GradedSituation, GradeVersionRequest } from '../../exercises/tries.ts';
 
 /** Gets the result of each situation, and then undefined. `failed` means that no more results will come. */
-type Hearer = (tried: TriedSituation | undefined | 'failed') => void;
+type Hearer = (tried: GradedSituation | undefined | 'failed') => void;
 
 let worker: Worker | undefined;
 let count = 0;
 const hearers = new Map<number, Hearer>();
 
 /** Tries a version of a rule beside the page. */
-export function tryBeside(wish: Wish, onTried: Hearer): () => void {
+export function tryBeside(wish: GradeVersionRequest, onTried: Hearer): () => void {
   // Tests have no workers.
   if (typeof Worker === 'undefined') return tryHere(wish, onTried);
   if (worker === undefined) {
     worker = new Worker(new URL('../../exercises/browserWorker.ts', import.meta.url), { type: 'module' });
-    worker.addEventListener('message', ({ data: { id, tried } }: MessageEvent<FromTries>) => {
+    worker.addEventListener('message', ({ data: { id, tried } }: MessageEvent<VersionWorkerResponse>) => {
       hearers.get(id)?.(tried);
       if (tried === undefined) hearers.delete(id);
     });
@@ -35,10 +35,10 @@ function fail(): void {
   for (const hear of waiting) hear('failed');
 }
 
-function tryHere(wish: Wish, onTried: Hearer): () => void {
+function tryHere(wish: GradeVersionRequest, onTried: Hearer): () => void {
   let isGone = false;
-  import('../../exercises/tries.ts').then(({ tryVersion }) => {
-    for (const tried of tryVersion(wish)) if (!isGone) onTried(tried);
+  import('../../exercises/tries.ts').then(({ gradeVersion }) => {
+    for (const tried of gradeVersion(wish)) if (!isGone) onTried(tried);
     if (!isGone) onTried(undefined);
   });
   return () => {

@@ -1,20 +1,20 @@
-import type { Lesson, LessonWords } from '../../lessons/lesson.ts';
+import type { Lesson, LessonContent } from '../../lessons/lesson.ts';
 import { type LazyModule, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { loadCatalogue } from '../catalogues.ts';
 
 /** A workshop's text quotes the scenarios of its world, so both load together. */
-async function loadWorkshop(lesson: Lesson): Promise<LessonWords> {
+async function loadWorkshop(lesson: Lesson): Promise<LessonContent> {
   const [{ words }] = await Promise.all([lesson.loadWords(), loadCatalogue(lesson.world)]);
   return words;
 }
 
-const modules = new WeakMap<Lesson, LazyModule<LessonWords>>(
+const modules = new WeakMap<Lesson, LazyModule<LessonContent>>(
   lessons.map((lesson) => [lesson, lazyModule(() => loadWorkshop(lesson))]),
 );
 
 /** The text of a workshop, or of a user's own lesson. */
-export function getLessonText(lesson: Lesson): LazyModule<LessonWords> {
+export function getLessonText(lesson: Lesson): LazyModule<LessonContent> {
   const module = modules.get(lesson) ?? lazyModule(async () => (await lesson.loadWords()).words, { preload: false });
   modules.set(lesson, module);
   return module;

@@ -1,9 +1,9 @@
-import type { VotesOnWall } from '../../gathering/messages.ts';
+import type { PresenterVotes } from '../../gathering/messages.ts';
 import type { CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
 import { VoteCard } from '../votes/VoteCard.tsx';
 
 /** The server for which the owner of this phone answers. */
-export const serverOf = ({ servers }: VotesOnWall, name: string): string | undefined =>
+export const serverOf = ({ servers }: PresenterVotes, name: string): string | undefined =>
   Object.keys(servers).find((server) => servers[server]!.includes(name));
 
 /** On the phone of whoever is the server that is asked. */
@@ -12,7 +12,7 @@ export function OwnVote({
   server,
   onVote,
 }: {
-  readonly votes: VotesOnWall;
+  readonly votes: PresenterVotes;
   readonly server: string | undefined;
   readonly onVote: (number: number, isGranted: boolean) => void;
 }) {

@@ -1,8 +1,8 @@
-import type { VotesOnWall } from '../../gathering/messages.ts';
+import type { PresenterVotes } from '../../gathering/messages.ts';
 import { addressOf } from '../../kernel/addresses.ts';
 
 /** The names of the people who answer for each server. */
-export type Servers = VotesOnWall['servers'];
+export type Servers = PresenterVotes['servers'];
 
 /**
  * Gives each person a server, the one with the fewest people first. Whoever has one keeps it: a locked phone comes back, and so does

@@ -1,7 +1,7 @@
 import { isKernelCommand } from '../../kernel/kernelCommand.ts';
 import type { Command } from '../../kernel/types.ts';
-import { targetWords } from '../../scenarios/commandWords.ts';
-import { valueWords } from '../../scenarios/parameterWords.ts';
+import { formatTarget } from '../../scenarios/commandWords.ts';
+import { formatParameterValue } from '../../scenarios/parameterWords.ts';
 import type { World } from '../../scenarios/types.ts';
 
 /** What somebody did, by the verb. Only a live workshop says that, so the worlds don't carry it. */
@@ -46,8 +46,8 @@ export function deedWords(command: Command, world: World): string {
   return (deedOf(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
     if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
       const value = command[field];
-      return typeof value === 'string' ? targetWords(value, world) : String(value);
+      return typeof value === 'string' ? formatTarget(value, world) : String(value);
     }
-    return field === 'value' ? valueWords(parameter, command.value) : parameter.label.toLowerCase();
+    return field === 'value' ? formatParameterValue(parameter, command.value) : parameter.label.toLowerCase();
   });
 }

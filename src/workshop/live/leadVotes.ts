@@ -1,21 +1,21 @@
-import type { Press, VotesOnWall } from '../../gathering/messages.ts';
+import type { PresenterVotes, RemoteAction } from '../../gathering/messages.ts';
 import { answerQuestion, openQuestion } from '../../playback/openQuestion.ts';
 import type { Session } from '../../playback/session.ts';
 import { getNumberParameter } from '../../scenarios/parameters.ts';
 import type { RecordedRule } from '../../scenarios/types.ts';
 import { CAST_VOTE, type CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
-import { voteOfRaft } from '../../worlds/replicated-queue/votes.ts';
+import { getDefaultVote } from '../../worlds/replicated-queue/votes.ts';
 import { dealServers, type Servers } from './dealServers.ts';
 
 /** Nobody is a server. */
-const NONE: VotesOnWall = { servers: {} };
+const NONE: PresenterVotes = { servers: {} };
 
 /** Lets the people who are here answer for the servers of the wall's cluster. */
 export function leadVotes(): {
   /** Who is which server, and which of them is asked now. Where nobody has this server, the wall answers for it. */
-  readonly look: (session: Session, people: readonly string[]) => VotesOnWall;
+  readonly look: (session: Session, people: readonly string[]) => PresenterVotes;
   /** Takes the answer of the server that is asked. */
-  readonly hear: (session: Session, press: Press) => void;
+  readonly hear: (session: Session, press: RemoteAction) => void;
   readonly votersOf: (server: string) => readonly string[];
 } {
   let servers: Servers = {};
@@ -39,7 +39,7 @@ export function leadVotes(): {
       seen = rule;
       // Without anybody here, whoever stands at the wall answers for all.
       if (isNew && people.length > 0 && servers[voter]?.length === 0)
-        queueMicrotask(() => answerQuestion(session, voteOfRaft(question)));
+        queueMicrotask(() => answerQuestion(session, getDefaultVote(question)));
       return {
         servers,
         asked: { voter, number: rule.decisions.length, question },

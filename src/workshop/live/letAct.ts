@@ -2,7 +2,7 @@ import type { Command } from '../../kernel/types.ts';
 import { actionsOf } from '../../panels/actions.ts';
 import { nodeActions } from '../../panels/NodeMenu/index.ts';
 import type { Session } from '../../playback/session.ts';
-import { commandsOf } from '../../scenarios/commands.ts';
+import { getCommands } from '../../scenarios/commands.ts';
 import { isRound } from '../game/isRound.ts';
 import { deedWords } from './deedWords.ts';
 
@@ -25,7 +25,7 @@ function isOffered(session: Session, command: Command): boolean {
   const { world, opened, frame } = session.getState();
   const { view } = frame;
   // What people write freely would stand on the wall and in links to its run, so only words that are there already may come.
-  const texts = commandsOf(world)
+  const texts = getCommands(world)
     .filter((description) => description.do === command.do)
     .flatMap(({ fields }) => fields.flatMap(({ kind, name }) => (kind === 'text' ? [name] : [])));
   const isSame = (one: Command | undefined) =>

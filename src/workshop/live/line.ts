@@ -1,4 +1,4 @@
-import type { Answered, News } from '../../gathering/messages.ts';
+import type { ParticipantReply, SessionUpdate } from '../../gathering/messages.ts';
 
 /** The server sends a beat every five seconds, so a line that is silent for longer is dead. */
 const SILENT_MS = 12_000;
@@ -16,7 +16,7 @@ export type Line = {
 };
 
 /** The status, 0 where nobody answered, and what the server says of this phone where it does. */
-export type Reply = { readonly status: number; readonly answered?: Answered };
+export type Reply = { readonly status: number; readonly answered?: ParticipantReply };
 
 /**
  * Listens as long as the page lives and can be seen: one long answer with a line for each piece of news, and then the next answer. (An
@@ -24,7 +24,7 @@ export type Reply = { readonly status: number; readonly answered?: Answered };
  */
 export function openLine(
   { name, key }: { readonly name: string; readonly key: string },
-  onNews: (news: News) => void,
+  onNews: (news: SessionUpdate) => void,
   onLine: (isUp: boolean) => void,
 ): Line {
   const headers = { 'x-lockstep': key };
@@ -64,7 +64,7 @@ export function openLine(
         rest = lines.pop()!;
         for (const line of lines) {
           if (line === '') continue;
-          const news = JSON.parse(line) as News;
+          const news = JSON.parse(line) as SessionUpdate;
           heard = news.heard;
           onNews(news);
         }
@@ -111,7 +111,7 @@ export function openLine(
         const response = await fetch(`./live/${name}/${verb}`, options);
         const { status } = response;
         const isMessage = response.headers.get('Content-Type') === 'application/json';
-        return isMessage ? { status, answered: (await response.json()) as Answered } : { status };
+        return isMessage ? { status, answered: (await response.json()) as ParticipantReply } : { status };
       } catch {
         return { status: 0 };
       }

@@ -1,12 +1,12 @@
 import { createStore, type StoreApi } from 'zustand';
 import type {
-  ClockOnWall,
-  News,
-  PlaceOnWall,
-  RunOnWall,
-  Said,
-  ViewOnWall,
-  VotesOnWall,
+  ParticipantUpdate,
+  PresenterClock,
+  PresenterLocation,
+  PresenterRun,
+  PresenterView,
+  PresenterVotes,
+  SessionUpdate,
 } from '../../gathering/messages.ts';
 import type { Command } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
@@ -35,11 +35,11 @@ export type ParticipantState = {
   /** False from *On my own* until *With the wall*. */
   readonly isFollowing: boolean;
   /** The participant's latest bet. */
-  readonly bet: Said['bet'];
+  readonly bet: ParticipantUpdate['bet'];
   /** What the participant has sent to the presenter, by text field. */
-  readonly sentences: NonNullable<Said['sentences']>;
+  readonly sentences: NonNullable<ParticipantUpdate['sentences']>;
   /** The result of the participant's latest exercise. */
-  readonly tried: Said['tried'];
+  readonly tried: ParticipantUpdate['tried'];
   /** Empty until the server has assigned one. */
   readonly name: string;
   /** Participants may act on the presenter's run. */
@@ -49,7 +49,7 @@ export type ParticipantState = {
   /** Describes the latest action of any participant; empty if there is none. */
   readonly lastAction: string;
   /** Which participants answer for which server of the cluster. */
-  readonly votes: VotesOnWall;
+  readonly votes: PresenterVotes;
 };
 
 export type ParticipantClient = {
@@ -97,12 +97,12 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   const chronicle = openChronicle(name);
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
-  let run: RunOnWall | undefined;
-  let place: PlaceOnWall | undefined;
-  let clock: ClockOnWall | undefined;
-  let view: ViewOnWall | undefined;
+  let run: PresenterRun | undefined;
+  let place: PresenterLocation | undefined;
+  let clock: PresenterClock | undefined;
+  let view: PresenterView | undefined;
   /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
-  let appliedView: ViewOnWall | undefined;
+  let appliedView: PresenterView | undefined;
   /** Identifies the card of a user-written lesson that was synced last. */
   let syncedLesson = '';
   let cancelLessonSync = () => {};
@@ -203,7 +203,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       attached.show(toOwnedScenario(current, original));
   }
 
-  let acknowledged: Said | undefined;
+  let acknowledged: ParticipantUpdate | undefined;
   let isSending = false;
   /** Sends the participant's name, bet and texts, and retries until the server has the latest version. */
   async function sendSubmission(): Promise<void> {
@@ -211,7 +211,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     isSending = true;
     for (;;) {
       const { name: currentName, bet, sentences, tried } = store.getState();
-      const news = { name: currentName, bet, sentences, tried } satisfies Said;
+      const news = { name: currentName, bet, sentences, tried } satisfies ParticipantUpdate;
       sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news }));
       if (acknowledged !== undefined && isSameSubmission(acknowledged, news)) break;
       const { status, answered } = await connection.post('say', news);
@@ -258,7 +258,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     }
   }
 
-  function onMessage(news: News): void {
+  function onMessage(news: SessionUpdate): void {
     const [currentServerId = ''] = news.heard.split('.');
     // A restarted server has lost all participants.
     if (serverId !== currentServerId) acknowledged = undefined;
@@ -352,12 +352,12 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 }
 
 /** From an earlier live session, only the name is kept. */
-function readSubmission(workshop: string): Said {
+function readSubmission(workshop: string): ParticipantUpdate {
   const stored = JSON.parse(sessionStorage.getItem(SUBMISSION_KEY) ?? '{}');
   return stored.workshop === workshop ? stored.news : { name: stored.news?.name ?? '' };
 }
 
-const isSameSubmission = (one: Said, other: Said): boolean =>
+const isSameSubmission = (one: ParticipantUpdate, other: ParticipantUpdate): boolean =>
   one.name === other.name && one.bet === other.bet && one.sentences === other.sentences && one.tried === other.tried;
 
 /** Marks the script entries that the original scenario lacks as user actions. */

@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { CAPS } from '../../gathering/caps.ts';
-import { spokenAddress } from '../../kernel/addresses.ts';
+import { LIVE_LIMITS } from '../../gathering/caps.ts';
+import { formatAddress } from '../../kernel/addresses.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { Button } from '../../ui/index.ts';
@@ -56,7 +56,7 @@ function NameForm() {
         Your name, if you like
         <input
           value={draft ?? name}
-          maxLength={CAPS.name}
+          maxLength={LIVE_LIMITS.name}
           autoComplete="off"
           onChange={({ currentTarget }) => setDraft(currentTarget.value)}
         />
@@ -84,7 +84,7 @@ export function FollowingBar() {
 
   function getStatus(): string {
     if (isGame) return 'Everyone plays this themselves.';
-    if (server) return `You are ${spokenAddress(server)}.`;
+    if (server) return `You are ${formatAddress(server)}.`;
     const hasBet = bet !== undefined && bet.ask === questionOf(opened);
     return hasBet && !hasStarted ? 'The wall plays the run.' : 'You are in. Look at the wall.';
   }

@@ -1,21 +1,21 @@
 import { createStore, type StoreApi } from 'zustand';
 import type {
-  ClockOnWall,
-  Led,
-  News,
-  OnBoard,
-  PlaceOnWall,
-  Pressed,
-  RunOnWall,
-  Sentences,
-  ViewOnWall,
+  PresenterClock,
+  PresenterLocation,
+  PresenterRun,
+  PresenterUpdate,
+  PresenterView,
+  QueuedAction,
+  ScoreboardEntry,
+  SessionUpdate,
+  TextAnswers,
 } from '../../gathering/messages.ts';
 import type { Command as KernelCommand } from '../../kernel/types.ts';
 import { comparisonOf } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
 import { linkOf } from '../address.ts';
 import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../lesson/own/lessonPosition.ts';
 import type { Command, Told as ToldNotes } from '../lesson/projected/notes.ts';
@@ -38,10 +38,10 @@ export type PresenterState = {
   /** The question whose bets the presenter has revealed. */
   readonly revealedQuestion: string | undefined;
   /** What participants wrote, by text field. */
-  readonly sentences: Sentences;
+  readonly sentences: TextAnswers;
   /** The sentences that the presenter has chosen to project. */
   readonly shownSentences: readonly string[];
-  readonly board: readonly OnBoard[];
+  readonly board: readonly ScoreboardEntry[];
   /** Participants may act on the presenter's run. */
   readonly areActionsAllowed: boolean;
   /** Descriptions of what participants did to the run, newest first. */
@@ -104,11 +104,11 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   let sinceMs = Date.now();
   let session: Session | undefined;
   let serverId = '';
-  let sentClock: ClockOnWall | undefined;
+  let sentClock: PresenterClock | undefined;
   let sentRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
-  let sentPlace: PlaceOnWall | undefined;
-  let sentView: ViewOnWall | undefined;
-  let links: RunOnWall | undefined;
+  let sentPlace: PresenterLocation | undefined;
+  let sentView: PresenterView | undefined;
+  let links: PresenterRun | undefined;
   let canFollow = true;
   let sentOpen: boolean | undefined;
   let sentNotes: string | undefined;
@@ -116,7 +116,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   let sentVotes: string | undefined;
   /** The number of the last remote action that was applied. */
   let done = 0;
-  let pending: Omit<Led, 'sinceMs'> = {};
+  let pending: Omit<PresenterUpdate, 'sinceMs'> = {};
   let isSending = false;
   const getBaseUrl = () => `${store.getState().joinUrls[0] ?? location.origin}/`;
   const liveNotes: LiveNotes = {
@@ -131,7 +131,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     while (Object.keys(pending).length > 0 && !store.getState().isReplaced) {
       const message = pending;
       pending = {};
-      const { status } = await connection.post('lead', { sinceMs, ...message } satisfies Led);
+      const { status } = await connection.post('lead', { sinceMs, ...message } satisfies PresenterUpdate);
       if (status === HTTP_CONFLICT) store.setState({ isReplaced: true });
       // Retry, unless the server rejected the message.
       else if (!REJECTED_STATUSES.includes(status) && status !== HTTP_NO_CONTENT) {
@@ -161,7 +161,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
       sentRun = { opened: state.opened, scenario: state.scenario };
       // The recent actions belong to the previous run.
       if (isAnother) setRecentActions([]);
-      canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= LINK_CHARACTERS_MOST;
+      canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
       if (canFollow) pending = { ...pending, run: links, ask: questionOf(state.opened) };
       else session.setState({ notice: TOO_LONG_NOTICE });
       sentClock = undefined;
@@ -217,7 +217,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
   }
 
   /** Applies the actions from participants and from the presenter's phone, in order and once each. */
-  function applyActions(presses: readonly Pressed[]): void {
+  function applyActions(presses: readonly QueuedAction[]): void {
     const last = presses.at(-1)?.number;
     if (last === undefined) return;
     for (const { number, press, by } of presses) {
@@ -246,7 +246,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
     sync();
   }
 
-  function onMessage({ heard, counts, people, sentences, board, ways, presses }: News): void {
+  function onMessage({ heard, counts, people, sentences, board, ways, presses }: SessionUpdate): void {
     if (counts !== undefined) {
       chronicle.count(counts.ask, counts.bets);
       store.setState({ participantCount: counts.here, bets: counts.bets });
@@ -302,7 +302,7 @@ export function createPresenterClient(name: string, secret: string, isNewSession
 }
 
 /** The projected stage of a lesson, or the card of a user-written one. */
-function getLessonPlace(notes: ToldNotes): PlaceOnWall {
+function getLessonPlace(notes: ToldNotes): PresenterLocation {
   if (notes.do !== 'follow' || notes.place === undefined) return { lesson: '', stage: '' };
   const { lesson, stage } = notes.place;
   if (!isOwnLessonId(lesson)) return { lesson, stage };
@@ -316,14 +316,14 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
   notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
-function getRunLinks({ opened, scenario }: SessionState): RunOnWall | undefined {
+function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefined {
   const first = linkOf(opened);
   const now = linkOf(scenario);
   if (first === undefined || now === undefined) return undefined;
   return { opened: first, ...(first !== now && { now }) };
 }
 
-function getClock(session: Session): ClockOnWall {
+function getClock(session: Session): PresenterClock {
   const { playing, goingMicros, viewMicros, effectiveSpeed } = session.getState();
   const isMoving = playing && goingMicros === undefined && !document.hidden;
   const place = { viewMicros: goingMicros ?? viewMicros, atMs: Date.now() };
@@ -331,7 +331,7 @@ function getClock(session: Session): ClockOnWall {
   return { ...place, speed: 0, event: goingMicros === undefined ? session.eventInView() : undefined };
 }
 
-function shouldSendClock(clock: ClockOnWall, sent: ClockOnWall): boolean {
+function shouldSendClock(clock: PresenterClock, sent: PresenterClock): boolean {
   if (clock.speed === 0 || sent.speed === 0)
     return clock.speed !== sent.speed || clock.viewMicros !== sent.viewMicros || clock.event !== sent.event;
   const sinceMs = clock.atMs - sent.atMs;

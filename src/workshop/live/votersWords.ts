@@ -1,5 +1,5 @@
-import { spokenAddress } from '../../kernel/addresses.ts';
-import { capital, listed } from '../../telling/wording.ts';
+import { formatAddress } from '../../kernel/addresses.ts';
+import { capitalise, formatList } from '../../telling/wording.ts';
 
 /** More than that are counted. */
 const NAMED_MOST = 3;
@@ -8,5 +8,5 @@ const NAMED_MOST = 3;
 export function votersWords(server: string, names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined;
   const named = names.length > NAMED_MOST ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
-  return `${capital(spokenAddress(server))} is asked: ${listed(named)} ${names.length === 1 ? 'decides' : 'decide'}.`;
+  return `${capitalise(formatAddress(server))} is asked: ${formatList(named)} ${names.length === 1 ? 'decides' : 'decide'}.`;
 }

@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useState } from 'react';
 import {
-  type Choices,
   type Column,
-  type Log,
-  type Meaning,
-  meanings,
-  type Question,
+  type ColumnRole,
+  columnRoleLabels,
+  type ImportChoices,
+  type ImportQuestion,
+  type QueueLog,
   readLog,
 } from '../../records/index.ts';
-import { inShort, lostIn } from '../../records/inShort.ts';
+import { countFailedJobs, summarizeLog } from '../../records/inShort.ts';
 import { asSentence } from '../../scenarios/sentences.ts';
 import type { Checked, Scenario } from '../../scenarios/types.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
@@ -28,7 +28,7 @@ export type LogCardProps = {
 
 /** How we understood the log of somebody's queue, to be corrected before it plays. */
 export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
-  const [choices, setChoices] = useState<Choices>({});
+  const [choices, setChoices] = useState<ImportChoices>({});
   const [keepNames, setKeepNames] = useState(false);
   const [hasDeadLetters, setDeadLetters] = useState(false);
   const reading = useMemo(() => readLog(given.bytes, choices), [given, choices]);
@@ -37,7 +37,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
   const scenario = checked?.ok ? checked.value : undefined;
   const trust = useTrust(log, scenario);
 
-  const mean = (column: number, meaning: Meaning | undefined) => {
+  const mean = (column: number, meaning: ColumnRole | undefined) => {
     const before = choices.meanings ?? reading.columns.map((one) => one.meaning);
     // A meaning has one column.
     setChoices({
@@ -64,7 +64,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
       onClose={onClose}
       actions={
         <>
-          {log && lostIn(log) > 0 && !hasDeadLetters && (
+          {log && countFailedJobs(log) > 0 && !hasDeadLetters && (
             <Button disabled={scenario === undefined} onClick={ask}>
               What would have saved them?
             </Button>
@@ -97,7 +97,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
         </p>
       )}
       {trust && <Trusted trust={trust} />}
-      {log && lostIn(log) > 0 && (
+      {log && countFailedJobs(log) > 0 && (
         <Switch
           label="Jobs that fail for good are kept somewhere"
           description="In a dead-letter queue, buried, or in a list of failed jobs. No log says so. Then they are not lost."
@@ -120,7 +120,7 @@ export default function LogCard({ given, onClose, onOpened }: LogCardProps) {
 
 /** The run that the log makes, as soon as its world is here. */
 function useScenario(
-  log: Log | undefined,
+  log: QueueLog | undefined,
   name: string,
   keepNames: boolean,
   hasDeadLetters: boolean,
@@ -137,7 +137,7 @@ function useScenario(
   return scenario;
 }
 
-function useTrust(log: Log | undefined, scenario: Scenario | undefined): Trust | undefined {
+function useTrust(log: QueueLog | undefined, scenario: Scenario | undefined): Trust | undefined {
   const [trust, setTrust] = useState<Trust>();
   useEffect(() => {
     let isGone = false;
@@ -154,11 +154,19 @@ function useTrust(log: Log | undefined, scenario: Scenario | undefined): Trust |
   return trust;
 }
 
-function Found({ log, odd, isPart }: { readonly log: Log; readonly odd: readonly string[]; readonly isPart: boolean }) {
+function Found({
+  log,
+  odd,
+  isPart,
+}: {
+  readonly log: QueueLog;
+  readonly odd: readonly string[];
+  readonly isPart: boolean;
+}) {
   return (
     <>
       <p className={styles.found} role="status">
-        {inShort(log)}
+        {summarizeLog(log)}
       </p>
       <ul className={styles.odd}>
         {isPart && <li>The log is long. You see up to an hour of it, from where the longest queue began.</li>}
@@ -192,11 +200,11 @@ function Answers({
   words,
   onAnswer,
 }: {
-  readonly question: Question;
-  readonly words: Choices['words'];
-  readonly onAnswer: (choices: Choices) => void;
+  readonly question: ImportQuestion;
+  readonly words: ImportChoices['words'];
+  readonly onAnswer: (choices: ImportChoices) => void;
 }) {
-  const options: readonly (readonly [answer: string, choices: Choices])[] =
+  const options: readonly (readonly [answer: string, choices: ImportChoices])[] =
     question.about === 'word'
       ? question.answers.map((answer) => [answer, { words: { ...words, [question.word]: answer } }])
       : question.answers.map((answer) => [answer, { [question.about]: answer }]);
@@ -218,7 +226,7 @@ function Columns({
   onMean,
 }: {
   readonly columns: readonly Column[];
-  readonly onMean: (column: number, meaning: Meaning | undefined) => void;
+  readonly onMean: (column: number, meaning: ColumnRole | undefined) => void;
 }) {
   return (
     <table className={styles.columns}>
@@ -240,7 +248,7 @@ function Columns({
                 value={meaning ?? NOTHING}
                 options={[
                   { value: NOTHING, label: 'Not needed' },
-                  ...mayMean.map((one) => ({ value: one, label: meanings[one] })),
+                  ...mayMean.map((one) => ({ value: one, label: columnRoleLabels[one] })),
                 ]}
                 onChange={(next) =>
                   onMean(

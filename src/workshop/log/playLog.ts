@@ -1,4 +1,11 @@
-import { isTooLarge, type Log, scenarioOf, settingsOf, type Wishes, worstHour } from '../../records/index.ts';
+import {
+  createScenarioFromLog,
+  extractWorstHour,
+  inferSettings,
+  isLogTooLarge,
+  type LogScenarioOptions,
+  type QueueLog,
+} from '../../records/index.ts';
 import { checkScenario } from '../../scenarios/schema.ts';
 import type { Checked, Scenario } from '../../scenarios/types.ts';
 import { readableLinkOf } from '../address.ts';
@@ -7,12 +14,12 @@ import { longRuns } from '../longRuns.ts';
 import { starting } from '../starting.ts';
 
 /** The page plays a large log from where its longest queue began. */
-export const playablePartOf = (log: Log): Log => (isTooLarge(log) ? worstHour(log) : log);
+export const playablePartOf = (log: QueueLog): QueueLog => (isLogTooLarge(log) ? extractWorstHour(log) : log);
 
 /** The run that a log makes. Loads its world. */
-export async function runOfLog(log: Log, wishes: Wishes): Promise<Checked<Scenario>> {
+export async function runOfLog(log: QueueLog, wishes: LogScenarioOptions): Promise<Checked<Scenario>> {
   const catalogue = await loadCatalogue('work-queue');
-  return checkScenario(scenarioOf(log, settingsOf(log), wishes), catalogue);
+  return checkScenario(createScenarioFromLog(log, inferSettings(log), wishes), catalogue);
 }
 
 /** Plays a run at its own address, or where the last one stood if no link can carry it. */

@@ -1,4 +1,4 @@
-import type { Log } from '../../records/index.ts';
+import type { QueueLog } from '../../records/index.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { runMany } from '../lesson/lab.ts';
 
@@ -14,14 +14,18 @@ export const isTrusted = ({ reallyMs, simulatedMs, precisionMs }: Trust): boolea
   Math.abs(reallyMs - simulatedMs) <= Math.max(NOTHING_MS, precisionMs / 2, FAR_OFF * reallyMs);
 
 /** Of those jobs whose first attempt is in the file. */
-const waitsIn = ({ jobs }: Log): readonly number[] =>
+const waitsIn = ({ jobs }: QueueLog): readonly number[] =>
   jobs.flatMap(({ arrivedMs, attempts: [first], unseen }) => (first && !unseen ? [first.startMs - arrivedMs] : []));
 
 /** Most logs without a single wait don't have the times of arrival, so there is nothing to compare. */
 const MOSTLY = 0.8;
 
 /** Simulates the very settings of the record: only what comes out right there may be asked what would have been. */
-export async function trustIn(log: Log, scenario: Scenario, isCancelled: () => boolean): Promise<Trust | undefined> {
+export async function trustIn(
+  log: QueueLog,
+  scenario: Scenario,
+  isCancelled: () => boolean,
+): Promise<Trust | undefined> {
   const waits = waitsIn(log);
   // Where times are rounded, jobs of the same moment stand a little apart.
   const isNone = (wait: number) => wait <= log.precisionMs / 10;

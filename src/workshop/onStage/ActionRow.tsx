@@ -6,7 +6,7 @@ import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
 import { cutOffCommand } from '../../scenarios/cutOff.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
-import { unitWord, valueWords } from '../../scenarios/parameterWords.ts';
+import { formatParameterValue, getUnitLabel } from '../../scenarios/parameterWords.ts';
 import type { Scenario, StageAction } from '../../scenarios/types.ts';
 import { Button, cx, IconButton, lazyComponent, Slider, type SliderProps } from '../../ui/index.ts';
 import { useIsCodeAllowed } from '../allowedCodeStore.ts';
@@ -190,10 +190,10 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
       max={parameter.max}
       step={parameter.step}
       scale={parameter.scale}
-      unit={unitWord(parameter)}
+      unit={getUnitLabel(parameter)}
       shownTimes={parameter.unit === 'probability' ? 100 : 1}
       words={parameter.words}
-      say={(one) => valueWords(parameter, one)}
+      say={(one) => formatParameterValue(parameter, one)}
       onCommit={(next) => {
         startToAct(session);
         session.getState().setParameter(action.parameter, next);

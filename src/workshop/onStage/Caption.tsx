@@ -6,7 +6,7 @@ import { PAUSED_WHILE_AWAY } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import { sideBySide } from '../../scenarios/beside.ts';
 import type { OpenedLink } from '../../scenarios/linkForm.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import { CloseIcon, cx, VisuallyHidden } from '../../ui/index.ts';
 import styles from './Caption.module.css';
 import { Narrator } from './narrator.ts';
@@ -57,7 +57,7 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
           {text !== undefined && (
             <p className={styles.text}>
               {notice === undefined && line?.meant && line.meant.length > 0 && (
-                <VisuallyHidden>{`About ${line.meant.map((one) => spoken(world, one)).join(' and ')}: `}</VisuallyHidden>
+                <VisuallyHidden>{`About ${line.meant.map((one) => withDisplayNames(world, one)).join(' and ')}: `}</VisuallyHidden>
               )}
               {isEarlier && <span className={styles.earlier}>Earlier: </span>}
               {unbroken(text)}

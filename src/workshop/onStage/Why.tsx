@@ -1,6 +1,6 @@
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Command, Micros, Parameters } from '../../kernel/types.ts';
-import type { ShortRun } from '../../lab/worker.ts';
+import type { ShrunkRun } from '../../lab/worker.ts';
 import { askSaved, closeAhead } from '../../panels/Hindsight/asking.ts';
 import { useRepairQuery } from '../../panels/Hindsight/hindsightStore.ts';
 import { askLab } from '../../panels/labWorker.ts';
@@ -12,10 +12,10 @@ import { closeWhy, type WhyQuery } from '../../panels/whyStore.ts';
 import { type Session, whenThere } from '../../playback/session.ts';
 import { withTargetsOf } from '../../playback/targets.ts';
 import { sideBySide } from '../../scenarios/beside.ts';
-import { sideOf } from '../../scenarios/compare.ts';
+import { getSideScenario } from '../../scenarios/compare.ts';
 import type { Scenario, SideName } from '../../scenarios/types.ts';
 import type { Answer } from '../../telling/why.ts';
-import { partsOf } from '../../telling/wording.ts';
+import { splitTimeLinks } from '../../telling/wording.ts';
 import { Button, CloseIcon, cx, IconButton, useEscape } from '../../ui/index.ts';
 import { isRound } from '../game/isRound.ts';
 import { standQuietly } from './standQuietly.ts';
@@ -146,7 +146,7 @@ type WhatItTookProps = Pick<WhyProps, 'onOpen'> & {
 
 /** The shortest run that breaks the promise, too: what is not in it was not needed. */
 function WhatItTook({ onOpen, ...wish }: WhatItTookProps) {
-  const [short, setShort] = useState<ShortRun | 'none' | 'looking'>('none');
+  const [short, setShort] = useState<ShrunkRun | 'none' | 'looking'>('none');
   const unhear = useRef(() => {});
   useEffect(() => () => unhear.current(), []);
   if (typeof short === 'string')
@@ -179,7 +179,7 @@ function WhatItTook({ onOpen, ...wish }: WhatItTookProps) {
 /** Each time in it is a way to that moment. */
 function Sentence({ text }: { readonly text: string }) {
   const jump = useJump();
-  return partsOf(text).map(({ text: part, atMicros }) =>
+  return splitTimeLinks(text).map(({ text: part, atMicros }) =>
     atMicros === undefined ? (
       part
     ) : (
@@ -204,7 +204,7 @@ function doNow(session: Session, act: Command): void {
 /** The run beside itself with the other settings. */
 function besideIt(session: Session, { set, label }: { readonly set: Parameters; readonly label: string }): Scenario {
   const { scenario, side, frontier } = session.getState();
-  const now = withTargetsOf(frontier, sideOf(scenario, side));
+  const now = withTargetsOf(frontier, getSideScenario(scenario, side));
   const other = { ...now, parameters: { ...now.parameters, ...set } };
   return sideBySide(now, other, { first: 'As it was', second: label });
 }

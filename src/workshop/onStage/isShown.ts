@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import { hasShown } from '../../playback/hasShown.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Scenario } from '../../scenarios/types.ts';
@@ -11,7 +11,7 @@ export function hasBegun({
   playing,
   viewMicros,
 }: Pick<SessionState, 'opened' | 'playing' | 'viewMicros'>): boolean {
-  return playing || viewMicros > microsOfMs(opened.opensAtMs ?? 0);
+  return playing || viewMicros > msToMicros(opened.opensAtMs ?? 0);
 }
 
 /** Whether the run has come to the answer to its scenario's question: by its end where the scenario does not say when. */

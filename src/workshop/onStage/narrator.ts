@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Frame, SessionState, Told } from '../../playback/types.ts';
 import { formatDuration } from '../../ui/index.ts';
@@ -89,7 +89,7 @@ export class Narrator {
       id: `${line} ${atMs}`,
       text,
       // What to look at is no news.
-      isEarlier: line !== 'watch' && !state.playing && microsOfMs(atMs) < state.viewMicros,
+      isEarlier: line !== 'watch' && !state.playing && msToMicros(atMs) < state.viewMicros,
       ...(isSilence && { about: { kind: 'noLeader' } }),
       ...(broken && { about: { kind: 'promise', id: broken.id } }),
     };

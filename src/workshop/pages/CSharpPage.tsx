@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import { type CSharpInterface, csharpInterfaces, SERIES } from '../../lessons/reference/csharp.ts';
+import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '../../lessons/reference/csharp.ts';
 import { LinkButton, PlayIcon } from '../../ui/index.ts';
 import styles from './CSharpPage.module.css';
 import { csharpCode } from './csharpCode.prepared.ts';
@@ -14,7 +14,7 @@ export default function CSharpPage() {
         <h1 className={page.title}>For C# developers</h1>
         <p className={page.lead}>
           You do the{' '}
-          <a href={SERIES} rel="noreferrer">
+          <a href={CSHARP_SERIES_URL} rel="noreferrer">
             C# workshop series
           </a>{' '}
           on work distribution? Watch your own tests here, and see which photos your distributor loses.

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { happenings, preparation, withoutNetwork } from '../../lessons/facilitating.ts';
-import type { Lesson, RoomQuestion, RunSheet, RunSheetRow } from '../../lessons/lesson.ts';
+import { commonContingencies, offlineTips, preparationSteps } from '../../lessons/facilitating.ts';
+import type { DiscussionQuestion, Lesson, RunSheet, RunSheetRow } from '../../lessons/lesson.ts';
 import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
 import { lessons } from '../../worlds/lessons.ts';
 import { RoomCode } from '../lesson/RoomCode.tsx';
@@ -51,14 +51,14 @@ function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: Run
     <>
       <section>
         <h2 className={page.heading}>Before you begin</h2>
-        <List items={preparation} />
+        <List items={preparationSteps} />
       </section>
       <Rows lesson={lesson} rows={sheet.runSheet} questions={sheet.questions} />
       <div className={styles.behind}>
         <section>
           <h2 className={page.heading}>When this happens</h2>
           <dl className={styles.happenings}>
-            {[...sheet.happenings, ...happenings].map((one) => (
+            {[...sheet.happenings, ...commonContingencies].map((one) => (
               <div key={one.when}>
                 <dt>{one.when}</dt>
                 <dd>{one.then}</dd>
@@ -68,7 +68,7 @@ function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: Run
         </section>
         <section>
           <h2 className={page.heading}>Without a network</h2>
-          <List items={withoutNetwork} />
+          <List items={offlineTips} />
         </section>
       </div>
       {sheet.shortSheet && (
@@ -110,7 +110,7 @@ function Rows({
 }: {
   readonly lesson: Lesson;
   readonly rows: readonly RunSheetRow[];
-  readonly questions: readonly RoomQuestion[];
+  readonly questions: readonly DiscussionQuestion[];
 }) {
   const isLate = rows.some(({ slack }) => slack);
   return (

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
-import { SERIES } from '../../lessons/reference/csharp.ts';
+import { CSHARP_SERIES_URL } from '../../lessons/reference/csharp.ts';
 import { Button, DownloadIcon } from '../../ui/index.ts';
 import { saveFile } from '../share/saveFile.ts';
 import { recorder } from './csharpCode.prepared.ts';
 import styles from './SeriesSteps.module.css';
 
-const FOLDER = SERIES.split('/').at(-1);
+const FOLDER = CSHARP_SERIES_URL.split('/').at(-1);
 
 /** The lines of a test in which the recorder takes part, as its own comment has them. */
 const LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
@@ -14,7 +14,7 @@ const LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line)
 export function SeriesSteps() {
   return (
     <ol className={styles.steps}>
-      <Step title="Get the series" code={`git clone ${SERIES}\ncd ${FOLDER}/Workshop1`}>
+      <Step title="Get the series" code={`git clone ${CSHARP_SERIES_URL}\ncd ${FOLDER}/Workshop1`}>
         It needs .NET 8 or newer.
       </Step>
       <Step title="Run its test" code="dotnet test">

@@ -1,4 +1,4 @@
-import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
 import { Button } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
 import { useLiveSession } from '../liveSession.ts';
@@ -16,7 +16,7 @@ export function Picture({ seen, address, picture, say }: WayProps) {
   const viewMs = Math.round(viewMicros) / 1000;
   const link = linkOf(scenario, { viewMs });
   // The log of a real queue may need a longer one than any page reads.
-  const isOpened = link !== undefined && link.length <= LINK_CHARACTERS_MOST;
+  const isOpened = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;
   const copy = async () => {
     try {

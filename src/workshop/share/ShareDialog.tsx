@@ -1,5 +1,5 @@
 import { useId, useMemo, useRef, useState } from 'react';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import { clockWords } from '../../panels/clockWords.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
@@ -68,7 +68,7 @@ function Shared({ session, seen, hasCode, setHasCode, onClose }: SharedProps) {
   // People who share a run in the middle mean the moment that they see. A round is watched from its beginning, and who has written a question
   // of their own wants others to bet first.
   const [withMoment, setWithMoment] = useState(
-    viewMicros !== microsOfMs(scenario.opensAtMs ?? 0) &&
+    viewMicros !== msToMicros(scenario.opensAtMs ?? 0) &&
       !isRound(scenario) &&
       !(scenario.question !== undefined && authorOf(scenario) !== undefined && isShown(scenario, seen)),
   );

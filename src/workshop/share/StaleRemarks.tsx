@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Session } from '../../playback/session.ts';
 import { Button } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
@@ -11,7 +11,7 @@ export function StaleRemarks({ session, onGo }: { readonly session: Session; rea
   const go = () => {
     onGo();
     pause();
-    seek(microsOfMs(Math.min(...stale)));
+    seek(msToMicros(Math.min(...stale)));
   };
   return (
     <div className={styles.row}>

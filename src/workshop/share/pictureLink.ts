@@ -1,4 +1,4 @@
-import { LINK_CHARACTERS_MOST } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
 
 /*
  * A picture of a run has the run's link in it, as a text that nobody sees (https://www.w3.org/TR/png-3/#11tEXt). A PNG is a signature and
@@ -47,7 +47,7 @@ export function linkIn(png: Uint8Array): string | undefined {
 }
 
 /** The longest link, and the address of the page before it. */
-const BYTES_MOST = LINK_CHARACTERS_MOST + 1_000;
+const BYTES_MOST = MAX_LINK_LENGTH + 1_000;
 /** `tEXt` */
 const TEXT = 0x7445_5874;
 

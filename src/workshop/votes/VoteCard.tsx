@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
-import { spokenAddress } from '../../kernel/addresses.ts';
-import { capital } from '../../telling/wording.ts';
+import { formatAddress } from '../../kernel/addresses.ts';
+import { capitalise } from '../../telling/wording.ts';
 import { Button, cx, isTyping } from '../../ui/index.ts';
 import type { CastVoteQuestion } from '../../worlds/replicated-queue/protocol/rules.ts';
 import { type QuietShow, standQuietly } from '../onStage/standQuietly.ts';
@@ -26,7 +26,7 @@ export function VoteCard({
   readonly children?: ReactNode;
   readonly onVote: (isGranted: boolean) => void;
 }) {
-  const asking = spokenAddress(candidate.name);
+  const asking = formatAddress(candidate.name);
   const { votedFor } = me;
   const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
@@ -45,13 +45,13 @@ export function VoteCard({
       data-next
     >
       <p className={styles.who} role="status">
-        {children ?? `You are ${spokenAddress(voter)}.`}
+        {children ?? `You are ${formatAddress(voter)}.`}
       </p>
-      <h2>{`${capital(asking)} asks for ${children ? 'its' : 'your'} vote in term ${term}.`}</h2>
+      <h2>{`${capitalise(asking)} asks for ${children ? 'its' : 'your'} vote in term ${term}.`}</h2>
       <dl className={styles.facts}>
         <dt>{`Last entry of ${asking}`}</dt>
         <dd>{entryWords(candidate)}</dd>
-        <dt>{children ? `Last entry of ${spokenAddress(voter)}` : 'Your last entry'}</dt>
+        <dt>{children ? `Last entry of ${formatAddress(voter)}` : 'Your last entry'}</dt>
         <dd>{entryWords(me)}</dd>
         <dt>{children ? 'Its vote in this term' : 'Your vote in this term'}</dt>
         <dd>
@@ -61,7 +61,7 @@ export function VoteCard({
               ? children
                 ? 'for itself'
                 : 'for yourself'
-              : `for ${spokenAddress(votedFor)}`}
+              : `for ${formatAddress(votedFor)}`}
         </dd>
       </dl>
       <div className={styles.ways}>

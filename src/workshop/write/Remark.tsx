@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { isEditingRemark, stopEditingRemark, toggleRemarkTarget, useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Micros, Scenario } from '../../scenarios/types.ts';
 import { useEscape } from '../../ui/index.ts';
@@ -82,10 +82,10 @@ export function Remark() {
           key={address}
           type="button"
           className={styles.meant}
-          aria-label={`Not about ${spoken(world, address)}`}
+          aria-label={`Not about ${withDisplayNames(world, address)}`}
           onClick={() => toggleRemarkTarget(address)}
         >
-          {spoken(world, address)} ✕
+          {withDisplayNames(world, address)} ✕
         </button>
       ))}
       <button type="submit" className={styles.done}>

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
 import { startEditingRemark } from '../../panels/remarkStore.ts';
 import type { Session } from '../../playback/session.ts';
@@ -11,7 +11,7 @@ const REMARKS_MOST = 20;
 
 /** The remark at a moment, whether it still holds or not. */
 export const remarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | undefined =>
-  stops.find(({ when }) => 'atMs' in when && microsOfMs(when.atMs) === micros);
+  stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === micros);
 
 /** Lets somebody write a remark at the moment in view, or change the one that stands there. */
 export function startWriting(session: Session): void {

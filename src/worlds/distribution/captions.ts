@@ -5,7 +5,7 @@ import type { Address } from '../../kernel/types.ts';
 import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capital, jobs, span, them } from '../../telling/wording.ts';
+import { capitalise, formatJobs, formatProcesses, formatSpan } from '../../telling/wording.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from './protocol/index.ts';
 import type { AnyEntry, Distribution, Entry, JobEntry } from './types.ts';
 
@@ -149,7 +149,7 @@ export const lines: readonly Line[] = [
       return { job: itemOf(entry), waitedMs: waitedMs(entry, story), isBehindVideo };
     },
     say: ({ job, waitedMs, isBehindVideo }) =>
-      `Job ${job} had to wait for ${span(waitedMs)}${isBehindVideo ? ' behind a video' : ''}.`,
+      `Job ${job} had to wait for ${formatSpan(waitedMs)}${isBehindVideo ? ' behind a video' : ''}.`,
   }),
   line({
     id: 'stolen',
@@ -160,7 +160,7 @@ export const lines: readonly Line[] = [
     weight: () => 4,
     claim: (entries) => ({ by: entries[0]!.address, from: entries[0]!.data.from, ids: itemsOf(entries) }),
     say: ({ by, from, ids }, name) =>
-      `${capital(name(by))} has nothing to do. It takes ${jobs(ids)} from ${name(from)}.`,
+      `${capitalise(name(by))} has nothing to do. It takes ${formatJobs(ids)} from ${name(from)}.`,
   }),
   line({
     id: 'failed',
@@ -180,7 +180,7 @@ export const lines: readonly Line[] = [
     say: ({ count, by, job }, name) =>
       by === undefined
         ? `${count} jobs have failed by now.`
-        : `${capital(name(by))} fails job ${job} at once, and is free again.`,
+        : `${capitalise(name(by))} fails job ${job} at once, and is free again.`,
   }),
   line({
     id: 'refused',
@@ -241,7 +241,7 @@ export const lines: readonly Line[] = [
       return { by: entry!.address, job, isAwaited: clientOf(job, story) !== undefined };
     },
     say: ({ by, job, isAwaited }, name) =>
-      `${capital(name(by))} finishes job ${job}. ${isAwaited ? 'Too late: its client has asked again.' : 'Nobody is waiting for it.'}`,
+      `${capitalise(name(by))} finishes job ${job}. ${isAwaited ? 'Too late: its client has asked again.' : 'Nobody is waiting for it.'}`,
   }),
   line({
     id: 'retry',
@@ -254,7 +254,7 @@ export const lines: readonly Line[] = [
       hasNoAnswer: entry!.data.after === 'clientGaveUp',
     }),
     say: ({ job, pauseMs, hasNoAnswer }) =>
-      `The client of job ${job} gets no ${hasNoAnswer ? 'answer' : 'result'}, and asks again ${pauseMs === 0 ? 'at once' : `after ${span(pauseMs)}`}.`,
+      `The client of job ${job} gets no ${hasNoAnswer ? 'answer' : 'result'}, and asks again ${pauseMs === 0 ? 'at once' : `after ${formatSpan(pauseMs)}`}.`,
   }),
   line({
     id: 'copies',
@@ -318,14 +318,14 @@ export const lines: readonly Line[] = [
     say: ({ worker, isAgain, failures }, name) =>
       isAgain
         ? `The test fails. The gate before ${name(worker)} shuts again.`
-        : `${capital(name(worker))} fails ${failures} jobs in a row. Its gate shuts.`,
+        : `${capitalise(name(worker))} fails ${failures} jobs in a row. Its gate shuts.`,
   }),
   line({
     id: 'breakerClosed',
     hears: ['breakerClosed'],
     weight: () => 5,
     claim: ([entry]) => ({ worker: entry!.data.worker }),
-    say: ({ worker }, name) => `The test succeeds. ${capital(name(worker))} gets jobs again.`,
+    say: ({ worker }, name) => `The test succeeds. ${capitalise(name(worker))} gets jobs again.`,
   }),
   line({
     id: 'takenOut',
@@ -349,7 +349,7 @@ export const lines: readonly Line[] = [
       const why = isBusy
         ? 'is busy and answers late'
         : `hasn’t answered ${checks === 1 ? 'a health check' : `${checks} health checks`}`;
-      return `${capital(name(worker))} ${why}. It gets no more jobs.`;
+      return `${capitalise(name(worker))} ${why}. It gets no more jobs.`;
     },
   }),
   line({
@@ -363,7 +363,8 @@ export const lines: readonly Line[] = [
       const workers = [...new Set(entries.map(({ data }) => data.worker))].filter((one) => !out.includes(one));
       return workers.length === 0 ? undefined : { workers };
     },
-    say: ({ workers }, name) => capital(`${them(workers, name)} ${workers.length === 1 ? 'gets' : 'get'} jobs again.`),
+    say: ({ workers }, name) =>
+      capitalise(`${formatProcesses(workers, name)} ${workers.length === 1 ? 'gets' : 'get'} jobs again.`),
   }),
   line({
     id: 'scaled',
@@ -390,8 +391,8 @@ export const lines: readonly Line[] = [
       return ready.length === 0 ? undefined : { ready, others, waiting };
     },
     say({ ready, others, waiting }, name) {
-      const isReady = `${capital(them(ready, name))} ${ready.length === 1 ? 'is' : 'are'} ready.`;
-      return waiting < 2 ? isReady : `${isReady} But ${waiting} jobs wait for ${them(others, name)}.`;
+      const isReady = `${capitalise(formatProcesses(ready, name))} ${ready.length === 1 ? 'is' : 'are'} ready.`;
+      return waiting < 2 ? isReady : `${isReady} But ${waiting} jobs wait for ${formatProcesses(others, name)}.`;
     },
   }),
 ];

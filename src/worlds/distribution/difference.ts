@@ -1,5 +1,5 @@
 import type { Difference } from '../../telling/oneVoice.ts';
-import { capital } from '../../telling/wording.ts';
+import { capitalise } from '../../telling/wording.ts';
 import type { AnyEntry, Distribution, JobEntry } from './types.ts';
 
 const getJobId = ({ data }: JobEntry): number => data.itemId;
@@ -23,7 +23,7 @@ function firstDifferentRetry(first: readonly AnyEntry[], second: readonly AnyEnt
       if (other === undefined || other.atMicros !== entry.atMicros) continue;
       const tell = (one: string, two: string) => {
         const [givesUp, retries] = sideIndex === 0 ? [one, two] : [two, one];
-        return `No answer for job ${getJobId(entry)}. ${capital(givesUp)}: its client gives up. ${capital(retries)}: it asks again.`;
+        return `No answer for job ${getJobId(entry)}. ${capitalise(givesUp)}: its client gives up. ${capitalise(retries)}: it asks again.`;
       };
       return [{ atMicros: entry.atMicros, tell }];
     }

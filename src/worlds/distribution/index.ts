@@ -1,18 +1,18 @@
-import { troubles } from '../../measures/troubles.ts';
-import { naming } from '../../scenarios/mayBreak.ts';
+import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../scenarios/types.ts';
 import { distributionActions } from './actions.ts';
 import { cast } from './cast.ts';
-import { headlineOfDistribution } from './headlines.ts';
+import { formatDistributionHeadline } from './headlines.ts';
 import { distributionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
-import { distributionMeasure } from './measures/index.ts';
+import { distributionMetric } from './measures/index.ts';
 import { notModelled } from './notModelled.ts';
 import { distributionParameters } from './parameters.ts';
-import { distributionWatchers } from './promises/index.ts';
+import { distributionCheckers } from './promises/index.ts';
 import { getUnassignedJobs } from './protocol/index.ts';
 import type { DistributionCommand } from './protocol/messages.ts';
-import { tellDistribution } from './sentences.ts';
+import { describeDistributionEntry } from './sentences.ts';
 import type { Distribution } from './types.ts';
 
 const commands: readonly (CommandDescription & Pick<DistributionCommand, 'do'>)[] = [
@@ -37,7 +37,7 @@ export const world: World<Distribution> = {
   id: 'distribution',
   title: 'Sharing the work',
   teaches: 'Load balancing, work stealing, backpressure, and what a dispatcher can’t see.',
-  parameters: naming(distributionParameters, MAY_BREAK),
+  parameters: withMayBreak(distributionParameters, MAY_BREAK),
   commands,
   actions: distributionActions,
   roles: [
@@ -54,10 +54,10 @@ export const world: World<Distribution> = {
     return getUnassignedJobs(view).length === 0 ? [] : [{ do: 'assign', target: address }];
   },
   kernel: distributionKernelWorld,
-  measures: [distributionMeasure, troubles],
+  measures: [distributionMetric, faultPeriodsMetric],
   panels: [],
-  headline: headlineOfDistribution,
-  watchers: distributionWatchers,
+  headline: formatDistributionHeadline,
+  watchers: distributionCheckers,
   notModelled,
-  tell: tellDistribution,
+  tell: describeDistributionEntry,
 };

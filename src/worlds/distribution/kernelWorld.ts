@@ -1,7 +1,7 @@
 import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address, CommandOf, CommandOutcome, KernelWorld, LinkConditions, ProcessOf } from '../../kernel/types.ts';
-import { membersUnder } from '../../scenarios/cast.ts';
+import { createCastResolver } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
 import { distributionParameters, type Params } from './parameters.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber } from './protocol/index.ts';
@@ -16,10 +16,10 @@ const subscribersByParameter = new Map(
 /** The distribution world's interface to the kernel. */
 export const distributionKernelWorld: KernelWorld<Distribution> = {
   id: 'distribution',
-  cast: membersUnder(cast),
+  cast: createCastResolver(cast),
   link,
   diskSyncMicros: () => 0,
-  parameterHearers: (name) => subscribersByParameter.get(name) ?? [],
+  parameterSubscribers: (name) => subscribersByParameter.get(name) ?? [],
   resolveRole,
   perform,
 };
@@ -27,7 +27,7 @@ export const distributionKernelWorld: KernelWorld<Distribution> = {
 function link(from: Address, to: Address, parameters: Params): LinkConditions {
   const ms = from === CLIENTS || to === CLIENTS ? parameters.submitLinkMs : parameters.linkMs;
   return {
-    latency: { kind: 'constant', micros: microsOfMs(ms) },
+    latency: { kind: 'constant', micros: msToMicros(ms) },
     lossProbability: 0,
     duplicationProbability: 0,
   };

@@ -1,10 +1,10 @@
-import { ANSWER, JOB, shortName, workOn } from '../../jobs/lanes.ts';
+import { ANSWER_LEGEND_ENTRY, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../../jobs/lanes.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { Distribution } from './types.ts';
 
 /** The lanes of the Messages view. */
 export const lanes: LaneDescription<Distribution> = {
   shortName,
-  standing: ({ kind, data }) => (kind === 'worker' ? workOn(data?.working?.id) : undefined),
-  legend: [JOB, ANSWER],
+  standing: ({ kind, data }) => (kind === 'worker' ? getWorkingStatus(data?.working?.id) : undefined),
+  legend: [JOB_LEGEND_ENTRY, ANSWER_LEGEND_ENTRY],
 };

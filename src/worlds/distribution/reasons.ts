@@ -1,17 +1,17 @@
 import { getProcess } from '../../kernel/processLookup.ts';
-import { msOfMicros } from '../../kernel/time.ts';
+import { microsToMs } from '../../kernel/time.ts';
 import type { Address, Micros, ParamOverrides } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
-import { hindrance, isOut } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
+import { findObstacle, findProcessObstacle } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
-import { capital, jobs, moment, span, them } from '../../telling/wording.ts';
+import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
 import { CLIENTS, DISPATCHER, getPolicy, type PolicyId, RESULTS } from './protocol/index.ts';
 import { ADMIT, CHOOSE_WORKER } from './protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry, JobEntry, Kind } from './types.ts';
 import { getWorkerLoads, type WorkerLoad } from './workerLoads.ts';
 
-type Run = Chronicle<Distribution>;
+type Run = RunHistory<Distribution>;
 type Dispatched = Entry<'jobDispatched'>;
 type Dropped = Entry<'messageDropped'>;
 
@@ -23,7 +23,7 @@ const about = (itemId: number) => (entry: JobEntry) => itemOf(entry) === itemId;
 const before = (one: AnyEntry) => (entry: AnyEntry) => entry.id < one.id;
 const until = (atMicros: Micros) => (entry: AnyEntry) => entry.atMicros <= atMicros;
 const unfinished = (count: number): string => `${count || 'no'} unfinished job${count > 1 ? 's' : ''}`;
-const nowMs = (run: Run): number => Math.min(msOfMicros(run.untilMicros), run.run.scenario.untilMs);
+const nowMs = (run: Run): number => Math.min(microsToMs(run.untilMicros), run.run.scenario.untilMs);
 const policyIn = (run: Run): PolicyId => run.story.parameters.dispatchPolicy;
 /** Whether a rule of the run's own decides this. */
 const isRuled = ({ story }: Run, { name }: { readonly name: string }): boolean => story.scenario.rule?.name === name;
@@ -55,7 +55,7 @@ function load(run: Run): { readonly arriving: number; readonly possible: number;
 const rounded = (rate: number): number => Math.round(rate * 10) / 10;
 
 /** Retries that are more than the workers can do. */
-function storm(run: Run): Because | undefined {
+function storm(run: Run): ExplanationSentence | undefined {
   const seconds = 4;
   const isRecent = (one: AnyEntry) => msOf(one) > nowMs(run) - seconds * 1_000;
   const again = run.all('jobRetried', isRecent);
@@ -67,7 +67,7 @@ function storm(run: Run): Because | undefined {
   );
 }
 
-function overload(run: Run): Because | undefined {
+function overload(run: Run): ExplanationSentence | undefined {
   const { arriving, possible } = load(run);
   const stormy = storm(run);
   if (stormy !== undefined) return stormy;
@@ -110,7 +110,7 @@ const everyoneWaitsLess =
   (other, words) => {
     const [is, would] = [longestWaitMs(run, nowMs(run)), longestWaitMs(other, nowMs(run))];
     if (!isMuchLess(would, is)) return undefined;
-    return `${words}, the longest wait so far would be ${span(would)}, not ${span(is)}.`;
+    return `${words}, the longest wait so far would be ${formatSpan(would)}, not ${formatSpan(is)}.`;
   };
 
 const waitsLess =
@@ -120,11 +120,11 @@ const waitsLess =
     const waitIn = (one: Run) => waits(one, nowMs(one)).get(itemId)!;
     const [is, would] = [waitIn(run), waitIn(other)];
     if (started === undefined || !isMuchLess(would, is) || !everyoneWaitsLess(run)(other, words)) return undefined;
-    return `${words}, job ${itemId} would have gone to ${other.name(started.address)} and waited only ${span(would)}.`;
+    return `${words}, job ${itemId} would have gone to ${other.name(started.address)} and waited only ${formatSpan(would)}.`;
   };
 
 /** Why this worker: the rule, and what it saw or did not look at. */
-function choice(entry: Dispatched, run: Run): Because {
+function choice(entry: Dispatched, run: Run): ExplanationSentence {
   const { to, policy, had, looked } = entry.data;
   const worker = run.nameFirst(to);
   const all = getWorkerLoads(run, before(entry));
@@ -156,27 +156,35 @@ function choice(entry: Dispatched, run: Run): Because {
       );
     }
     case 'sharedQueue':
-      return because(`${worker} was free ${moment(entry)}, and got the job that had waited longest.`, entry);
+      return because(`${worker} was free ${timeLink(entry)}, and got the job that had waited longest.`, entry);
     case CHOOSE_WORKER.name:
       return because(`The rule of this run picked ${run.name(to)}, which had ${unfinished(had)}.`, entry);
     case 'byHand':
-      return because(`You gave job ${itemOf(entry)} to ${run.name(to)} ${moment(entry)}.`, entry);
+      return because(`You gave job ${itemOf(entry)} to ${run.name(to)} ${timeLink(entry)}.`, entry);
     default: {
       const idle = had > 0 ? all.find(({ counted }) => counted === 0) : undefined;
       const how =
         policy === 'random' ? `the dispatcher picked ${run.name(to)} at random` : `it was ${run.name(to)}’s turn`;
-      return because(idle ? `${run.nameFirst(idle.worker)} had nothing to do, but ${how}.` : `${capital(how)}.`, entry);
+      return because(
+        idle ? `${run.nameFirst(idle.worker)} had nothing to do, but ${how}.` : `${capitalise(how)}.`,
+        entry,
+      );
     }
   }
 }
 
 /** What a worker does before it comes to a job: the worker may be paused or slow, or has a video to do. */
-function doesFirst(worker: Address, ids: readonly number[], isOver: boolean, run: Run): Because | undefined {
+function doesFirst(
+  worker: Address,
+  ids: readonly number[],
+  isOver: boolean,
+  run: Run,
+): ExplanationSentence | undefined {
   const body = run.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === worker);
   if (!isOver && body?.kind === 'paused') return run.fault(body);
   if (ids.length === 0) return undefined;
   const started = run.all('workStarted', (one) => ids.includes(itemOf(one)));
-  const what = `${run.nameFirst(worker)} ${isOver ? 'had' : 'has'} to do ${jobs(ids)} first`;
+  const what = `${run.nameFirst(worker)} ${isOver ? 'had' : 'has'} to do ${formatJobs(ids)} first`;
   const slowed = run.last('slowed', ({ address, id }) => address === worker && id < (started.at(-1)?.id ?? Infinity));
   if (slowed !== undefined && slowed.data.factor !== 1) {
     const longer = `${slowed.data.factor} times as long`;
@@ -203,7 +211,7 @@ function ahead(sent: Dispatched, worker: Address, run: Run): readonly number[] {
 }
 
 /** Workers that are up, and get no jobs all the same: they were too busy to answer a health check. */
-function takenOut(run: Run, beforeId: number): Because | undefined {
+function takenOut(run: Run, beforeId: number): ExplanationSentence | undefined {
   const isBefore = ({ id }: AnyEntry) => id <= beforeId;
   const outs = new Set(run.all('workerTakenOut', isBefore).map(({ data }) => data.worker));
   const entries = [...outs].flatMap((worker) => {
@@ -215,7 +223,7 @@ function takenOut(run: Run, beforeId: number): Because | undefined {
     return last?.kind === 'workerTakenOut' && body?.kind !== 'crashed' && body?.kind !== 'paused' ? [last] : [];
   });
   if (entries.length === 0) return undefined;
-  const who = them(
+  const who = formatProcesses(
     entries.map(({ data }) => data.worker),
     run.name,
   );
@@ -243,7 +251,8 @@ function jobDispatched(entry: Dispatched, run: Run): Reason<Distribution> {
   const out = takenOut(run, entry.id);
   const helps = waitsLess(itemId, run);
   return {
-    question: started === undefined ? `Why does job ${itemId} wait?` : `Why did job ${itemId} wait for ${span(ms)}?`,
+    question:
+      started === undefined ? `Why does job ${itemId} wait?` : `Why did job ${itemId} wait for ${formatSpan(ms)}?`,
     because: [
       out,
       ...(entry.data.policy === 'sharedQueue'
@@ -282,7 +291,10 @@ function itemCreated(entry: Entry<'itemCreated'>, run: Run): Reason<Distribution
     return {
       question: `Where is job ${itemId}?`,
       because: dropped
-        ? [because(`It got lost on its way to the dispatcher ${moment(dropped)}.`, dropped), fault && run.fault(fault)]
+        ? [
+            because(`It got lost on its way to the dispatcher ${timeLink(dropped)}.`, dropped),
+            fault && run.fault(fault),
+          ]
         : [because(`It is on its way to the dispatcher, since {${sent.atMicros}}.`, sent)],
     };
   }
@@ -290,7 +302,7 @@ function itemCreated(entry: Entry<'itemCreated'>, run: Run): Reason<Distribution
     policyIn(run) === 'byHand'
       ? 'It has no worker yet: you pick one.'
       : 'No worker is free. The first one that is gets the job that has waited longest.';
-  const inTheWay = isOut(DISPATCHER, run);
+  const inTheWay = findProcessObstacle(DISPATCHER, run);
   if (inTheWay !== undefined) return { question: `Why does job ${itemId} wait?`, because: [inTheWay] };
   const out = takenOut(run, Number.POSITIVE_INFINITY);
   return { question: `Why does job ${itemId} wait?`, because: [because(why, arrived), out, overload(run)] };
@@ -321,7 +333,7 @@ function jobRefused(entry: Entry<'jobRefused' | 'jobHeldBack'>, run: Run): Reaso
     question: isOutside ? `Why did job ${itemId} have to wait outside?` : `Why was job ${itemId} turned away?`,
     because: [
       because(
-        `${open} jobs were unfinished ${moment(entry)}, and ${isRuled(run, ADMIT) ? 'the rule of this run turned the next one away' : `the limit is ${limit}`}.`,
+        `${open} jobs were unfinished ${timeLink(entry)}, and ${isRuled(run, ADMIT) ? 'the rule of this run turned the next one away' : `the limit is ${limit}`}.`,
         entry,
       ),
       overload(run),
@@ -331,14 +343,14 @@ function jobRefused(entry: Entry<'jobRefused' | 'jobHeldBack'>, run: Run): Reaso
 }
 
 /** Where a job was just before its client gave up. */
-function whereabouts(itemId: number, entry: AnyEntry, run: Run): Because | undefined {
+function whereabouts(itemId: number, entry: AnyEntry, run: Run): ExplanationSentence | undefined {
   const lost = run.first('jobLost', about(itemId));
-  if (lost !== undefined) return because(`Job ${itemId} was lost ${moment(lost)}.`, lost);
+  if (lost !== undefined) return because(`Job ${itemId} was lost ${timeLink(lost)}.`, lost);
   for (const { worker, working, waiting } of getWorkerLoads(run, before(entry))) {
     if (working !== undefined && itemOf(working) === itemId) {
       const waited = waits(run, msOf(entry)).get(itemId)! >= (msOf(entry) - msOf(working)) / 2;
       const since = waited
-        ? `had started on it only ${moment(working)}`
+        ? `had started on it only ${timeLink(working)}`
         : `had worked on it since {${working.atMicros}}`;
       return because(`${run.nameFirst(worker)} ${since}.`, working);
     }
@@ -375,7 +387,8 @@ function clientGaveUp(entry: Entry<'clientGaveUp'>, run: Run): Reason<Distributi
     'If clients could retry only 10% of their answered jobs',
   );
   const attempts = 1 + run.all('retryPlanned', about(itemId)).length;
-  const each = attempts > 1 ? `${attempts} attempts of ${span(clientTimeoutMs)} each` : span(clientTimeoutMs);
+  const each =
+    attempts > 1 ? `${attempts} attempts of ${formatSpan(clientTimeoutMs)} each` : formatSpan(clientTimeoutMs);
   return {
     question: `Why did the client of job ${itemId} give up?`,
     because: [
@@ -451,7 +464,7 @@ function whatStopped({ id, address, data }: Dropped, run: Run): AnyEntry | undef
 }
 
 /** The job was done, but its result never reached the album. */
-function resultLost(entry: Entry<'jobLost'>, run: Run): readonly (Because | undefined)[] | undefined {
+function resultLost(entry: Entry<'jobLost'>, run: Run): readonly (ExplanationSentence | undefined)[] | undefined {
   const itemId = itemOf(entry);
   const isResult = ({ data: { message } }: Dropped) => message.kind === 'result' && message.itemId === itemId;
   const cause = run.get(entry.causeId);
@@ -459,7 +472,7 @@ function resultLost(entry: Entry<'jobLost'>, run: Run): readonly (Because | unde
   if (dropped === undefined || cause?.kind === 'crashed') return undefined;
   if (cause?.kind === 'messageDropped' && !isResult(cause)) return undefined;
   const fault = whatStopped(dropped, run);
-  const text = `${run.nameFirst(entry.address)} did job ${itemId}, but its result got lost on the way to the album ${moment(dropped)}.`;
+  const text = `${run.nameFirst(entry.address)} did job ${itemId}, but its result got lost on the way to the album ${timeLink(dropped)}.`;
   return [because(text, dropped), fault && run.fault(fault)];
 }
 
@@ -517,7 +530,7 @@ const RULES: Readonly<Record<PolicyId, string>> = {
   workStealing: 'The workers take turns, and one with nothing to do asks the others for jobs.',
   byHand: 'You pick the worker for each job.',
 };
-const rule = (run: Run): Because =>
+const rule = (run: Run): ExplanationSentence =>
   because(isRuled(run, CHOOSE_WORKER) ? 'The rule of this run picks the worker for each job.' : RULES[policyIn(run)]);
 
 /** An idle worker beside a queue. `isOver`: it is told of a moment that has passed. */
@@ -538,7 +551,7 @@ function besideQueue(
       ? 'has had no job yet'
       : `has had nothing to do since {${last.atMicros}}`;
   const wait = isOver ? 'waited' : queue.waiting.length > 1 ? 'wait' : 'waits';
-  const beside = `while ${jobs(queue.waiting)} ${wait} for ${run.name(queue.worker)}`;
+  const beside = `while ${formatJobs(queue.waiting)} ${wait} for ${run.name(queue.worker)}`;
   return {
     question: `Why has ${run.name(idle)} nothing to do?`,
     because: [because(`${run.nameFirst(idle)} ${has}, ${beside}.`, last, given), rule(run)],
@@ -561,7 +574,7 @@ function ofWorker(
     if (waiting.length === 0 && queue.waiting.length > 0) return besideQueue(worker, queue, run, atMicros);
     const text =
       waiting.length > 0
-        ? `${capital(jobs(waiting))} ${waiting.length > 1 ? 'are' : 'is'} on the way to it.`
+        ? `${capitalise(formatJobs(waiting))} ${waiting.length > 1 ? 'are' : 'is'} on the way to it.`
         : 'No job waits for a worker.';
     return { question: `Why has ${run.name(worker)} nothing to do?`, because: [because(text)] };
   }
@@ -569,7 +582,7 @@ function ofWorker(
     const out = takenOut(run, Number.POSITIVE_INFINITY);
     const helps = everyoneWaitsLess(run);
     return {
-      question: `Why ${waiting.length > 1 ? 'do' : 'does'} ${jobs(waiting)} wait for ${run.name(worker)}?`,
+      question: `Why ${waiting.length > 1 ? 'do' : 'does'} ${formatJobs(waiting)} wait for ${run.name(worker)}?`,
       because: [out, doesFirst(worker, [itemOf(working)], false, run), overload(run) ?? rule(run)],
       remedies: [...(out ? patientChecks(helps) : []), ...remedies(run, helps)],
     };
@@ -605,10 +618,10 @@ function barred(worker: Address, run: Run, atMicros: Micros): Reason<Distributio
   const started = run.last(['started', 'restarted'], (one) => one.address === worker && isOf(one));
   const isStarting = started !== undefined && started.atMicros > 0 && (last === undefined || last.id < started.id);
   if (!isStarting || run.story.parameters.scaleEveryMs === 0) return undefined;
-  const needs = span(run.story.parameters.workerStartMs);
+  const needs = formatSpan(run.story.parameters.workerStartMs);
   return {
     question: `Why does ${run.name(worker)} get no jobs?`,
-    because: [because(`It was ordered ${moment(started)}, and needs ${needs} to start.`, started)],
+    because: [because(`It was ordered ${timeLink(started)}, and needs ${needs} to start.`, started)],
   };
 }
 
@@ -622,8 +635,12 @@ function breakerOpened(entry: Entry<'breakerOpened'>, run: Run): Reason<Distribu
   return {
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [
-      because(`${run.nameFirst(worker)} ${what}, and its circuit breaker opened ${moment(entry)}.`, entry, ...failures),
-      because(`An open breaker lets nothing through. After ${span(breakerOpenMs)}, one job is sent as a test.`),
+      because(
+        `${run.nameFirst(worker)} ${what}, and its circuit breaker opened ${timeLink(entry)}.`,
+        entry,
+        ...failures,
+      ),
+      because(`An open breaker lets nothing through. After ${formatSpan(breakerOpenMs)}, one job is sent as a test.`),
     ],
   };
 }
@@ -649,7 +666,7 @@ function workerTakenOut(entry: Entry<'workerTakenOut'>, run: Run): Reason<Distri
     question: `Why does ${run.name(worker)} get no jobs?`,
     because: [
       because(
-        `It did not answer ${failed} within ${span(healthTimeoutMs)}, and was taken out ${moment(entry)}.`,
+        `It did not answer ${failed} within ${formatSpan(healthTimeoutMs)}, and was taken out ${timeLink(entry)}.`,
         entry,
       ),
       isDown
@@ -662,7 +679,7 @@ function workerTakenOut(entry: Entry<'workerTakenOut'>, run: Run): Reason<Distri
 
 function ofDispatcher(run: Run, atMicros: Micros): Reason<Distribution> {
   const last = run.last('jobDispatched', until(atMicros));
-  const went = last && `Job ${itemOf(last)} went to ${run.name(last.data.to)} ${moment(last)}.`;
+  const went = last && `Job ${itemOf(last)} went to ${run.name(last.data.to)} ${timeLink(last)}.`;
   return {
     question: 'How does the dispatcher pick a worker?',
     because: [rule(run), went === undefined ? undefined : because(went, last)],
@@ -671,7 +688,7 @@ function ofDispatcher(run: Run, atMicros: Micros): Reason<Distribution> {
 
 /** A worker with nothing to do, because nothing comes through. */
 function unreached({ worker, working, waiting }: WorkerLoad, run: Run): Reason<Distribution> | undefined {
-  const inTheWay = working === undefined && waiting.length === 0 ? hindrance(worker, DISPATCHER, run) : undefined;
+  const inTheWay = working === undefined && waiting.length === 0 ? findObstacle(worker, DISPATCHER, run) : undefined;
   if (inTheWay === undefined) return undefined;
   const name = run.name(worker);
   return { question: `Why has ${name} nothing to do?`, because: [inTheWay, because(`So ${name} gets no jobs.`)] };
@@ -698,8 +715,8 @@ function ofClients(run: Run): Reason<Distribution> {
     question: 'What do the clients do?',
     because: [
       because(waiting.size === 0 ? 'No client waits for an answer.' : `${wait} for an answer.`),
-      hindrance(CLIENTS, DISPATCHER, run),
-      last && because(`The last job came ${moment(last)}: job ${itemOf(last)}.`, last),
+      findObstacle(CLIENTS, DISPATCHER, run),
+      last && because(`The last job came ${timeLink(last)}: job ${itemOf(last)}.`, last),
     ],
   };
 }
@@ -711,7 +728,7 @@ function ofAlbum(run: Run): Reason<Distribution> {
     question: 'What does the album do?',
     because: [
       because(stored === 0 ? 'It is empty.' : `It has ${stored === 1 ? 'one photo' : `${stored} photos`}.`),
-      last && because(`The last one was job ${itemOf(last)}, from ${run.name(last.data.by)}, ${moment(last)}.`, last),
+      last && because(`The last one was job ${itemOf(last)}, from ${run.name(last.data.by)}, ${timeLink(last)}.`, last),
     ],
   };
 }

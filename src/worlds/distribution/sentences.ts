@@ -1,7 +1,12 @@
 import type { Address } from '../../kernel/types.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
-import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
+import {
+  createKernelEntryFormatter,
+  createSentence,
+  type DroppedMessage,
+  formatMsOrSeconds,
+} from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
 import { distributionParameters } from './parameters.ts';
 import type { AttemptOutcome } from './protocol/facts.ts';
@@ -9,13 +14,13 @@ import type { DistributionMessage } from './protocol/index.ts';
 import { CHOOSE_WORKER } from './protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry } from './types.ts';
 
-const kernelSentence = kernelSentences<Distribution>({
+const kernelSentence = createKernelEntryFormatter<Distribution>({
   cast,
   parameters: distributionParameters,
   ofMessage,
   settings: {
     brokenWorkers: describeBrokenWorkers,
-    processingMs: (ms) => `each photo now takes ${seconds(ms)}`,
+    processingMs: (ms) => `each photo now takes ${formatMsOrSeconds(ms)}`,
     arrivalRatePerSecond: (rate) =>
       rate === 0 ? 'no new jobs arrive now' : `${rate} ${rate === 1 ? 'job arrives' : 'jobs arrive'} each second now`,
   },
@@ -27,73 +32,94 @@ function ofMessage(message: DistributionMessage): DroppedMessage {
   return { level: 'trouble', words: message.kind, about: id === undefined ? '' : ` about job ${id}`, itemId: id };
 }
 
-const name = (address: Address): string => spoken({ cast }, address);
+const name = (address: Address): string => withDisplayNames({ cast }, address);
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */
-export function tellDistribution(entry: AnyEntry): Sentence | undefined {
+export function describeDistributionEntry(entry: AnyEntry): Sentence | undefined {
   const address = name(entry.address);
   const { kind, data } = entry;
   switch (kind) {
     case 'itemCreated':
-      return say(
+      return createSentence(
         'detail',
         `a client uploads job ${data.itemId}, ${data.isVideo === true ? 'a video' : 'a photo'} (${data.name})`,
         data.itemId,
       );
     case 'jobDispatched':
-      return say('detail', `job ${data.itemId} goes to ${name(data.to)}: ${describeDispatch(data)}`, data.itemId);
+      return createSentence(
+        'detail',
+        `job ${data.itemId} goes to ${name(data.to)}: ${describeDispatch(data)}`,
+        data.itemId,
+      );
     case 'jobRefused':
-      return say('trouble', `${data.open} jobs are unfinished: job ${data.itemId} is turned away`, data.itemId);
+      return createSentence(
+        'trouble',
+        `${data.open} jobs are unfinished: job ${data.itemId} is turned away`,
+        data.itemId,
+      );
     case 'jobHeldBack':
-      return say('detail', `${data.open} jobs are unfinished: job ${data.itemId} has to wait outside`, data.itemId);
+      return createSentence(
+        'detail',
+        `${data.open} jobs are unfinished: job ${data.itemId} has to wait outside`,
+        data.itemId,
+      );
     case 'jobStolen':
-      return say(
+      return createSentence(
         'milestone',
         `${address} has nothing to do and takes job ${data.itemId} from ${name(data.from)}`,
         data.itemId,
       );
     case 'workStarted':
-      return say('detail', `${address} starts on job ${data.itemId}`, data.itemId);
+      return createSentence('detail', `${address} starts on job ${data.itemId}`, data.itemId);
     case 'workFailed':
-      return say('trouble', `${address} fails job ${data.itemId}`, data.itemId);
+      return createSentence('trouble', `${address} fails job ${data.itemId}`, data.itemId);
     case 'effectApplied':
-      return say('detail', `job ${data.itemId} is done`, data.itemId);
+      return createSentence('detail', `job ${data.itemId} is done`, data.itemId);
     case 'retryPlanned': {
       const after = data.afterMicros / 1_000;
-      return say(
+      return createSentence(
         'detail',
-        `${RETRY_CAUSES[data.after]} job ${data.itemId}: its client tries again ${after === 0 ? 'at once' : `in ${seconds(after)}`}`,
+        `${RETRY_CAUSES[data.after]} job ${data.itemId}: its client tries again ${after === 0 ? 'at once' : `in ${formatMsOrSeconds(after)}`}`,
         data.itemId,
       );
     }
     case 'clientRefused':
-      return data.isOverBudget === true ? say('trouble', describeOverBudget(data.itemId), data.itemId) : undefined;
+      return data.isOverBudget === true
+        ? createSentence('trouble', describeOverBudget(data.itemId), data.itemId)
+        : undefined;
     case 'clientGaveUp':
-      if (data.isOverBudget === true) return say('trouble', describeOverBudget(data.itemId), data.itemId);
-      return say('trouble', `the client of job ${data.itemId} gives up; nobody tells the workers`, data.itemId);
+      if (data.isOverBudget === true) return createSentence('trouble', describeOverBudget(data.itemId), data.itemId);
+      return createSentence(
+        'trouble',
+        `the client of job ${data.itemId} gives up; nobody tells the workers`,
+        data.itemId,
+      );
     case 'breakerOpened':
-      return say('milestone', `the circuit breaker of ${name(data.worker)} opens: no more jobs go there`);
+      return createSentence('milestone', `the circuit breaker of ${name(data.worker)} opens: no more jobs go there`);
     case 'breakerTested':
-      return say(
+      return createSentence(
         'detail',
         `the circuit breaker of ${name(data.worker)} lets job ${data.itemId} through, as a test`,
         data.itemId,
       );
     case 'breakerClosed':
-      return say('milestone', `the circuit breaker of ${name(data.worker)} closes: it gets jobs again`);
+      return createSentence('milestone', `the circuit breaker of ${name(data.worker)} closes: it gets jobs again`);
     case 'checkFailed':
-      return say('detail', `${name(data.worker)} has not answered a health check in time (${data.inARow} in a row)`);
+      return createSentence(
+        'detail',
+        `${name(data.worker)} has not answered a health check in time (${data.inARow} in a row)`,
+      );
     case 'workerTakenOut':
-      return say('milestone', `${name(data.worker)} has failed its health checks and gets no more jobs`);
+      return createSentence('milestone', `${name(data.worker)} has failed its health checks and gets no more jobs`);
     case 'workerTakenBack':
-      return say('milestone', `${name(data.worker)} has passed its health checks and gets jobs again`);
+      return createSentence('milestone', `${name(data.worker)} has passed its health checks and gets jobs again`);
     case 'scaled':
-      return say(
+      return createSentence(
         'milestone',
         `the autoscaler wants ${data.to} workers for ${data.unfinished} unfinished jobs, not ${data.from}`,
       );
     case 'workerReady':
-      return say('milestone', `${address} is ready`);
+      return createSentence('milestone', `${address} is ready`);
     case 'parameterChanged':
       return entry.address === 'script' ? kernelSentence(entry) : undefined;
     default:

@@ -1,13 +1,20 @@
-import { bodyWords, membersOf, nameOf, reachWords, runningOf, SHOWN_MOST } from '../../jobs/readings.ts';
+import {
+  describeProcessStatus,
+  describeReachability,
+  getAddressesOfKind,
+  getDisplayName,
+  getTimerProgress,
+  MAX_SHOWN_JOBS,
+} from '../../jobs/readings.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import type { Address } from '../../kernel/types.ts';
 import { chevron } from '../../stage/figures/chevron.ts';
-import { type DeskLooks, desk } from '../../stage/figures/desk.ts';
+import { type DeskProps, desk } from '../../stage/figures/desk.ts';
 import { dispatcher } from '../../stage/figures/dispatcher.ts';
-import { type LaneWorkerLooks, laneWorker, largeLaneWorker } from '../../stage/figures/laneWorker.ts';
+import { type LaneWorkerProps, laneWorker, largeLaneWorker } from '../../stage/figures/laneWorker.ts';
 import { slimAlbum } from '../../stage/figures/shelf.ts';
-import type { JobLooks } from '../../stage/picture.ts';
-import { group, type StageMoment, type StageWorld } from '../../stage/stageWorld.ts';
+import type { JobAppearance } from '../../stage/picture.ts';
+import { group, type SceneContext, type SceneDescription } from '../../stage/stageWorld.ts';
 import { formatCounted } from '../../words/format.ts';
 import {
   CLIENTS,
@@ -20,13 +27,13 @@ import {
 } from './protocol/index.ts';
 import type { Distribution, Kind, View } from './types.ts';
 
-type Moment = StageMoment<Distribution>;
+type Moment = SceneContext<Distribution>;
 
 /** The entries that show where a job has been. */
 const VISIT_KINDS: readonly Kind[] = ['itemCreated', 'jobDispatched', 'workStarted', 'effectApplied'];
 
 /** The scene: uploads → dispatcher → workers, each with its own queue → album. */
-export const stage: StageWorld<Distribution> = {
+export const stage: SceneDescription<Distribution> = {
   id: 'distribution',
   lostMicros: 400_000,
 
@@ -34,7 +41,7 @@ export const stage: StageWorld<Distribution> = {
     const { view } = moment;
     if (isManual(moment)) {
       const next = { groups: [group(desk, [DISPATCHER], (_, { view }: Moment) => deskLooks(view))] };
-      const lanes = { groups: [group(largeLaneWorker, membersOf(view, 'worker'), manualWorkerLooks)] };
+      const lanes = { groups: [group(largeLaneWorker, getAddressesOfKind(view, 'worker'), manualWorkerLooks)] };
       // On a phone the next job is at the bottom, near the thumb.
       return axis === 'x' ? [next, lanes] : [lanes, next];
     }
@@ -64,11 +71,13 @@ export const stage: StageWorld<Distribution> = {
       },
       {
         groups: [
-          group(laneWorker, membersOf(view, 'worker'), (address, { view }: Moment) => workerLooks(address, view)),
+          group(laneWorker, getAddressesOfKind(view, 'worker'), (address, { view }: Moment) =>
+            workerLooks(address, view),
+          ),
         ],
       },
       {
-        goes: 1,
+        dropOrder: 1,
         groups: [
           group(slimAlbum, [RESULTS], (_, { view }: Moment) => {
             const { stored, recent } = getProcess(view, RESULTS)?.data ?? { stored: 0, recent: [] };
@@ -83,13 +92,13 @@ export const stage: StageWorld<Distribution> = {
     const { view } = moment;
     // In manual mode, jobs move to their lanes without a link.
     if (isManual(moment)) return [];
-    const workers = membersOf(view, 'worker');
+    const workers = getAddressesOfKind(view, 'worker');
     return [[CLIENTS, DISPATCHER], ...workers.flatMap((one) => [[DISPATCHER, one] as const, [one, RESULTS] as const])];
   },
 
-  alsoTalk: (view) => membersOf(view, 'worker').map((one) => [one, CLIENTS] as const),
+  hiddenLinks: (view) => getAddressesOfKind(view, 'worker').map((one) => [one, CLIENTS] as const),
 
-  faceOf(message, _, view) {
+  getMessageAppearance(message, _, view) {
     switch (message.kind) {
       case 'upload':
       case 'job':
@@ -109,12 +118,13 @@ export const stage: StageWorld<Distribution> = {
     }
   },
 
-  sideWords: (members, { view }) => reachWords(members, view, { kind: 'worker', needs: DISPATCHER, can: 'get jobs' }),
+  describeSide: (members, { view }) =>
+    describeReachability(members, view, { kind: 'worker', needs: DISPATCHER, can: 'get jobs' }),
 
-  spoken(address, { view }) {
+  describeNode(address, { view }) {
     const process = view.process(address)!;
-    const name = address === RESULTS ? 'Album' : nameOf(address);
-    const say = (state: string, holds = '') => ({ name, state: bodyWords(process, state), holds });
+    const name = address === RESULTS ? 'Album' : getDisplayName(address);
+    const say = (state: string, holds = '') => ({ name, state: describeProcessStatus(process, state), holds });
     if (process.kind === 'worker') {
       const { working, queue } = process.data ?? {};
       const waiting = queue?.size ?? 0;
@@ -155,7 +165,7 @@ const isManual = ({ view, isCompared }: Moment): boolean =>
 const jobLooks = (view: View) => {
   const { parameters } = view;
   const waiting = parameters.clientTimeoutMs === 0 ? undefined : getProcess(view, CLIENTS)?.data?.waiting;
-  return ({ id, isVideo, size, attempt }: Job): JobLooks => {
+  return ({ id, isVideo, size, attempt }: Job): JobAppearance => {
     const awaited = waiting?.get(id);
     return {
       id,
@@ -165,7 +175,7 @@ const jobLooks = (view: View) => {
   };
 };
 
-function deskLooks(view: View): DeskLooks {
+function deskLooks(view: View): DeskProps {
   const [next, ...then] = getUnassignedJobs(view);
   const { flight } = next ?? {};
   const { itemCount } = view.parameters;
@@ -178,7 +188,7 @@ function deskLooks(view: View): DeskLooks {
 }
 
 /** An assigned job appears in its worker's lane at once, so that the user doesn't assign it twice. */
-function manualWorkerLooks(address: Address, { view }: Moment): LaneWorkerLooks {
+function manualWorkerLooks(address: Address, { view }: Moment): LaneWorkerProps {
   const looks = workerLooks(address, view);
   const coming = getIncomingJobs(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
   return { ...looks, queue: [...looks.queue, ...coming] };
@@ -190,14 +200,14 @@ function jobsAtDispatcher(view: View): { readonly waiting: number; readonly outs
 }
 
 /** Whether the dispatcher lets jobs through to a worker. */
-function getGate(worker: number, view: View): LaneWorkerLooks['gate'] {
+function getGate(worker: number, view: View): LaneWorkerProps['gate'] {
   const { breakers, health } = getProcess(view, DISPATCHER)?.data ?? {};
   const breaker = breakers?.get(worker);
   if (breaker?.is === 'open' || health?.get(worker)?.isOut === true) return 'shut';
   return breaker?.is === 'halfOpen' ? 'ajar' : undefined;
 }
 
-function workerLooks(address: Address, view: View): LaneWorkerLooks {
+function workerLooks(address: Address, view: View): LaneWorkerProps {
   const getJobLooks = jobLooks(view);
   const process = getProcess(view, 'worker', address)!;
   const { status, state, data, timers, slowFactor } = process;
@@ -214,12 +224,12 @@ function workerLooks(address: Address, view: View): LaneWorkerLooks {
     job: working && getJobLooks(working),
     work:
       working || isStarting
-        ? runningOf(
+        ? getTimerProgress(
             process,
             timers.find((timer) => timer.work),
           )
         : undefined,
-    queue: [...(queue ?? [])].slice(0, SHOWN_MOST).map(getJobLooks),
+    queue: [...(queue ?? [])].slice(0, MAX_SHOWN_JOBS).map(getJobLooks),
     widest: view.parameters.bigJobEvery === 0 || view.parameters.showSizes === false ? 1 : MAX_CARD_WIDTH,
     isDead: status === 'crashed',
     isStarting,

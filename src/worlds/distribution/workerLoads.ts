@@ -1,6 +1,6 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address } from '../../kernel/types.ts';
-import type { Chronicle } from '../../telling/chronicle.ts';
+import type { RunHistory } from '../../telling/chronicle.ts';
 import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
 import type { AnyEntry, Distribution, Entry } from './types.ts';
 
@@ -17,7 +17,7 @@ export type WorkerLoad = {
 
 /** Replays the trace while `isBefore` holds, and returns each worker's load then, worker 1 first. */
 export function getWorkerLoads(
-  run: Chronicle<Distribution>,
+  run: RunHistory<Distribution>,
   isBefore: (entry: AnyEntry) => boolean,
 ): readonly WorkerLoad[] {
   const queuedAt = new Map<number, Address>();

@@ -1,14 +1,14 @@
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address } from '../../kernel/types.ts';
-import { cutOffInTurn, cutOffRange } from '../../scenarios/cutOffInTurn.ts';
+import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffInTurn.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import type { StageAction } from '../../scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getLeaseTiming } from './protocol/index.ts';
-import { resolveRoleOfLeaderElection } from './roles.ts';
+import { resolveLeaderElectionRole } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';
 
-const findLeader = (view: View): Address | undefined => resolveRoleOfLeaderElection('leader', view, () => 0);
+const findLeader = (view: View): Address | undefined => resolveLeaderElectionRole('leader', view, () => 0);
 
 const getCoordinatorAddresses = (view: View): readonly Address[] =>
   getProcesses(view, 'coordinator').map(({ address }) => address);
@@ -67,7 +67,7 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
       'These coordinators can’t reach anyone else, and nobody can reach them. The leader is cut off first, then its neighbours.',
     range: (view) => cutOffRange(getCoordinatorAddresses(view), view),
     sides: (view, count) => [
-      cutOffInTurn(getCoordinatorAddresses(view), view, findLeader(view)).slice(0, count),
+      getCutOffOrder(getCoordinatorAddresses(view), view, findLeader(view)).slice(0, count),
       ['rest'],
     ],
   },

@@ -4,8 +4,8 @@ import type { Address } from '../../kernel/types.ts';
 import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capital, nth, span, them } from '../../telling/wording.ts';
-import { jobOf, tokenOf } from './entries.ts';
+import { capitalise, formatOrdinal, formatProcesses, formatSpan } from '../../telling/wording.ts';
+import { getJobId, getToken } from './entries.ts';
 import type { Entry, LeaderElection } from './types.ts';
 
 const line = createLineBuilder<LeaderElection>();
@@ -38,7 +38,7 @@ const isAssigning = (story: LiveStory<LeaderElection>): boolean =>
   believers(story).some((one) => story.body(one) === 'up');
 
 const doneTwice = (story: Story<LeaderElection>): number =>
-  new Set(story.all('effectApplied', ({ data }) => data.times > 1).map(jobOf)).size;
+  new Set(story.all('effectApplied', ({ data }) => data.times > 1).map(getJobId)).size;
 
 function unassigned({ view }: LiveStory<LeaderElection>): number {
   return getDataOrDisk(getProcess(view, BROKER))?.waiting.length ?? 0;
@@ -75,8 +75,8 @@ export const lines: readonly Line[] = [
     },
     say: ({ leaders }, name) =>
       leaders.length === 1
-        ? `${capital(name(leaders[0]))} leads. It assigns the jobs.`
-        : `${capital(them(leaders, name))} ${leaders.length === 2 ? 'both' : 'all'} assign jobs.`,
+        ? `${capitalise(name(leaders[0]))} leads. It assigns the jobs.`
+        : `${capitalise(formatProcesses(leaders, name))} ${leaders.length === 2 ? 'both' : 'all'} assign jobs.`,
   }),
   line({
     id: 'leads',
@@ -98,15 +98,15 @@ export const lines: readonly Line[] = [
         others: believers(story).filter((one) => one !== who),
         isFirst: newest(story, entry.id) === undefined,
         isAgain: story.last('leadershipBegan', ({ address, id }) => address === who && id < entry.id) !== undefined,
-        ...(story.scenario.headline === 'stale' && { token: tokenOf(entry) }),
+        ...(story.scenario.headline === 'stale' && { token: getToken(entry) }),
         ...(suspected !== undefined && story.body(suspected) === 'up' && { suspected }),
       };
     },
     say({ who, others, isFirst, isAgain, token, suspected }, name) {
       const withToken = token === undefined ? '' : `, with token ${token}`;
-      const leader = capital(name(who));
+      const leader = capitalise(name(who));
       if (others.length > 0)
-        return `${leader} leads now${withToken}. ${capital(them(others, name))} ${others.length === 1 ? 'hasn’t' : 'haven’t'} noticed.`;
+        return `${leader} leads now${withToken}. ${capitalise(formatProcesses(others, name))} ${others.length === 1 ? 'hasn’t' : 'haven’t'} noticed.`;
       if (suspected !== undefined) return `${leader} thinks that ${name(suspected)} has crashed, and leads now.`;
       return `${leader} leads${isFirst ? '' : isAgain ? ' again' : ' now'}${withToken}.`;
     },
@@ -124,7 +124,7 @@ export const lines: readonly Line[] = [
         ? { gapMs: gapBefore(entry, story)! }
         : undefined;
     },
-    say: ({ gapMs }) => `Nobody led for ${span(gapMs)}.`,
+    say: ({ gapMs }) => `Nobody led for ${formatSpan(gapMs)}.`,
   }),
   line({
     id: 'suspects',
@@ -145,8 +145,8 @@ export const lines: readonly Line[] = [
       return { by, who, silentMs };
     },
     say({ by, who, isUp, silentMs }, name) {
-      const suspects = capital(name(by));
-      if (silentMs !== undefined) return `${suspects} has seen no renewal for ${span(silentMs)}.`;
+      const suspects = capitalise(name(by));
+      if (silentMs !== undefined) return `${suspects} has seen no renewal for ${formatSpan(silentMs)}.`;
       return `${suspects} thinks that ${name(who)} has crashed.${isUp ? ' It hasn’t.' : ''}`;
     },
   }),
@@ -164,13 +164,14 @@ export const lines: readonly Line[] = [
       const isOutdated = led?.kind === 'leadershipBegan' && newest(story)?.address !== who;
       // It may notice in the same instant, because its lease has run out by its own clock: after what it had begun.
       const assigned = story.last('assignmentPrepared', ({ address, id }) => address === who && id > entry!.id);
-      const job = isOutdated && assigned ? jobOf(assigned) : null;
+      const job = isOutdated && assigned ? getJobId(assigned) : null;
       return { who, isOutdated, stillLeads: thinksItLeads(who, story), job };
     },
     say({ who, isOutdated, stillLeads, job }, name) {
-      if (!isOutdated) return `${capital(name(who))} continues where it stopped.`;
-      if (job !== null) return `${capital(name(who))} continues, thinks that it still leads, and assigns job ${job}.`;
-      return `${capital(name(who))} continues, and ${stillLeads ? 'thinks that it still leads' : 'notices that it no longer leads'}.`;
+      if (!isOutdated) return `${capitalise(name(who))} continues where it stopped.`;
+      if (job !== null)
+        return `${capitalise(name(who))} continues, thinks that it still leads, and assigns job ${job}.`;
+      return `${capitalise(name(who))} continues, and ${stillLeads ? 'thinks that it still leads' : 'notices that it no longer leads'}.`;
     },
   }),
   line({
@@ -181,8 +182,8 @@ export const lines: readonly Line[] = [
     figures: ['stale'],
     claim([entry], _, told) {
       const { from, highestToken, byRule } = entry!.data;
-      const why = byRule === true ? 'rule' : tokenOf(entry!) < highestToken ? 'token' : 'lease';
-      return { from, job: jobOf(entry!), token: tokenOf(entry!), highestToken, why, isAgain: told > 0 };
+      const why = byRule === true ? 'rule' : getToken(entry!) < highestToken ? 'token' : 'lease';
+      return { from, job: getJobId(entry!), token: getToken(entry!), highestToken, why, isAgain: told > 0 };
     },
     say({ from, job, token, highestToken, why, isAgain }, name) {
       const refuses = `Storage refuses job ${job} from ${name(from)}`;
@@ -194,7 +195,7 @@ export const lines: readonly Line[] = [
   line({
     id: 'lateWrite',
     hears: ['writeAccepted'],
-    weight: (entry, story) => (tokenOf(entry) < tokenOf(newest(story, entry.id) ?? entry) ? 5 : 0),
+    weight: (entry, story) => (getToken(entry) < getToken(newest(story, entry.id) ?? entry) ? 5 : 0),
     most: 2,
     figures: ['stale'],
     claim([entry], story, told) {
@@ -204,7 +205,7 @@ export const lines: readonly Line[] = [
       if (told > 0) return believers(story).length > 1 && !checksTokens ? { writers: believers(story) } : undefined;
       const hasForgotten =
         checksTokens && story.last('restarted', ({ address }) => address === 'storage') !== undefined;
-      return { from, leader, job: jobOf(entry!), hasForgotten };
+      return { from, leader, job: getJobId(entry!), hasForgotten };
     },
     say({ writers, from, leader, job, hasForgotten }, name) {
       if (writers !== undefined)
@@ -225,14 +226,14 @@ export const lines: readonly Line[] = [
     figures: ['splitBrain', 'stale'],
     claim([entry], story, told) {
       if (told > 0) return { count: doneTwice(story) };
-      const job = jobOf(entry!);
-      const writers = new Set(story.all('writeAccepted', (one) => jobOf(one) === job).map(({ data }) => data.from));
+      const job = getJobId(entry!);
+      const writers = new Set(story.all('writeAccepted', (one) => getJobId(one) === job).map(({ data }) => data.from));
       return { count: doneTwice(story), job, time: entry!.data.times, writers: writers.size };
     },
     say: ({ count, job, time, writers }) =>
       job === undefined
         ? `${count} jobs have been done twice by now.`
-        : `Job ${job} is done a ${nth(time!)} time${writers === 2 ? ': two leaders assigned it' : ''}.`,
+        : `Job ${job} is done a ${formatOrdinal(time!)} time${writers === 2 ? ': two leaders assigned it' : ''}.`,
   }),
   line({
     id: 'ended',
@@ -245,7 +246,7 @@ export const lines: readonly Line[] = [
       return { who, because: entry!.data.because, isLease, ...(other !== undefined && { other }) };
     },
     say({ who, because, isLease, other }, name) {
-      const leader = capital(name(who));
+      const leader = capitalise(name(who));
       switch (because) {
         case 'released':
           return `${leader} shuts down, and releases the ${isLease ? 'lease' : 'lock'} first.`;
@@ -280,10 +281,10 @@ export const lines: readonly Line[] = [
     weight: (_, story) => (story.isUntouched() ? 2 : 0),
     claim: ([entry]) => ({
       from: entry!.data.from,
-      job: jobOf(entry!),
+      job: getJobId(entry!),
       worker: entry!.data.worker,
     }),
-    say: ({ from, job, worker }, name) => `${capital(name(from))} assigns job ${job} to ${name(worker)}.`,
+    say: ({ from, job, worker }, name) => `${capitalise(name(from))} assigns job ${job} to ${name(worker)}.`,
   }),
   line({
     id: 'lockDelay',
@@ -291,7 +292,7 @@ export const lines: readonly Line[] = [
     weight: () => 5,
     claim: ([entry], story) =>
       story.last('lockDelayEnded', ({ id }) => id > entry!.id) === undefined ? { forMs: entry!.data.forMs } : undefined,
-    say: ({ forMs }) => `The lock is free, but nobody may take it for ${span(forMs)}.`,
+    say: ({ forMs }) => `The lock is free, but nobody may take it for ${formatSpan(forMs)}.`,
   }),
   line({
     id: 'lockDelayOver',

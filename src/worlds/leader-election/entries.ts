@@ -13,10 +13,10 @@ export type JobEntry = Entry<
   | 'jobLost'
 >;
 
-export function jobOf(entry: JobEntry): number {
+export function getJobId(entry: JobEntry): number {
   return entry.kind === 'effectApplied' || entry.kind === 'jobLost' ? entry.data.itemId : entry.data.jobId;
 }
 
-export const tokenOf = ({
+export const getToken = ({
   data,
 }: Entry<'leadershipBegan' | 'leaseGranted' | 'writeAccepted' | 'writeRefused'>): number => data.token;

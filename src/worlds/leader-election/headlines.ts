@@ -1,8 +1,12 @@
-import type { Figure } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/measure.ts';
 import { formatCounted } from '../../words/format.ts';
 
 /** Formats the headline above the stage from the current metric values. */
-export function headlineOfLeaderElection(id: string, metrics: ReadonlyMap<string, Figure>, isShort = false): string {
+export function formatLeaderElectionHeadline(
+  id: string,
+  metrics: ReadonlyMap<string, MetricValue>,
+  isShort = false,
+): string {
   const value = (name: string) => metrics.get(name)?.value ?? 0;
   const count = (name: string) => String(value(name));
   const seconds = (name: string) => `${(Math.round(value(name) / 100) / 10).toFixed(1)} s`;

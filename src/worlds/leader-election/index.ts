@@ -1,21 +1,21 @@
-import { troubles } from '../../measures/troubles.ts';
-import { naming } from '../../scenarios/mayBreak.ts';
+import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { World } from '../../scenarios/types.ts';
 import { leaderElectionActions } from './actions.ts';
 import { cast } from './cast.ts';
 import { leaderElectionCommands } from './commands.ts';
-import { headlineOfLeaderElection } from './headlines.ts';
+import { formatLeaderElectionHeadline } from './headlines.ts';
 import { leaderElectionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
-import { leaderElectionMeasure } from './measures/index.ts';
+import { leaderElectionMetric } from './measures/index.ts';
 import { leadershipLanes } from './measures/lanes.ts';
-import { electionTape } from './measures/tape.ts';
+import { electionTimelineMarkers } from './measures/tape.ts';
 import { notModelled } from './notModelled.ts';
 import { leaderElectionParameters } from './parameters.ts';
-import { electionWatchers } from './promises/index.ts';
-import { randomFaultsOfLeaderElection } from './randomFaults.ts';
+import { leaderElectionCheckers } from './promises/index.ts';
+import { generateLeaderElectionFaults } from './randomFaults.ts';
 import { leaderElectionRoles } from './roles.ts';
-import { tellLeaderElection } from './sentences.ts';
+import { describeLeaderElectionEntry } from './sentences.ts';
 import type { LeaderElection } from './types.ts';
 
 /**
@@ -26,17 +26,17 @@ export const world: World<LeaderElection> = {
   id: 'leader-election',
   title: 'Leader election',
   teaches: 'Leases, sessions, failure detection, failover, split brain, zombies, fencing tokens.',
-  parameters: naming(leaderElectionParameters, MAY_BREAK),
+  parameters: withMayBreak(leaderElectionParameters, MAY_BREAK),
   commands: leaderElectionCommands,
   actions: leaderElectionActions,
   roles: leaderElectionRoles,
   cast,
   kernel: leaderElectionKernelWorld,
-  randomFaults: randomFaultsOfLeaderElection,
-  measures: [leaderElectionMeasure, leadershipLanes, electionTape, troubles],
+  randomFaults: generateLeaderElectionFaults,
+  measures: [leaderElectionMetric, leadershipLanes, electionTimelineMarkers, faultPeriodsMetric],
   panels: ['leadership'],
-  headline: headlineOfLeaderElection,
-  watchers: electionWatchers,
+  headline: formatLeaderElectionHeadline,
+  watchers: leaderElectionCheckers,
   notModelled,
-  tell: tellLeaderElection,
+  tell: describeLeaderElectionEntry,
 };

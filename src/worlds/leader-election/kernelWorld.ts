@@ -1,12 +1,12 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address, KernelWorld, LinkConditions } from '../../kernel/types.ts';
-import { membersUnder } from '../../scenarios/cast.ts';
+import { createCastResolver } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
 import type { Params } from './parameters.ts';
 import { leaderElectionParameters } from './parameters.ts';
-import { performInLeaderElection } from './perform.ts';
+import { performLeaderElectionCommand } from './perform.ts';
 import { LOCK_SERVICE, STORAGE } from './protocol/index.ts';
-import { resolveRoleOfLeaderElection } from './roles.ts';
+import { resolveLeaderElectionRole } from './roles.ts';
 import type { LeaderElection } from './types.ts';
 
 const listenersByParameter = new Map(
@@ -16,17 +16,17 @@ const listenersByParameter = new Map(
 /** The kernel's configuration for the leader-election world. */
 export const leaderElectionKernelWorld: KernelWorld<LeaderElection> = {
   id: 'leader-election',
-  cast: membersUnder(cast),
+  cast: createCastResolver(cast),
   link,
   diskSyncMicros,
-  parameterHearers: (name) => listenersByParameter.get(name) ?? [],
-  resolveRole: resolveRoleOfLeaderElection,
-  perform: performInLeaderElection,
+  parameterSubscribers: (name) => listenersByParameter.get(name) ?? [],
+  resolveRole: resolveLeaderElectionRole,
+  perform: performLeaderElectionCommand,
 };
 
 function link(_: Address, __: Address, parameters: Params): LinkConditions {
-  const minMicros = microsOfMs(parameters.linkMs);
-  const jitterMicros = microsOfMs(parameters.linkJitterMs);
+  const minMicros = msToMicros(parameters.linkMs);
+  const jitterMicros = msToMicros(parameters.linkJitterMs);
   return {
     latency:
       jitterMicros === 0
@@ -39,6 +39,6 @@ function link(_: Address, __: Address, parameters: Params): LinkConditions {
 
 /** Only the lock service and storage have disk latency. */
 function diskSyncMicros(address: Address, parameters: Params): number {
-  if (address === LOCK_SERVICE) return microsOfMs(parameters.lockServiceDiskSyncMs);
-  return address === STORAGE ? microsOfMs(parameters.storageDiskSyncMs) : 0;
+  if (address === LOCK_SERVICE) return msToMicros(parameters.lockServiceDiskSyncMs);
+  return address === STORAGE ? msToMicros(parameters.storageDiskSyncMs) : 0;
 }

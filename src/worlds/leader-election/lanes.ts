@@ -1,24 +1,24 @@
-import { initialOf, JOB, shortName, workOn } from '../../jobs/lanes.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
+import { abbreviateAddress, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../../jobs/lanes.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { LeaderElection } from './types.ts';
 
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */
 export const lanes: LaneDescription<LeaderElection> = {
   shortName: (address) =>
-    address === 'broker' ? 'job board' : (initialOf('coordinator', address) ?? shortName(address)),
+    address === 'broker' ? 'job board' : (abbreviateAddress('coordinator', address) ?? shortName(address)),
   standing({ kind, data }) {
-    if (kind === 'worker') return workOn(data?.task?.jobId);
+    if (kind === 'worker') return getWorkingStatus(data?.task?.jobId);
     if (kind !== 'coordinator' || data === undefined) return undefined;
     const { role, token } = data;
     if (role === 'campaigning') return { says: ['asks to lead', 'asks'], tone: 'suspect' };
     if (role !== 'leading') return undefined;
     if (token === undefined) return { says: ['leads'], tone: 'active' };
-    return { says: [`leads with token ${token}`, `token ${token}`], hue: hueOfTerm(token) };
+    return { says: [`leads with token ${token}`, `token ${token}`], hue: getTermHue(token) };
   },
   legend: [
-    { face: { form: 'card', job: { id: 1 }, label: '33', hue: hueOfTerm(33) }, says: 'a write, with its token' },
-    JOB,
+    { face: { form: 'card', job: { id: 1 }, label: '33', hue: getTermHue(33) }, says: 'a write, with its token' },
+    JOB_LEGEND_ENTRY,
     { face: { form: 'dot', isCourtesy: true }, says: 'renewal, answer' },
   ],
 };

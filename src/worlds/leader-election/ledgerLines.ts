@@ -6,10 +6,13 @@ import type { LedgerLine } from './protocol/types.ts';
  * A ledger line with its display status. `stale`: accepted after a newer leader's write. `highest`: the highest token
  * accepted before this line.
  */
-export type LookedLine = LedgerLine & { readonly look: 'accepted' | 'refused' | 'stale'; readonly highest: Token };
+export type ClassifiedLedgerLine = LedgerLine & {
+  readonly look: 'accepted' | 'refused' | 'stale';
+  readonly highest: Token;
+};
 
 /** Classifies each ledger line as accepted, refused or stale. */
-export function lookedLines(ledger: readonly LedgerLine[]): readonly LookedLine[] {
+export function classifyLedgerLines(ledger: readonly LedgerLine[]): readonly ClassifiedLedgerLine[] {
   let fence = NO_FENCE;
   return ledger.map((line) => {
     const { accepted, token, from } = line;

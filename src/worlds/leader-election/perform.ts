@@ -3,11 +3,11 @@ import { addressOf } from '../../kernel/addresses.ts';
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { CommandOf, CommandOutcome } from '../../kernel/types.ts';
 import type { CoordinatorCommand } from './protocol/messages.ts';
-import { resolveRoleOfLeaderElection } from './roles.ts';
+import { resolveLeaderElectionRole } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';
 
 /** Resolves one of this world's commands to the process that receives it, or to the reason why it has no effect. */
-export function performInLeaderElection(
+export function performLeaderElectionCommand(
   command: CommandOf<LeaderElection>,
   view: View,
   random: () => number,
@@ -18,7 +18,7 @@ export function performInLeaderElection(
   }
   if (command.do !== 'stop' && command.do !== 'elect') return { missed: `this world has no command ${command.do}` };
   const { target } = command;
-  const address = view.process(target) ? target : resolveRoleOfLeaderElection(target, view, random);
+  const address = view.process(target) ? target : resolveLeaderElectionRole(target, view, random);
   const process = address === undefined ? undefined : view.process(address);
   if (process === undefined) return { missed: `there is no ${target} at the moment` };
   if (process.kind !== 'coordinator') return { missed: `${process.address} is not a coordinator` };

@@ -12,7 +12,7 @@ import type { LeaderElection } from './types.ts';
  * failure, slow disk. The seed determines the script. `faultIntervalMs` is the mean time between faults (0: none), and
  * all faults end at `faultsUntilMs`.
  */
-export function randomFaultsOfLeaderElection(
+export function generateLeaderElectionFaults(
   parameters: Params,
   seed: number,
 ): readonly ScenarioEntry<LeaderElection>[] {

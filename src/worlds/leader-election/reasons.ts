@@ -1,13 +1,13 @@
-import { endings, notQueued } from '../../jobs/submission.ts';
+import { explainNotQueued, getObstacleRemedies } from '../../jobs/submission.ts';
 import type { Address } from '../../kernel/types.ts';
-import { type Because, because } from '../../telling/chronicle.ts';
-import { hindrance, isOut } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
+import { findObstacle, findProcessObstacle } from '../../telling/obstacles.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
-import { capital, moment, span, them } from '../../telling/wording.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
 import type { JobEntry } from './entries.ts';
-import { jobOf, tokenOf } from './entries.ts';
+import { getJobId, getToken } from './entries.ts';
 import { STORAGE } from './protocol/index.ts';
-import { type Gap, gapsOf, reignOf, reignsAt } from './reigns.ts';
+import { findLeadershipStart, getLeaderlessGaps, getLeadershipStarts, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { whyItStands } from './whyItStands.ts';
 import { noLeader, whyNobodyLed } from './whyNobodyLeads.ts';
@@ -15,7 +15,7 @@ import { type Change, changesAgainstTwo, clashAt, tookOver, unaware } from './wh
 
 type Write = Entry<'writeAccepted' | 'writeRefused'>;
 
-const about = (jobId: number) => (entry: JobEntry) => jobOf(entry) === jobId;
+const about = (jobId: number) => (entry: JobEntry) => getJobId(entry) === jobId;
 
 /** The leader that had replaced the writer before this write arrived. */
 function rivalOf(write: Write, run: Run): Entry<'leadershipBegan'> | undefined {
@@ -26,17 +26,17 @@ function rivalOf(write: Write, run: Run): Entry<'leadershipBegan'> | undefined {
     (one) =>
       one.address !== from &&
       one.id < write.id &&
-      (tokenOf(one) > tokenOf(write) || (tokenOf(one) === tokenOf(write) && one.id > (own?.id ?? 0))),
+      (getToken(one) > getToken(write) || (getToken(one) === getToken(write) && one.id > (own?.id ?? 0))),
   );
 }
 
 /** Why the old leader still wrote: it did not know better, or had sent it before it stepped down. */
-function whyItStillWrote(write: Write, rival: Entry<'leadershipBegan'>, run: Run): Because | undefined {
+function whyItStillWrote(write: Write, rival: Entry<'leadershipBegan'>, run: Run): ExplanationSentence | undefined {
   const from = write.data.from;
   const sent = run.chain(write).find(({ kind, data }) => kind === 'messageSent' && data.to === write.address);
-  if (sent !== undefined && sent.id < rival.id && reignOf(from, run, write.id) === undefined)
+  if (sent !== undefined && sent.id < rival.id && findLeadershipStart(from, run, write.id) === undefined)
     return because(
-      `${run.nameFirst(from)} had sent it ${moment(sent)}, and it arrived only ${moment(write)}.`,
+      `${run.nameFirst(from)} had sent it ${timeLink(sent)}, and it arrived only ${timeLink(write)}.`,
       sent,
       write,
     );
@@ -65,8 +65,8 @@ function writeRefused(write: Entry<'writeRefused'>, run: Run): Reason<LeaderElec
     return {
       question,
       because: [
-        write.data.highestToken > tokenOf(write)
-          ? because(`Its token is ${tokenOf(write)}, and storage has already seen ${write.data.highestToken}.`, write)
+        write.data.highestToken > getToken(write)
+          ? because(`Its token is ${getToken(write)}, and storage has already seen ${write.data.highestToken}.`, write)
           : because('Storage accepts only writes under the latest grant, and has not heard of this one.', write),
       ],
     };
@@ -75,7 +75,7 @@ function writeRefused(write: Entry<'writeRefused'>, run: Run): Reason<LeaderElec
     because: [
       whyItStillWrote(write, rival, run),
       tookOver(rival, run, true),
-      because(`So storage refused the write of ${from}, with token ${tokenOf(write)}.`, write),
+      because(`So storage refused the write of ${from}, with token ${getToken(write)}.`, write),
     ],
   };
 }
@@ -89,7 +89,7 @@ function writeAccepted(write: Write, run: Run): Reason<LeaderElection> {
   const hasForgotten = storageChecksTokens && !storageRemembersToken && restart !== undefined;
   const accepted = hasForgotten
     ? 'Storage had restarted, and forgotten it'
-    : `Storage accepted a write with the old token ${tokenOf(write)}`;
+    : `Storage accepted a write with the old token ${getToken(write)}`;
   return {
     question: `Why did storage accept the write of ${from}?`,
     because: [
@@ -101,7 +101,7 @@ function writeAccepted(write: Write, run: Run): Reason<LeaderElection> {
       set,
       label,
       proves: (other) =>
-        other.first('writeRefused', (one) => about(jobOf(write))(one) && one.data.from === write.data.from) &&
+        other.first('writeRefused', (one) => about(getJobId(write))(one) && one.data.from === write.data.from) &&
         `${accepted}. ${words}, it would have refused the write.`,
     })),
   };
@@ -123,7 +123,7 @@ const IDEMPOTENT: Change = {
 };
 
 function doneAgain(entry: Entry<'effectApplied'>, run: Run): Reason<LeaderElection> {
-  const jobId = jobOf(entry);
+  const jobId = getJobId(entry);
   const writes = run.all('writeAccepted', (one) => about(jobId)(one) && one.id < entry.id);
   const writers = [...new Set(writes.map(({ data }) => data.from))];
   const late = writes.find((write) => rivalOf(write, run) !== undefined);
@@ -136,7 +136,7 @@ function doneAgain(entry: Entry<'effectApplied'>, run: Run): Reason<LeaderElecti
 }
 
 function assignedByTwo(jobId: number, writes: readonly Write[], writers: readonly Address[], run: Run) {
-  const both = because(`${capital(them(writers, run.name))} both assigned job ${jobId}.`, ...writes);
+  const both = because(`${capitalise(formatProcesses(writers, run.name))} both assigned job ${jobId}.`, ...writes);
   const late = writes.find((write) => rivalOf(write, run) !== undefined);
   const rival = late && rivalOf(late, run);
   if (late === undefined || rival === undefined) {
@@ -192,27 +192,27 @@ const alsoFor = (jobId: number, remedy: Remedy<LeaderElection>): Remedy<LeaderEl
 
 /** The way of a job so far, and what it waits for. */
 function whatBecameOf(entry: JobEntry, run: Run): Reason<LeaderElection> {
-  const jobId = jobOf(entry);
+  const jobId = getJobId(entry);
   const isIt = about(jobId);
   const added = run.first('jobAdded', isIt);
   const write = run.first('writeAccepted', isIt);
-  const gaps = gapsOf(run);
+  const gaps = getLeaderlessGaps(run);
   const [question, last] = [`Why does job ${jobId} wait?`, gaps.at(-1)];
   if (write === undefined) {
-    const leader = reignsAt(run).at(-1)?.address;
-    const board = isOut('broker', run);
+    const leader = getLeadershipStarts(run).at(-1)?.address;
+    const board = findProcessObstacle('broker', run);
     if (board !== undefined) {
       const text = 'Only the job board has it, so nobody can assign it.';
-      return { question, because: [board, because(text, added)], remedies: endings(jobId, board) };
+      return { question, because: [board, because(text, added)], remedies: getObstacleRemedies(jobId, board) };
     }
     if (last !== undefined && last.ended === undefined) {
       const { because: reasons, remedies = [] } = whyNobodyLed(last, run);
       return { question, because: reasons, remedies: remedies.map((one) => alsoFor(jobId, one)) };
     }
-    const inTheWay = leader && (hindrance(leader, 'broker', run) ?? hindrance(leader, STORAGE, run));
+    const inTheWay = leader && (findObstacle(leader, 'broker', run) ?? findObstacle(leader, STORAGE, run));
     if (inTheWay) {
       const text = `So ${run.name(leader)}, which leads, can’t assign job ${jobId}.`;
-      return { question, because: [inTheWay, because(text, added)], remedies: endings(jobId, inTheWay) };
+      return { question, because: [inTheWay, because(text, added)], remedies: getObstacleRemedies(jobId, inTheWay) };
     }
   }
   const done = run.first('effectApplied', isIt);
@@ -224,7 +224,7 @@ function whatBecameOf(entry: JobEntry, run: Run): Reason<LeaderElection> {
         : [
             added && whileNobodyLed(added, write, gaps),
             because(
-              `${run.nameFirst(write.data.from)} assigned it to ${run.name(write.data.worker)} ${moment(write)}.`,
+              `${run.nameFirst(write.data.from)} assigned it to ${run.name(write.data.worker)} ${timeLink(write)}.`,
               write,
             ),
             withTheWorker(write, done, run),
@@ -232,31 +232,39 @@ function whatBecameOf(entry: JobEntry, run: Run): Reason<LeaderElection> {
   };
 }
 
-function whileNobodyLed(added: Entry<'jobAdded'>, write: Write, gaps: readonly Gap[]): Because | undefined {
-  const during = ({ began, ended }: Gap) =>
+function whileNobodyLed(
+  added: Entry<'jobAdded'>,
+  write: Write,
+  gaps: readonly LeaderlessGap[],
+): ExplanationSentence | undefined {
+  const during = ({ began, ended }: LeaderlessGap) =>
     Math.min(ended?.atMicros ?? write.atMicros, write.atMicros) - Math.max(began?.atMicros ?? 0, added.atMicros);
   const longest = [...gaps].sort((one, other) => during(other) - during(one))[0];
   if (longest === undefined || during(longest) <= 0) return undefined;
-  const leaderless = span(during(longest) / 1_000);
-  const text = `Nobody led for ${leaderless} while job ${jobOf(added)} waited on the job board.`;
+  const leaderless = formatSpan(during(longest) / 1_000);
+  const text = `Nobody led for ${leaderless} while job ${getJobId(added)} waited on the job board.`;
   return because(text, added, longest.began, longest.ended);
 }
 
-function withTheWorker(write: Entry<'writeAccepted'>, done: Entry<'effectApplied'> | undefined, run: Run): Because {
+function withTheWorker(
+  write: Entry<'writeAccepted'>,
+  done: Entry<'effectApplied'> | undefined,
+  run: Run,
+): ExplanationSentence {
   if (done !== undefined)
-    return because(`${run.nameFirst(done.data.by)} finished it, and its result was stored ${moment(done)}.`, done);
+    return because(`${run.nameFirst(done.data.by)} finished it, and its result was stored ${timeLink(done)}.`, done);
   const worker = write.data.worker;
   const name = run.nameFirst(worker);
   const last = run.last(['workStarted', 'workSucceeded'], ({ address }) => address === worker);
-  if (last !== undefined && jobOf(last) === jobOf(write))
+  if (last !== undefined && getJobId(last) === getJobId(write))
     return because(
-      `${name} ${last.kind === 'workStarted' ? 'began to work on it' : 'was done with it'} ${moment(last)}.`,
+      `${name} ${last.kind === 'workStarted' ? 'began to work on it' : 'was done with it'} ${timeLink(last)}.`,
       last,
     );
   const body = run.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === worker);
   if (body?.kind === 'crashed' || body?.kind === 'paused') return run.fault(body);
   return last?.kind === 'workStarted'
-    ? because(`${name} is still busy with job ${jobOf(last)}.`, last)
+    ? because(`${name} is still busy with job ${getJobId(last)}.`, last)
     : because(`It is on its way to ${run.name(worker)}.`);
 }
 
@@ -267,14 +275,14 @@ function effectApplied(entry: Entry<'effectApplied'>, run: Run): Reason<LeaderEl
 function jobLost(entry: Entry<'jobLost'>, run: Run): Reason<LeaderElection> {
   const cause = run.get(entry.causeId);
   return {
-    question: `Why is job ${jobOf(entry)} lost?`,
-    because: [because(`${capital(run.name(entry.data.because))}.`, cause)],
+    question: `Why is job ${getJobId(entry)} lost?`,
+    because: [because(`${capitalise(run.name(entry.data.because))}.`, cause)],
   };
 }
 
 /** The last leader leads no more, and nobody does. */
 function leadershipLost(entry: Entry, run: Run): Reason<LeaderElection> | undefined {
-  const gap = gapsOf(run).find(({ began }) => began === entry);
+  const gap = getLeaderlessGaps(run).find(({ began }) => began === entry);
   return gap && whyNobodyLed(gap, run);
 }
 
@@ -303,7 +311,7 @@ export const reasons: Reasons<LeaderElection> = {
       run.last('effectApplied', (one) => about(jobId)(one) && one.data.times > 1) ??
       run.last('effectApplied', about(jobId)) ??
       run.last(TELLING, about(jobId));
-    return entry === undefined ? notQueued(jobId, run) : whyEntry(entry, run, reasons);
+    return entry === undefined ? explainNotQueued(jobId, run) : whyEntry(entry, run, reasons);
   },
   address: whyItStands,
   noLeader,

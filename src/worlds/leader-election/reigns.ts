@@ -3,7 +3,7 @@ import { msOf } from '../../telling/story.ts';
 import type { Entry, Run } from './types.ts';
 
 /** A period without a leader. */
-export type Gap = {
+export type LeaderlessGap = {
   /** The entry at which the previous leader crashed, was paused or stepped down; undefined before the first leader. */
   readonly began: Entry<LeadershipChange> | undefined;
   /** The entry at which the next leader started or the previous one resumed; undefined while the gap is ongoing. */
@@ -14,7 +14,7 @@ const LEADERSHIP_CHANGES = ['leadershipBegan', 'leadershipEnded', 'crashed', 'pa
 type LeadershipChange = (typeof LEADERSHIP_CHANGES)[number];
 
 /** The entry at which this coordinator became leader, if it still believes that it leads (even while paused). */
-export function reignOf(
+export function findLeadershipStart(
   who: Address,
   run: Run,
   beforeId = Number.POSITIVE_INFINITY,
@@ -25,17 +25,22 @@ export function reignOf(
 }
 
 /** The `leadershipBegan` entries of all coordinators that believe that they lead (even while paused), oldest first. */
-export function reignsAt(run: Run, beforeId = Number.POSITIVE_INFINITY): readonly Entry<'leadershipBegan'>[] {
+export function getLeadershipStarts(
+  run: Run,
+  beforeId = Number.POSITIVE_INFINITY,
+): readonly Entry<'leadershipBegan'>[] {
   const all = new Set(run.all('leadershipBegan', ({ id }) => id < beforeId).map(({ address }) => address));
-  return [...all].flatMap((who) => reignOf(who, run, beforeId) ?? []).sort((one, other) => one.id - other.id);
+  return [...all]
+    .flatMap((who) => findLeadershipStart(who, run, beforeId) ?? [])
+    .sort((one, other) => one.id - other.id);
 }
 
 /**
  * All periods without a leader. A paused leader doesn't count, nor does one that resumes and steps down in the same
  * instant.
  */
-export function gapsOf(run: Run): readonly Gap[] {
-  const gaps: Gap[] = [{ began: undefined, ended: undefined }];
+export function getLeaderlessGaps(run: Run): readonly LeaderlessGap[] {
+  const gaps: LeaderlessGap[] = [{ began: undefined, ended: undefined }];
   const leading = new Set<Address>();
   const paused = new Set<Address>();
   for (const entry of LEADERSHIP_CHANGES.flatMap((kind) => run.all(kind)).sort((one, other) => one.id - other.id)) {
@@ -56,10 +61,10 @@ export function gapsOf(run: Run): readonly Gap[] {
   return gaps.filter(({ began, ended }) => ended === undefined || ended.atMicros > (began?.atMicros ?? 0));
 }
 
-export const gapAt = (run: Run, atMicros: Micros): Gap | undefined =>
-  gapsOf(run).find(
+export const findGapAt = (run: Run, atMicros: Micros): LeaderlessGap | undefined =>
+  getLeaderlessGaps(run).find(
     ({ began, ended }) => (began?.atMicros ?? 0) <= atMicros && (ended === undefined || ended.atMicros > atMicros),
   );
 
-export const gapMs = ({ began, ended }: Gap): number | undefined =>
+export const getGapMs = ({ began, ended }: LeaderlessGap): number | undefined =>
   ended && msOf(ended) - (began === undefined ? 0 : msOf(began));

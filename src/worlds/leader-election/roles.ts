@@ -24,7 +24,7 @@ type CoordinatorProcess = ProcessOf<LeaderElection, 'coordinator'>;
 const isLeading = ({ data }: CoordinatorProcess): boolean => data?.isLeading === true;
 
 /** Resolves a role to an address. Ties go to the first address in natural order. */
-export function resolveRoleOfLeaderElection(role: string, view: View, random: () => number): Address | undefined {
+export function resolveLeaderElectionRole(role: string, view: View, random: () => number): Address | undefined {
   const up = view
     .addresses()
     .map((address) => view.process(address)!)

@@ -1,15 +1,20 @@
 import type { DropReason } from '../../kernel/trace.ts';
 import type { Address } from '../../kernel/types.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
-import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
+import {
+  createKernelEntryFormatter,
+  createSentence,
+  type DroppedMessage,
+  formatMsOrSeconds,
+} from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
 import { leaderElectionParameters } from './parameters.ts';
 import type { ElectionMessage } from './protocol/messages.ts';
 import type { EndOfLeadership } from './protocol/types.ts';
 import type { Entry, LeaderElection } from './types.ts';
 
-const describeKernelEntry = kernelSentences<LeaderElection>({
+const describeKernelEntry = createKernelEntryFormatter<LeaderElection>({
   cast,
   parameters: leaderElectionParameters,
   ofMessage: describeDroppedMessage,
@@ -89,11 +94,11 @@ function describeDroppedMessage(message: ElectionMessage, reason: DropReason): D
 
 /** The name of a process in a sentence: "coordinator 1", "the lock service". */
 function getDisplayName(address: Address): string {
-  return spoken({ cast }, address);
+  return withDisplayNames({ cast }, address);
 }
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */
-export function tellLeaderElection(entry: Entry): Sentence | undefined {
+export function describeLeaderElectionEntry(entry: Entry): Sentence | undefined {
   return describeLeadershipEntry(entry) ?? describeJobEntry(entry) ?? describeKernelEntry(entry);
 }
 
@@ -103,38 +108,50 @@ function describeLeadershipEntry(entry: Entry): Sentence | undefined {
   switch (kind) {
     case 'crashed':
       // This entry doesn't distinguish a coordinator's crash from a clean shutdown.
-      return entry.address.startsWith('coordinator') ? say('trouble', `${who} goes down`) : undefined;
+      return entry.address.startsWith('coordinator') ? createSentence('trouble', `${who} goes down`) : undefined;
     case 'campaigned':
-      return say('detail', `${who} tries to become the leader`);
+      return createSentence('detail', `${who} tries to become the leader`);
     case 'leadershipBegan':
-      return say('milestone', `${who} is the leader now, with token ${data.token}`);
+      return createSentence('milestone', `${who} is the leader now, with token ${data.token}`);
     case 'leadershipEnded':
-      return say(
+      return createSentence(
         data.because === 'released' ? 'milestone' : 'trouble',
         `${who} no longer leads (token ${data.token}): ${STEP_DOWN_REASONS[data.because]}`,
       );
     case 'leaderSuspected': {
       const phi = data.phi === undefined ? '' : ` (suspicion φ ${data.phi})`;
-      return say('trouble', `${who} thinks that ${getDisplayName(data.who)} has crashed${phi}`);
+      return createSentence('trouble', `${who} thinks that ${getDisplayName(data.who)} has crashed${phi}`);
     }
     case 'suspicionWrong':
-      return say('milestone', `${who} was wrong: ${getDisplayName(data.who)} has not crashed`);
+      return createSentence('milestone', `${who} was wrong: ${getDisplayName(data.who)} has not crashed`);
     case 'leaseGranted':
-      return say('milestone', `${who} grants the lease to ${getDisplayName(data.holder)}, with token ${data.token}`);
+      return createSentence(
+        'milestone',
+        `${who} grants the lease to ${getDisplayName(data.holder)}, with token ${data.token}`,
+      );
     case 'leaseRenewed':
-      return say('detail', `${who} renews the lease of ${getDisplayName(data.holder)}`);
+      return createSentence('detail', `${who} renews the lease of ${getDisplayName(data.holder)}`);
     case 'leaseReleased':
-      return say('milestone', `${getDisplayName(data.holder)} has released its lease`);
+      return createSentence('milestone', `${getDisplayName(data.holder)} has released its lease`);
     case 'leaseExpired':
       return data.judgedBy === 'service'
-        ? say('trouble', `${who} ends the lease of ${getDisplayName(data.holder)}: it was not renewed in time`)
-        : say('detail', `by the clock of ${who}, the lease of ${getDisplayName(data.holder)} has run out`);
+        ? createSentence(
+            'trouble',
+            `${who} ends the lease of ${getDisplayName(data.holder)}: it was not renewed in time`,
+          )
+        : createSentence('detail', `by the clock of ${who}, the lease of ${getDisplayName(data.holder)} has run out`);
     case 'lockDelayBegan':
-      return say('trouble', `${who} grants nothing for ${seconds(data.forMs)}: the lock delay has begun`);
+      return createSentence(
+        'trouble',
+        `${who} grants nothing for ${formatMsOrSeconds(data.forMs)}: the lock delay has begun`,
+      );
     case 'lockDelayEnded':
-      return say('milestone', `the lock delay is over: ${who} grants the lock again`);
+      return createSentence('milestone', `the lock delay is over: ${who} grants the lock again`);
     case 'watchFired':
-      return say('detail', `${who} tells ${getDisplayName(data.to)} that the coordinator it watched is gone`);
+      return createSentence(
+        'detail',
+        `${who} tells ${getDisplayName(data.to)} that the coordinator it watched is gone`,
+      );
     default:
       return undefined;
   }
@@ -154,17 +171,17 @@ function describeJobEntry(entry: Entry): Sentence | undefined {
   const { kind, data } = entry;
   switch (kind) {
     case 'itemCreated':
-      return say('detail', `${who} submits job ${data.itemId} (${data.imageName})`, data.itemId);
+      return createSentence('detail', `${who} submits job ${data.itemId} (${data.imageName})`, data.itemId);
     case 'submissionFailed':
-      return say('trouble', `${who} gives up submitting job ${data.itemId}: ${data.reason}`, data.itemId);
+      return createSentence('trouble', `${who} gives up submitting job ${data.itemId}: ${data.reason}`, data.itemId);
     case 'jobAdded':
-      return say('detail', `job ${data.jobId} is on the job list`, data.jobId);
+      return createSentence('detail', `job ${data.jobId} is on the job list`, data.jobId);
     case 'jobAssigned':
-      return say('detail', `job ${data.jobId} is assigned, and leaves the job list`, data.jobId);
+      return createSentence('detail', `job ${data.jobId} is assigned, and leaves the job list`, data.jobId);
     case 'assignmentPrepared':
-      return say('detail', `${who} assigns job ${data.jobId}, with token ${data.token}`, data.jobId);
+      return createSentence('detail', `${who} assigns job ${data.jobId}, with token ${data.token}`, data.jobId);
     case 'writeAccepted':
-      return say(
+      return createSentence(
         'detail',
         `${who} accepts job ${data.jobId} from ${getDisplayName(data.from)} with token ${data.token}, for ${getDisplayName(data.worker)}`,
         data.jobId,
@@ -175,22 +192,26 @@ function describeJobEntry(entry: Entry): Sentence | undefined {
         : data.token < data.highestToken
           ? `it has already seen token ${data.highestToken}`
           : 'it was not made under the latest grant';
-      return say(
+      return createSentence(
         'trouble',
         `${who} refuses job ${data.jobId} from ${getDisplayName(data.from)} with token ${data.token}: ${why}`,
         data.jobId,
       );
     }
     case 'workStarted':
-      return say('detail', `${who} starts job ${data.jobId}`, data.jobId);
+      return createSentence('detail', `${who} starts job ${data.jobId}`, data.jobId);
     case 'workSucceeded':
-      return say('detail', `${who} has finished job ${data.jobId}`, data.jobId);
+      return createSentence('detail', `${who} has finished job ${data.jobId}`, data.jobId);
     case 'effectApplied':
       return data.times > 1
-        ? say('trouble', `job ${data.itemId} is done again, this time by ${getDisplayName(data.by)}`, data.itemId)
-        : say('milestone', `job ${data.itemId} is done: its result is stored`, data.itemId);
+        ? createSentence(
+            'trouble',
+            `job ${data.itemId} is done again, this time by ${getDisplayName(data.by)}`,
+            data.itemId,
+          )
+        : createSentence('milestone', `job ${data.itemId} is done: its result is stored`, data.itemId);
     case 'duplicateRecognised':
-      return say(
+      return createSentence(
         'milestone',
         `the result store already has job ${data.itemId}, and ignores the second result`,
         data.itemId,

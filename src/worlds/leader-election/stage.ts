@@ -1,41 +1,41 @@
 import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
 import {
-  bodyWords,
-  jobsHeld,
-  membersOf,
-  nameOf,
-  reachWords,
-  runningOf,
-  SHOWN_MOST,
-  storedFace,
+  describeProcessStatus,
+  describeReachability,
+  formatJobIds,
+  getAddressesOfKind,
+  getDisplayName,
+  getStoredReplyFace,
+  getTimerProgress,
+  MAX_SHOWN_JOBS,
 } from '../../jobs/readings.ts';
 import { parseAddress } from '../../kernel/addresses.ts';
-import { instantOf } from '../../kernel/clock.ts';
+import { toTrueTime } from '../../kernel/clock.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
 import type { Address, ProcessOf, ProcessView } from '../../kernel/types.ts';
-import { type DiscLooks, disc } from '../../stage/figures/disc.ts';
-import { type LedgerLooks, ledger } from '../../stage/figures/ledger.ts';
-import { type LockLooks, lock } from '../../stage/figures/lock.ts';
-import { album, board, type ShelfLooks } from '../../stage/figures/shelf.ts';
-import { type WorkerLooks, worker } from '../../stage/figures/worker.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
-import type { Face } from '../../stage/picture.ts';
-import { group, type Spoken, type StageWorld } from '../../stage/stageWorld.ts';
-import { type LookedLine, lookedLines } from './ledgerLines.ts';
+import { type DiscProps, disc } from '../../stage/figures/disc.ts';
+import { type LedgerProps, ledger } from '../../stage/figures/ledger.ts';
+import { type LockProps, lock } from '../../stage/figures/lock.ts';
+import { album, board, type ShelfProps } from '../../stage/figures/shelf.ts';
+import { type WorkerProps, worker } from '../../stage/figures/worker.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
+import type { MessageAppearance } from '../../stage/picture.ts';
+import { group, type NodeDescription, type SceneDescription } from '../../stage/stageWorld.ts';
+import { type ClassifiedLedgerLine, classifyLedgerLines } from './ledgerLines.ts';
 import { getLeaderData } from './protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';
 import { isJudgedByService } from './protocol/timing.ts';
 import type { LeaderElection, View } from './types.ts';
 
 /** The leader-election scene: the leader assigns jobs by writing to storage, which can check fencing tokens. */
-export const stage: StageWorld<LeaderElection> = {
+export const stage: SceneDescription<LeaderElection> = {
   id: 'leader-election',
   lostMicros: 400_000,
 
   bands({ view }) {
-    const coordinators = membersOf(view, 'coordinator');
+    const coordinators = getAddressesOfKind(view, 'coordinator');
     return [
-      { goes: 2, groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))] },
+      { dropOrder: 2, groups: [group(board, [BROKER], (_, { view }) => getBoardProps(view))] },
       {
         groups: [
           group(disc, coordinators, (address, { view }) =>
@@ -46,31 +46,37 @@ export const stage: StageWorld<LeaderElection> = {
       {
         groups: [
           ...(hasLockService(view.parameters.strategy)
-            ? [group<LockLooks, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => getLockProps(view))]
+            ? [group<LockProps, LeaderElection>(lock, [LOCK_SERVICE], (_, { view }) => getLockProps(view))]
             : []),
           group(ledger, [STORAGE], (_, { view }) => getLedgerProps(view)),
         ],
       },
       {
         groups: [
-          group(worker, membersOf(view, 'worker'), (address, { view }) =>
+          group(worker, getAddressesOfKind(view, 'worker'), (address, { view }) =>
             getWorkerProps(getProcess(view, 'worker', address)!),
           ),
         ],
       },
-      { goes: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => getAlbumProps(view))] },
+      { dropOrder: 1, groups: [group(album, [RESULT_STORE], (_, { view }) => getAlbumProps(view))] },
     ];
   },
 
   links({ view }) {
     return [
-      ...membersOf(view, 'coordinator').flatMap((member) => [[BROKER, member] as const, [member, STORAGE] as const]),
-      ...membersOf(view, 'worker').flatMap((member) => [[STORAGE, member] as const, [member, RESULT_STORE] as const]),
+      ...getAddressesOfKind(view, 'coordinator').flatMap((member) => [
+        [BROKER, member] as const,
+        [member, STORAGE] as const,
+      ]),
+      ...getAddressesOfKind(view, 'worker').flatMap((member) => [
+        [STORAGE, member] as const,
+        [member, RESULT_STORE] as const,
+      ]),
     ];
   },
 
-  alsoTalk(view) {
-    const coordinators = membersOf(view, 'coordinator');
+  hiddenLinks(view) {
+    const coordinators = getAddressesOfKind(view, 'coordinator');
     if (hasLockService(view.parameters.strategy)) return coordinators.map((member) => [member, LOCK_SERVICE]);
     return coordinators.flatMap((member, k) => coordinators.slice(k + 1).map((other) => [member, other] as const));
   },
@@ -83,8 +89,8 @@ export const stage: StageWorld<LeaderElection> = {
     });
   },
 
-  faceOf(message, _from, view): Face {
-    const hue = 'token' in message ? hueOfTerm(message.token) : undefined;
+  getMessageAppearance(message, _from, view): MessageAppearance {
+    const hue = 'token' in message ? getTermHue(message.token) : undefined;
     switch (message.kind) {
       case 'submit':
         return { form: 'card', job: { id: message.item.id } };
@@ -96,7 +102,7 @@ export const stage: StageWorld<LeaderElection> = {
           ? { form: 'dot', hue, isHollow: true, isCourtesy: true }
           : { form: 'card', job: { id: message.jobId }, label: String(message.token), hue, isRefused: true };
       case 'stored':
-        return storedFace(message, view);
+        return getStoredReplyFace(message, view);
       case 'assignment':
         return { form: 'card', job: { id: message.jobId } };
       case 'store':
@@ -106,15 +112,19 @@ export const stage: StageWorld<LeaderElection> = {
     }
   },
 
-  sideWords: (members, { view }) =>
-    reachWords(members, view, { kind: 'coordinator', needs: STORAGE, can: 'assign jobs' }),
+  describeSide: (members, { view }) =>
+    describeReachability(members, view, { kind: 'coordinator', needs: STORAGE, can: 'assign jobs' }),
 
-  spoken(address, { view }) {
+  describeNode(address, { view }) {
     const process = view.process(address)!;
     const { state, ...more } = describeProcess(process, view);
     // A coordinator that is down may have been shut down cleanly, so don't call it crashed.
     const isDown = process.kind === 'coordinator' && process.status === 'crashed';
-    return { name: NAMES[address] ?? nameOf(address), state: isDown ? state : bodyWords(process, state), ...more };
+    return {
+      name: NAMES[address] ?? getDisplayName(address),
+      state: isDown ? state : describeProcessStatus(process, state),
+      ...more,
+    };
   },
 };
 
@@ -122,17 +132,17 @@ const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'Jobs to assi
 
 const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
 
-function getBoardProps(view: View): ShelfLooks {
+function getBoardProps(view: View): ShelfProps {
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
-  const jobs = waiting.slice(0, SHOWN_MOST).map((id) => ({ id }));
+  const jobs = waiting.slice(0, MAX_SHOWN_JOBS).map((id) => ({ id }));
   return { title: 'to assign', jobs, count: waiting.length, emptyWords: 'none' };
 }
 
-function getAlbumProps(view: View): ShelfLooks {
+function getAlbumProps(view: View): ShelfProps {
   const jobs = [...(getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.values() ?? [])]
     .map(({ itemId, times }) => ({ id: itemId, ...(times > 1 && { deliveries: times }) }))
     .toSorted((a, b) => a.id - b.id);
-  return { title: 'album', says: String(jobs.length), jobs: jobs.slice(0, SHOWN_MOST), count: jobs.length };
+  return { title: 'album', says: String(jobs.length), jobs: jobs.slice(0, MAX_SHOWN_JOBS), count: jobs.length };
 }
 
 const ROLE_LABELS = {
@@ -149,13 +159,13 @@ const getNewestToken = (view: View): number =>
     ...getProcesses(view, 'coordinator').map((process) => getLeaderData(process)?.token ?? 0),
   );
 
-function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, view: View): DiscLooks {
+function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, view: View): DiscProps {
   const { address, status, data, timers } = process;
   const isLeader = data?.role === 'leading';
   const isStaleLeader = isLeader && (data.token ?? 0) < getNewestToken(view);
   const lease = timers.find(({ name }) => name === `deadline:${data?.renewedBy}`);
   const standbyWait = timers.find(({ name }) => name === 'observed');
-  const ring = data && runningOf(process, isLeader ? lease : standbyWait);
+  const ring = data && getTimerProgress(process, isLeader ? lease : standbyWait);
   const token = data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
   // A coordinator that led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
@@ -172,17 +182,17 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, 
     isLeader,
     isDead: status === 'crashed',
     wasLeader: isCrashed,
-    hue: isLeader && token !== undefined ? hueOfTerm(token) : undefined,
+    hue: isLeader && token !== undefined ? getTermHue(token) : undefined,
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },
     says,
     saysTone: isCrashed || isStaleLeader ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
     number: token === undefined ? '' : `token ${token}`,
-    numberHue: token === undefined ? undefined : hueOfTerm(token),
+    numberHue: token === undefined ? undefined : getTermHue(token),
   };
 }
 
-function getLockProps(view: View): LockLooks {
+function getLockProps(view: View): LockProps {
   const title = 'lock service';
   const { status, clock } = view.process(LOCK_SERVICE)!;
   if (status !== 'up') return { title, says: [status], isDead: status === 'crashed' };
@@ -191,13 +201,13 @@ function getLockProps(view: View): LockLooks {
   const { token, holder, renewedMicros, expiryMicros } = grant;
   // If standbys judge expiry by their own clocks, the countdown ring is drawn at each standby instead.
   const lease = isJudgedByService(view.parameters)
-    ? { startMicros: instantOf(clock, renewedMicros), endMicros: instantOf(clock, expiryMicros) }
+    ? { startMicros: toTrueTime(clock, renewedMicros), endMicros: toTrueTime(clock, expiryMicros) }
     : undefined;
-  return { title, says: [`${getShortName(holder)} holds ${token}`], hue: hueOfTerm(token), lease, isDead: false };
+  return { title, says: [`${getShortName(holder)} holds ${token}`], hue: getTermHue(token), lease, isDead: false };
 }
 
 const LEDGER_LABELS: {
-  readonly [look in LookedLine['look']]: (token: number, highest: number, worker: number) => string[];
+  readonly [look in ClassifiedLedgerLine['look']]: (token: number, highest: number, worker: number) => string[];
 } = {
   accepted: (_token, _highest, worker) => [`→ worker ${worker}`, `→ W${worker}`],
   refused: (token, highest) => {
@@ -208,12 +218,12 @@ const LEDGER_LABELS: {
   stale: (token, _, worker) => [`too late: ${token} → W${worker}`, `late: ${token}`],
 };
 
-function getLedgerProps(view: View): LedgerLooks {
+function getLedgerProps(view: View): LedgerProps {
   const { highestToken = 0, ledger: lines = [] } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
   return {
     title: 'storage',
     highest: highestToken,
-    rows: lookedLines(lines)
+    rows: classifyLedgerLines(lines)
       .slice(-12)
       .toReversed()
       .map(({ jobId, token, highest, worker: by, look }) => ({
@@ -228,7 +238,7 @@ function getLedgerProps(view: View): LedgerLooks {
 
 const WORKER_LABELS: { readonly [state: string]: string } = { idle: 'idle', processing: 'works', storing: 'saves' };
 
-function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerLooks {
+function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerProps {
   const { address, status, state, data, timers } = process;
   const work = timers.find((timer) => timer.work);
   return {
@@ -236,13 +246,13 @@ function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerLoo
     says: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : data?.task ? 'working' : 'soft',
     job: data?.task && { id: data.task.jobId },
-    work: data?.task && runningOf(process, work),
+    work: data?.task && getTimerProgress(process, work),
     inLine: data?.line.length ?? 0,
     isDead: status === 'crashed',
   };
 }
 
-function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit<Spoken, 'name'> {
+function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit<NodeDescription, 'name'> {
   const { address } = process;
   switch (process.kind) {
     case 'coordinator': {
@@ -261,7 +271,7 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
     default: {
       const { jobs, count = 0 } = address === BROKER ? getBoardProps(view) : getAlbumProps(view);
       const ids = jobs.map(({ id }) => id);
-      return { state: address === BROKER ? `${count} to assign` : `${count} done`, holds: jobsHeld(ids, count) };
+      return { state: address === BROKER ? `${count} to assign` : `${count} done`, holds: formatJobIds(ids, count) };
     }
   }
 }

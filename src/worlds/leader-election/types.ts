@@ -1,7 +1,7 @@
 import type { ProducerSpec } from '../../jobs/producer.ts';
 import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
 import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../kernel/types.ts';
-import type { Chronicle, JobLostFact } from '../../telling/chronicle.ts';
+import type { JobLostFact, RunHistory } from '../../telling/chronicle.ts';
 import type { OpenedFact } from '../../telling/commentator.ts';
 import type { Params } from './parameters.ts';
 import type { ElectionFact } from './protocol/facts.ts';
@@ -33,4 +33,4 @@ export type Entry<K extends Kind = Kind> = EntryOf<LeaderElection, K>;
 export type View = WorldView<LeaderElection>;
 
 /** A recorded run that explanations can query. */
-export type Run = Chronicle<LeaderElection>;
+export type Run = RunHistory<LeaderElection>;

@@ -1,12 +1,12 @@
-import { ofProducer, ofResults } from '../../jobs/submission.ts';
+import { explainProducer, explainResultStore } from '../../jobs/submission.ts';
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
-import { type Because, because } from '../../telling/chronicle.ts';
-import { hindrance, isOut, type Obstacle } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
+import { findObstacle, findProcessObstacle, type Obstacle } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
-import { jobs, moment, span } from '../../telling/wording.ts';
+import { formatJobs, formatSpan, timeLink } from '../../telling/wording.ts';
 import { getLeaseTiming, isJudgedByService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
-import { type Gap, gapAt, reignOf, reignsAt } from './reigns.ts';
+import { findGapAt, findLeadershipStart, getLeadershipStarts, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { howItEnded, nobodyCan, whyNobodyLed } from './whyNobodyLeads.ts';
 import { between, clockOf, holding, isElectedByService, whyTwoLead } from './whyTwoLead.ts';
@@ -19,12 +19,12 @@ export function whyItStands(address: Address, run: Run, atMicros: Micros): Reaso
   if (address.startsWith('worker-')) return ofWorker(address, run, atMicros);
   if (address.startsWith('coordinator-')) return ofCoordinator(address, run, atMicros);
   const process = run.run.end.process(address);
-  if (process?.kind === 'producer') return ofProducer(process, run);
-  return process?.kind === 'result-store' ? ofResults(process, run) : undefined;
+  if (process?.kind === 'producer') return explainProducer(process, run);
+  return process?.kind === 'result-store' ? explainResultStore(process, run) : undefined;
 }
 
 function ofCoordinator(address: Address, run: Run, atMicros: Micros): Reason<LeaderElection> | undefined {
-  const reign = reignOf(address, run);
+  const reign = findLeadershipStart(address, run);
   if (reign !== undefined) return ofLeader(reign, run, atMicros);
   const question = `What does ${run.name(address)} wait for?`;
   const state = run.last('stateEntered', (one) => one.address === address);
@@ -51,7 +51,7 @@ function ofCoordinator(address: Address, run: Run, atMicros: Micros): Reason<Lea
 }
 
 /** What keeps this coordinator and the lock service apart since it last heard from it. */
-function awayFromService(address: Address, run: Run, atMicros: Micros): Because | undefined {
+function awayFromService(address: Address, run: Run, atMicros: Micros): ExplanationSentence | undefined {
   const heard = run.last(
     ['messageDelivered', 'started', 'restarted'],
     (one) => one.address === address && (one.kind !== 'messageDelivered' || one.data.from === LOCK_SERVICE),
@@ -60,7 +60,7 @@ function awayFromService(address: Address, run: Run, atMicros: Micros): Because 
 }
 
 /** "every second", "every 500 ms". */
-const every = (ms: number): string => (ms === 1_000 ? 'every second' : `every ${span(ms)}`);
+const every = (ms: number): string => (ms === 1_000 ? 'every second' : `every ${formatSpan(ms)}`);
 
 const byItsClock = (address: Address, run: Run): string =>
   clockOf(address, run).ppm === TRUE_RATE_PPM ? '' : ' by its own clock';
@@ -68,7 +68,7 @@ const byItsClock = (address: Address, run: Run): string =>
 /** It leads, or thinks so. */
 function ofLeader(reign: Entry<'leadershipBegan'>, run: Run, atMicros: Micros): Reason<LeaderElection> {
   const { address } = reign;
-  const rival = reignsAt(run).findLast((one) => one.id > reign.id);
+  const rival = getLeadershipStarts(run).findLast((one) => one.id > reign.id);
   if (rival !== undefined)
     return { ...whyTwoLead(address, rival, run), question: `Why does ${run.name(address)} still lead?`, remedies: [] };
   const began = because(
@@ -90,13 +90,13 @@ function ofLeader(reign: Entry<'leadershipBegan'>, run: Run, atMicros: Micros): 
       fault ?? because(`It renews its ${holding(run)} ${every(renewEveryMs)}.`),
       !run.story.parameters.leaderStopsAtDeadline
         ? because('It doesn’t step down, even if no answer comes.')
-        : because(`If it gets no answer for ${span(deadlineMs)}${byItsClock(address, run)}, it steps down.`),
+        : because(`If it gets no answer for ${formatSpan(deadlineMs)}${byItsClock(address, run)}, it steps down.`),
     ],
   };
 }
 
 /** Without a lock service: it listens for the leader's heartbeats. */
-function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Because | undefined)[] {
+function ofListener(address: Address, run: Run, atMicros: Micros): readonly (ExplanationSentence | undefined)[] {
   const beat = run.last(
     'messageDelivered',
     ({ address: to, data: { message } }) =>
@@ -105,7 +105,9 @@ function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Bec
   const { strategy, coordinators, failureTimeoutMs, detector } = run.story.parameters;
   const state = run.last('stateEntered', (one) => one.address === address);
   if (state?.data.state === 'campaigning')
-    return [because(`It asked those with higher numbers ${moment(state)}. If none of them answers, it leads.`, state)];
+    return [
+      because(`It asked those with higher numbers ${timeLink(state)}. If none of them answers, it leads.`, state),
+    ];
   // The standbys take over one after another, in the order of their numbers.
   const then =
     strategy === 'bully'
@@ -114,7 +116,9 @@ function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Bec
         ? 'it takes over'
         : 'one of the standbys takes over';
   const patient =
-    detector === 'fixed' ? `If no heartbeat comes for ${span(failureTimeoutMs)}` : 'If the silence lasts too long';
+    detector === 'fixed'
+      ? `If no heartbeat comes for ${formatSpan(failureTimeoutMs)}`
+      : 'If the silence lasts too long';
   if (beat === undefined)
     return [because(`${run.nameFirst(address)} has not heard from a leader yet.`), because(`${patient}, ${then}.`)];
   const from = beat.data.from;
@@ -122,7 +126,7 @@ function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Bec
   return [
     {
       ...because(
-        `${run.nameFirst(address)} last heard from the leader, ${run.name(from)}, ${span((atMicros - beat.atMicros) / 1_000)} ago.`,
+        `${run.nameFirst(address)} last heard from the leader, ${run.name(from)}, ${formatSpan((atMicros - beat.atMicros) / 1_000)} ago.`,
         beat,
       ),
       silence: { address, sinceMicros: beat.atMicros, untilMicros: atMicros },
@@ -133,7 +137,7 @@ function ofListener(address: Address, run: Run, atMicros: Micros): readonly (Bec
 }
 
 /** A lease or lock: it waits until the holder no longer renews it. */
-function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly (Because | undefined)[] {
+function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly (ExplanationSentence | undefined)[] {
   const last = run.last([
     'leaseGranted',
     'leaseRenewed',
@@ -147,7 +151,7 @@ function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly
   if (last?.kind === 'lockDelayBegan')
     return [
       because(`The lock is free, but since {${last.atMicros}} nobody may take it: the lock delay runs.`, last),
-      because(`It lasts ${span(last.data.forMs)}, so that late writes can finish.`),
+      because(`It lasts ${formatSpan(last.data.forMs)}, so that late writes can finish.`),
     ];
   const holder = last?.kind === 'lockDelayEnded' ? undefined : last?.data.holder;
   if (
@@ -161,14 +165,14 @@ function besideTheHolder(address: Address, run: Run, atMicros: Micros): readonly
   const body = run.story.body(holder);
   return [
     because(
-      `${run.nameFirst(holder)} holds the ${what}, and last renewed it ${span((atMicros - last.atMicros) / 1_000)} ago.`,
+      `${run.nameFirst(holder)} holds the ${what}, and last renewed it ${formatSpan((atMicros - last.atMicros) / 1_000)} ago.`,
       last,
     ),
     body === 'up' ? undefined : run.fault(run.last(['crashed', 'paused'], (one) => one.address === holder)!),
     because(
       isJudgedByService(run.story.parameters)
-        ? `If no renewal comes for ${span(durationMs)}, the lock service ends its session.`
-        : `If ${run.name(address)} sees no renewal for ${span(durationMs)}, it asks for the lease itself.`,
+        ? `If no renewal comes for ${formatSpan(durationMs)}, the lock service ends its session.`
+        : `If ${run.name(address)} sees no renewal for ${formatSpan(durationMs)}, it asks for the lease itself.`,
     ),
   ];
 }
@@ -178,7 +182,7 @@ function positionIn({ data: { message } }: Entry<'messageDelivered'>) {
 }
 
 /** Sessions with numbers: it waits until those before it are gone. */
-function inQueue(address: Address, run: Run): readonly (Because | undefined)[] {
+function inQueue(address: Address, run: Run): readonly (ExplanationSentence | undefined)[] {
   const standing = run.last('messageDelivered', (one) => one.address === address && positionIn(one) !== undefined);
   const position = standing && positionIn(standing);
   if (position === undefined) return [because(`${run.nameFirst(address)} has asked the lock service for a number.`)];
@@ -211,8 +215,11 @@ function ofLockService(run: Run): Reason<LeaderElection> {
     return {
       question,
       because: [
-        because(`The session of the last leader ran out ${moment(last)}.`, last),
-        because(`Since then nobody gets the lock, for ${span(last.data.forMs)}, so that late writes can finish.`, last),
+        because(`The session of the last leader ran out ${timeLink(last)}.`, last),
+        because(
+          `Since then nobody gets the lock, for ${formatSpan(last.data.forMs)}, so that late writes can finish.`,
+          last,
+        ),
       ],
     };
   if (last?.kind !== 'leaseGranted' && last?.kind !== 'leaseRenewed') {
@@ -228,7 +235,7 @@ function ofLockService(run: Run): Reason<LeaderElection> {
     question,
     because: [
       because(
-        `${holder} ${holds}, and last renewed ${strategy === 'lease' ? 'it' : 'its session'} ${moment(last)}.`,
+        `${holder} ${holds}, and last renewed ${strategy === 'lease' ? 'it' : 'its session'} ${timeLink(last)}.`,
         last,
       ),
       because('As long as it renews it in time, nobody else can lead.'),
@@ -248,7 +255,7 @@ function ofStorage(run: Run): Reason<LeaderElection> {
       write === undefined
         ? because('It waits for the first write of a leader.')
         : because(
-            `It ${write.kind === 'writeAccepted' ? 'accepted' : 'refused'} job ${write.data.jobId} from ${run.name(write.data.from)} ${moment(write)}.`,
+            `It ${write.kind === 'writeAccepted' ? 'accepted' : 'refused'} job ${write.data.jobId} from ${run.name(write.data.from)} ${timeLink(write)}.`,
             write,
           ),
       because(
@@ -273,10 +280,10 @@ function ofJobBoard(run: Run, atMicros: Micros): Reason<LeaderElection> {
       because: [because('It keeps jobs until they are assigned. Now there are none.')],
     };
   const ids = waiting.map(({ data }) => data.jobId);
-  const question = `Why ${ids.length === 1 ? 'does' : 'do'} ${jobs(ids)} wait?`;
-  const gap = gapAt(run, atMicros);
+  const question = `Why ${ids.length === 1 ? 'does' : 'do'} ${formatJobs(ids)} wait?`;
+  const gap = findGapAt(run, atMicros);
   if (gap !== undefined) return { question, because: nobodyAssigns(gap, run) };
-  const leader = reignsAt(run).at(-1);
+  const leader = getLeadershipStarts(run).at(-1);
   const looks = every(run.story.parameters.assignIntervalMs);
   const who = leader?.address ?? 'any-coordinator';
   return {
@@ -292,9 +299,9 @@ function ofJobBoard(run: Run, atMicros: Micros): Reason<LeaderElection> {
 
 /** What keeps jobs from a worker, whoever leads: they are on the job board, and storage sends them on. */
 const noWayFor = (worker: Address, run: Run): Obstacle | undefined =>
-  isOut('broker', run) ?? hindrance(worker, STORAGE, run);
+  findProcessObstacle('broker', run) ?? findObstacle(worker, STORAGE, run);
 
-const nobodyAssigns = (gap: Gap, run: Run) => [
+const nobodyAssigns = (gap: LeaderlessGap, run: Run) => [
   because('Nobody leads, so nobody assigns jobs.'),
   ...whyNobodyLed(gap, run).because,
 ];
@@ -314,7 +321,7 @@ function ofWorker(address: Address, run: Run, atMicros: Micros): Reason<LeaderEl
   const question = `What does ${run.name(address)} wait for?`;
   const stuck = noWayFor(address, run);
   if (stuck !== undefined) return { question, because: [stuck, because(`So ${run.name(address)} gets no jobs.`)] };
-  const gap = gapAt(run, atMicros);
+  const gap = findGapAt(run, atMicros);
   if (gap !== undefined) return { question, because: nobodyAssigns(gap, run) };
   return { question, because: [because(`${run.nameFirst(address)} waits until the leader assigns it a job.`, last)] };
 }

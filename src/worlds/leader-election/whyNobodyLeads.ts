@@ -1,35 +1,35 @@
 import type { Micros } from '../../kernel/types.ts';
-import { type Because, because } from '../../telling/chronicle.ts';
-import { ending, isOut } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
+import { findProcessObstacle, toRemedy } from '../../telling/obstacles.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
-import { capital, later, moment, span, them } from '../../telling/wording.ts';
+import { capitalise, formatDelay, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
 import { getCoordinators, LOCK_SERVICE } from './protocol/index.ts';
 import type { StrategyId } from './protocol/types.ts';
-import { type Gap, gapAt, gapMs, gapsOf } from './reigns.ts';
+import { findGapAt, getGapMs, getLeaderlessGaps, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { between, type Change, holding, isElectedByService, quietMs, silenceBefore, withA } from './whyTwoLead.ts';
 
 export function noLeader(run: Run, atMicros: Micros): Reason<LeaderElection> | undefined {
-  const gap = gapAt(run, atMicros);
+  const gap = findGapAt(run, atMicros);
   return gap && whyNobodyLed(gap, run);
 }
 
 /** Why nobody can be elected now: the lock service is down or paused, or all coordinators are. */
 export function nobodyCan(run: Run): Omit<Reason<LeaderElection>, 'question'> | undefined {
-  const service = isElectedByService(run) ? isOut(LOCK_SERVICE, run) : undefined;
+  const service = isElectedByService(run) ? findProcessObstacle(LOCK_SERVICE, run) : undefined;
   if (service !== undefined) {
     const text = 'Without the lock service, nobody can be elected.';
-    return { because: [service, because(text)], remedies: [ending(service, leadsSooner(service.label))] };
+    return { because: [service, because(text)], remedies: [toRemedy(service, leadsSooner(service.label))] };
   }
   const all = getCoordinators(run.run.end.parameters);
-  const out = all.flatMap((one) => isOut(one, run) ?? []);
+  const out = all.flatMap((one) => findProcessObstacle(one, run) ?? []);
   if (all.length < 2 || out.length < all.length) return undefined;
-  const text = `${capital(them(all, run.name))} are all down or paused.`;
+  const text = `${capitalise(formatProcesses(all, run.name))} are all down or paused.`;
   const last = out.toSorted((one, other) => other.on[0]!.id - one.on[0]!.id)[0]!;
   return {
     because: [because(text, ...out.flatMap(({ on }) => on)), last],
-    remedies: out.map((one) => ending(one, leadsSooner(one.label))),
+    remedies: out.map((one) => toRemedy(one, leadsSooner(one.label))),
   };
 }
 
@@ -38,15 +38,15 @@ const leadsSooner =
   (label: string): Remedy<LeaderElection>['proves'] =>
   (other, asItIs) => {
     const acted = other.last('commandGiven')!;
-    const next = (one: Run) => gapAt(one, acted.atMicros)?.ended;
+    const next = (one: Run) => findGapAt(one, acted.atMicros)?.ended;
     const [then, without] = [next(other), next(asItIs())?.atMicros ?? Number.POSITIVE_INFINITY];
     if (then === undefined || then.atMicros > without - 100_000) return undefined;
-    return `${label}, and ${other.name(then.address)} leads ${later((then.atMicros - acted.atMicros) / 1_000)}.`;
+    return `${label}, and ${other.name(then.address)} leads ${formatDelay((then.atMicros - acted.atMicros) / 1_000)}.`;
   };
 
-export function whyNobodyLed(gap: Gap, run: Run): Reason<LeaderElection> {
-  const ms = gapMs(gap);
-  const question = ms === undefined ? 'Why does nobody lead?' : `Why did nobody lead for ${span(ms)}?`;
+export function whyNobodyLed(gap: LeaderlessGap, run: Run): Reason<LeaderElection> {
+  const ms = getGapMs(gap);
+  const question = ms === undefined ? 'Why does nobody lead?' : `Why did nobody lead for ${formatSpan(ms)}?`;
   const { began } = gap;
   const stuck = gap.ended === undefined ? nobodyCan(run) : undefined;
   if (stuck !== undefined) return { question, ...stuck };
@@ -63,25 +63,25 @@ export function whyNobodyLed(gap: Gap, run: Run): Reason<LeaderElection> {
   return { question, because: [...end, whyNoOtherLed(began, gap.ended, run)], remedies: sooner(gap, end, run) };
 }
 
-function beforeTheFirst(run: Run): readonly (Because | undefined)[] {
+function beforeTheFirst(run: Run): readonly (ExplanationSentence | undefined)[] {
   const asked = run.first('campaigned');
   const service = run.last(['crashed', 'paused', 'restarted', 'resumed'], ({ address }) => address === LOCK_SERVICE);
   return [
     because('The run has just begun, and no coordinator has led yet.'),
     service?.kind === 'crashed' || service?.kind === 'paused' ? run.fault(service) : undefined,
-    asked && because(`${run.nameFirst(asked.address)} was the first that tried to lead, ${moment(asked)}.`, asked),
+    asked && because(`${run.nameFirst(asked.address)} was the first that tried to lead, ${timeLink(asked)}.`, asked),
   ];
 }
 
 /** Why the last leader leads no more, the fault behind it first. */
-export function howItEnded(began: Entry, run: Run): readonly Because[] {
+export function howItEnded(began: Entry, run: Run): readonly ExplanationSentence[] {
   if (began.kind !== 'leadershipEnded') return [run.fault(began)];
   const name = run.nameFirst(began.address);
   const what = holding(run);
   switch (began.data.because) {
     case 'released': {
       const released = releaseOf(began, run);
-      const stopped = `${run.isOwn(began) ? `You shut down ${run.name(began.address)}` : `${name} shut down`} ${moment(began)}`;
+      const stopped = `${run.isOwn(began) ? `You shut down ${run.name(began.address)}` : `${name} shut down`} ${timeLink(began)}`;
       return [
         because(
           released === undefined ? `${stopped}.` : `${stopped}, and ${RELEASES[strategyOf(run)]} first.`,
@@ -94,15 +94,15 @@ export function howItEnded(began: Entry, run: Run): readonly Because[] {
       // The timer had started when it sent the last renewal that was answered.
       const silence = silenceBefore(began, run);
       const fault = between(began.address, LOCK_SERVICE, silence.sinceMicros, began.atMicros, run);
-      const stepped = because(`${name} couldn’t renew its ${what}, and stepped down ${moment(began)}.`, began);
+      const stepped = because(`${name} couldn’t renew its ${what}, and stepped down ${timeLink(began)}.`, began);
       return [...(fault === undefined ? [] : [fault]), { ...stepped, silence }];
     }
     case 'rule':
-      return [because(`The rule said ${moment(began)} that ${run.name(began.address)} might no longer act.`, began)];
+      return [because(`The rule said ${timeLink(began)} that ${run.name(began.address)} might no longer act.`, began)];
     case 'lost':
-      return [because(`${name} heard ${moment(began)} that it no longer held the ${what}, and stepped down.`, began)];
+      return [because(`${name} heard ${timeLink(began)} that it no longer held the ${what}, and stepped down.`, began)];
     default:
-      return [because(`${name} heard of another leader ${moment(began)}, and stepped down.`, began)];
+      return [because(`${name} heard of another leader ${timeLink(began)}, and stepped down.`, began)];
   }
 }
 
@@ -123,7 +123,7 @@ function releaseOf(began: Entry, run: Run): Entry | undefined {
 }
 
 /** Why no other one took over at once. */
-function whyNoOtherLed(began: Entry, ended: Entry | undefined, run: Run): Because | undefined {
+function whyNoOtherLed(began: Entry, ended: Entry | undefined, run: Run): ExplanationSentence | undefined {
   const { strategy, coordinators } = run.story.parameters;
   if (strategy === 'static')
     return because(
@@ -140,12 +140,12 @@ function whyNoOtherLed(began: Entry, ended: Entry | undefined, run: Run): Becaus
       kept,
     );
   if (ended?.address === began.address)
-    return because(`Nobody had taken over yet, and it led again ${moment(ended)}.`, ended);
+    return because(`Nobody had taken over yet, and it led again ${timeLink(ended)}.`, ended);
   return isElectedByService(run) ? whatTheServiceWaitedFor(began, ended, run) : whenTheyMissedIt(began, ended, run);
 }
 
 /** All others had crashed or were paused when the last leader went. */
-function othersDown(began: Entry, run: Run): Because | undefined {
+function othersDown(began: Entry, run: Run): ExplanationSentence | undefined {
   const others = getCoordinators(run.story.parameters).filter((one) => one !== began.address);
   const faults = others.flatMap((other) => {
     const kinds = ['crashed', 'restarted', 'paused', 'resumed'] as const;
@@ -153,7 +153,10 @@ function othersDown(began: Entry, run: Run): Because | undefined {
     return last?.kind === 'crashed' || last?.kind === 'paused' ? [last] : [];
   });
   if (faults.length < others.length) return undefined;
-  return because(`${capital(them(others, run.name))} ${others.length === 1 ? 'was' : 'were'} down already.`, ...faults);
+  return because(
+    `${capitalise(formatProcesses(others, run.name))} ${others.length === 1 ? 'was' : 'were'} down already.`,
+    ...faults,
+  );
 }
 
 /** The last renewal of a leader that has stepped down. The one by which it leads again does not count, nor any on its way. */
@@ -168,21 +171,21 @@ function keptFor(began: Entry, ended: Entry | undefined, run: Run): Entry | unde
 }
 
 /** Without a lock service the others notice only that the heartbeats are missing. */
-function whenTheyMissedIt(began: Entry, ended: Entry | undefined, run: Run): Because {
+function whenTheyMissedIt(began: Entry, ended: Entry | undefined, run: Run): ExplanationSentence {
   const suspicion = run.first('leaderSuspected', ({ id, data }) => id > began.id && data.who === began.address);
   if (suspicion === undefined)
     return ended === undefined
       ? because('The others can’t see that: they wait for its next heartbeat.')
-      : because(`${run.nameFirst(ended.address)} took the lead ${moment(ended)}.`, ended);
+      : because(`${run.nameFirst(ended.address)} took the lead ${timeLink(ended)}.`, ended);
   const silence = silenceBefore(suspicion, run);
   const did = run.story.parameters.strategy === 'bully' ? 'held an election' : 'took over';
   const who = run.name(suspicion.address);
-  const text = `The others can’t see that: ${who} ${did} after ${span(quietMs(silence))} without a heartbeat.`;
+  const text = `The others can’t see that: ${who} ${did} after ${formatSpan(quietMs(silence))} without a heartbeat.`;
   return { ...because(text, suspicion, ended), silence };
 }
 
 /** The lock service had chosen another one, which could not lead. */
-function chosenInVain(began: Entry, ended: Entry | undefined, run: Run): Because | undefined {
+function chosenInVain(began: Entry, ended: Entry | undefined, run: Run): ExplanationSentence | undefined {
   const granted = run.last(
     'leaseGranted',
     ({ id, data }) => id > began.id && id < (ended?.id ?? Number.POSITIVE_INFINITY) && data.holder !== ended?.address,
@@ -193,11 +196,11 @@ function chosenInVain(began: Entry, ended: Entry | undefined, run: Run): Because
   if (fault === undefined) return undefined;
   const kind = fault.on[0]?.kind;
   const but = kind === 'crashed' ? 'it had crashed' : kind === 'paused' ? 'it was paused' : 'couldn’t reach it';
-  const text = `The lock service chose ${run.name(chosen)} ${moment(granted)}, but ${but}.`;
+  const text = `The lock service chose ${run.name(chosen)} ${timeLink(granted)}, but ${but}.`;
   return because(text, granted, ...fault.on);
 }
 
-function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Run): Because {
+function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Run): ExplanationSentence {
   const { address } = began;
   const isDuring = ({ id }: Entry) => id > began.id && id < (ended?.id ?? Number.POSITIVE_INFINITY);
   const what = holding(run);
@@ -223,11 +226,11 @@ function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Ru
       run.first('leaseRenewed', ({ id, data }) => id > one.id && data.holder === address) === undefined,
   );
   if (expired === undefined) return because(`The others can’t see that: they wait until its ${what} has run out.`);
-  const later = span(msOf(expired) - msOf(began));
+  const later = formatSpan(msOf(expired) - msOf(began));
   const delay = run.first('lockDelayBegan', isDuring);
   if (delay !== undefined) {
     const keeps = run.first('lockDelayEnded', ({ id }) => id > delay.id) === undefined ? 'keeps' : 'kept';
-    const forMs = span(delay.data.forMs);
+    const forMs = formatSpan(delay.data.forMs);
     return because(
       `Its session ran out ${later} later, and then the lock delay ${keeps} the lock closed for ${forMs}.`,
       expired,
@@ -242,18 +245,19 @@ function whatTheServiceWaitedFor(began: Entry, ended: Entry | undefined, run: Ru
   );
 }
 
-const afterTheFirst = (run: Run): readonly Gap[] => gapsOf(run).filter(({ began }) => began !== undefined);
+const afterTheFirst = (run: Run): readonly LeaderlessGap[] =>
+  getLeaderlessGaps(run).filter(({ began }) => began !== undefined);
 
 /** For how long nobody led up to a moment, in all. */
 const leaderlessMs = (run: Run, untilMicros: Micros): number =>
-  gapsOf(run)
+  getLeaderlessGaps(run)
     .filter(({ began }) => (began?.atMicros ?? 0) < untilMicros)
     .map(({ began, ended }) => Math.min(ended?.atMicros ?? untilMicros, untilMicros) - (began?.atMicros ?? 0))
     .reduce((sum, one) => sum + one, 0);
 
 /** Settings with which somebody leads again sooner after the same trouble, and no healthy leader is replaced. */
-function sooner(gap: Gap, end: readonly Because[], run: Run): readonly Remedy<LeaderElection>[] {
-  const ms = gapMs(gap);
+function sooner(gap: LeaderlessGap, end: readonly ExplanationSentence[], run: Run): readonly Remedy<LeaderElection>[] {
+  const ms = getGapMs(gap);
   const troubleMicros = Math.min(...end.flatMap(({ on }) => on.map(({ atMicros }) => atMicros)));
   return changesFor(gap, run).map(({ set, label, words }) => ({
     set,
@@ -261,18 +265,18 @@ function sooner(gap: Gap, end: readonly Because[], run: Run): readonly Remedy<Le
     proves(other) {
       const gaps = afterTheFirst(other);
       const same = gaps.find(({ began }) => began!.atMicros >= troubleMicros);
-      const otherMs = same && gapMs(same);
+      const otherMs = same && getGapMs(same);
       if (otherMs === undefined || otherMs > 0.8 * (ms ?? Number.POSITIVE_INFINITY)) return undefined;
       if (leaderlessMs(other, run.untilMicros) >= leaderlessMs(run, run.untilMicros)) return undefined;
       if (gaps.length > afterTheFirst(run).length || other.run.broken.length > run.run.broken.length) return undefined;
       return ms === undefined
-        ? `${words}, another one would have led after ${span(otherMs)}.`
-        : `${words}, it would have taken ${span(otherMs)} instead of ${span(ms)}.`;
+        ? `${words}, another one would have led after ${formatSpan(otherMs)}.`
+        : `${words}, it would have taken ${formatSpan(otherMs)} instead of ${formatSpan(ms)}.`;
     },
   }));
 }
 
-function changesFor({ began, ended }: Gap, run: Run): readonly Change[] {
+function changesFor({ began, ended }: LeaderlessGap, run: Run): readonly Change[] {
   const { parameters } = run.story;
   const { strategy } = parameters;
   if (strategy === 'static')
@@ -292,7 +296,7 @@ function changesFor({ began, ended }: Gap, run: Run): readonly Change[] {
   };
   if (!isElectedByService(run)) {
     const failureTimeoutMs = parameters.failureTimeoutMs / 2;
-    return [withA(`failure timeout of ${span(failureTimeoutMs)}`, { failureTimeoutMs })];
+    return [withA(`failure timeout of ${formatSpan(failureTimeoutMs)}`, { failureTimeoutMs })];
   }
   const first = isStop ? [release] : [];
   if (strategy === 'lease') {
@@ -302,7 +306,7 @@ function changesFor({ began, ended }: Gap, run: Run): readonly Change[] {
     return [
       ...first,
       ...deadlines.map((renewDeadlineMs) =>
-        withA(`lease of ${span(leaseDurationMs)}`, { leaseDurationMs, renewDeadlineMs }),
+        withA(`lease of ${formatSpan(leaseDurationMs)}`, { leaseDurationMs, renewDeadlineMs }),
       ),
     ];
   }
@@ -313,6 +317,6 @@ function changesFor({ began, ended }: Gap, run: Run): readonly Change[] {
   return [
     ...first,
     ...(isDelayNeedless ? [noDelay] : []),
-    withA(`session timeout of ${span(sessionTimeoutMs)}`, { sessionTimeoutMs }),
+    withA(`session timeout of ${formatSpan(sessionTimeoutMs)}`, { sessionTimeoutMs }),
   ];
 }

@@ -1,12 +1,12 @@
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
-import { type Because, because, type Silence } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type Silence } from '../../telling/chronicle.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
-import { capital, moment, span } from '../../telling/wording.ts';
+import { capitalise, formatSpan, timeLink } from '../../telling/wording.ts';
 import type { Params } from './parameters.ts';
 import { getNumber, hasLockService, isJudgedByService, LOCK_SERVICE } from './protocol/index.ts';
 import { MAY_STILL_ACT } from './protocol/rules.ts';
-import { reignOf, reignsAt } from './reigns.ts';
+import { findLeadershipStart, getLeadershipStarts } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 
 /** The entry with which another coordinator took over. The `address` of a grant is replaced by its holder. */
@@ -24,7 +24,7 @@ export function between(
   sinceMicros: Micros,
   untilMicros: Micros,
   run: Run,
-): Because | undefined {
+): ExplanationSentence | undefined {
   const both = [run.missing(other, one, sinceMicros, untilMicros), run.missing(one, other, sinceMicros, untilMicros)];
   for (const how of ['down', 'paused', 'apart', 'lost'])
     for (const missing of both) if (missing.how === how) return missing;
@@ -60,20 +60,20 @@ export function silenceBefore(suspicion: Entry, run: Run): Silence {
 export const quietMs = ({ sinceMicros, untilMicros }: Silence): number => (untilMicros - sinceMicros) / 1_000;
 
 /** Why the old leader did not know that another one had taken over. */
-export function unaware(old: Address, rival: Takeover, run: Run): Because | undefined {
+export function unaware(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   const body = run.last(['paused', 'resumed'], ({ address, id }) => address === old && id < rival.id);
   if (body?.kind === 'paused') return run.fault(body);
   return isElectedByService(run) ? unrenewed(old, rival, run) : unheard(old, rival, run);
 }
 
 /** The others heard no heartbeat: what kept it away, if anything did, or that they heard none. */
-function unheard(old: Address, rival: Takeover, run: Run): Because | undefined {
+function unheard(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   const suspicion = suspicionOf(old, rival, run);
   return awayFrom(old, rival, run) ?? (suspicion && heardNothing(old, rival, suspicion, run));
 }
 
 /** What kept the heartbeats of the old leader from the next one. */
-function awayFrom(old: Address, rival: Takeover, run: Run): Because | undefined {
+function awayFrom(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   const suspicion = suspicionOf(old, rival, run);
   if (suspicion === undefined) return undefined;
   return between(old, rival.address, silenceBefore(suspicion, run).sinceMicros, rival.atMicros, run);
@@ -81,7 +81,7 @@ function awayFrom(old: Address, rival: Takeover, run: Run): Because | undefined 
 
 /** The suspicion that ended in another leader; undefined if nobody missed the old one. */
 function suspicionOf(old: Address, rival: Takeover, run: Run): Entry | undefined {
-  const began = reignOf(old, run, rival.id);
+  const began = findLeadershipStart(old, run, rival.id);
   const isIt = ({ data, id }: Entry<'leaderSuspected'>) => data.who === old && id < rival.id && id > (began?.id ?? 0);
   return (
     run.last('leaderSuspected', (one) => isIt(one) && one.address === rival.address) ??
@@ -89,22 +89,22 @@ function suspicionOf(old: Address, rival: Takeover, run: Run): Entry | undefined
   );
 }
 
-function heardNothing(old: Address, rival: Takeover, suspicion: Entry, run: Run): Because {
+function heardNothing(old: Address, rival: Takeover, suspicion: Entry, run: Run): ExplanationSentence {
   const { address } = suspicion;
   const told = run.get(suspicion.causeId);
   if (told?.kind === 'commanded') {
     const who = run.isOwn(told) ? `You told ${run.name(address)}` : `${run.nameFirst(address)} was told`;
-    return because(`${who} to lead ${moment(told)}, although ${run.name(old)} was up.`, told, rival);
+    return because(`${who} to lead ${timeLink(told)}, although ${run.name(old)} was up.`, told, rival);
   }
   const silence = silenceBefore(suspicion, run);
-  const quiet = `heard nothing from it for ${span(quietMs(silence))}`;
+  const quiet = `heard nothing from it for ${formatSpan(quietMs(silence))}`;
   const then = address === rival.address ? ', and took over' : '';
   const text = `${run.nameFirst(old)} was up, but ${run.name(address)} ${quiet}${then}.`;
   return { ...because(text, suspicion, rival), silence };
 }
 
 /** Its renewals failed, or came too late, and it did not stop in time. */
-function unrenewed(old: Address, rival: Takeover, run: Run): Because | undefined {
+function unrenewed(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   const { leaderStopsAtDeadline } = run.story.parameters;
   const renewed = run.last('leaseRenewed', ({ data, id }) => data.holder === old && id < rival.id);
   const fault = between(old, LOCK_SERVICE, renewed?.atMicros ?? 0, rival.atMicros, run);
@@ -135,7 +135,7 @@ export type Change = { readonly set: Partial<Params>; readonly label: string; re
 /** "Lease of 2 seconds" on the button, "With a lease of 2 seconds" in the sentence. */
 export const withA = (what: string, set: Partial<Params>): Change => ({
   set,
-  label: capital(what),
+  label: capitalise(what),
   words: `With a ${what}`,
 });
 
@@ -151,7 +151,7 @@ export function changesAgainstTwo(old: Address, rival: Takeover, run: Run): read
     // More time helps against late heartbeats. Behind a broken link it only puts off the trouble.
     if (awayFrom(old, rival, run) !== undefined) return [lease];
     const timeoutMs = 1_000 * Math.ceil((2 * failureTimeoutMs) / 1_000);
-    return [withA(`failure timeout of ${span(timeoutMs)}`, { failureTimeoutMs: timeoutMs }), lease];
+    return [withA(`failure timeout of ${formatSpan(timeoutMs)}`, { failureTimeoutMs: timeoutMs }), lease];
   }
   if (!leaderStopsAtDeadline)
     return [
@@ -164,7 +164,7 @@ export function changesAgainstTwo(old: Address, rival: Takeover, run: Run): read
   const { ppm } = clockOf(old, run, rival.id);
   const renewDeadlineMs = Math.floor((leaseDurationMs * ppm) / TRUE_RATE_PPM / 500) * 500;
   if (ppm === TRUE_RATE_PPM || renewDeadlineMs === 0) return [];
-  return [withA(`renew deadline of ${span(renewDeadlineMs)}`, { renewDeadlineMs })];
+  return [withA(`renew deadline of ${formatSpan(renewDeadlineMs)}`, { renewDeadlineMs })];
 }
 
 /** Only one leader at a time: the other run has a leader too, and never two. */
@@ -179,18 +179,18 @@ const onlyOne = (rival: Takeover, { set, label, words }: Change): Remedy<LeaderE
 });
 
 /** How another one came to lead although the old leader was there. */
-export function tookOver(rival: Takeover, run: Run, withToken = false): Because {
+export function tookOver(rival: Takeover, run: Run, withToken = false): ExplanationSentence {
   const name = run.name(rival.address);
   const token = withToken ? `, with token ${rival.data.token}` : '';
   const text = rival.kind === 'leaseGranted' ? `the lock service gave the lease to ${name}` : `${name} took the lead`;
-  return because(`Meanwhile ${text} ${moment(rival)}${token}.`, rival);
+  return because(`Meanwhile ${text} ${timeLink(rival)}${token}.`, rival);
 }
 
 /** Bully algorithm: the highest number takes over as soon as it is back. */
-function outranks(old: Address, rival: Takeover, run: Run): Because | undefined {
+function outranks(old: Address, rival: Takeover, run: Run): ExplanationSentence | undefined {
   if (run.story.parameters.strategy !== 'bully' || getNumber(rival.address) < getNumber(old)) return undefined;
   const name = run.nameFirst(rival.address);
-  return because(`${name} has a higher number than ${run.name(old)}, so it took over ${moment(rival)}.`, rival);
+  return because(`${name} has a higher number than ${run.name(old)}, so it took over ${timeLink(rival)}.`, rival);
 }
 
 /** Two coordinators think that they lead: the old one, and the one that has taken over. */
@@ -217,10 +217,10 @@ export function whyTwoLead(old: Address, rival: Takeover, run: Run): Reason<Lead
 
 /** This coordinator begins or continues to lead while another one leads. */
 export function clashAt(entry: Takeover | Entry<'resumed'>, run: Run): Reason<LeaderElection> | undefined {
-  const others = reignsAt(run, entry.id).filter(({ address }) => address !== entry.address);
+  const others = getLeadershipStarts(run, entry.id).filter(({ address }) => address !== entry.address);
   const newest = others.at(-1);
   if (newest === undefined) return undefined;
   if (entry.kind !== 'resumed') return whyTwoLead(newest.address, entry, run);
-  const own = reignsAt(run, entry.id).find(({ address }) => address === entry.address);
+  const own = getLeadershipStarts(run, entry.id).find(({ address }) => address === entry.address);
   return own !== undefined && own.id < newest.id ? whyTwoLead(entry.address, newest, run) : undefined;
 }

@@ -1,14 +1,13 @@
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address } from '../../kernel/types.ts';
-import { cutOffInTurn, cutOffRange } from '../../scenarios/cutOffInTurn.ts';
+import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffInTurn.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import { pressToSet } from '../../scenarios/pressToSet.ts';
 import type { StageAction } from '../../scenarios/types.ts';
-import { resolveRoleOfReplicatedQueue } from './roles.ts';
+import { resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftView, ReplicatedQueue } from './types.ts';
 
-const findLeaderAddress = (view: RaftView): Address | undefined =>
-  resolveRoleOfReplicatedQueue('leader', view, () => 0);
+const findLeaderAddress = (view: RaftView): Address | undefined => resolveReplicatedQueueRole('leader', view, () => 0);
 
 const getServerAddresses = (view: RaftView): readonly Address[] =>
   getProcesses(view, 'server').map(({ address }) => address);
@@ -49,7 +48,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
       'No message gets from these servers to the others, or back. The leader comes first, then its neighbours. Client 1 is on their side.',
     range: (view) => cutOffRange(getServerAddresses(view), view),
     sides(view, count) {
-      const servers = cutOffInTurn(getServerAddresses(view), view, findLeaderAddress(view)).slice(0, count);
+      const servers = getCutOffOrder(getServerAddresses(view), view, findLeaderAddress(view)).slice(0, count);
       return [[...servers, ...(view.process('client-1') === undefined ? [] : ['client-1'])], ['rest']];
     },
   },

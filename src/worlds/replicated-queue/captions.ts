@@ -3,7 +3,7 @@ import type { Address } from '../../kernel/types.ts';
 import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { msOf } from '../../telling/story.ts';
-import { capital, listed, span, them } from '../../telling/wording.ts';
+import { capitalise, formatList, formatProcesses, formatSpan } from '../../telling/wording.ts';
 import {
   canDecide,
   leadersOf,
@@ -15,7 +15,14 @@ import {
   termAt,
 } from './protocol/index.ts';
 import { IS_COMMITTED } from './protocol/rules.ts';
-import { asked, getKey, getReturnedValue, invocationOf, newerThan, operationOf } from './requests.ts';
+import {
+  findInvocation,
+  findMissedWrite,
+  findOperation,
+  getKey,
+  getReturnedValue,
+  summarizeOperation,
+} from './requests.ts';
 import type { RaftLiveStory, RaftStory, RaftTraceEntry, ReplicatedQueue, RequestTraceEntry } from './types.ts';
 
 const line = createLineBuilder<ReplicatedQueue>();
@@ -61,7 +68,7 @@ const isServed = (client: Address, { view }: RaftLiveStory): boolean =>
   reachedBy(client, view).some((server) => canDecide(server, view));
 
 const waitMs = (returned: RequestTraceEntry, story: RaftStory): number => {
-  const invoked = invocationOf(returned, story);
+  const invoked = findInvocation(returned, story);
   return invoked === undefined ? 0 : msOf(returned) - msOf(invoked);
 };
 /** Whether somebody had to ask again, because no answer came. */
@@ -121,8 +128,8 @@ export const lines: readonly Line[] = [
     },
     say({ leaders, term }, name) {
       if (leaders.length === 0) return 'No server leads yet.';
-      if (leaders.length > 1) return `${capital(them(leaders, name))} think that they lead.`;
-      return `${capital(name(leaders[0]))} leads term ${term}.`;
+      if (leaders.length > 1) return `${capitalise(formatProcesses(leaders, name))} think that they lead.`;
+      return `${capitalise(name(leaders[0]))} leads term ${term}.`;
     },
   }),
   // The question before a vote and the vote itself are one story.
@@ -164,7 +171,7 @@ export const lines: readonly Line[] = [
       return claim(isHeard ? 'leaderUnheard' : 'leaderGone');
     },
     say({ who, term, why, reached, leader }, name) {
-      const asking = capital(them(who, name));
+      const asking = capitalise(formatProcesses(who, name));
       const timer = `The timer of ${name(who[0])} runs out first.`;
       switch (why) {
         case 'asTold':
@@ -172,7 +179,7 @@ export const lines: readonly Line[] = [
         case 'together':
           return `${asking} ask for votes at the same time.`;
         case 'cutOff':
-          return `${asking} asks for votes, but reaches ${reached.length === 0 ? 'nobody' : `only ${them(reached, name)}`}.`;
+          return `${asking} asks for votes, but reaches ${reached.length === 0 ? 'nobody' : `only ${formatProcesses(reached, name)}`}.`;
         case 'removed':
           return `${asking} is no longer a member, but nobody told it: it asks for votes.`;
         case 'afterNobodyWon':
@@ -208,10 +215,10 @@ export const lines: readonly Line[] = [
     say({ who, term, votes, unaware }, name) {
       const leads = `leads term ${term}.`;
       if (unaware.length > 0)
-        return `${capital(name(who))} ${leads} ${capital(them(unaware, name))} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} noticed.`;
+        return `${capitalise(name(who))} ${leads} ${capitalise(formatProcesses(unaware, name))} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} noticed.`;
       return votes.length === 0
-        ? `${capital(name(who))} ${leads}`
-        : `${capital(them(votes, name))} vote${votes.length === 1 ? 's' : ''} for ${name(who)}. It ${leads}`;
+        ? `${capitalise(name(who))} ${leads}`
+        : `${capitalise(formatProcesses(votes, name))} vote${votes.length === 1 ? 's' : ''} for ${name(who)}. It ${leads}`;
     },
   }),
   line({
@@ -231,7 +238,7 @@ export const lines: readonly Line[] = [
       return { gapMs: gapBefore(entry, story)!, handoverMs: isHandover ? msOf(entry) - msOf(handover!) : null };
     },
     say: ({ gapMs, handoverMs }) =>
-      handoverMs !== null ? `The handover took ${span(handoverMs)}.` : `Nobody led for ${span(gapMs)}.`,
+      handoverMs !== null ? `The handover took ${formatSpan(handoverMs)}.` : `Nobody led for ${formatSpan(gapMs)}.`,
   }),
   line({
     id: 'stepsDown',
@@ -251,7 +258,7 @@ export const lines: readonly Line[] = [
       };
     },
     say({ who, because, newTerm, waitsForDisk }, name) {
-      const leader = capital(name(who));
+      const leader = capitalise(name(who));
       if (because === 'quorumLost' && waitsForDisk)
         return `${leader} gets no answers, because its messages wait for its disk. It steps down.`;
       if (because === 'quorumLost') return `${leader} can’t reach a majority, and steps down.`;
@@ -285,11 +292,13 @@ export const lines: readonly Line[] = [
         })
         .map((one) => commandOf(one, story));
       const [command] = commands;
-      const isOne = command !== undefined && commands.every((one) => one && asked(one) === asked(command));
-      return { who: who(entries), from, to, isCommitted: false, command: isOne ? asked(command) : null };
+      const isOne =
+        command !== undefined &&
+        commands.every((one) => one && summarizeOperation(one) === summarizeOperation(command));
+      return { who: who(entries), from, to, isCommitted: false, command: isOne ? summarizeOperation(command) : null };
     },
     say({ who, from, to, isCommitted, command }, name) {
-      const names = capital(them(who, name));
+      const names = capitalise(formatProcesses(who, name));
       const deletes = who.length === 1 ? 'deletes' : 'delete';
       if (isCommitted) return `${names} deletes entry ${from}, although it was committed.`;
       if (command !== null) return `${names} ${deletes} ${command}: it was never committed.`;
@@ -309,11 +318,11 @@ export const lines: readonly Line[] = [
       const { address, data } = entry!;
       if (story.body(address) !== 'up' || canDecide(address, story.view)) return undefined;
       const command = commandOf(entry!, story);
-      const what = command === undefined ? `entry ${data.index}` : asked(command);
+      const what = command === undefined ? `entry ${data.index}` : summarizeOperation(command);
       return { who: address, index: data.index, what, near: othersReachedBy(address, story) };
     },
     say: ({ who, what, near }, name) =>
-      `${capital(name(who))} writes down ${what}. ${near.length === 0 ? 'Nobody else' : `Only ${them(near, name)}`} can copy it: no majority.`,
+      `${capitalise(name(who))} writes down ${what}. ${near.length === 0 ? 'Nobody else' : `Only ${formatProcesses(near, name)}`} can copy it: no majority.`,
   }),
   line({
     id: 'firstCommit',
@@ -349,7 +358,7 @@ export const lines: readonly Line[] = [
     most: 1,
     figures: ['jobs'],
     weight: (entry, story) =>
-      operationOf(entry, story)?.op === 'register' || story.trigger(entry)?.kind !== 'timerFired' ? 0 : 3,
+      findOperation(entry, story)?.op === 'register' || story.trigger(entry)?.kind !== 'timerFired' ? 0 : 3,
     claim(entries, story) {
       const { address, data } = entries.at(-1)!;
       const isOver = story.last(
@@ -358,7 +367,7 @@ export const lines: readonly Line[] = [
       );
       return isOver ? undefined : { who: address, number: data.number };
     },
-    say: ({ who }, name) => `${capital(name(who))} gets no answer, and asks again.`,
+    say: ({ who }, name) => `${capitalise(name(who))} gets no answer, and asks again.`,
   }),
   line({
     id: 'unknown',
@@ -368,9 +377,9 @@ export const lines: readonly Line[] = [
     most: 1,
     figures: ['operations'],
     claim([entry], story) {
-      const operation = operationOf(entry!, story);
+      const operation = findOperation(entry!, story);
       const op = operation?.op === 'submit' || operation?.op === 'write' ? operation.op : 'other';
-      return { who: entry!.address, op, what: operation === undefined ? '' : asked(operation) };
+      return { who: entry!.address, op, what: operation === undefined ? '' : summarizeOperation(operation) };
     },
     say({ who, op, what }, name) {
       const question =
@@ -379,7 +388,7 @@ export const lines: readonly Line[] = [
           : op === 'write'
             ? `Was ${what} written`
             : 'Was its request carried out';
-      return `${capital(name(who))} gives up. ${question}? It will never know.`;
+      return `${capitalise(name(who))} gives up. ${question}? It will never know.`;
     },
   }),
   line({
@@ -388,20 +397,20 @@ export const lines: readonly Line[] = [
     key: ({ address }) => address,
     figures: ['reads'],
     weight: (entry, story) =>
-      operationOf(entry, story)?.op === 'read' &&
+      findOperation(entry, story)?.op === 'read' &&
       entry.data.status === 'ok' &&
-      (newerThan(entry, story) !== undefined || story.scenario.headline === 'reads')
+      (findMissedWrite(entry, story) !== undefined || story.scenario.headline === 'reads')
         ? 4
         : 0,
     claim(entries, story) {
       const entry = entries.at(-1)!;
       const value = getReturnedValue(entry) ?? 'nothing';
-      const newer = newerThan(entry, story);
-      const key = getKey(operationOf(entry, story));
+      const newer = findMissedWrite(entry, story);
+      const key = getKey(findOperation(entry, story));
       return { who: entry.address, key, value, ...(newer !== undefined && { newer }) };
     },
     say: ({ who, key, value, newer }, name) =>
-      `${capital(name(who))} reads ${key} = ${value}.${newer === undefined ? '' : ` But ${key} = ${newer} is already confirmed.`}`,
+      `${capitalise(name(who))} reads ${key} = ${value}.${newer === undefined ? '' : ` But ${key} = ${newer} is already confirmed.`}`,
   }),
   // A write that succeeds is news after something had broken, and where its time is what one watches.
   line({
@@ -412,7 +421,7 @@ export const lines: readonly Line[] = [
     figures: ['latency'],
     weight: (entry, story) =>
       entry.data.status === 'ok' &&
-      operationOf(entry, story)?.op === 'write' &&
+      findOperation(entry, story)?.op === 'write' &&
       (lastTrouble(story) !== undefined || story.scenario.headline === 'latency')
         ? 3
         : 0,
@@ -435,8 +444,8 @@ export const lines: readonly Line[] = [
     },
     say({ who, reached, of, waitedMs, isFirst }, name) {
       const enough = reached < of ? `: ${reached} of ${of} servers are enough` : '';
-      const waited = waitedMs === null ? '' : `, after ${span(waitedMs)}`;
-      return `${capital(name(who))}’s write succeeds${isFirst ? enough || waited : waited || enough}.`;
+      const waited = waitedMs === null ? '' : `, after ${formatSpan(waitedMs)}`;
+      return `${capitalise(name(who))}’s write succeeds${isFirst ? enough || waited : waited || enough}.`;
     },
   }),
   line({
@@ -445,12 +454,12 @@ export const lines: readonly Line[] = [
     most: 1,
     figures: ['available', 'jobs'],
     weight(entry, story) {
-      const op = operationOf(entry, story)?.op ?? 'register';
+      const op = findOperation(entry, story)?.op ?? 'register';
       const isWork = op !== 'register' && op !== 'read' && op !== 'receive' && op !== 'write';
       return hasWaited(entry, story) && entry.data.status === 'ok' && isWork ? 3 : 0;
     },
     claim: ([entry], story) => ({ who: entry!.address, afterMs: waitMs(entry!, story) }),
-    say: ({ who, afterMs }, name) => `${capital(name(who))} has its answer, after ${span(afterMs)}.`,
+    say: ({ who, afterMs }, name) => `${capitalise(name(who))} has its answer, after ${formatSpan(afterMs)}.`,
   }),
   line({
     id: 'refused',
@@ -460,12 +469,12 @@ export const lines: readonly Line[] = [
     weight: ({ data }) => (data.status === 'ok' ? 0 : 4),
     claim([entry], story) {
       const from = getTriggerMessage(entry!, story)?.from;
-      const isRead = operationOf(entry!, story)?.op === 'read';
+      const isRead = findOperation(entry!, story)?.op === 'read';
       const isByLease = isRead && story.parameters.readMode === 'lease';
       return { who: entry!.address, isByLease, ...(from !== undefined && { from }) };
     },
     say: ({ who, from, isByLease }, name) =>
-      `${from === undefined ? 'The cluster' : capital(name(from))} refuses to answer ${name(who)}${isByLease ? ': its lease is over' : ''}.`,
+      `${from === undefined ? 'The cluster' : capitalise(name(from))} refuses to answer ${name(who)}${isByLease ? ': its lease is over' : ''}.`,
   }),
   // A read that is asked on the smaller side, and waits.
   line({
@@ -474,7 +483,7 @@ export const lines: readonly Line[] = [
     most: 1,
     gatherMs: 2_500,
     figures: ['reads'],
-    weight: (entry, story) => (operationOf(entry, story)?.op === 'read' && !isServed(entry.address, story) ? 3 : 0),
+    weight: (entry, story) => (findOperation(entry, story)?.op === 'read' && !isServed(entry.address, story) ? 3 : 0),
     claim([entry], story) {
       const isOver = story.last(
         ['operationReturned', 'operationUnknown'],
@@ -484,14 +493,14 @@ export const lines: readonly Line[] = [
         ? undefined
         : { who: entry!.address };
     },
-    say: ({ who }, name) => `${capital(name(who))} gets no answer: its side of the network has no majority.`,
+    say: ({ who }, name) => `${capitalise(name(who))} gets no answer: its side of the network has no majority.`,
   }),
   line({
     id: 'transfer',
     hears: ['transferStarted'],
     weight: () => 5,
     claim: ([entry]) => ({ from: entry!.address, to: entry!.data.to }),
-    say: ({ from, to }, name) => `${capital(name(from))} hands over to ${name(to)}.`,
+    say: ({ from, to }, name) => `${capitalise(name(from))} hands over to ${name(to)}.`,
   }),
   line({
     id: 'diskHangs',
@@ -510,7 +519,8 @@ export const lines: readonly Line[] = [
     hears: ['snapshotInstalled'],
     weight: () => 4,
     claim: ([entry]) => ({ who: entry!.address, from: entry!.data.from }),
-    say: ({ who, from }, name) => `${capital(name(who))} missed too much. It gets the whole state from ${name(from)}.`,
+    say: ({ who, from }, name) =>
+      `${capitalise(name(who))} missed too much. It gets the whole state from ${name(from)}.`,
   }),
   line({
     id: 'snapshots',
@@ -523,7 +533,7 @@ export const lines: readonly Line[] = [
       return { who: who(entries), lastIndex, deletedTo };
     },
     say({ who, deletedTo }, name) {
-      const [one, s] = who.length === 1 ? [capital(name(who[0])), 's'] : ['The servers', ''];
+      const [one, s] = who.length === 1 ? [capitalise(name(who[0])), 's'] : ['The servers', ''];
       const what = deletedTo === 0 ? `keep${s} the whole log` : `delete${s} the log up to entry ${deletedTo}`;
       return `${one} save${s} ${s === '' ? 'their' : 'its'} state and ${what}.`;
     },
@@ -539,11 +549,11 @@ export const lines: readonly Line[] = [
       return { voters, learners, ...(outgoing !== undefined && { outgoing }) };
     },
     say({ voters, learners, outgoing }, name) {
-      const numbers = (some: readonly Address[]): string => listed(some.map((one) => one.split('-').at(-1)!));
+      const numbers = (some: readonly Address[]): string => formatList(some.map((one) => one.split('-').at(-1)!));
       if (outgoing !== undefined)
         return 'The members change: for a moment, the old and the new majority must both agree.';
       if (learners.length > 0)
-        return `${capital(them(learners, name))} get${learners.length === 1 ? 's' : ''} the log first, and a vote later.`;
+        return `${capitalise(formatProcesses(learners, name))} get${learners.length === 1 ? 's' : ''} the log first, and a vote later.`;
       return `The members are now servers ${numbers(voters)}.`;
     },
   }),
@@ -555,6 +565,6 @@ export const lines: readonly Line[] = [
     weight: ({ data }, story) =>
       story.all('workSucceeded', (one) => one.data.jobId === data.jobId).length === 1 ? 4 : 0,
     claim: ([entry]) => ({ who: entry!.address, job: entry!.data.jobId }),
-    say: ({ who, job }, name) => `${capital(name(who))} starts on job ${job}, although it was done before.`,
+    say: ({ who, job }, name) => `${capitalise(name(who))} starts on job ${job}, although it was done before.`,
   }),
 ];

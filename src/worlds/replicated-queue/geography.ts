@@ -19,16 +19,16 @@ const INTERCONTINENTAL_LATENCY_MS: { readonly [pair: string]: number } = {
 };
 
 /** A process's continent in the `threeContinents` geography. */
-export function continentOf(address: Address): Continent {
+export function getContinent(address: Address): Continent {
   const { kind, number = 1 } = parseAddress(address);
   const continents = kind === 'server' ? SERVER_CONTINENTS : CLIENT_AND_WORKER_CONTINENTS;
   return continents[(number - 1) % continents.length]!;
 }
 
 /** The minimum one-way latency between two processes. */
-export function distanceMs(from: Address, to: Address, parameters: Params): number {
-  const source = continentOf(from);
-  const destination = continentOf(to);
+export function getBaseLatencyMs(from: Address, to: Address, parameters: Params): number {
+  const source = getContinent(from);
+  const destination = getContinent(to);
   if (parameters.geography !== 'threeContinents' || source === destination) return parameters.linkMs;
   return INTERCONTINENTAL_LATENCY_MS[source < destination ? `${source} ${destination}` : `${destination} ${source}`]!;
 }

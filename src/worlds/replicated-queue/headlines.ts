@@ -1,8 +1,12 @@
-import type { Figure } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/measure.ts';
 import { formatCounted } from '../../words/format.ts';
 
 /** Formats the headline above the stage from the current metric values. */
-export function headlineOfReplicatedQueue(id: string, metrics: ReadonlyMap<string, Figure>, isShort = false): string {
+export function formatReplicatedQueueHeadline(
+  id: string,
+  metrics: ReadonlyMap<string, MetricValue>,
+  isShort = false,
+): string {
   const value = (name: string) => metrics.get(name)?.value ?? 0;
   const count = (name: string) => String(value(name));
   const ms = (name: string) => `${Math.round(value(name))} ms`;
@@ -48,7 +52,7 @@ export function headlineOfReplicatedQueue(id: string, metrics: ReadonlyMap<strin
 }
 
 /** The headline for phones: fewer numbers, and the short names used on the stage. */
-function formatShortHeadline(id: string, metrics: ReadonlyMap<string, Figure>): string {
+function formatShortHeadline(id: string, metrics: ReadonlyMap<string, MetricValue>): string {
   const value = (name: string) => metrics.get(name)?.value ?? 0;
   const ms = (name: string) => `${Math.round(value(name))} ms`;
   switch (id) {

@@ -1,13 +1,13 @@
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address, KernelWorld, LinkConditions } from '../../kernel/types.ts';
-import { membersUnder } from '../../scenarios/cast.ts';
+import { createCastResolver } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
-import { distanceMs } from './geography.ts';
+import { getBaseLatencyMs } from './geography.ts';
 import type { Params } from './parameters.ts';
 import { replicatedQueueParameters } from './parameters.ts';
-import { performInReplicatedQueue } from './perform.ts';
-import { resolveRoleOfReplicatedQueue } from './roles.ts';
-import { startDisksOfReplicatedQueue } from './start.ts';
+import { performReplicatedQueueCommand } from './perform.ts';
+import { resolveReplicatedQueueRole } from './roles.ts';
+import { createReplicatedQueueStartDisks } from './start.ts';
 import type { ReplicatedQueue } from './types.ts';
 
 const listenersByParameter = new Map(
@@ -17,18 +17,18 @@ const listenersByParameter = new Map(
 /** The kernel's configuration for the replicated-queue world. */
 export const replicatedQueueKernelWorld: KernelWorld<ReplicatedQueue> = {
   id: 'replicated-queue',
-  cast: membersUnder(cast),
+  cast: createCastResolver(cast),
   link,
   diskSyncMicros,
-  startDisks: startDisksOfReplicatedQueue,
-  parameterHearers: (name) => listenersByParameter.get(name) ?? [],
-  resolveRole: resolveRoleOfReplicatedQueue,
-  perform: performInReplicatedQueue,
+  startDisks: createReplicatedQueueStartDisks,
+  parameterSubscribers: (name) => listenersByParameter.get(name) ?? [],
+  resolveRole: resolveReplicatedQueueRole,
+  perform: performReplicatedQueueCommand,
 };
 
 function link(from: Address, to: Address, parameters: Params): LinkConditions {
-  const minMicros = microsOfMs(distanceMs(from, to, parameters));
-  const jitterMicros = microsOfMs(parameters.linkJitterMs);
+  const minMicros = msToMicros(getBaseLatencyMs(from, to, parameters));
+  const jitterMicros = msToMicros(parameters.linkJitterMs);
   return {
     latency:
       jitterMicros === 0
@@ -43,5 +43,5 @@ function link(from: Address, to: Address, parameters: Params): LinkConditions {
 function diskSyncMicros(address: Address, parameters: Params, random: () => number): number {
   if (!address.startsWith('server')) return 0;
   const jitterMs = parameters.diskSyncJitterMs;
-  return microsOfMs(parameters.diskSyncMs + (jitterMs === 0 ? 0 : random() * jitterMs));
+  return msToMicros(parameters.diskSyncMs + (jitterMs === 0 ? 0 : random() * jitterMs));
 }

@@ -1,25 +1,25 @@
-import { initialOf, shortName } from '../../jobs/lanes.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
+import { abbreviateAddress, shortName } from '../../jobs/lanes.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { ReplicatedQueue } from './types.ts';
 
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */
 export const lanes: LaneDescription<ReplicatedQueue> = {
-  shortName: (address) => initialOf('server', address) ?? shortName(address),
+  shortName: (address) => abbreviateAddress('server', address) ?? shortName(address),
   standing({ kind, state, data }) {
     if (kind !== 'server') return undefined;
     const term = data!.disk.currentTerm;
-    if (state === 'leader') return { says: [`leads term ${term}`, `term ${term}`], hue: hueOfTerm(term) };
+    if (state === 'leader') return { says: [`leads term ${term}`, `term ${term}`], hue: getTermHue(term) };
     if (state === 'preCandidate') return { says: ['asks “could I win?”', '“could I win?”'], tone: 'suspect' };
     if (state !== 'candidate') return undefined;
     return { says: [`asks for votes in term ${term}`, 'asks for votes', 'asks'], tone: 'suspect' };
   },
   legend: [
-    { face: { form: 'dot', hue: hueOfTerm(1), isCourtesy: true }, says: 'heartbeat' },
-    { face: { form: 'capsule', label: '+1', hue: hueOfTerm(1) }, says: 'new entries' },
+    { face: { form: 'dot', hue: getTermHue(1), isCourtesy: true }, says: 'heartbeat' },
+    { face: { form: 'capsule', label: '+1', hue: getTermHue(1) }, says: 'new entries' },
     { face: { form: 'diamond', isHollow: true, isCourtesy: true }, says: '“could I win?”' },
-    { face: { form: 'diamond', hue: hueOfTerm(2) }, says: 'request for a vote' },
-    { face: { form: 'ballot', hue: hueOfTerm(2) }, says: 'vote' },
+    { face: { form: 'diamond', hue: getTermHue(2) }, says: 'request for a vote' },
+    { face: { form: 'ballot', hue: getTermHue(2) }, says: 'vote' },
   ],
   words: [
     { word: 'term', means: 'begins with each election' },

@@ -18,7 +18,7 @@ import type { RaftProcess, RaftView } from './types.ts';
 /**
  * An entry's status, as its server knows it. `kept`: on the disk of a crashed server, which has lost its commit index.
  */
-export type LogStanding = 'applied' | 'committed' | 'uncommitted' | 'kept';
+export type LogEntryStatus = 'applied' | 'committed' | 'uncommitted' | 'kept';
 
 /** One entry on one server. */
 export type LogCell = {
@@ -26,13 +26,13 @@ export type LogCell = {
   readonly term: Term;
   /** The entry's content as text, such as "write x=4". */
   readonly words: string;
-  readonly standing: LogStanding;
+  readonly standing: LogEntryStatus;
   /** False if the entry is only in memory, so that a crash would lose it. */
   readonly isOnDisk: boolean;
 };
 
 /** A recently overwritten entry, drawn struck through. */
-export type StruckCell = {
+export type DiscardedCell = {
   readonly index: LogIndex;
   /** Undefined if the entry was not recorded. */
   readonly term: Term | undefined;
@@ -40,7 +40,7 @@ export type StruckCell = {
 };
 
 /** The leader's replication progress for a follower (`nextIndex`, `matchIndex`; DISS Figure 3.1). */
-export type FollowerMarks = {
+export type FollowerProgressMarkers = {
   readonly nextIndex: LogIndex;
   readonly matchIndex: LogIndex;
   readonly mode: ProgressMode;
@@ -61,9 +61,9 @@ export type LogRow = {
   readonly lastApplied: LogIndex | undefined;
   /** Only the cells in the requested columns. */
   readonly cells: readonly LogCell[];
-  readonly struck: readonly StruckCell[];
+  readonly struck: readonly DiscardedCell[];
   /** Undefined for the leader itself, and when there is no leader. */
-  readonly marks: FollowerMarks | undefined;
+  readonly marks: FollowerProgressMarkers | undefined;
 };
 
 export type LogGrid = {
@@ -76,9 +76,13 @@ export type LogGrid = {
 };
 
 /** An inclusive range of log indexes. */
-export type Columns = { readonly from: LogIndex; readonly to: LogIndex };
+export type LogColumnRange = { readonly from: LogIndex; readonly to: LogIndex };
 
-export type Struck = { readonly discards: readonly Discard[]; readonly atMicros: Micros; readonly forMicros: Micros };
+export type DiscardWindow = {
+  readonly discards: readonly Discard[];
+  readonly atMicros: Micros;
+  readonly forMicros: Micros;
+};
 
 type ServerView = {
   readonly process: RaftProcess<'server'>;
@@ -93,7 +97,7 @@ export type LogPlan = Omit<LogGrid, 'rows'> & {
 };
 
 /** Computes the column range: from the first entry that any server still holds to the last entry of the longest log. */
-export function planLogGrid(view: RaftView | undefined, { discards, atMicros, forMicros }: Struck): LogPlan {
+export function planLogGrid(view: RaftView | undefined, { discards, atMicros, forMicros }: DiscardWindow): LogPlan {
   const servers = view === undefined ? [] : getProcesses(view, 'server').map(toServerView);
   const logs = servers.flatMap((item) => getDisplayedLog(item) ?? []);
   const discardedEnds = discards.filter((item) => isRecent(item, atMicros, forMicros)).map(({ to }) => to);
@@ -108,7 +112,7 @@ export function planLogGrid(view: RaftView | undefined, { discards, atMicros, fo
 }
 
 /** Builds the rows, with cells for the given columns. */
-export function logGrid(plan: LogPlan, columns: Columns, struck: Struck): LogGrid {
+export function buildLogGrid(plan: LogPlan, columns: LogColumnRange, struck: DiscardWindow): LogGrid {
   const { firstIndex, lastIndex, leader, servers } = plan;
   const progress = servers.find(({ process }) => process.address === leader)?.server?.leadership?.progress;
   const rows = servers.map((item): LogRow => {
@@ -155,13 +159,13 @@ function findLeader(servers: readonly ServerView[]): Address | undefined {
   return leader;
 }
 
-function toMarkers(progress: FollowerMarks | undefined): FollowerMarks | undefined {
+function toMarkers(progress: FollowerProgressMarkers | undefined): FollowerProgressMarkers | undefined {
   if (progress === undefined) return undefined;
   const { nextIndex, matchIndex, mode } = progress;
   return { nextIndex, matchIndex, mode };
 }
 
-function getCells(log: Log, { server, durable }: ServerView, { from, to }: Columns): readonly LogCell[] {
+function getCells(log: Log, { server, durable }: ServerView, { from, to }: LogColumnRange): readonly LogCell[] {
   const first = Math.max(from, log.snapshotIndex + 1);
   return entriesFrom(log, first, Math.max(0, to - first + 1)).map((entry) => ({
     index: entry.index,
@@ -172,7 +176,7 @@ function getCells(log: Log, { server, durable }: ServerView, { from, to }: Colum
   }));
 }
 
-function getEntryStatus(index: LogIndex, server: Server | undefined): LogStanding {
+function getEntryStatus(index: LogIndex, server: Server | undefined): LogEntryStatus {
   if (server === undefined) return 'kept';
   if (index <= server.lastApplied) return 'applied';
   return index <= server.commitIndex ? 'committed' : 'uncommitted';
@@ -191,10 +195,10 @@ function isRecent({ atMicros: since }: Discard, atMicros: Micros, forMicros: Mic
 /** If an index was overwritten more than once, the latest discard wins. */
 function getDiscardedCells(
   address: Address,
-  { from, to }: Columns,
-  { discards, atMicros, forMicros }: Struck,
-): StruckCell[] {
-  const byIndex = new Map<LogIndex, StruckCell>();
+  { from, to }: LogColumnRange,
+  { discards, atMicros, forMicros }: DiscardWindow,
+): DiscardedCell[] {
+  const byIndex = new Map<LogIndex, DiscardedCell>();
   for (const discard of discards) {
     if (discard.server !== address || !isRecent(discard, atMicros, forMicros)) continue;
     const known = new Map(discard.entries.map((entry) => [entry.index, entry]));

@@ -1,8 +1,8 @@
 import type { ClientReply, RaftMessage } from './protocol/index.ts';
-import { inWords, resultInWords } from './words.ts';
+import { formatOperation, formatResult } from './words.ts';
 
 /** A short title for a Raft message, such as "Entries 4 to 6, in term 3". */
-export function titleOfRaftMessage(message: RaftMessage): string {
+export function formatRaftMessage(message: RaftMessage): string {
   switch (message.kind) {
     case 'preVote':
       return `Would you vote for me in term ${message.term}?`;
@@ -32,10 +32,10 @@ export function titleOfRaftMessage(message: RaftMessage): string {
     case 'timeoutNow':
       return `Take over from term ${message.term}`;
     case 'request':
-      return `Request ${message.number}: ${inWords(message.operation)}`;
+      return `Request ${message.number}: ${formatOperation(message.operation)}`;
     case 'reply':
       return `Reply to request ${message.number}: ${REPLY_TEXTS[message.status]}${
-        message.status === 'ok' ? resultInWords(message.result) : ''
+        message.status === 'ok' ? formatResult(message.result) : ''
       }`;
   }
 }

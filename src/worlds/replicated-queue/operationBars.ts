@@ -1,16 +1,16 @@
 import type { Address, Micros } from '../../kernel/types.ts';
-import type { OperationSeen } from './measures/operations.ts';
+import type { ClientOperation } from './measures/operations.ts';
 
 /** The visible range of simulated time. */
 export type TimeWindow = { readonly fromMicros: Micros; readonly toMicros: Micros };
 
 /** An operation's status at the viewed time. */
-export type OperationLook = 'ok' | 'refused' | 'unknown' | 'open';
+export type OperationStatus = 'ok' | 'refused' | 'unknown' | 'open';
 
 /** An operation as a bar, in pixels from the window's left edge. */
 export type OperationBar = {
-  readonly operation: OperationSeen;
-  readonly look: OperationLook;
+  readonly operation: ClientOperation;
+  readonly look: OperationStatus;
   readonly x: number;
   readonly width: number;
   /** The row within the client's lane, from 0. Concurrent operations are stacked. */
@@ -22,7 +22,7 @@ export type OperationBar = {
 };
 
 /** A period in which a client got no reply. */
-export type Gap = {
+export type UnavailabilityGap = {
   readonly x: number;
   readonly width: number;
   readonly micros: Micros;
@@ -34,7 +34,7 @@ export type ClientLane = {
   readonly client: Address;
   readonly lines: number;
   readonly bars: readonly OperationBar[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly UnavailabilityGap[];
 };
 
 export type LanesOptions = {
@@ -58,7 +58,7 @@ export function windowAround(viewMicros: Micros, spanMicros: Micros): TimeWindow
   return { fromMicros, toMicros: fromMicros + spanMicros };
 }
 
-export function placeOf(micros: Micros, { fromMicros, toMicros }: TimeWindow, widthPx: number): number {
+export function timeToX(micros: Micros, { fromMicros, toMicros }: TimeWindow, widthPx: number): number {
   return ((micros - fromMicros) / (toMicros - fromMicros)) * widthPx;
 }
 
@@ -74,7 +74,7 @@ export function axisTicks({ fromMicros, toMicros }: TimeWindow, widthPx: number)
 
 /** One lane per client, in the order of `clients`. Omits everything after the viewed time. */
 export function operationLanes(
-  operations: readonly OperationSeen[],
+  operations: readonly ClientOperation[],
   clients: readonly Address[],
   options: LanesOptions,
 ): readonly ClientLane[] {
@@ -85,12 +85,12 @@ export function operationLanes(
   });
 }
 
-function getStatus({ end }: OperationSeen, viewMicros: Micros): OperationLook {
+function getStatus({ end }: ClientOperation, viewMicros: Micros): OperationStatus {
   return end === undefined || end.atMicros > viewMicros ? 'open' : end.kind;
 }
 
 function layOutBars(
-  operations: readonly OperationSeen[],
+  operations: readonly ClientOperation[],
   { window, widthPx, viewMicros }: LanesOptions,
 ): { readonly bars: readonly OperationBar[]; readonly lines: number } {
   const bars: OperationBar[] = [];
@@ -104,13 +104,13 @@ function layOutBars(
     const own = lines[line]!;
     own.freeMicros = look === 'open' ? Number.POSITIVE_INFINITY : endMicros;
     if (endMicros < window.fromMicros || operation.invokedMicros > window.toMicros) continue;
-    const from = Math.max(0, placeOf(operation.invokedMicros, window, widthPx));
-    const to = Math.min(widthPx, placeOf(endMicros, window, widthPx));
+    const from = Math.max(0, timeToX(operation.invokedMicros, window, widthPx));
+    const to = Math.min(widthPx, timeToX(endMicros, window, widthPx));
     const hasMark = endMicros <= window.toMicros && to - own.markX >= MIN_MARKER_SPACING_PX;
     if (hasMark) own.markX = to;
     const ticks = operation.retries
       .filter(({ atMicros }) => atMicros >= window.fromMicros && atMicros <= Math.min(endMicros, window.toMicros))
-      .map(({ atMicros }) => placeOf(atMicros, window, widthPx));
+      .map(({ atMicros }) => timeToX(atMicros, window, widthPx));
     const markX = hasMark ? to : undefined;
     bars.push({ operation, look, x: from, width: Math.max(MIN_BAR_WIDTH_PX, to - from), line, ticks, markX });
   }
@@ -122,7 +122,7 @@ function layOutBars(
  * first operation after the last reply, and ends with the next reply. With nothing pending, it ends when the last
  * operation was abandoned.
  */
-function findGaps(operations: readonly OperationSeen[], options: LanesOptions): readonly Gap[] {
+function findGaps(operations: readonly ClientOperation[], options: LanesOptions): readonly UnavailabilityGap[] {
   const { window, widthPx, viewMicros, timeoutMicros } = options;
   type Event = { readonly atMicros: Micros; readonly what: 'call' | 'answer' | 'gaveUp' };
   const events = operations.flatMap((item): Event[] => {
@@ -135,14 +135,14 @@ function findGaps(operations: readonly OperationSeen[], options: LanesOptions): 
   // At equal times, ends sort before calls.
   const isCall = ({ what }: Event) => (what === 'call' ? 1 : 0);
   events.sort((a, b) => a.atMicros - b.atMicros || isCall(a) - isCall(b));
-  const gaps: Gap[] = [];
+  const gaps: UnavailabilityGap[] = [];
   let sinceMicros: Micros | undefined;
   let lastMicros = 0;
   let open = 0;
   const close = (toMicros: Micros, isOpen: boolean) => {
     if (sinceMicros !== undefined && toMicros - sinceMicros > timeoutMicros) {
-      const x = Math.max(0, placeOf(sinceMicros, window, widthPx));
-      const end = Math.min(widthPx, placeOf(toMicros, window, widthPx));
+      const x = Math.max(0, timeToX(sinceMicros, window, widthPx));
+      const end = Math.min(widthPx, timeToX(toMicros, window, widthPx));
       if (end > x) gaps.push({ x, width: end - x, micros: toMicros - sinceMicros, isOpen });
     }
   };

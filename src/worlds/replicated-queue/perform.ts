@@ -1,7 +1,7 @@
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address, CommandOf, CommandOutcome } from '../../kernel/types.ts';
 import type { RaftCommand, ServerCommand, WorkloadCommand } from './protocol/index.ts';
-import { leaderOf, resolveRoleOfReplicatedQueue } from './roles.ts';
+import { findHighestTermLeader, resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';
 
 type CommandNamed<Verb extends RaftCommand['do']> = Extract<RaftCommand, { do: Verb }>;
@@ -9,13 +9,13 @@ type LeaderVerb = 'transfer' | 'addServer' | 'removeServer';
 type Resolve = (target: string) => RaftProcess | undefined;
 
 /** Routes a command of this world to a process, or says why nothing happens. */
-export function performInReplicatedQueue(
+export function performReplicatedQueueCommand(
   command: CommandOf<ReplicatedQueue>,
   view: RaftView,
   random: () => number,
 ): CommandOutcome {
   const resolve: Resolve = (target) => {
-    const address = view.process(target) ? target : resolveRoleOfReplicatedQueue(target, view, random);
+    const address = view.process(target) ? target : resolveReplicatedQueueRole(target, view, random);
     return address === undefined ? undefined : view.process(address);
   };
   switch (command.do) {
@@ -52,7 +52,7 @@ function routeToCluster(
     if (target.state === 'leader') return { missed: `${address} is the leader already` };
     return deliver(address, { do: 'elect' });
   }
-  const leader = leaderOf(getProcesses(view, 'server').filter(({ status }) => status !== 'crashed'));
+  const leader = findHighestTermLeader(getProcesses(view, 'server').filter(({ status }) => status !== 'crashed'));
   if (leader === undefined) return { missed: 'there is no leader at this moment' };
   const missed = getMissedReason(command.do, address, leader);
   if (missed !== undefined) return { missed };

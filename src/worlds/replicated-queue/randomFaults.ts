@@ -10,7 +10,7 @@ import type { RaftScriptEntry, ReplicatedQueue } from './types.ts';
  * failure, slow disk, membership change. The seed determines the script. `faultIntervalMs` is the mean time between
  * faults (0: none), and all faults end at `faultsUntilMs`.
  */
-export function randomFaultsOfReplicatedQueue(parameters: Params, seed: number): readonly RaftScriptEntry[] {
+export function generateReplicatedQueueFaults(parameters: Params, seed: number): readonly RaftScriptEntry[] {
   const meanMs = parameters.faultIntervalMs;
   const untilMs = parameters.faultsUntilMs;
   if (meanMs === 0) return [];

@@ -1,20 +1,20 @@
 import type { Operation } from './protocol/index.ts';
 import type { RaftStory, RaftTraceEntry, RequestTraceEntry } from './types.ts';
-import { inWords } from './words.ts';
+import { formatOperation } from './words.ts';
 
 /** A short description of an operation: "x = 1", "job 3". */
-export const asked = (operation: Operation): string => {
+export const summarizeOperation = (operation: Operation): string => {
   if (operation.op === 'write' || operation.op === 'compareAndSet') return `${operation.key} = ${operation.value}`;
-  return operation.op === 'submit' ? `job ${operation.jobId}` : inWords(operation);
+  return operation.op === 'submit' ? `job ${operation.jobId}` : formatOperation(operation);
 };
 
-export const invocationOf = (
+export const findInvocation = (
   entry: RequestTraceEntry,
   story: RaftStory,
 ): RaftTraceEntry<'operationInvoked'> | undefined =>
   story.last('operationInvoked', ({ address, data }) => address === entry.address && data.number === entry.data.number);
-export const operationOf = (entry: RequestTraceEntry, story: RaftStory): Operation | undefined =>
-  invocationOf(entry, story)?.data.operation;
+export const findOperation = (entry: RequestTraceEntry, story: RaftStory): Operation | undefined =>
+  findInvocation(entry, story)?.data.operation;
 
 export const getKey = (operation: Operation | undefined): string | undefined =>
   operation !== undefined && 'key' in operation ? operation.key : undefined;
@@ -29,19 +29,19 @@ export const getReturnedValue = ({
   result !== undefined && 'value' in result ? result.value : undefined;
 
 /** If this read is stale, returns the newer value that a completed write had set before the read was invoked. */
-export function newerThan(entry: RaftTraceEntry<'operationReturned'>, story: RaftStory): number | undefined {
-  const key = getKey(operationOf(entry, story));
+export function findMissedWrite(entry: RaftTraceEntry<'operationReturned'>, story: RaftStory): number | undefined {
+  const key = getKey(findOperation(entry, story));
   const value = getReturnedValue(entry);
-  const getInvocationId = (other: RequestTraceEntry) => invocationOf(other, story)?.id ?? 0;
+  const getInvocationId = (other: RequestTraceEntry) => findInvocation(other, story)?.id ?? 0;
   const writes = story.all('operationReturned', (other) => {
-    const operation = operationOf(other, story);
+    const operation = findOperation(other, story);
     return other.data.status === 'ok' && operation?.op === 'write' && operation.key === key;
   });
   const newest = writes.findLast(({ id }) => id < getInvocationId(entry));
-  const read = writes.find((other) => getWrittenValue(operationOf(other, story)) === value);
+  const read = writes.find((other) => getWrittenValue(findOperation(other, story)) === value);
   if (newest === undefined || newest === read) return undefined;
   // Concurrent writes may take effect in either order: only a write that completed before the newer one started is
   // certainly older.
   const isOlder = read === undefined ? value === undefined || value === null : read.id < getInvocationId(newest);
-  return isOlder ? getWrittenValue(operationOf(newest, story)) : undefined;
+  return isOlder ? getWrittenValue(findOperation(newest, story)) : undefined;
 }

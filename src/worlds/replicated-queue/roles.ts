@@ -18,14 +18,14 @@ export const replicatedQueueRoles = [
 const ANY_PREFIX = 'any-';
 
 /** Resolves a role to an address. Ties go to the first address in natural order. */
-export function resolveRoleOfReplicatedQueue(role: string, view: RaftView, random: () => number): Address | undefined {
+export function resolveReplicatedQueueRole(role: string, view: RaftView, random: () => number): Address | undefined {
   const up = view
     .addresses()
     .map((address) => view.process(address)!)
     .filter((process) => process.status !== 'crashed');
   switch (role) {
     case 'leader':
-      return leaderOf(up)?.address;
+      return findHighestTermLeader(up)?.address;
     case 'old-leader':
       return findOldLeader(up)?.address;
     case 'candidate':
@@ -53,7 +53,7 @@ type ServerProcess = RaftProcess<'server'>;
 const getTerm = ({ data }: ServerProcess): number => data?.disk.currentTerm ?? 0;
 
 /** The server with the highest term among those that believe that they lead. */
-export function leaderOf(up: readonly RaftProcess[]): ServerProcess | undefined {
+export function findHighestTermLeader(up: readonly RaftProcess[]): ServerProcess | undefined {
   let leader: ServerProcess | undefined;
   for (const process of up) {
     if (process.kind !== 'server' || process.state !== 'leader') continue;
@@ -63,7 +63,7 @@ export function leaderOf(up: readonly RaftProcess[]): ServerProcess | undefined 
 }
 
 function findOldLeader(up: readonly RaftProcess[]): ServerProcess | undefined {
-  const leader = leaderOf(up);
+  const leader = findHighestTermLeader(up);
   let old: ServerProcess | undefined;
   for (const process of up) {
     if (process.kind !== 'server' || process === leader || (process.data?.lastLedTerm ?? 0) === 0) continue;

@@ -1,17 +1,17 @@
 import type { DropReason } from '../../kernel/trace.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
-import { type DroppedMessage, kernelSentences, say } from '../../telling/kernelSentences.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
 import { replicatedQueueParameters } from './parameters.ts';
 import type { RaftMessage } from './protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, ReplicatedQueue } from './types.ts';
-import { inWords, MESSAGE_WORDS, resultInWords } from './words.ts';
+import { formatOperation, formatResult, RAFT_MESSAGE_NAMES } from './words.ts';
 
 type Data<Kind extends RaftEntryKind> = RaftTraceEntry<Kind>['data'];
 type Range = Data<'committed' | 'entriesDiscarded'>;
 
-const describeKernelEntry = kernelSentences<ReplicatedQueue>({
+const describeKernelEntry = createKernelEntryFormatter<ReplicatedQueue>({
   cast,
   parameters: replicatedQueueParameters,
   ofMessage: describeDroppedMessage,
@@ -24,13 +24,17 @@ const describeKernelEntry = kernelSentences<ReplicatedQueue>({
 function describeDroppedMessage(message: RaftMessage, reason: DropReason): DroppedMessage {
   const isClientMessage = message.kind === 'request' || message.kind === 'reply';
   const level = isClientMessage || reason === 'byHand' ? 'trouble' : 'detail';
-  const words = MESSAGE_WORDS[message.kind];
-  return { level, words: message.kind === 'request' ? `${words}: ${inWords(message.operation)}` : words, about: '' };
+  const words = RAFT_MESSAGE_NAMES[message.kind];
+  return {
+    level,
+    words: message.kind === 'request' ? `${words}: ${formatOperation(message.operation)}` : words,
+    about: '',
+  };
 }
 
 /** The name of a process in a sentence: "server 1". */
 function getDisplayName(address: string): string {
-  return spoken({ cast }, address);
+  return withDisplayNames({ cast }, address);
 }
 
 function formatServerNumbers(addresses: readonly string[]): string {
@@ -38,7 +42,7 @@ function formatServerNumbers(addresses: readonly string[]): string {
 }
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */
-export function tellReplicatedQueue(entry: RaftTraceEntry): Sentence | undefined {
+export function describeReplicatedQueueEntry(entry: RaftTraceEntry): Sentence | undefined {
   return describeServerEntry(entry) ?? describeRequesterEntry(entry) ?? describeKernelEntry(entry);
 }
 
@@ -46,45 +50,48 @@ function describeServerEntry({ kind, address, data }: RaftTraceEntry): Sentence 
   const who = getDisplayName(address);
   switch (kind) {
     case 'electionStarted':
-      return say('milestone', describeElection(who, data));
+      return createSentence('milestone', describeElection(who, data));
     case 'voteGranted':
-      return say('detail', `${who} votes for ${getDisplayName(data.candidate)} in term ${data.term}`);
+      return createSentence('detail', `${who} votes for ${getDisplayName(data.candidate)} in term ${data.term}`);
     case 'leaderElected': {
       const votes = data.votes === 1 ? '1 vote' : `${data.votes} votes`;
-      return say('milestone', `${who} leads term ${data.term}, with ${votes}`);
+      return createSentence('milestone', `${who} leads term ${data.term}, with ${votes}`);
     }
     case 'steppedDown':
-      return say('trouble', `${who} steps down in term ${data.term}: ${STEP_DOWN_REASONS[data.because]}`);
+      return createSentence('trouble', `${who} steps down in term ${data.term}: ${STEP_DOWN_REASONS[data.because]}`);
     case 'entryAppended':
-      return say('detail', `${who} adds entry ${data.index} of term ${data.term} to its log`);
+      return createSentence('detail', `${who} adds entry ${data.index} of term ${data.term} to its log`);
     case 'committed':
-      return say('detail', `${who} knows that ${formatRangeWithVerb(data)} committed`);
+      return createSentence('detail', `${who} knows that ${formatRangeWithVerb(data)} committed`);
     case 'entriesDiscarded':
-      return say('trouble', `${who} deletes ${formatRange(data)}, because the leader’s log differs there`);
+      return createSentence('trouble', `${who} deletes ${formatRange(data)}, because the leader’s log differs there`);
     case 'snapshotTaken':
-      return say('milestone', `${who} takes a snapshot and ${describeCompaction(data)}`);
+      return createSentence('milestone', `${who} takes a snapshot and ${describeCompaction(data)}`);
     case 'snapshotInstalled':
-      return say(
+      return createSentence(
         'milestone',
         `${who} has received a snapshot from ${getDisplayName(data.from)}, with everything up to entry ${data.lastIndex}`,
       );
     case 'configurationChanged':
-      return say('milestone', describeConfiguration(data));
+      return createSentence('milestone', describeConfiguration(data));
     case 'diskHung':
-      return say('trouble', `the disk of ${who} hangs`);
+      return createSentence('trouble', `the disk of ${who} hangs`);
     case 'diskFreed':
-      return say('milestone', `the disk of ${who} works again`);
+      return createSentence('milestone', `the disk of ${who} works again`);
     case 'transferStarted':
-      return say('milestone', `${who} starts to hand the leadership over to ${getDisplayName(data.to)}`);
+      return createSentence('milestone', `${who} starts to hand the leadership over to ${getDisplayName(data.to)}`);
     case 'transferEnded':
       return data.succeeded
-        ? say('milestone', `${who} has handed the leadership over to ${getDisplayName(data.to)}`)
-        : say('trouble', `the handover to ${getDisplayName(data.to)} failed, and ${who} is still the leader`);
+        ? createSentence('milestone', `${who} has handed the leadership over to ${getDisplayName(data.to)}`)
+        : createSentence(
+            'trouble',
+            `the handover to ${getDisplayName(data.to)} failed, and ${who} is still the leader`,
+          );
     case 'changeRefused':
-      return say('action', `${who} refuses to change the members: ${getDisplayName(data.because)}`);
+      return createSentence('action', `${who} refuses to change the members: ${getDisplayName(data.because)}`);
     case 'learnerGivenUp': {
       const why = data.because === 'silent' ? 'does not answer' : 'is too slow to catch up';
-      return say(
+      return createSentence(
         'trouble',
         `${who} no longer waits for ${getDisplayName(data.server)}, which ${why}, and gives it no vote yet`,
       );
@@ -136,32 +143,32 @@ function describeRequesterEntry({ kind, address, data }: RaftTraceEntry): Senten
     case 'operationInvoked': {
       const { operation } = data;
       const jobId = operation.op === 'submit' ? operation.jobId : undefined;
-      return say('detail', `${who} sends request ${data.number}: ${inWords(operation)}`, jobId);
+      return createSentence('detail', `${who} sends request ${data.number}: ${formatOperation(operation)}`, jobId);
     }
     case 'operationReturned': {
       const tries = data.tries > 1 ? `, after ${data.tries} attempts` : '';
       const prefix = `${who} gets an answer to request ${data.number}${tries}`;
-      if (data.status !== 'ok') return say('trouble', `${prefix}: refused`);
-      return say('detail', `${prefix}: ${resultInWords(data.result).replace(/^, (?:but )?/, '') || 'done'}`);
+      if (data.status !== 'ok') return createSentence('trouble', `${prefix}: refused`);
+      return createSentence('detail', `${prefix}: ${formatResult(data.result).replace(/^, (?:but )?/, '') || 'done'}`);
     }
     case 'operationUnknown':
-      return say(
+      return createSentence(
         'trouble',
         `${who} gives up on request ${data.number}, because ${UNKNOWN_OUTCOME_REASONS[data.because]}. It will never know whether the request was carried out`,
       );
     case 'operationRetried':
-      return say(
+      return createSentence(
         'detail',
         `${who} sends request ${data.number} again, to ${getDisplayName(data.to)} (attempt ${data.tries})`,
       );
     case 'workStarted': {
       const again = data.receiveCount > 1 ? ` (delivery ${data.receiveCount})` : '';
-      return say('detail', `${who} starts on job ${data.jobId}${again}`, data.jobId);
+      return createSentence('detail', `${who} starts on job ${data.jobId}${again}`, data.jobId);
     }
     case 'workSucceeded':
-      return say('detail', `${who} has finished job ${data.jobId}`, data.jobId);
+      return createSentence('detail', `${who} has finished job ${data.jobId}`, data.jobId);
     case 'workFailed':
-      return say('trouble', `${who} fails on job ${data.jobId}: ${data.reason}`, data.jobId);
+      return createSentence('trouble', `${who} fails on job ${data.jobId}: ${data.reason}`, data.jobId);
     default:
       return undefined;
   }

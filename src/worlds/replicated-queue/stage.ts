@@ -1,32 +1,37 @@
-import { bodyWords, membersOf, nameOf, sideInWords } from '../../jobs/readings.ts';
-import { parseAddress, spokenAddress } from '../../kernel/addresses.ts';
+import {
+  describePartitionSide,
+  describeProcessStatus,
+  getAddressesOfKind,
+  getDisplayName,
+} from '../../jobs/readings.ts';
+import { formatAddress, parseAddress } from '../../kernel/addresses.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type { Address } from '../../kernel/types.ts';
-import { type ChevronLooks, client } from '../../stage/figures/chevron.ts';
-import { type DiscLooks, disc } from '../../stage/figures/disc.ts';
-import { type LogRow, type LogsLooks, logs } from '../../stage/figures/logs.ts';
-import { hueOfTerm } from '../../stage/parts/hue.ts';
-import type { Face } from '../../stage/picture.ts';
-import { group, type Spoken, type StageMoment, type StageWorld } from '../../stage/stageWorld.ts';
+import { type ChevronProps, client } from '../../stage/figures/chevron.ts';
+import { type DiscProps, disc } from '../../stage/figures/disc.ts';
+import { type LogRow, type LogsProps, logs } from '../../stage/figures/logs.ts';
+import { getTermHue } from '../../stage/parts/hue.ts';
+import type { MessageAppearance } from '../../stage/picture.ts';
+import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../stage/stageWorld.ts';
 import { formatCounted } from '../../words/format.ts';
-import { titleOfRaftMessage } from './messageWords.ts';
+import { formatRaftMessage } from './messageWords.ts';
 import { type Configuration, canDecide, majorityOf, type RaftDisk, type Server } from './protocol/index.ts';
 import { EMPTY_LOG, entriesFrom } from './protocol/log.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';
 
-type Moment = StageMoment<ReplicatedQueue>;
+type Moment = SceneContext<ReplicatedQueue>;
 type ServerProcess = RaftProcess<'server'>;
 
 /** The Raft scene: the servers in a ring, with their logs beside it. */
-export const stage: StageWorld<ReplicatedQueue> = {
+export const stage: SceneDescription<ReplicatedQueue> = {
   id: 'replicated-queue',
   lostMicros: 30_000,
 
   bands({ view }) {
     const servers = getServerAddresses(view);
     // A single client only generates load, so it is not drawn. Two or more are, because they can see different values.
-    const users = [...membersOf(view, 'client'), ...membersOf(view, 'worker')];
+    const users = [...getAddressesOfKind(view, 'client'), ...getAddressesOfKind(view, 'worker')];
     return [
       {
         groups: [
@@ -36,36 +41,36 @@ export const stage: StageWorld<ReplicatedQueue> = {
           },
         ],
       },
-      { goes: 1, groups: [group(logs, servers, (_, { view }: Moment) => getLogsProps(view), 'one')] },
+      { dropOrder: 1, groups: [group(logs, servers, (_, { view }: Moment) => getLogsProps(view), 'one')] },
     ];
   },
 
   links: () => [],
 
-  alsoTalk: (view) =>
+  hiddenLinks: (view) =>
     getServerAddresses(view).flatMap((server) =>
-      ['client', 'worker'].flatMap((kind) => membersOf(view, kind).map((one) => [one, server] as const)),
+      ['client', 'worker'].flatMap((kind) => getAddressesOfKind(view, kind).map((one) => [one, server] as const)),
     ),
 
-  faceOf(message): Face | undefined {
+  getMessageAppearance(message): MessageAppearance | undefined {
     switch (message.kind) {
       case 'preVote':
         return { form: 'diamond', isHollow: true, isCourtesy: true };
       case 'requestVote':
-        return { form: 'diamond', hue: hueOfTerm(message.term) };
+        return { form: 'diamond', hue: getTermHue(message.term) };
       case 'preVoteReply':
         return { form: 'dot', isHollow: true, isCourtesy: true };
       case 'requestVoteReply':
         return {
           form: 'ballot',
-          hue: hueOfTerm(message.forTerm),
+          hue: getTermHue(message.forTerm),
           isRefused: !message.granted,
           isHollow: !message.granted,
         };
       case 'appendEntries':
         return message.entries.length === 0
-          ? { form: 'dot', hue: hueOfTerm(message.term), isCourtesy: true }
-          : { form: 'capsule', label: `+${message.entries.length}`, hue: hueOfTerm(message.term) };
+          ? { form: 'dot', hue: getTermHue(message.term), isCourtesy: true }
+          : { form: 'capsule', label: `+${message.entries.length}`, hue: getTermHue(message.term) };
       case 'request':
         return { form: 'capsule', label: String(message.number) };
       case 'reply':
@@ -75,9 +80,9 @@ export const stage: StageWorld<ReplicatedQueue> = {
     }
   },
 
-  read: titleOfRaftMessage,
+  read: formatRaftMessage,
 
-  sideWords(members, moment) {
+  describeSide(members, moment) {
     const { view } = moment;
     const { voters } = getConfiguration(moment);
     const all = voters.length === 0 ? getServerAddresses(view) : voters;
@@ -85,18 +90,18 @@ export const stage: StageWorld<ReplicatedQueue> = {
     const up = here.filter((server) => view.process(server)?.status === 'up');
     // During a membership change, some servers may still use the old configuration.
     const isAble = getServerAddresses(view).some((server) => members.includes(server) && canDecide(server, view));
-    return sideInWords({ all: all.length, here: here.length, up: up.length, isAble }, 'member', 'decide');
+    return describePartitionSide({ all: all.length, here: here.length, up: up.length, isAble }, 'member', 'decide');
   },
 
-  spoken(address, moment) {
+  describeNode(address, moment) {
     const process = moment.view.process(address)!;
-    if (process.kind !== 'server') return { name: nameOf(address), ...describeRequests(process) };
+    if (process.kind !== 'server') return { name: getDisplayName(address), ...describeRequests(process) };
     const term = getDisk(process).currentTerm;
     const says = getStatusLabel(process, moment);
     const { log } = getDisk(process);
     return {
-      name: nameOf(address),
-      state: `${bodyWords(process, typeof says === 'string' ? says : says[0]!)}, term ${term}`,
+      name: getDisplayName(address),
+      state: `${describeProcessStatus(process, typeof says === 'string' ? says : says[0]!)}, term ${term}`,
       role: `${process.status === 'up' && process.state === 'leader' ? 'leader' : process.status} ${term}`,
       holds: formatCounted(log.lastIndex, 'entry', 'entries'),
     };
@@ -104,16 +109,19 @@ export const stage: StageWorld<ReplicatedQueue> = {
 };
 
 /** Describes the pending requests of a client or worker. */
-function describeRequests(process: RaftProcess<'client' | 'worker'>): Omit<Spoken, 'name'> {
+function describeRequests(process: RaftProcess<'client' | 'worker'>): Omit<NodeDescription, 'name'> {
   const open = process.status === 'crashed' ? [] : (process.data?.asker.open ?? []);
-  const state = open.length === 0 ? 'idle' : `waits for ${spokenAddress(open[0]!.to)}`;
-  return { state: bodyWords(process, state), holds: open.map(({ number }) => `request ${number}`).join(', ') };
+  const state = open.length === 0 ? 'idle' : `waits for ${formatAddress(open[0]!.to)}`;
+  return {
+    state: describeProcessStatus(process, state),
+    holds: open.map(({ number }) => `request ${number}`).join(', '),
+  };
 }
 
-const getServerAddresses = (view: RaftView): Address[] => membersOf(view, 'server');
+const getServerAddresses = (view: RaftView): Address[] => getAddressesOfKind(view, 'server');
 const getServer = (view: RaftView, address: Address): ServerProcess => getProcess(view, 'server', address)!;
-const getClientProps = (address: Address, { view }: Moment): ChevronLooks => ({
-  name: spokenAddress(address),
+const getClientProps = (address: Address, { view }: Moment): ChevronProps => ({
+  name: formatAddress(address),
   isDead: view.process(address)?.status === 'crashed',
 });
 
@@ -132,7 +140,7 @@ function getDisk({ data, disk }: ServerProcess): Pick<RaftDisk, 'currentTerm' | 
 
 const MAX_ENTRIES_SHOWN = 14;
 
-function getLogsProps(view: RaftView): LogsLooks {
+function getLogsProps(view: RaftView): LogsProps {
   const lastIndex = Math.max(
     ...getServerAddresses(view).map((address) => getDisk(getServer(view, address)).log.lastIndex),
   );
@@ -204,7 +212,7 @@ function getMembershipLabel(address: Address, moment: Moment): string | readonly
 }
 
 /** The votes that a candidate has, and how many make a majority. */
-function getVotes({ status, state, data }: ServerProcess): DiscLooks['votes'] {
+function getVotes({ status, state, data }: ServerProcess): DiscProps['votes'] {
   const { candidacy, configuration } = data ?? {};
   if (status === 'crashed' || state !== 'candidate' || candidacy === undefined) return undefined;
   return { has: candidacy.granted.length, needs: majorityOf(configuration!.voters.length) };
@@ -235,7 +243,7 @@ function getStatusLabel(process: ServerProcess, moment: Moment): string | readon
     : 'waits';
 }
 
-function getServerProps(address: Address, moment: Moment): DiscLooks {
+function getServerProps(address: Address, moment: Moment): DiscProps {
   const { view } = moment;
   const process = getServer(view, address);
   const { status, state, timers } = process;
@@ -244,14 +252,14 @@ function getServerProps(address: Address, moment: Moment): DiscLooks {
   const isLeader = !isDead && state === 'leader';
   const isCampaigning = !isDead && (state === 'candidate' || state === 'preCandidate');
   const timer = isDead ? undefined : timers.find(({ name }) => name === 'election');
-  const longest = microsOfMs(view.parameters.electionTimeoutMaxMs);
+  const longest = msToMicros(view.parameters.electionTimeoutMaxMs);
   return {
     name: getShortName(address),
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',
     isGuest: getMembershipLabel(address, moment) !== undefined,
-    hue: isLeader ? hueOfTerm(term) : undefined,
+    hue: isLeader ? getTermHue(term) : undefined,
     tone: isCampaigning || status === 'paused' ? 'suspect' : undefined,
     // All rings use the same scale, so the shortest arc is the timer that fires first.
     ring: timer && {
@@ -263,6 +271,6 @@ function getServerProps(address: Address, moment: Moment): DiscLooks {
     says: getStatusLabel(process, moment),
     saysTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: `term ${term}`,
-    numberHue: hueOfTerm(term),
+    numberHue: getTermHue(term),
   };
 }

@@ -1,6 +1,6 @@
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address, Json } from '../../kernel/types.ts';
-import { show } from '../../scenarios/sentences.ts';
+import { describeValue } from '../../scenarios/sentences.ts';
 import type { Params } from './parameters.ts';
 import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';
@@ -23,7 +23,7 @@ const MAX_TERM = 1_000_000;
 const MAX_ENTRIES = 1_000;
 
 /** Creates the initial disk of each server in the initial cluster. */
-export function startDisksOfReplicatedQueue(start: Json, parameters: Params): ReadonlyMap<Address, RaftDisk> {
+export function createReplicatedQueueStartDisks(start: Json, parameters: Params): ReadonlyMap<Address, RaftDisk> {
   // `validateReplicatedQueueStart` has already checked it.
   const given = start as StartState;
   return new Map(getServers(parameters).map((server) => [server, createDisk(given, server)]));
@@ -51,17 +51,17 @@ function getServers(parameters: Params): readonly Address[] {
 }
 
 /** Returns an error message if the start state is invalid, otherwise undefined. */
-export function checkStartOfReplicatedQueue(start: Json, parameters: Params): string | undefined {
-  if (!isObject(start)) return `start is ${show(start)}: expected logs, terms or votedFor, each by server`;
+export function validateReplicatedQueueStart(start: Json, parameters: Params): string | undefined {
+  if (!isObject(start)) return `start is ${describeValue(start)}: expected logs, terms or votedFor, each by server`;
   for (const key of Object.keys(start)) {
-    if (!KEYS.includes(key)) return `start has the unknown key ${show(key)}: expected ${KEYS.join(', ')}`;
+    if (!KEYS.includes(key)) return `start has the unknown key ${describeValue(key)}: expected ${KEYS.join(', ')}`;
   }
   const servers = getServers(parameters);
   const { logs, terms, votedFor } = start;
   const logsError = checkEach(logs, 'logs', servers, (log, path) =>
     typeof log === 'string' && isLog(log)
       ? undefined
-      : `${path} is ${show(log)}: expected the terms of its entries, never falling, such as "1 1 4"`,
+      : `${path} is ${describeValue(log)}: expected the terms of its entries, never falling, such as "1 1 4"`,
   );
   if (logsError !== undefined) return logsError;
   const getLastTerm = (server: Address): Term => {
@@ -77,7 +77,9 @@ export function checkStartOfReplicatedQueue(start: Json, parameters: Params): st
     if (termsError !== undefined) return termsError;
   }
   return checkEach(votedFor, 'votedFor', servers, (vote, path) =>
-    servers.some((server) => server === vote) ? undefined : `${path} is ${show(vote)}: expected one of the servers`,
+    servers.some((server) => server === vote)
+      ? undefined
+      : `${path} is ${describeValue(vote)}: expected one of the servers`,
   );
 }
 
@@ -88,10 +90,11 @@ function checkEach(
   check: (value: Json | undefined, path: string, server: Address) => string | undefined,
 ): string | undefined {
   if (given === undefined) return undefined;
-  if (!isObject(given)) return `start.${name} is ${show(given)}: expected one for each server, such as "server-1"`;
+  if (!isObject(given))
+    return `start.${name} is ${describeValue(given)}: expected one for each server, such as "server-1"`;
   for (const [server, value] of Object.entries(given)) {
     if (!servers.includes(server)) {
-      return `start.${name} names ${show(server)}: expected server-1 to ${servers[servers.length - 1]}`;
+      return `start.${name} names ${describeValue(server)}: expected server-1 to ${servers[servers.length - 1]}`;
     }
     const error = check(value, `start.${name}.${server}`, server);
     if (error !== undefined) return error;
@@ -114,5 +117,5 @@ function isTerm(value: Json | undefined, min: Term): boolean {
 }
 
 function formatTermError(path: string, value: Json | undefined): string {
-  return `${path} is ${show(value)}: expected a whole number, at least the last term in the log`;
+  return `${path} is ${describeValue(value)}: expected a whole number, at least the last term in the log`;
 }

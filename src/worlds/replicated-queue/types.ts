@@ -1,7 +1,7 @@
 import type { DefineWorld, EntryKind, EntryOf, ProcessKind, ProcessOf, WorldView } from '../../kernel/types.ts';
 import type { Preset } from '../../scenarios/preset.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
-import type { Chronicle, RecordedRun } from '../../telling/chronicle.ts';
+import type { RecordedRun, RunHistory } from '../../telling/chronicle.ts';
 import type { OpenedFact } from '../../telling/commentator.ts';
 import type { LiveStory, Story } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
@@ -36,7 +36,7 @@ export type RaftView = WorldView<ReplicatedQueue>;
 export type RaftPreset = Preset<ReplicatedQueue>;
 export type RaftScriptEntry = ScenarioEntry<ReplicatedQueue>;
 export type RaftRun = RecordedRun<ReplicatedQueue>;
-export type RaftChronicle = Chronicle<ReplicatedQueue>;
+export type RaftChronicle = RunHistory<ReplicatedQueue>;
 export type RaftStory = Story<ReplicatedQueue>;
 export type RaftLiveStory = LiveStory<ReplicatedQueue>;
 export type RaftReason = Reason<ReplicatedQueue>;

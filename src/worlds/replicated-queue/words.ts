@@ -1,7 +1,7 @@
 import type { Operation, RaftMessage, Result } from './protocol/index.ts';
 
 /** Formats a client's or worker's operation: "write x = 2". */
-export function inWords(operation: Operation): string {
+export function formatOperation(operation: Operation): string {
   switch (operation.op) {
     case 'register':
       return 'open a session';
@@ -23,7 +23,7 @@ export function inWords(operation: Operation): string {
 }
 
 /** Formats a result as the end of a sentence; empty if "done" is enough. */
-export function resultInWords(result: Result | undefined): string {
+export function formatResult(result: Result | undefined): string {
   if (result === undefined) return '';
   if ('isSet' in result) return result.isSet ? '' : ', but the old value was a different one';
   if ('value' in result) return result.value === null ? ', there is no value yet' : `, the value is ${result.value}`;
@@ -35,7 +35,7 @@ export function resultInWords(result: Result | undefined): string {
 }
 
 /** The display name of each message kind. */
-export const MESSAGE_WORDS: Readonly<Record<RaftMessage['kind'], string>> = {
+export const RAFT_MESSAGE_NAMES: Readonly<Record<RaftMessage['kind'], string>> = {
   preVote: 'pre-vote request',
   preVoteReply: 'pre-vote',
   requestVote: 'request for a vote',

@@ -4,14 +4,14 @@ import type { Address, EntryOf } from '../../kernel/types.ts';
 import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capital, jobs, nth, span, times } from '../../telling/wording.ts';
-import { about, itemOf, type JobEntry } from './here.ts';
+import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../telling/wording.ts';
+import { getItemId, isAboutItem, type JobEntry } from './here.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 
 const line = createLineBuilder<WorkQueue>();
 
-const itemsOf = (entries: readonly JobEntry[]): number[] => [...new Set(entries.map(itemOf))];
+const itemsOf = (entries: readonly JobEntry[]): number[] => [...new Set(entries.map(getItemId))];
 const isAre = (count: number): string => (count === 1 ? 'is' : 'are');
 
 /** The job that a worker has in hand; a crashed one has none. */
@@ -21,7 +21,7 @@ const inHand = (worker: Address, { view }: LiveStory<WorkQueue>): number | undef
 /** The job that a worker had in hand when it crashed. */
 function lostFromHand(worker: Address, story: LiveStory<WorkQueue>): number | undefined {
   const last = story.last(['workStarted', 'workFinished', 'workFailed', 'restarted'], (one) => one.address === worker);
-  return last?.kind === 'workStarted' ? itemOf(last) : undefined;
+  return last?.kind === 'workStarted' ? getItemId(last) : undefined;
 }
 
 /** The jobs that a crashed worker had fetched and not done, besides the one that it worked on. */
@@ -29,7 +29,7 @@ const alsoLostFromHand = (worker: Address, job: number, story: LiveStory<WorkQue
   [...(queueNow(story)?.messages.values() ?? [])]
     .filter(({ state, holder }) => state === 'inFlight' && holder === worker)
     .map(({ item }) => item.id)
-    .filter((id) => id !== job && story.last('effectApplied', about(id)) === undefined);
+    .filter((id) => id !== job && story.last('effectApplied', isAboutItem(id)) === undefined);
 
 /** The jobs that a worker was given in the same answer as this one. */
 const fetchedWith = (
@@ -90,7 +90,7 @@ function isAllOver(story: LiveStory<WorkQueue>): boolean {
 }
 
 const arrivedMs = (itemId: number, story: Story<WorkQueue>): number | undefined => {
-  const created = story.last('itemCreated', about(itemId));
+  const created = story.last('itemCreated', isAboutItem(itemId));
   return created && msOf(created);
 };
 
@@ -105,15 +105,15 @@ function hiddenMs(expired: EntryOf<WorkQueue, 'visibilityExpired'>, story: Story
 
 /** How the first of these jobs was lost, and how many attempts all of them had. */
 function howLost(ids: readonly number[], lostBy: Address, story: LiveStory<WorkQueue>) {
-  const failures = ids.map((id) => story.all('workFailed', about(id)));
+  const failures = ids.map((id) => story.all('workFailed', isAboutItem(id)));
   const [first, last] = [failures[0]![0], failures[0]!.at(-1)];
   const tries = failures.map(({ length }) => length);
-  const expired = story.last(['itemExpired', 'letterExpired'], about(ids[0]!));
-  const enqueued = story.last('itemEnqueued', about(ids[0]!));
+  const expired = story.last(['itemExpired', 'letterExpired'], isAboutItem(ids[0]!));
+  const enqueued = story.last('itemEnqueued', isAboutItem(ids[0]!));
   return {
     ...(expired && enqueued && { tooOldFor: expired.address, ageMs: msOf(expired) - msOf(enqueued) }),
-    file: story.last('itemCreated', about(ids[0]!))?.data.imageName ?? '',
-    isIgnored: story.last('resultIgnored', about(ids[0]!)) !== undefined,
+    file: story.last('itemCreated', isAboutItem(ids[0]!))?.data.imageName ?? '',
+    isIgnored: story.last('resultIgnored', isAboutItem(ids[0]!)) !== undefined,
     isWithWorker: last === undefined && story.body(lostBy) !== 'up',
     by: last?.address ?? null,
     inMs: last === undefined ? 0 : msOf(last) - msOf(first!),
@@ -134,7 +134,7 @@ export const lines: readonly Line[] = [
       },
       say({ job, more = [] }) {
         if (job === undefined) return 'Nobody can fetch a job, or hand one in.';
-        return `It was working on job ${job}${more.length === 0 ? '' : `, and had fetched ${jobs(more)}`}.`;
+        return `It was working on job ${job}${more.length === 0 ? '' : `, and had fetched ${formatJobs(more)}`}.`;
       },
     },
     hasDisk: (address) => address === BROKER,
@@ -155,22 +155,22 @@ export const lines: readonly Line[] = [
     say({ ids, how }, name) {
       const [id, ...others] = ids;
       // How many there are stands above the stage, and grows while this is read.
-      if (how === undefined) return `${capital(jobs(ids))} ${isAre(ids.length)} lost too.`;
+      if (how === undefined) return `${capitalise(formatJobs(ids))} ${isAre(ids.length)} lost too.`;
       const { file, isIgnored, isWithWorker, by, inMs, tries, least, most, tooOldFor, ageMs } = how;
       if (tooOldFor !== undefined)
-        return `${capital(name(tooOldFor))} throws ${jobs(ids)} away${ids.length > 1 ? ', because they are too old' : `, ${span(ageMs!)} after it was submitted`}.`;
+        return `${capitalise(name(tooOldFor))} throws ${formatJobs(ids)} away${ids.length > 1 ? ', because they are too old' : `, ${formatSpan(ageMs!)} after it was submitted`}.`;
       if (ids.length > 3) {
         const why = least > 1 ? ' All their attempts failed.' : least === 1 && most === 1 ? ' Nobody tries again.' : '';
-        return `${capital(jobs(ids))} are lost.${why}`;
+        return `${capitalise(formatJobs(ids))} are lost.${why}`;
       }
       // A job of a real queue may have no name.
       const job = file === '' ? `job ${id}` : `job ${id} (${file})`;
-      const more = others.length === 0 ? '' : ` So ${isAre(others.length)} ${jobs(others)}.`;
+      const more = others.length === 0 ? '' : ` So ${isAre(others.length)} ${formatJobs(others)}.`;
       if (isIgnored) return `The result store ignores the result of ${job}, so the job is lost.${more}`;
       if (isWithWorker) return `Job ${id} is lost with it: the queue had deleted it before the work began.${more}`;
-      if (by === null) return `${capital(job)} is lost.${more}`;
-      if (tries === 1) return `${capital(name(by))} fails ${job}. Nobody tries again: it is lost.${more}`;
-      return `Job ${id} fails ${times(tries)} in ${span(inMs)} and is lost.${more}`;
+      if (by === null) return `${capitalise(job)} is lost.${more}`;
+      if (tries === 1) return `${capitalise(name(by))} fails ${job}. Nobody tries again: it is lost.${more}`;
+      return `Job ${id} fails ${formatTimes(tries)} in ${formatSpan(inMs)} and is lost.${more}`;
     },
   }),
   line({
@@ -203,7 +203,7 @@ export const lines: readonly Line[] = [
         : { twice: doneTwice(story), of: done(story) };
     },
     say({ job, time, by, twice, of }, name) {
-      if (job !== undefined) return `Job ${job} is done a ${nth(time!)} time, now by ${name(by)}.`;
+      if (job !== undefined) return `Job ${job} is done a ${formatOrdinal(time!)} time, now by ${name(by)}.`;
       return twice === of ? 'So far, every job has been done twice.' : `${twice} jobs have been done twice by now.`;
     },
   }),
@@ -212,19 +212,19 @@ export const lines: readonly Line[] = [
     id: 'redelivered',
     hears: ['visibilityExpired', 'itemDelivered'],
     most: 1,
-    key: (entry) => String(itemOf(entry)),
+    key: (entry) => String(getItemId(entry)),
     gatherMs: 100,
     weight(entry, story) {
       if (entry.kind === 'visibilityExpired') return 4;
-      const expired = story.last('visibilityExpired', about(itemOf(entry)));
+      const expired = story.last('visibilityExpired', isAboutItem(getItemId(entry)));
       return entry.data.receiveCount > 1 && expired && story.nowMs - msOf(expired) < 50 ? 3 : 0;
     },
     claim(entries, story) {
       const expired = entries.find((entry) => entry.kind === 'visibilityExpired');
       if (expired === undefined) return undefined;
       const to = entries.filter((entry) => entry.kind === 'itemDelivered').find(({ id }) => id > expired.id)?.data.to;
-      const [holder, job] = [expired.data.holder, itemOf(expired)];
-      const isDone = story.last('effectApplied', (one) => about(job)(one) && one.id > expired.id) !== undefined;
+      const [holder, job] = [expired.data.holder, getItemId(expired)];
+      const isDone = story.last('effectApplied', (one) => isAboutItem(job)(one) && one.id > expired.id) !== undefined;
       // Where a job was never hidden, only a second worker is news.
       const afterMs = hiddenMs(expired, story);
       if (isDone || (afterMs === 0 && to === undefined)) return undefined;
@@ -237,7 +237,7 @@ export const lines: readonly Line[] = [
             ? 'working'
             : fetched.some(({ item }) => item.id === job)
               ? 'waiting'
-              : story.last('effectApplied', about(job)) !== undefined
+              : story.last('effectApplied', isAboutItem(job)) !== undefined
                 ? 'finished'
                 : 'gone';
       return { job, holder, holderIs, afterMs, ...(to !== undefined && { to }) };
@@ -245,11 +245,11 @@ export const lines: readonly Line[] = [
     say({ job, holder, holderIs, afterMs, to }, name) {
       const again = to === undefined ? 'can deliver it again' : `delivers it again, to ${name(to)}`;
       if (afterMs === 0) return `The queue doesn’t hide job ${job}: ${name(to)} gets it too.`;
-      if (holderIs === 'gone') return `Nothing was heard of job ${job} for ${span(afterMs)}. The queue ${again}.`;
+      if (holderIs === 'gone') return `Nothing was heard of job ${job} for ${formatSpan(afterMs)}. The queue ${again}.`;
       if (holderIs === 'finished') return `The queue never heard that job ${job} is done. It ${again}.`;
       const does = holderIs === 'waiting' ? 'hasn’t begun' : 'still works on';
-      const works = `${capital(name(holder))} ${does} job ${job}, but its ${span(afterMs)} are over.`;
-      return to === undefined ? `${works} The queue ${again}.` : `${works} ${capital(name(to))} gets it too.`;
+      const works = `${capitalise(name(holder))} ${does} job ${job}, but its ${formatSpan(afterMs)} are over.`;
+      return to === undefined ? `${works} The queue ${again}.` : `${works} ${capitalise(name(to))} gets it too.`;
     },
   }),
   line({
@@ -267,35 +267,36 @@ export const lines: readonly Line[] = [
         itemsOf(story.all(kind)),
       );
       if (ids.some((one) => settled.includes(one)) || (ids.length > 1 && hasChanged)) return undefined;
-      if (ids.length === 1 && story.all('workFailed', about(ids[0]!)).length > 1) return undefined;
+      if (ids.length === 1 && story.all('workFailed', isAboutItem(ids[0]!)).length > 1) return undefined;
       const { reason, decision, delayMs = 0 } = data;
       return { ids, by: address, reason, isAtOnce: decision === 'again', delayMs };
     },
     say({ ids, by, reason, isAtOnce, delayMs }, name) {
       if (ids.length > 1)
-        return `${capital(jobs(ids))} fail. ${delayMs > 0 ? 'Each waits before it is tried again.' : 'They are tried again at once.'}`;
+        return `${capitalise(formatJobs(ids))} fail. ${delayMs > 0 ? 'Each waits before it is tried again.' : 'They are tried again at once.'}`;
       const because = reason === 'the attempt failed by chance' ? '' : `: ${reason}`;
-      const back = delayMs > 0 ? `It goes back to the queue and waits ${span(delayMs)}` : 'It goes back to the queue';
-      return `${capital(name(by))} fails job ${ids[0]}${because}. ${isAtOnce ? 'It tries again at once' : back}.`;
+      const back =
+        delayMs > 0 ? `It goes back to the queue and waits ${formatSpan(delayMs)}` : 'It goes back to the queue';
+      return `${capitalise(name(by))} fails job ${ids[0]}${because}. ${isAtOnce ? 'It tries again at once' : back}.`;
     },
   }),
   line({
     id: 'failsOnAndOn',
     hears: ['workFailed'],
     most: 1,
-    weight: (entry, story) => (story.all('workFailed', about(itemOf(entry))).length >= 5 ? 3 : 0),
+    weight: (entry, story) => (story.all('workFailed', isAboutItem(getItemId(entry))).length >= 5 ? 3 : 0),
     claim(entries, story) {
-      const job = itemOf(entries.at(-1)!);
-      if (story.last(['itemDeadLettered', 'jobLost', 'effectApplied'], about(job))) return undefined;
+      const job = getItemId(entries.at(-1)!);
+      if (story.last(['itemDeadLettered', 'jobLost', 'effectApplied'], isAboutItem(job))) return undefined;
       // With one worker, a job that comes back to the front is always the next one.
       const behind =
         story.parameters.returnTo === 'front' && workersNow(story).up === 1
           ? (queueNow(story)?.messages.size ?? 1) - 1
           : 0;
-      return { job, count: story.all('workFailed', about(job)).length, behind };
+      return { job, count: story.all('workFailed', isAboutItem(job)).length, behind };
     },
     say: ({ job, count, behind }) =>
-      `Job ${job} fails for the ${nth(count)} time.${behind > 0 ? ' All others wait behind it.' : ''}`,
+      `Job ${job} fails for the ${formatOrdinal(count)} time.${behind > 0 ? ' All others wait behind it.' : ''}`,
   }),
   // Many callers in one instant: a thundering herd.
   line({
@@ -321,13 +322,15 @@ export const lines: readonly Line[] = [
     gatherMs: 200,
     claim(entries, story, told) {
       const ids = itemsOf(entries);
-      const before = (id: number) => story.all('itemDeadLettered', about(id)).length > entries.filter(about(id)).length;
+      const before = (id: number) =>
+        story.all('itemDeadLettered', isAboutItem(id)).length > entries.filter(isAboutItem(id)).length;
       return { ids, isAgain: ids.every(before), told, receives: entries[0]!.data.receives };
     },
     say({ ids, isAgain, told, receives }) {
-      if (ids.length > 1) return `${capital(jobs(ids))} go to the dead-letter queue${isAgain ? ' again' : ''}.`;
+      if (ids.length > 1)
+        return `${capitalise(formatJobs(ids))} go to the dead-letter queue${isAgain ? ' again' : ''}.`;
       return told === 0
-        ? `Job ${ids[0]} was delivered ${times(receives)}. Now it goes to the dead-letter queue.`
+        ? `Job ${ids[0]} was delivered ${formatTimes(receives)}. Now it goes to the dead-letter queue.`
         : `Job ${ids[0]} goes to the dead-letter queue ${isAgain ? 'again' : 'too'}.`;
     },
   }),
@@ -337,7 +340,7 @@ export const lines: readonly Line[] = [
     weight: ({ data }) => (data.redriven ? 4 : 0),
     gatherMs: 300,
     claim: (entries) => ({ ids: itemsOf(entries) }),
-    say: ({ ids }) => `${capital(jobs(ids))} ${isAre(ids.length)} back in the queue, for another try.`,
+    say: ({ ids }) => `${capitalise(formatJobs(ids))} ${isAre(ids.length)} back in the queue, for another try.`,
   }),
   line({
     id: 'recognised',
@@ -345,7 +348,7 @@ export const lines: readonly Line[] = [
     weight: () => 4,
     most: 2,
     claim: ([entry], story, told) =>
-      told === 0 ? { job: itemOf(entry!) } : { ignored: story.all('duplicateRecognised').length },
+      told === 0 ? { job: getItemId(entry!) } : { ignored: story.all('duplicateRecognised').length },
     say: ({ job, ignored }) =>
       job === undefined
         ? `The result store has ignored ${ignored} copies by now.`
@@ -367,7 +370,7 @@ export const lines: readonly Line[] = [
       const began = story.last('outageBegan', ({ id }) => id < entry!.id);
       return story.last('outageBegan') === began ? { afterMs: began && msOf(entry!) - msOf(began) } : undefined;
     },
-    say: ({ afterMs }) => `The photo store is back${afterMs === undefined ? '' : `, after ${span(afterMs)}`}.`,
+    say: ({ afterMs }) => `The photo store is back${afterMs === undefined ? '' : `, after ${formatSpan(afterMs)}`}.`,
   }),
   line({
     id: 'full',
@@ -378,7 +381,7 @@ export const lines: readonly Line[] = [
     say: ({ ids, told }) =>
       told === 0
         ? `The queue is full. Job ${ids[0]} is turned away.`
-        : `${capital(jobs(ids))} ${isAre(ids.length)} turned away too.`,
+        : `${capitalise(formatJobs(ids))} ${isAre(ids.length)} turned away too.`,
   }),
   line({
     id: 'fetched',
@@ -387,7 +390,7 @@ export const lines: readonly Line[] = [
     weight: (entry, story) => (fetchedWith(entry, story).length === 2 && canTake(entry, story) ? 4 : 0),
     claim: ([entry], story) => ({ ids: fetchedWith(entry!, story), by: entry!.data.to }),
     say: ({ ids, by }, name) =>
-      `${capital(name(by))} takes ${jobs(ids)} at once. Their visibility timeouts all begin now.`,
+      `${capitalise(name(by))} takes ${formatJobs(ids)} at once. Their visibility timeouts all begin now.`,
   }),
   // The first job is followed on its way: it shows who does what.
   line({
@@ -396,8 +399,8 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: (entry, story) => (story.all('itemDelivered').length === 1 && canTake(entry, story) ? 3 : 0),
     claim: ([entry], story) =>
-      story.all('itemDelivered').length > 4 ? undefined : { job: itemOf(entry!), to: entry!.data.to },
-    say: ({ job, to }, name) => `Job ${job} arrives. ${capital(name(to))} takes it.`,
+      story.all('itemDelivered').length > 4 ? undefined : { job: getItemId(entry!), to: entry!.data.to },
+    say: ({ job, to }, name) => `Job ${job} arrives. ${capitalise(name(to))} takes it.`,
   }),
   line({
     id: 'firstDone',
@@ -405,8 +408,8 @@ export const lines: readonly Line[] = [
     most: 1,
     weight: ({ data }, story) =>
       data.times !== 1 || story.all('effectApplied').length > 1 ? 0 : story.parameters.itemCount === 1 ? 3 : 2,
-    claim: ([entry]) => ({ job: itemOf(entry!), by: entry!.data.by }),
-    say: ({ job, by }, name) => `${capital(name(by))} has done job ${job}. Its result is stored.`,
+    claim: ([entry]) => ({ job: getItemId(entry!), by: entry!.data.by }),
+    say: ({ job, by }, name) => `${capitalise(name(by))} has done job ${job}. Its result is stored.`,
   }),
   // A job that was asked about, or had trouble, is followed to the end.
   line({
@@ -415,10 +418,11 @@ export const lines: readonly Line[] = [
     most: 2,
     keeps: true,
     weight(entry, story) {
-      const since = arrivedMs(itemOf(entry), story);
+      const since = arrivedMs(getItemId(entry), story);
       const isAskedAbout = story.isAskedAbout(entry);
       const hadTrouble =
-        isAskedAbout || story.last('itemDelivered', (one) => about(itemOf(entry))(one) && one.data.receiveCount > 1);
+        isAskedAbout ||
+        story.last('itemDelivered', (one) => isAboutItem(getItemId(entry))(one) && one.data.receiveCount > 1);
       return entry.data.times === 1 && since !== undefined && hadTrouble && msOf(entry) - since > 5_000
         ? isAskedAbout
           ? 4
@@ -427,12 +431,12 @@ export const lines: readonly Line[] = [
     },
     claim(entries, story) {
       const entry = entries.find((one) => story.isAskedAbout(one)) ?? entries.at(-1)!;
-      const job = itemOf(entry);
-      const isDoneAgain = story.all('effectApplied', about(job)).length > 1;
+      const job = getItemId(entry);
+      const isDoneAgain = story.all('effectApplied', isAboutItem(job)).length > 1;
       if (isDoneAgain || (isAllOver(story) && !story.isAskedAbout(entry))) return undefined;
       return { job, afterMs: msOf(entry) - arrivedMs(job, story)! };
     },
-    say: ({ job, afterMs }) => `Job ${job} is done, ${span(afterMs)} after it arrived.`,
+    say: ({ job, afterMs }) => `Job ${job} is done, ${formatSpan(afterMs)} after it arrived.`,
   }),
   // The queue grows: said when it doubles.
   line({

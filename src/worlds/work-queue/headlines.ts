@@ -1,8 +1,12 @@
-import type { Figure } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/measure.ts';
 import { formatCounted } from '../../words/format.ts';
 
 /** Formats the headline above the stage from the current metrics. */
-export function headlineOfWorkQueue(id: string, metrics: ReadonlyMap<string, Figure>, isShort = false): string {
+export function formatWorkQueueHeadline(
+  id: string,
+  metrics: ReadonlyMap<string, MetricValue>,
+  isShort = false,
+): string {
   const value = (name: string) => metrics.get(name)?.value ?? 0;
   const count = (name: string) => String(value(name));
   const letters = formatCounted(value('deadLetters'), 'dead letter');

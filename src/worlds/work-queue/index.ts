@@ -1,18 +1,18 @@
 import type { CommandOf } from '../../kernel/types.ts';
-import { troubles } from '../../measures/troubles.ts';
-import { naming } from '../../scenarios/mayBreak.ts';
+import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../scenarios/types.ts';
 import { workQueueActions } from './actions.ts';
 import { cast } from './cast.ts';
-import { headlineOfWorkQueue } from './headlines.ts';
+import { formatWorkQueueHeadline } from './headlines.ts';
 import { workQueueKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
-import { workQueueMeasure } from './measures/index.ts';
+import { workQueueMetric } from './measures/index.ts';
 import { notModelled } from './notModelled.ts';
 import { workQueueParameters } from './parameters.ts';
-import { workQueueWatchers } from './promises/index.ts';
-import { tellWorkQueue } from './sentences.ts';
-import { checkStartOfWorkQueue } from './start.ts';
+import { workQueueCheckers } from './promises/index.ts';
+import { describeWorkQueueEntry } from './sentences.ts';
+import { validateWorkQueueStart } from './start.ts';
 import type { WorkQueue } from './types.ts';
 
 const commands: readonly (CommandDescription & Pick<CommandOf<WorkQueue>, 'do'>)[] = [
@@ -62,7 +62,7 @@ export const world: World<WorkQueue> = {
   id: 'work-queue',
   title: 'Work queue',
   teaches: 'Failed work, retries, backoff, dead letters, visibility timeouts, idempotent results.',
-  parameters: naming(workQueueParameters, MAY_BREAK),
+  parameters: withMayBreak(workQueueParameters, MAY_BREAK),
   commands,
   actions: workQueueActions,
   roles: [
@@ -75,12 +75,12 @@ export const world: World<WorkQueue> = {
   ],
   cast,
   kernel: workQueueKernelWorld,
-  checkStart: checkStartOfWorkQueue,
+  checkStart: validateWorkQueueStart,
   startsFromRecords: true,
-  measures: [workQueueMeasure, troubles],
+  measures: [workQueueMetric, faultPeriodsMetric],
   panels: [],
-  headline: headlineOfWorkQueue,
-  watchers: workQueueWatchers,
+  headline: formatWorkQueueHeadline,
+  watchers: workQueueCheckers,
   notModelled,
-  tell: tellWorkQueue,
+  tell: describeWorkQueueEntry,
 };

@@ -1,7 +1,7 @@
 import { DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
 import { addressOf } from '../../kernel/addresses.ts';
 import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import { microsOfMs } from '../../kernel/time.ts';
+import { msToMicros } from '../../kernel/time.ts';
 import type {
   Address,
   CommandOf,
@@ -11,11 +11,11 @@ import type {
   ProcessOf,
   WorldView,
 } from '../../kernel/types.ts';
-import { membersUnder } from '../../scenarios/cast.ts';
+import { createCastResolver } from '../../scenarios/cast.ts';
 import { cast } from './cast.ts';
 import { type Params, workQueueParameters } from './parameters.ts';
 import { DEAD_LETTER_QUEUE, type LeasedJob } from './protocol/index.ts';
-import { startDisksOfWorkQueue } from './start.ts';
+import { createWorkQueueStartDisks } from './start.ts';
 import type { WorkQueue } from './types.ts';
 
 const HOLDER_ROLE_PREFIX = 'holder-of:';
@@ -28,13 +28,13 @@ const subscribersByParameter = new Map(
 /** The work-queue world's interface to the kernel. */
 export const workQueueKernelWorld: KernelWorld<WorkQueue> = {
   id: 'work-queue',
-  cast: membersUnder(cast),
+  cast: createCastResolver(cast),
   link,
-  diskSyncMicros: (address, parameters) => (address.startsWith('producer') ? 0 : microsOfMs(parameters.diskSyncMs)),
-  parameterHearers: (name) => subscribersByParameter.get(name) ?? [],
+  diskSyncMicros: (address, parameters) => (address.startsWith('producer') ? 0 : msToMicros(parameters.diskSyncMs)),
+  parameterSubscribers: (name) => subscribersByParameter.get(name) ?? [],
   resolveRole,
   perform,
-  startDisks: startDisksOfWorkQueue,
+  startDisks: createWorkQueueStartDisks,
 };
 
 function isStore(address: Address): boolean {
@@ -51,8 +51,8 @@ const INSTANT_LINK: LinkConditions = {
 function link(from: Address, to: Address, parameters: Params): LinkConditions {
   if (parameters.asRecorded) return INSTANT_LINK;
   const minMs = isStore(from) || isStore(to) ? parameters.storeLinkMs : parameters.linkMs;
-  const minMicros = microsOfMs(minMs);
-  const jitterMicros = microsOfMs(parameters.linkJitterMs);
+  const minMicros = msToMicros(minMs);
+  const jitterMicros = msToMicros(parameters.linkJitterMs);
   return {
     latency:
       jitterMicros === 0

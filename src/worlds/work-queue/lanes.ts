@@ -1,4 +1,4 @@
-import { ANSWER, JOB, shortName, workOn } from '../../jobs/lanes.ts';
+import { ANSWER_LEGEND_ENTRY, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../../jobs/lanes.ts';
 import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
 import type { WorkQueue } from './types.ts';
 
@@ -8,7 +8,7 @@ export const lanes: LaneDescription<WorkQueue> = {
   standing({ kind, state, data }) {
     if (state === 'outage') return { says: ['outage'], tone: 'failed', isDown: true };
     if (kind !== 'worker' || !state.startsWith('working')) return undefined;
-    return workOn(data?.holding?.item.id);
+    return getWorkingStatus(data?.holding?.item.id);
   },
-  legend: [JOB, ANSWER],
+  legend: [JOB_LEGEND_ENTRY, ANSWER_LEGEND_ENTRY],
 };

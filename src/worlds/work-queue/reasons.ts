@@ -1,5 +1,5 @@
 import type { Reasons } from '../../telling/why.ts';
-import { about } from './here.ts';
+import { isAboutItem } from './here.ts';
 import type { WorkQueue } from './types.ts';
 import { deadLettered, jobLost, workFailed } from './whyItEnded.ts';
 import { whyItStands } from './whyItStands.ts';
@@ -10,12 +10,12 @@ import { doneAgain } from './whyTwice.ts';
 export const reasons: Reasons<WorkQueue> = {
   entry: { jobLost, itemDeadLettered: deadLettered, effectApplied: doneAgain, workFailed },
   job(itemId, run) {
-    const lost = run.last('jobLost', about(itemId));
+    const lost = run.last('jobLost', isAboutItem(itemId));
     if (lost !== undefined) return jobLost(lost, run);
-    const again = run.last('effectApplied', (one) => about(itemId)(one) && one.data.times > 1);
+    const again = run.last('effectApplied', (one) => isAboutItem(itemId)(one) && one.data.times > 1);
     if (again !== undefined) return doneAgain(again, run);
-    const letter = run.last(['itemDeadLettered', 'itemEnqueued'], about(itemId));
-    const isDone = run.last('effectApplied', about(itemId)) !== undefined;
+    const letter = run.last(['itemDeadLettered', 'itemEnqueued'], isAboutItem(itemId));
+    const isDone = run.last('effectApplied', isAboutItem(itemId)) !== undefined;
     return letter?.kind === 'itemDeadLettered' && !isDone ? deadLettered(letter, run) : whereIs(itemId, run);
   },
   address: whyItStands,

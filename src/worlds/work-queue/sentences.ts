@@ -1,8 +1,13 @@
 import type { Address, EntryOf, TraceEntry } from '../../kernel/types.ts';
-import { spoken } from '../../scenarios/names.ts';
+import { withDisplayNames } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
-import { type DroppedMessage, kernelSentences, say, seconds } from '../../telling/kernelSentences.ts';
-import { jobs } from '../../telling/wording.ts';
+import {
+  createKernelEntryFormatter,
+  createSentence,
+  type DroppedMessage,
+  formatMsOrSeconds,
+} from '../../telling/kernelSentences.ts';
+import { formatJobs } from '../../telling/wording.ts';
 import { cast } from './cast.ts';
 import { workQueueParameters } from './parameters.ts';
 import {
@@ -18,7 +23,7 @@ function job(data: { readonly itemId: number }): string {
   return `job ${data.itemId}`;
 }
 
-const kernelSentence = kernelSentences<WorkQueue>({
+const kernelSentence = createKernelEntryFormatter<WorkQueue>({
   cast,
   parameters: workQueueParameters,
   ofMessage,
@@ -41,13 +46,13 @@ const kernelSentence = kernelSentences<WorkQueue>({
 function ofMessage(message: WorkQueueMessage): DroppedMessage {
   const id = 'itemId' in message ? message.itemId : getCarriedItem(message)?.id;
   const others = getOtherDeliveries(message).map(({ item }) => item.id);
-  const about = id === undefined ? '' : ` about ${jobs([id, ...others])}`;
+  const about = id === undefined ? '' : ` about ${formatJobs([id, ...others])}`;
   return { level: 'trouble', words: message.kind, about, itemId: id };
 }
 
 /** The display name of an address: "worker 1", "the queue". */
 function name(address: Address): string {
-  return spoken({ cast }, address);
+  return withDisplayNames({ cast }, address);
 }
 
 function deliveries(count: number): string {
@@ -59,115 +64,131 @@ function times(count: number): string {
 }
 
 /** Describes a trace entry for the event log; undefined if it gets no row. */
-export function tellWorkQueue(entry: TraceEntry<WorkQueue>): Sentence | undefined {
+export function describeWorkQueueEntry(entry: TraceEntry<WorkQueue>): Sentence | undefined {
   const { kind, data } = entry;
   const address = name(entry.address);
   switch (kind) {
     case 'itemCreated':
-      return say(
+      return createSentence(
         'detail',
         `${address} creates ${job(data)}${data.imageName ? ` (${data.imageName})` : ''}`,
         data.itemId,
       );
     case 'itemEnqueued':
       return data.redriven
-        ? say('milestone', `${job(data)} is back in the queue, as message ${data.messageId}`, data.itemId)
-        : say('detail', `${job(data)} is in the queue`, data.itemId);
+        ? createSentence('milestone', `${job(data)} is back in the queue, as message ${data.messageId}`, data.itemId)
+        : createSentence('detail', `${job(data)} is in the queue`, data.itemId);
     case 'submissionDeduplicated':
-      return say('detail', `the queue has seen ${job(data)} before and drops the copy`, data.itemId);
+      return createSentence('detail', `the queue has seen ${job(data)} before and drops the copy`, data.itemId);
     case 'itemRefused':
-      return say('trouble', `the queue is full and refuses ${job(data)}`, data.itemId);
+      return createSentence('trouble', `the queue is full and refuses ${job(data)}`, data.itemId);
     case 'submissionFailed':
-      return say('trouble', `${address} stops trying to submit ${job(data)}: ${data.reason}`, data.itemId);
+      return createSentence('trouble', `${address} stops trying to submit ${job(data)}: ${data.reason}`, data.itemId);
     case 'itemDelivered': {
       const again = data.receiveCount > 1 ? ` (delivery ${data.receiveCount})` : '';
       const level = again === '' ? 'detail' : 'milestone';
-      return say(level, `the queue delivers ${job(data)} to ${name(data.to)}${again}`, data.itemId);
+      return createSentence(level, `the queue delivers ${job(data)} to ${name(data.to)}${again}`, data.itemId);
     }
     case 'workStarted':
-      return say('detail', `${address} starts ${job(data)}, attempt ${data.attempt}`, data.itemId);
+      return createSentence('detail', `${address} starts ${job(data)}, attempt ${data.attempt}`, data.itemId);
     case 'workFailed':
-      return say(
+      return createSentence(
         'trouble',
         `${address} fails at ${job(data)}, attempt ${data.attempt}: ${data.reason}${describeDecision(data)}`,
         data.itemId,
       );
     case 'workFinished':
-      return say('detail', `${address} finishes ${job(data)}`, data.itemId);
+      return createSentence('detail', `${address} finishes ${job(data)}`, data.itemId);
     case 'effectApplied':
       return data.times > 1
-        ? say(
+        ? createSentence(
             'trouble',
             `${job(data)} has now been done ${times(data.times)}, this time by ${name(data.by)}`,
             data.itemId,
           )
-        : say('milestone', `${job(data)} is done: its result is stored`, data.itemId);
+        : createSentence('milestone', `${job(data)} is done: its result is stored`, data.itemId);
     case 'duplicateRecognised':
-      return say('milestone', `the result store already has ${job(data)} and ignores the new result`, data.itemId);
+      return createSentence(
+        'milestone',
+        `the result store already has ${job(data)} and ignores the new result`,
+        data.itemId,
+      );
     case 'resultIgnored':
-      return say('trouble', `the result store ignores the result of ${job(data)}, and has no other`, data.itemId);
+      return createSentence(
+        'trouble',
+        `the result store ignores the result of ${job(data)}, and has no other`,
+        data.itemId,
+      );
     case 'itemDeleted':
-      return say(
+      return createSentence(
         'detail',
         `${job(data)} is deleted from the queue${DELETE_REASON_SUFFIXES[data.why] ?? ''}`,
         data.itemId,
       );
     case 'itemReleased':
-      return say(
+      return createSentence(
         'detail',
         data.delayMs > 0
-          ? `${job(data)} is back in the queue, which hides it for ${seconds(data.delayMs)}`
+          ? `${job(data)} is back in the queue, which hides it for ${formatMsOrSeconds(data.delayMs)}`
           : `${job(data)} is back in the queue`,
         data.itemId,
       );
     case 'itemVisible':
-      return say('detail', `the wait of ${job(data)} is over: the queue can deliver it again`, data.itemId);
+      return createSentence('detail', `the wait of ${job(data)} is over: the queue can deliver it again`, data.itemId);
     case 'visibilityExpired':
-      return say(
+      return createSentence(
         'trouble',
         `${name(data.holder)} did not finish ${job(data)} before its visibility timeout ran out: the queue can deliver it again`,
         data.itemId,
       );
     case 'visibilityChanged':
-      return say(
+      return createSentence(
         'detail',
-        `${name(data.by)} renews the visibility timeout of ${job(data)}: ${seconds(data.timeoutMs)} from now`,
+        `${name(data.by)} renews the visibility timeout of ${job(data)}: ${formatMsOrSeconds(data.timeoutMs)} from now`,
         data.itemId,
       );
     case 'staleReceiptRefused':
-      return say(
+      return createSentence(
         'trouble',
         `the queue does not let ${name(data.from)} ${describeOperation(data.operation)} ${job(data)}: the receipt is no longer valid`,
         data.itemId,
       );
     case 'deliveryIgnored':
-      return say('trouble', `${address} ignores ${job(data)}, because it no longer expects one`, data.itemId);
+      return createSentence(
+        'trouble',
+        `${address} ignores ${job(data)}, because it no longer expects one`,
+        data.itemId,
+      );
     case 'deliveryAbandoned':
-      return say(
+      return createSentence(
         'trouble',
         `${address} drops ${job(data)}, because the queue did not confirm that it has deleted it`,
         data.itemId,
       );
     case 'itemDeadLettered':
-      return say(
+      return createSentence(
         'trouble',
         `${job(data)} goes to the dead-letter queue after ${deliveries(data.receives)}: ${data.reason}`,
         data.itemId,
       );
     case 'letterArrived':
-      return say('detail', `${job(data)} is in the dead-letter queue`, data.itemId);
+      return createSentence('detail', `${job(data)} is in the dead-letter queue`, data.itemId);
     case 'letterRedriven':
-      return say('detail', `${job(data)} has left the dead-letter queue`, data.itemId);
+      return createSentence('detail', `${job(data)} has left the dead-letter queue`, data.itemId);
     case 'letterExpired':
-      return say('trouble', `${job(data)} is too old: the dead-letter queue throws it away`, data.itemId);
+      return createSentence('trouble', `${job(data)} is too old: the dead-letter queue throws it away`, data.itemId);
     case 'itemExpired':
-      return say('trouble', `${job(data)} is too old: the queue throws it away`, data.itemId);
+      return createSentence('trouble', `${job(data)} is too old: the queue throws it away`, data.itemId);
     case 'callRefused':
-      return say('trouble', `the photo store refuses a call from ${name(data.from)} for ${job(data)}`, data.itemId);
+      return createSentence(
+        'trouble',
+        `the photo store refuses a call from ${name(data.from)} for ${job(data)}`,
+        data.itemId,
+      );
     case 'outageBegan':
-      return say('trouble', 'the photo store is down: it refuses every call');
+      return createSentence('trouble', 'the photo store is down: it refuses every call');
     case 'outageEnded':
-      return say('milestone', 'the photo store works again');
+      return createSentence('milestone', 'the photo store works again');
     default:
       return kernelSentence(entry);
   }
@@ -184,7 +205,7 @@ function describeDecision({ decision, delayMs = 0 }: EntryOf<WorkQueue, 'workFai
       return '; it tries again at once';
     case 'release':
       return delayMs > 0
-        ? `; the job goes back to the queue, which hides it for ${seconds(delayMs)}`
+        ? `; the job goes back to the queue, which hides it for ${formatMsOrSeconds(delayMs)}`
         : '; the job goes back to the queue';
     case 'giveUp':
       return '; that was the last attempt';

@@ -1,9 +1,9 @@
 import type { ProducerDisk } from '../../jobs/producer.ts';
-import { oddsOf, type RecordText, readRecord } from '../../jobs/recordedJobs.ts';
+import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '../../jobs/recordedJobs.ts';
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address, Json } from '../../kernel/types.ts';
 import { isObject } from '../../scenarios/json.ts';
-import { show } from '../../scenarios/sentences.ts';
+import { describeValue } from '../../scenarios/sentences.ts';
 import type { Params } from './parameters.ts';
 
 /*
@@ -18,21 +18,22 @@ const MAX_JOBS = 20_000;
 const NUMBERS = /^(\d{1,9}( \d{1,9})*)?$/;
 
 /** `start` must have passed `validateWorkQueueStart`. */
-export function startDisksOfWorkQueue(start: Json, parameters: Params): ReadonlyMap<Address, unknown> {
-  const jobs = readRecord((start as { readonly record: RecordText }).record);
-  const disk: ProducerDisk = { made: 0, madeByHand: 0, record: { jobs, odds: oddsOf(jobs) } };
+export function createWorkQueueStartDisks(start: Json, parameters: Params): ReadonlyMap<Address, unknown> {
+  const jobs = parseRecordedJobs((start as { readonly record: RecordText }).record);
+  const disk: ProducerDisk = { made: 0, madeByHand: 0, record: { jobs, odds: computeAttemptStatistics(jobs) } };
   const producers = Array.from({ length: parameters.producers }, (_, k) => addressOf('producer', k + 1));
   return new Map(producers.map((address) => [address, disk]));
 }
 
 /** Returns an error message if `start` is not a valid record. */
-export function checkStartOfWorkQueue(start: Json): string | undefined {
-  if (!isObject(start) || !isObject(start.record)) return `start is ${show(start)}: expected an object with record`;
+export function validateWorkQueueStart(start: Json): string | undefined {
+  if (!isObject(start) || !isObject(start.record))
+    return `start is ${describeValue(start)}: expected an object with record`;
   const { record } = start;
   for (const [name, column] of Object.entries(record)) {
     if (!COLUMNS.includes(name))
-      return `start.record has the unknown column ${show(name)}: expected ${COLUMNS.join(', ')}`;
-    if (typeof column !== 'string') return `start.record.${name} is ${show(column)}: expected text`;
+      return `start.record has the unknown column ${describeValue(name)}: expected ${COLUMNS.join(', ')}`;
+    if (typeof column !== 'string') return `start.record.${name} is ${describeValue(column)}: expected text`;
   }
   const missing = REQUIRED_COLUMNS.find((name) => record[name] === undefined);
   if (missing !== undefined) return `start.record has no ${missing}: expected ${REQUIRED_COLUMNS.join(', ')}`;
@@ -43,8 +44,8 @@ function checkColumns(record: RecordText): string | undefined {
   const { names, ends, ...columns } = record;
   for (const [name, column] of Object.entries(columns))
     if (!NUMBERS.test(column))
-      return `start.record.${name} is ${show(column)}: expected whole numbers with a space between them`;
-  if (!/^[.!~?]*$/.test(ends)) return `start.record.ends is ${show(ends)}: expected only . ! ~ and ?`;
+      return `start.record.${name} is ${describeValue(column)}: expected whole numbers with a space between them`;
+  if (!/^[.!~?]*$/.test(ends)) return `start.record.ends is ${describeValue(ends)}: expected only . ! ~ and ?`;
   const jobs = countEntries(record.arrivals);
   if (jobs === 0 || jobs > MAX_JOBS) return `start.record has ${jobs} jobs: expected 1 to ${MAX_JOBS}`;
   const attempts = record.attempts.split(' ').reduce((sum, count) => sum + Number(count), 0);

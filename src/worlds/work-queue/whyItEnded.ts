@@ -1,10 +1,10 @@
-import { VISIBILITY_RAN_OUT } from '../../jobs/workItem.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../jobs/workItem.ts';
 import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
-import { capital, moment, span, times } from '../../telling/wording.ts';
-import { about, itemOf, type JobEntry } from './here.ts';
+import { capitalise, formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
+import { getItemId, isAboutItem, type JobEntry } from './here.ts';
 import { REFUSED_REASON } from './protocol/worker.ts';
 import type { WorkQueue } from './types.ts';
 
@@ -20,7 +20,7 @@ export const doneIf = (
   set,
   label,
   proves(other) {
-    const effects = other.all('effectApplied', about(itemId));
+    const effects = other.all('effectApplied', isAboutItem(itemId));
     return effects.length === 1 ? `${words}, job ${itemId} would have been done.` : undefined;
   },
 });
@@ -29,17 +29,17 @@ const requeued = (itemId: number): Remedy<WorkQueue> =>
   doneIf(itemId, { retryStrategy: 'requeue' }, 'Work, then delete', 'If the queue deleted a job only after the work');
 
 /** A broken file can be fixed: then the workers run new code. */
-const repaired = (itemId: number, run: Chronicle<WorkQueue>): readonly Remedy<WorkQueue>[] =>
+const repaired = (itemId: number, run: RunHistory<WorkQueue>): readonly Remedy<WorkQueue>[] =>
   brokenFile(itemId, run) === undefined
     ? []
     : [doneIf(itemId, { poisonMended: true }, 'With a fix', 'With a fix for the broken file')];
 
 /** The call to the photo store that this attempt made. */
-const callOf = (failure: Failure, run: Chronicle<WorkQueue>): TraceEntry<WorkQueue> | undefined =>
-  run.last('callArrived', (one) => itemOf(one) === itemOf(failure) && one.id < failure.id);
+const callOf = (failure: Failure, run: RunHistory<WorkQueue>): TraceEntry<WorkQueue> | undefined =>
+  run.last('callArrived', (one) => getItemId(one) === getItemId(failure) && one.id < failure.id);
 
 /** The photo store was down when this attempt failed: since when, and until when. */
-function outageAt(failure: Failure, run: Chronicle<WorkQueue>): readonly TraceEntry<WorkQueue>[] {
+function outageAt(failure: Failure, run: RunHistory<WorkQueue>): readonly TraceEntry<WorkQueue>[] {
   if (failure.data.reason !== REFUSED_REASON) return [];
   const call = callOf(failure, run);
   const last = run.last(['outageBegan', 'outageEnded'], ({ id }) => id < (call ?? failure).id);
@@ -48,22 +48,22 @@ function outageAt(failure: Failure, run: Chronicle<WorkQueue>): readonly TraceEn
   return end === undefined ? [last] : [last, end];
 }
 
-function duringOutage(failure: Failure, run: Chronicle<WorkQueue>): Because | undefined {
+function duringOutage(failure: Failure, run: RunHistory<WorkQueue>): ExplanationSentence | undefined {
   const [began, ended] = outageAt(failure, run);
   if (began === undefined) return undefined;
-  const lasted = ended === undefined ? 'has been down' : `was down for ${span(msOf(ended) - msOf(began))}`;
+  const lasted = ended === undefined ? 'has been down' : `was down for ${formatSpan(msOf(ended) - msOf(began))}`;
   const from = ended === undefined ? `since {${began.atMicros}}` : `, from {${began.atMicros}} on`;
   return because(`The photo store ${lasted}${ended === undefined ? ' ' : ''}${from}.`, began, ended);
 }
 
-const brokenFile = (itemId: number, run: Chronicle<WorkQueue>): EntryOf<WorkQueue, 'itemCreated'> | undefined => {
-  const created = run.last('itemCreated', about(itemId));
+const brokenFile = (itemId: number, run: RunHistory<WorkQueue>): EntryOf<WorkQueue, 'itemCreated'> | undefined => {
+  const created = run.last('itemCreated', isAboutItem(itemId));
   return created?.data.poison ? created : undefined;
 };
 
 /** Why an attempt failed. */
-export function whyItFailed(failure: Failure, run: Chronicle<WorkQueue>): Because {
-  const itemId = itemOf(failure);
+export function whyItFailed(failure: Failure, run: RunHistory<WorkQueue>): ExplanationSentence {
+  const itemId = getItemId(failure);
   const file = brokenFile(itemId, run);
   if (file !== undefined && !run.setting('poisonMended', failure.id))
     return because(`The file ${file.data.imageName} is broken, so every attempt fails.`, file, failure);
@@ -74,13 +74,13 @@ export function whyItFailed(failure: Failure, run: Chronicle<WorkQueue>): Becaus
   return duringOutage(failure, run) ?? full ?? because(`The reason: ${failure.data.reason}.`, failure);
 }
 
-export function workFailed(failure: Failure, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
+export function workFailed(failure: Failure, run: RunHistory<WorkQueue>): Reason<WorkQueue> {
   const who = run.name(failure.address);
-  return { question: `Why did ${who} fail job ${itemOf(failure)}?`, because: [whyItFailed(failure, run)] };
+  return { question: `Why did ${who} fail job ${getItemId(failure)}?`, because: [whyItFailed(failure, run)] };
 }
 
-export function jobLost(entry: EntryOf<WorkQueue, 'jobLost'>, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
-  const itemId = itemOf(entry);
+export function jobLost(entry: EntryOf<WorkQueue, 'jobLost'>, run: RunHistory<WorkQueue>): Reason<WorkQueue> {
+  const itemId = getItemId(entry);
   const cause = run.get(entry.causeId);
   return { question: `Why is job ${itemId} lost?`, ...lostBy(cause, entry, itemId, run) };
 }
@@ -89,11 +89,11 @@ function lostBy(
   cause: TraceEntry<WorkQueue> | undefined,
   entry: EntryOf<WorkQueue, 'jobLost'>,
   itemId: number,
-  run: Chronicle<WorkQueue>,
+  run: RunHistory<WorkQueue>,
 ): Omit<Reason<WorkQueue>, 'question'> {
   const who = run.name(entry.address);
-  const said = because(`${capital(run.name(entry.data.because))}.`, cause);
-  const deleted = run.last('itemDeleted', about(itemId));
+  const said = because(`${capitalise(run.name(entry.data.because))}.`, cause);
+  const deleted = run.last('itemDeleted', isAboutItem(itemId));
   switch (cause?.kind) {
     case 'crashed':
       if (deleted?.data.why !== 'beforeWork') return { because: [run.fault(cause), said] };
@@ -107,7 +107,7 @@ function lostBy(
     case 'workFailed':
       return {
         because: [
-          because(`${capital(who)} failed job ${itemId} ${moment(cause)}: ${cause.data.reason}.`, cause),
+          because(`${capitalise(who)} failed job ${itemId} ${timeLink(cause)}: ${cause.data.reason}.`, cause),
           because('The queue had deleted it already, and nobody tries again.', deleted),
         ],
         remedies: [requeued(itemId), ...repaired(itemId, run)],
@@ -117,18 +117,25 @@ function lostBy(
       return { because: [ignored(itemId, run) ?? said] };
     case 'itemExpired': {
       const retentionMs = run.setting('retentionMs', cause.id);
-      const text = `Job ${itemId} was in the queue for ${span(retentionMs)}, and the queue keeps none longer than that.`;
+      const text = `Job ${itemId} was in the queue for ${formatSpan(retentionMs)}, and the queue keeps none longer than that.`;
       const words = 'If the queue kept jobs for ever';
       return { because: [because(text, cause)], remedies: [doneIf(itemId, { retentionMs: 0 }, 'No limit', words)] };
     }
     case 'letterExpired': {
-      const [submitted, dead] = [run.last('itemEnqueued', about(itemId)), run.last('itemDeadLettered', about(itemId))];
+      const [submitted, dead] = [
+        run.last('itemEnqueued', isAboutItem(itemId)),
+        run.last('itemDeadLettered', isAboutItem(itemId)),
+      ];
       const ageMs = submitted === undefined ? 0 : msOf(cause) - msOf(submitted);
       const fromArrival = 'The age of a dead letter counts from its submission, not from its arrival there.';
       return {
         because: [
-          dead && because(`Job ${itemId} went to the dead-letter queue ${moment(dead)}.`, dead),
-          because(`It was thrown away ${moment(cause)}, ${span(ageMs)} after its submission.`, submitted, cause),
+          dead && because(`Job ${itemId} went to the dead-letter queue ${timeLink(dead)}.`, dead),
+          because(
+            `It was thrown away ${timeLink(cause)}, ${formatSpan(ageMs)} after its submission.`,
+            submitted,
+            cause,
+          ),
           run.setting('fifoGroups', cause.id) === 0 ? because(fromArrival) : undefined,
         ],
       };
@@ -141,8 +148,8 @@ function lostBy(
 /** The fault by which a message was lost. */
 export function lostTo(
   { kind, id, address, data }: TraceEntry<WorkQueue>,
-  run: Chronicle<WorkQueue>,
-): Because | undefined {
+  run: RunHistory<WorkQueue>,
+): ExplanationSentence | undefined {
   if (kind !== 'messageDropped') return undefined;
   const fault =
     data.reason === 'recipientDown'
@@ -151,18 +158,18 @@ export function lostTo(
   return fault && run.fault(fault);
 }
 
-function ignored(itemId: number, run: Chronicle<WorkQueue>): Because | undefined {
-  const result = run.last('resultIgnored', about(itemId));
+function ignored(itemId: number, run: RunHistory<WorkQueue>): ExplanationSentence | undefined {
+  const result = run.last('resultIgnored', isAboutItem(itemId));
   if (result === undefined) return undefined;
-  const text = `${run.nameFirst(result.data.by)} did job ${itemId}, but the result store ignored the result ${moment(result)}.`;
+  const text = `${run.nameFirst(result.data.by)} did job ${itemId}, but the result store ignored the result ${timeLink(result)}.`;
   return because(text, result);
 }
 
 /** A worker has used up its attempts, and there is no dead-letter queue. */
-function givenUp(itemId: number, run: Chronicle<WorkQueue>): Omit<Reason<WorkQueue>, 'question'> {
-  const failures = run.all('workFailed', about(itemId));
+function givenUp(itemId: number, run: RunHistory<WorkQueue>): Omit<Reason<WorkQueue>, 'question'> {
+  const failures = run.all('workFailed', isAboutItem(itemId));
   const [first, last] = [failures[0]!, failures.at(-1)!];
-  const within = `within ${span(msOf(last) - msOf(first))}`;
+  const within = `within ${formatSpan(msOf(last) - msOf(first))}`;
   const all = failures.length === 1 ? 'The only attempt failed' : `All ${failures.length} attempts failed, ${within}`;
   return {
     because: [
@@ -178,49 +185,52 @@ function givenUp(itemId: number, run: Chronicle<WorkQueue>): Omit<Reason<WorkQue
 
 export function deadLettered(
   entry: EntryOf<WorkQueue, 'itemDeadLettered'>,
-  run: Chronicle<WorkQueue>,
+  run: RunHistory<WorkQueue>,
 ): Reason<WorkQueue> {
-  const itemId = itemOf(entry);
+  const itemId = getItemId(entry);
   const receives = entry.data.receives;
-  const failure = run.last('workFailed', (one) => itemOf(one) === itemId && one.id < entry.id);
+  const failure = run.last('workFailed', (one) => getItemId(one) === itemId && one.id < entry.id);
   const hasGivenUp = failure?.data.decision === 'giveUp' && failure.data.reason === entry.data.reason;
-  const expired = run.last('visibilityExpired', (one) => itemOf(one) === itemId && one.id < entry.id);
+  const expired = run.last('visibilityExpired', (one) => getItemId(one) === itemId && one.id < entry.id);
   const limit = run.setting('maxReceiveCount', entry.id);
   const attempts = failure === undefined ? 0 : failure.data.attempt;
   return {
     question: `Why is job ${itemId} in the dead-letter queue?`,
     because: [
-      entry.data.reason === VISIBILITY_RAN_OUT && expired
+      entry.data.reason === VISIBILITY_TIMEOUT_REASON && expired
         ? whyItRanOut(expired, run)
         : failure && whyItFailed(failure, run),
       hasGivenUp
         ? because(
-            `${run.nameFirst(failure.address)} gave up after attempt ${attempts}, ${moment(failure)}.`,
+            `${run.nameFirst(failure.address)} gave up after attempt ${attempts}, ${timeLink(failure)}.`,
             failure,
             entry,
           )
-        : because(`Job ${itemId} was delivered ${times(receives)}, and the limit is ${limit}.`, entry),
+        : because(`Job ${itemId} was delivered ${formatTimes(receives)}, and the limit is ${limit}.`, entry),
     ],
     remedies: [...repaired(itemId, run)],
   };
 }
 
 /** Why a worker had not finished a job when its visibility timeout ran out. */
-export function whyItRanOut(expired: EntryOf<WorkQueue, 'visibilityExpired'>, run: Chronicle<WorkQueue>): Because {
-  const itemId = itemOf(expired);
+export function whyItRanOut(
+  expired: EntryOf<WorkQueue, 'visibilityExpired'>,
+  run: RunHistory<WorkQueue>,
+): ExplanationSentence {
+  const itemId = getItemId(expired);
   const holder = expired.data.holder;
   const name = run.nameFirst(holder);
-  const isBefore = (one: JobEntry) => itemOf(one) === itemId && one.id < expired.id;
+  const isBefore = (one: JobEntry) => getItemId(one) === itemId && one.id < expired.id;
   const given = run.last('itemDelivered', isBefore);
   const isDuring = ({ address, id }: TraceEntry<WorkQueue>) =>
     address === holder && id > (given?.id ?? 0) && id < expired.id;
   const body = run.last(['crashed', 'paused'], isDuring);
   if (body !== undefined) return run.fault(body, `which had job ${itemId}`);
   const hidden = run.last(['itemDelivered', 'visibilityChanged'], isBefore) ?? expired;
-  const hiddenFor = span(msOf(expired) - msOf(hidden));
+  const hiddenFor = formatSpan(msOf(expired) - msOf(hidden));
   const settled = run.first(
     ['workFinished', 'workFailed'],
-    (one) => one.address === holder && itemOf(one) === itemId && one.id > (given?.id ?? 0),
+    (one) => one.address === holder && getItemId(one) === itemId && one.id > (given?.id ?? 0),
   );
   if (settled !== undefined && settled.id < expired.id)
     return because(
@@ -230,9 +240,9 @@ export function whyItRanOut(expired: EntryOf<WorkQueue, 'visibilityExpired'>, ru
     );
   const started = run.first(
     'workStarted',
-    (one) => one.address === holder && itemOf(one) === itemId && one.id > (given?.id ?? 0),
+    (one) => one.address === holder && getItemId(one) === itemId && one.id > (given?.id ?? 0),
   );
   if (started === undefined) return because(`Job ${itemId} did not reach ${run.name(holder)} in time.`, given, expired);
-  const needed = settled === undefined ? 'had not finished' : `needed ${span(msOf(settled) - msOf(given!))} for`;
+  const needed = settled === undefined ? 'had not finished' : `needed ${formatSpan(msOf(settled) - msOf(given!))} for`;
   return because(`${name} ${needed} job ${itemId}, but the queue hid it for only ${hiddenFor}.`, given, settled);
 }

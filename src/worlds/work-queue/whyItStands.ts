@@ -1,23 +1,23 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import { ofProducer, ofResults } from '../../jobs/submission.ts';
+import { explainProducer, explainResultStore } from '../../jobs/submission.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import type { Address, ProcessOf } from '../../kernel/types.ts';
-import { because, type Chronicle } from '../../telling/chronicle.ts';
-import { hindrance } from '../../telling/obstacles.ts';
+import { because, type RunHistory } from '../../telling/chronicle.ts';
+import { findObstacle } from '../../telling/obstacles.ts';
 import type { Reason } from '../../telling/why.ts';
-import { jobs, moment } from '../../telling/wording.ts';
-import { holdingOf, itemOf, queueOf, readyIn, type WorkerProcess, workersOf } from './here.ts';
+import { formatJobs, timeLink } from '../../telling/wording.ts';
+import { getHeldJob, getItemId, getQueue, getReadyMessages, getWorkers, type WorkerProcess } from './here.ts';
 import type { DeadLetterQueue } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 import { nobodyFree, whereIs, withWorker } from './whyItWaits.ts';
 
 /** What a process does or waits for. */
-export function whyItStands(address: Address, run: Chronicle<WorkQueue>): Reason<WorkQueue> | undefined {
+export function whyItStands(address: Address, run: RunHistory<WorkQueue>): Reason<WorkQueue> | undefined {
   const process = run.run.end.process(address);
   if (process === undefined) return undefined;
   switch (process.kind) {
     case 'producer':
-      return ofProducer(process, run);
+      return explainProducer(process, run);
     case 'broker':
       return ofQueue(run);
     case 'dead-letter-queue':
@@ -27,20 +27,20 @@ export function whyItStands(address: Address, run: Chronicle<WorkQueue>): Reason
     case 'photo-store':
       return ofPhotoStore(process, run);
     case 'result-store':
-      return ofResults(process, run);
+      return explainResultStore(process, run);
   }
 }
 
-function ofWorker(worker: WorkerProcess, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
+function ofWorker(worker: WorkerProcess, run: RunHistory<WorkQueue>): Reason<WorkQueue> {
   const { address, state } = worker;
-  const holding = holdingOf(worker);
+  const holding = getHeldJob(worker);
   if (holding !== undefined) {
     const isWorking = state.endsWith('processing');
     const question = isWorking ? `Why is ${run.name(address)} busy?` : `What does ${run.name(address)} wait for?`;
     return { question, ...withWorker(worker, run) };
   }
   const question = `What does ${run.name(address)} wait for?`;
-  const inTheWay = hindrance(address, BROKER, run);
+  const inTheWay = findObstacle(address, BROKER, run);
   if (inTheWay !== undefined)
     return { question, because: [inTheWay, because(`So ${run.name(address)} gets no jobs.`)] };
   const queue = getProcess(run.run.end, BROKER)!.data!;
@@ -55,7 +55,7 @@ function ofWorker(worker: WorkerProcess, run: Chronicle<WorkQueue>): Reason<Work
         because('It asks again if no answer comes.'),
       ],
     };
-  const ready = readyIn(queue);
+  const ready = getReadyMessages(queue);
   if (ready.length > 0 && isAsking) {
     const [first] = ready;
     return {
@@ -77,35 +77,35 @@ function ofWorker(worker: WorkerProcess, run: Chronicle<WorkQueue>): Reason<Work
       ),
       hidden.length === 0 || ready.length > 0
         ? undefined
-        : because(`The queue hides ${jobs(hidden)}, which others work on or which failed a short time ago.`),
+        : because(`The queue hides ${formatJobs(hidden)}, which others work on or which failed a short time ago.`),
     ],
   };
 }
 
 /** Whether the question of a worker, or the answer to it, is on its way. */
-const isOnItsWay = (worker: Address, { run }: Chronicle<WorkQueue>): boolean =>
+const isOnItsWay = (worker: Address, { run }: RunHistory<WorkQueue>): boolean =>
   run.end.inFlight().some(({ from, to }) => [from, to].includes(worker) && [from, to].includes(BROKER));
 
 /** What the question of a worker was lost to. */
-function lostAsking(worker: Address, run: Chronicle<WorkQueue>) {
+function lostAsking(worker: Address, run: RunHistory<WorkQueue>) {
   const asked = run.last('messageSent', (one) => one.address === worker && one.data.to === BROKER);
   const crash = run.last('crashed', ({ address, id }) => address === BROKER && id > (asked?.id ?? 0));
   if (crash !== undefined) return run.fault(crash);
   const lost = asked && run.last('messageDropped', ({ data }) => data.messageId === asked.id);
-  return lost && because(`Its message got lost ${moment(lost)}.`, lost);
+  return lost && because(`Its message got lost ${timeLink(lost)}.`, lost);
 }
 
-function ofQueue(run: Chronicle<WorkQueue>): Reason<WorkQueue> {
-  const queue = queueOf(run);
-  const ready = readyIn(queue);
+function ofQueue(run: RunHistory<WorkQueue>): Reason<WorkQueue> {
+  const queue = getQueue(run);
+  const ready = getReadyMessages(queue);
   if (ready.length > 0) {
     const ids = ready.map(({ item }) => item.id);
-    const question = `Why ${ids.length === 1 ? 'does' : 'do'} ${jobs(ids)} wait?`;
+    const question = `Why ${ids.length === 1 ? 'does' : 'do'} ${formatJobs(ids)} wait?`;
     const { because: reasons = [], remedies = [] } = whereIs(ids[0]!, run) ?? {};
     const isFree = reasons.length === 0;
     return {
       question,
-      because: isFree ? nobodyFree(workersOf(run), run) : reasons,
+      because: isFree ? nobodyFree(getWorkers(run), run) : reasons,
       remedies: ids.length === 1 ? remedies : [],
     };
   }
@@ -126,7 +126,7 @@ function ofQueue(run: Chronicle<WorkQueue>): Reason<WorkQueue> {
   };
 }
 
-function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle<WorkQueue>): Reason<WorkQueue> {
+function ofDeadLetters({ letters }: DeadLetterQueue, run: RunHistory<WorkQueue>): Reason<WorkQueue> {
   const ids = letters.map(({ item }) => item.id);
   const last = run.last('letterArrived');
   return {
@@ -135,15 +135,18 @@ function ofDeadLetters({ letters }: DeadLetterQueue, run: Chronicle<WorkQueue>):
       ids.length === 0
         ? [because('It keeps jobs that the queue has given up. Now there are none.')]
         : [
-            because(`It keeps ${jobs(ids)}, until somebody sends ${ids.length === 1 ? 'it' : 'them'} back.`, last),
-            because(`The last one to come here was job ${itemOf(last!)}: ${last!.data.reason}.`, last),
+            because(
+              `It keeps ${formatJobs(ids)}, until somebody sends ${ids.length === 1 ? 'it' : 'them'} back.`,
+              last,
+            ),
+            because(`The last one to come here was job ${getItemId(last!)}: ${last!.data.reason}.`, last),
           ],
   };
 }
 
 function ofPhotoStore(
   { data, state }: ProcessOf<WorkQueue, 'photo-store'>,
-  run: Chronicle<WorkQueue>,
+  run: RunHistory<WorkQueue>,
 ): Reason<WorkQueue> {
   const { serving } = data!;
   const most = run.run.end.parameters.dependencyConcurrency;

@@ -1,10 +1,10 @@
 import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
 import type { EntryOf, ParamOverrides } from '../../kernel/types.ts';
-import { type Because, because, type Chronicle } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
-import { moment, span, times } from '../../telling/wording.ts';
-import { about, itemOf, type JobEntry } from './here.ts';
+import { formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
+import { getItemId, isAboutItem, type JobEntry } from './here.ts';
 import type { WorkQueue } from './types.ts';
 import { lostTo, whyItRanOut } from './whyItEnded.ts';
 
@@ -13,12 +13,12 @@ type Delivered = EntryOf<WorkQueue, 'itemDelivered'>;
 /** Why a result took effect although there was one. */
 export function doneAgain(
   entry: EntryOf<WorkQueue, 'effectApplied'>,
-  run: Chronicle<WorkQueue>,
+  run: RunHistory<WorkQueue>,
 ): Reason<WorkQueue> | undefined {
   const count = entry.data.times;
   if (count < 2) return undefined;
-  const itemId = itemOf(entry);
-  const isIt = about(itemId);
+  const itemId = getItemId(entry);
+  const isIt = isAboutItem(itemId);
   const effects = run.all('effectApplied', (one) => isIt(one) && one.id <= entry.id);
   // The deliveries that led to the last two results, in their order.
   const deliveries = effects.slice(-2).flatMap((effect) => {
@@ -26,7 +26,7 @@ export function doneAgain(
     return run.last('itemDelivered', (one) => isIt(one) && one.data.to === to && one.id < effect.id) ?? [];
   });
   const [first, second] = deliveries.sort((one, other) => one.id - other.id);
-  const question = `Why was job ${itemId} done ${times(count)}?`;
+  const question = `Why was job ${itemId} done ${formatTimes(count)}?`;
   if (first === undefined || second === undefined) return undefined;
   const reasons =
     first === second
@@ -50,13 +50,13 @@ export function doneAgain(
 function storedTwice(
   given: Delivered,
   entry: EntryOf<WorkQueue, 'effectApplied'>,
-  run: Chronicle<WorkQueue>,
-): readonly Because[] {
+  run: RunHistory<WorkQueue>,
+): readonly ExplanationSentence[] {
   const worker = given.data.to;
-  const itemId = itemOf(given);
+  const itemId = getItemId(given);
   const again = run.first(
     'workFailed',
-    (one) => about(itemId)(one) && one.address === worker && one.id > given.id && one.id < entry.id,
+    (one) => isAboutItem(itemId)(one) && one.address === worker && one.id > given.id && one.id < entry.id,
   );
   if (again === undefined)
     return [
@@ -72,7 +72,7 @@ function storedTwice(
   );
   return [
     because(`${run.nameFirst(worker)} got no answer from the result store, and did job ${itemId} again.`, again, entry),
-    ...(lost ? [lostTo(lost, run) ?? because(`The answer got lost ${moment(lost)}.`, lost)] : []),
+    ...(lost ? [lostTo(lost, run) ?? because(`The answer got lost ${timeLink(lost)}.`, lost)] : []),
   ];
 }
 
@@ -80,10 +80,10 @@ function storedTwice(
 function deliveredAgain(
   first: Delivered,
   second: Delivered,
-  run: Chronicle<WorkQueue>,
-): readonly (Because | undefined)[] {
-  const itemId = itemOf(first);
-  const isBetween = (one: JobEntry) => about(itemId)(one) && one.id > first.id && one.id < second.id;
+  run: RunHistory<WorkQueue>,
+): readonly (ExplanationSentence | undefined)[] {
+  const itemId = getItemId(first);
+  const isBetween = (one: JobEntry) => isAboutItem(itemId)(one) && one.id > first.id && one.id < second.id;
   const shown = run.first(['visibilityExpired', 'itemReleased', 'itemVisible'], isBetween);
   const lost = run.last(
     'messageDropped',
@@ -92,9 +92,9 @@ function deliveredAgain(
   const late = fetchedEarly(first, run);
   if (shown?.kind === 'visibilityExpired' && late !== undefined) {
     const { count, waitedMs, began } = late;
-    const took = `${run.nameFirst(first.data.to)} took ${count} jobs at once ${moment(first)}`;
+    const took = `${run.nameFirst(first.data.to)} took ${count} jobs at once ${timeLink(first)}`;
     return [
-      because(`${took}, and began job ${itemId} ${span(waitedMs)} later.`, first, began),
+      because(`${took}, and began job ${itemId} ${formatSpan(waitedMs)} later.`, first, began),
       whyItRanOut(shown, run),
     ];
   }
@@ -105,21 +105,24 @@ function deliveredAgain(
 }
 
 /** A worker took several jobs in one go, and this one had to wait for its turn there. */
-function fetchedEarly(given: Delivered, run: Chronicle<WorkQueue>) {
+function fetchedEarly(given: Delivered, run: RunHistory<WorkQueue>) {
   const worker = given.data.to;
   const count = run.all('itemDelivered', (one) => one.atMicros === given.atMicros && one.data.to === worker).length;
-  const isIt = about(itemOf(given));
+  const isIt = isAboutItem(getItemId(given));
   const began = run.first('workStarted', (one) => isIt(one) && one.address === worker && one.id > given.id);
   return count < 2 || began === undefined ? undefined : { count, began, waitedMs: msOf(began) - msOf(given) };
 }
 
 /** The queue had the job twice. */
-function queuedAgain(second: Delivered, run: Chronicle<WorkQueue>): readonly (Because | undefined)[] {
-  const itemId = itemOf(second);
-  const queued = run.last('itemEnqueued', (one) => about(itemId)(one) && one.data.messageId === second.data.messageId);
+function queuedAgain(second: Delivered, run: RunHistory<WorkQueue>): readonly (ExplanationSentence | undefined)[] {
+  const itemId = getItemId(second);
+  const queued = run.last(
+    'itemEnqueued',
+    (one) => isAboutItem(itemId)(one) && one.data.messageId === second.data.messageId,
+  );
   if (queued?.data.redriven)
-    return [because(`Job ${itemId} was sent back from the dead-letter queue ${moment(queued)}.`, queued)];
-  const created = run.first('itemCreated', about(itemId));
+    return [because(`Job ${itemId} was sent back from the dead-letter queue ${timeLink(queued)}.`, queued)];
+  const created = run.first('itemCreated', isAboutItem(itemId));
   const producer = created?.address ?? 'producer-1';
   const lost = run.first(
     'messageDropped',
@@ -132,7 +135,7 @@ function queuedAgain(second: Delivered, run: Chronicle<WorkQueue>): readonly (Be
       created,
       queued,
     ),
-    lost && (lostTo(lost, run) ?? because(`The answer got lost ${moment(lost)}.`, lost)),
+    lost && (lostTo(lost, run) ?? because(`The answer got lost ${timeLink(lost)}.`, lost)),
   ];
 }
 
@@ -140,23 +143,23 @@ function remedies(
   itemId: number,
   first: Delivered,
   second: Delivered,
-  run: Chronicle<WorkQueue>,
+  run: RunHistory<WorkQueue>,
 ): readonly Remedy<WorkQueue>[] {
   const once = (set: ParamOverrides<WorkQueue>, label: string, words: string): Remedy<WorkQueue> => ({
     set,
     label,
     proves(other) {
-      const effects = other.all('effectApplied', about(itemId));
+      const effects = other.all('effectApplied', isAboutItem(itemId));
       const isOnce = effects.length > 0 && effects.every(({ data }) => data.times === 1);
       return isOnce ? `${words}, job ${itemId} would have been done only once.` : undefined;
     },
   });
-  const isIt = (one: JobEntry) => about(itemId)(one) && one.address === first.data.to && one.id > first.id;
+  const isIt = (one: JobEntry) => isAboutItem(itemId)(one) && one.address === first.data.to && one.id > first.id;
   const settled = run.first('workFinished', isIt);
   const timeoutMs = run.setting('visibilityTimeoutMs', second.id);
   const enoughMs =
     settled === undefined ? 2 * timeoutMs : Math.ceil((msOf(settled) - msOf(first) + 1_000) / 1_000) * 1_000;
-  const longer = `isibility timeout of ${span(enoughMs)}`;
+  const longer = `isibility timeout of ${formatSpan(enoughMs)}`;
   const seen = once({ deduplicationMs: 300_000 }, 'Deduplication', 'If the queue recognised a second submission');
   return [
     ...(fetchedEarly(first, run)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fetchEngine } from '../../../src/exercises/engine.ts';
-import type { CodeNews } from '../../../src/exercises/news.ts';
+import type { CodeEvent } from '../../../src/exercises/news.ts';
 import { runCode } from '../../../src/workshop/lesson/codeTries.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { decisionOf, HOSTILE } from '../../support/hostileRules.ts';
@@ -15,8 +15,8 @@ describe('as in Node', () => {
 
 describe('in the worker', () => {
   const newsOf = (code: string) =>
-    new Promise<readonly CodeNews[]>((resolve) => {
-      const heard: CodeNews[] = [];
+    new Promise<readonly CodeEvent[]>((resolve) => {
+      const heard: CodeEvent[] = [];
       runCode({ do: 'try', exercise: afterFailure.id, code }, (news) => {
         heard.push(news);
         if (news.kind === 'over') resolve(heard);

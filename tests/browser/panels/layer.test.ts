@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { drawMarks } from '../../../src/panels/Stage/drawMarks.ts';
 import { createLayer } from '../../../src/panels/Stage/layer.ts';
 import { createShow } from '../../../src/panels/Stage/show.ts';
-import { extentOf } from '../../../src/stage/extent.ts';
+import { getMarkBounds } from '../../../src/stage/extent.ts';
 import { contains } from '../../../src/stage/parts/box.ts';
 import type { Mark } from '../../../src/stage/picture.ts';
 import { library } from '../../../src/worlds/released.ts';
@@ -38,7 +38,7 @@ test('no mark of any scenario reaches beyond its extent', async () => {
       drawMarks(group, marks);
       const beyond = marks.flatMap((mark, i) => {
         const { x, y, width, height } = group.children[i]!.getBoundingClientRect();
-        const [drawn, extent] = [{ x, y, width, height }, extentOf(mark)];
+        const [drawn, extent] = [{ x, y, width, height }, getMarkBounds(mark)];
         return width + height > 0 && !contains(extent!, drawn, 0.1) ? [{ drawn, extent }] : [];
       });
       expect(beyond, preset).toEqual([]);

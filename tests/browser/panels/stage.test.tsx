@@ -7,8 +7,8 @@ import { StageOf } from '../../../src/panels/Stage/StageOf.tsx';
 import { SessionContext } from '../../../src/panels/useSession.ts';
 import { askWhy, closeWhy } from '../../../src/panels/whyStore.ts';
 import type { Session } from '../../../src/playback/session.ts';
-import { widthOfNumber, widthOfWords } from '../../../src/stage/parts/text.ts';
-import type { StageWorld } from '../../../src/stage/stage.ts';
+import { estimateNumberWidth, estimateTextWidth } from '../../../src/stage/parts/text.ts';
+import type { SceneDescription } from '../../../src/stage/stage.ts';
 import { stage as leaderElectionStage } from '../../../src/worlds/leader-election/stage.ts';
 import { stage as replicatedQueueStage } from '../../../src/worlds/replicated-queue/stage.ts';
 import { stage as workQueueStage } from '../../../src/worlds/work-queue/stage.ts';
@@ -34,7 +34,7 @@ afterEach(() => {
   host.remove();
 });
 
-async function show(session: Session, world: StageWorld): Promise<void> {
+async function show(session: Session, world: SceneDescription): Promise<void> {
   // At once, so that nothing of a stage before it is taken for this one.
   flushSync(() =>
     root.render(
@@ -98,8 +98,8 @@ function reckonedWidth(text: SVGTextElement): number {
   const words = text.textContent;
   const sizePx = Number.parseFloat(fontSize);
   return fontFamily.includes('Mono')
-    ? widthOfNumber(words, sizePx)
-    : widthOfWords(words, sizePx, Number(fontWeight) >= 600);
+    ? estimateNumberWidth(words, sizePx)
+    : estimateTextWidth(words, sizePx, Number(fontWeight) >= 600);
 }
 
 test('words on the stage have the room that was reckoned for them', async () => {

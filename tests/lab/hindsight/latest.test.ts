@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { latest } from '../../../src/lab/hindsight/latest.ts';
+import { findLatestHelpfulTime } from '../../../src/lab/hindsight/latest.ts';
 
 const moments = Array.from({ length: 100 }, (_, place) => 10 * place);
 
 test('finds the latest helpful time in few evaluations', () => {
   for (const last of [0, 10, 490, 980, 990]) {
     let tries = 0;
-    const found = latest(moments, (atMicros) => {
+    const found = findLatestHelpfulTime(moments, (atMicros) => {
       tries++;
       return atMicros <= last;
     });
     expect(found).toBe(last);
     expect(tries).toBeLessThan(12);
   }
-  expect(latest(moments, () => false)).toBeUndefined();
-  expect(latest([], () => true)).toBeUndefined();
+  expect(findLatestHelpfulTime(moments, () => false)).toBeUndefined();
+  expect(findLatestHelpfulTime([], () => true)).toBeUndefined();
 });
 
 test('uses the first helpful range if there are several', () => {
   const helps = (atMicros: number) => atMicros <= 170 || (atMicros > 300 && atMicros <= 800);
-  expect(latest(moments, helps)).toBe(170);
+  expect(findLatestHelpfulTime(moments, helps)).toBe(170);
 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Parameters } from '../../../src/kernel/types.ts';
-import { branchesOf } from '../../../src/lab/hindsight/branches.ts';
-import { type Change, doneAt, withSettings } from '../../../src/lab/hindsight/change.ts';
-import { lateChangesIn } from '../../../src/lab/hindsight/lateChanges.ts';
-import type { Row } from '../../../src/lab/hindsight/row.ts';
-import { saved } from '../../../src/lab/hindsight/saved.ts';
-import { begin, loseRun, worthOf } from '../../../src/lab/hindsight/trial.ts';
+import { createBranchEvaluator } from '../../../src/lab/hindsight/branches.ts';
+import { applyInterventionAt, type Intervention, withSettings } from '../../../src/lab/hindsight/change.ts';
+import { createPartialFixFinder } from '../../../src/lab/hindsight/lateChanges.ts';
+import type { Fix } from '../../../src/lab/hindsight/row.ts';
+import { findFixes } from '../../../src/lab/hindsight/saved.ts';
+import { evaluateTrial, runFailingScenario, startTrial } from '../../../src/lab/hindsight/trial.ts';
 import { type RunResult, runScenario } from '../../../src/lab/run.ts';
-import { mergeScripts, SIDES, sideOf } from '../../../src/scenarios/compare.ts';
+import { getSideScenario, mergeScripts, SIDES } from '../../../src/scenarios/compare.ts';
 import { checkScenario } from '../../../src/scenarios/schema.ts';
 import type { Scenario, SideName } from '../../../src/scenarios/types.ts';
 import { hindsightOf } from '../../../src/worlds/hindsight.ts';
@@ -33,7 +33,7 @@ const CHOSEN: readonly Case[] = [
 ];
 
 const getScenario = (id: string, side: SideName): Scenario =>
-  sideOf(catalogue.presets.find(({ preset }) => preset === id)!, side);
+  getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, side);
 const play = (scenario: Scenario): RunResult => runScenario(scenario, worldOf(scenario.world)!);
 const getViolatedIds = ({ promises }: RunResult): readonly string[] =>
   promises.flatMap(({ id, kept }) => (kept === false ? [id] : []));
@@ -63,19 +63,21 @@ const STILL_HELPS_LATER: readonly string[] = [
 /** Here the work itself takes longer than the clients wait. */
 const NOTHING_HELPS: readonly string[] = ['slow-spell first', 'storm-cures second'];
 
-const getFixName = ({ change }: Row): string => (change.kind === 'action' ? change.words : Object.keys(change.set)[0]!);
+const getFixName = ({ change }: Fix): string => (change.kind === 'action' ? change.words : Object.keys(change.set)[0]!);
 
 /** Applies the change in a fresh scenario, as a shared link would. */
-const applyChange = (scenario: Scenario, change: Change, atMicros: number): Scenario =>
-  atMicros === 0 && change.kind === 'setting' ? withSettings(scenario, change.set) : doneAt(scenario, change, atMicros);
+const applyChange = (scenario: Scenario, change: Intervention, atMicros: number): Scenario =>
+  atMicros === 0 && change.kind === 'setting'
+    ? withSettings(scenario, change.set)
+    : applyInterventionAt(scenario, change, atMicros);
 
 const cases = process.env.LAWS_RUNS === undefined ? CHOSEN : everyCase();
 
 /** Several tests search the same runs, so the results are cached. */
-const fixCache = new Map<string, readonly Row[]>();
-function getFixes(scenario: Scenario, promise: string): readonly Row[] {
+const fixCache = new Map<string, readonly Fix[]>();
+function getFixes(scenario: Scenario, promise: string): readonly Fix[] {
   const key = JSON.stringify([scenario, promise]);
-  const fixes = fixCache.get(key) ?? [...saved(scenario, worldOf(scenario.world)!, promise)];
+  const fixes = fixCache.get(key) ?? [...findFixes(scenario, worldOf(scenario.world)!, promise)];
   fixCache.set(key, fixes);
   return fixes;
 }
@@ -85,7 +87,7 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
   const world = worldOf(scenario.world)!;
   const lost = play(scenario);
   const breaksMicros = lost.promises.find((one) => one.id === promise)!.brokenAtMs! * 1_000;
-  const isSaved = ({ change, isCostly }: Row, atMicros: number): boolean => {
+  const isSaved = ({ change, isCostly }: Fix, atMicros: number): boolean => {
     const run = play(applyChange(scenario, change, atMicros));
     return (
       run.promises.find((one) => one.id === promise)!.kept === true &&
@@ -94,8 +96,8 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
     );
   };
   const question = { world, hindsight: hindsightOf[world.id]!, promise };
-  const whole = loseRun(question, scenario, 1)!;
-  const branch = branchesOf(question, whole);
+  const whole = runFailingScenario(question, scenario, 1)!;
+  const branch = createBranchEvaluator(question, whole);
 
   const fixes = getFixes(scenario, promise);
   expect(fixes.length > 0).toBe(!NOTHING_HELPS.includes(`${id} ${side}`));
@@ -109,7 +111,11 @@ test.each(cases)('%s, %s side, %s: each fix works until its deadline', (id, side
     // Branching from snapshots gives the same result as running from the start, in any order.
     for (const part of [0.93, 0.01, 0.5]) {
       const atMicros = Math.round(part * breaksMicros);
-      const fromStart = worthOf(question, whole, begin(question, doneAt(scenario, fix.change, atMicros)));
+      const fromStart = evaluateTrial(
+        question,
+        whole,
+        startTrial(question, applyInterventionAt(scenario, fix.change, atMicros)),
+      );
       expect(branch(fix.change, atMicros)).toBe(fromStart);
     }
   }
@@ -125,7 +131,7 @@ test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the repor
   const scenario = getScenario(id, side);
   const lost = countViolations(play(scenario), promise);
   expect(lost).toBeGreaterThan(0);
-  const lateOf = lateChangesIn(scenario, worldOf(scenario.world)!, promise);
+  const lateOf = createPartialFixFinder(scenario, worldOf(scenario.world)!, promise);
   for (const fix of getFixes(scenario, promise)) {
     const changes = lateOf(fix)?.changes ?? [];
     if (fix.change.kind === 'action' || fix.untilMicros === 0) {
@@ -133,7 +139,7 @@ test.each(cases.filter(isCounted))('%s, %s side, %s: a late change has the repor
       continue;
     }
     const breaksAt = (atMicros: number) =>
-      countViolations(play(doneAt(scenario, fix.change, Math.round(atMicros))), promise);
+      countViolations(play(applyInterventionAt(scenario, fix.change, Math.round(atMicros))), promise);
     for (const { atMicros, breaks } of changes) {
       expect(atMicros).toBeGreaterThan(fix.untilMicros);
       expect(breaks).toBeLessThan(lost);

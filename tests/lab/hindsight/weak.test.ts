@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { breakOf } from '../../../src/lab/breaking.ts';
+import { findViolation } from '../../../src/lab/breaking.ts';
 import {
-  faultMs,
+  getFaultDurationMs,
   SINGLE_FAULTS,
   type SingleFault,
   trialEndMs,
   withFault,
 } from '../../../src/lab/hindsight/singleFault.ts';
-import { stationsOf } from '../../../src/lab/hindsight/stations.ts';
-import type { Strip } from '../../../src/lab/hindsight/strips.ts';
-import { type Picture, weak } from '../../../src/lab/hindsight/weak.ts';
+import { getFaultIntervals } from '../../../src/lab/hindsight/stations.ts';
+import type { VulnerabilityStrip } from '../../../src/lab/hindsight/strips.ts';
+import { findVulnerabilities, type VulnerabilityReport } from '../../../src/lab/hindsight/weak.ts';
 import { runScenario } from '../../../src/lab/run.ts';
-import { mergeScripts, sideOf, withParameter } from '../../../src/scenarios/compare.ts';
+import { getSideScenario, mergeScripts, withParameter } from '../../../src/scenarios/compare.ts';
 import { exportScenario } from '../../../src/scenarios/scenario.ts';
 import { checkScenario } from '../../../src/scenarios/schema.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
@@ -19,12 +19,13 @@ import { hindsightOf } from '../../../src/worlds/hindsight.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
-const getScenario = (id: string): Scenario => sideOf(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
+const getScenario = (id: string): Scenario =>
+  getSideScenario(catalogue.presets.find(({ preset }) => preset === id)!, 'first');
 
-const getReports = (scenario: Scenario, fault: SingleFault, trials?: number): readonly Picture[] => [
-  ...weak(scenario, worldOf(scenario.world)!, fault, trials),
+const getReports = (scenario: Scenario, fault: SingleFault, trials?: number): readonly VulnerabilityReport[] => [
+  ...findVulnerabilities(scenario, worldOf(scenario.world)!, fault, trials),
 ];
-const getStrips = (scenario: Scenario, fault: SingleFault, trials?: number): readonly Strip[] =>
+const getStrips = (scenario: Scenario, fault: SingleFault, trials?: number): readonly VulnerabilityStrip[] =>
   getReports(scenario, fault, trials).at(-1)!.strips;
 
 /** The invariant's result at the end of a fresh run. */
@@ -34,7 +35,7 @@ function getInvariantResult(scenario: Scenario, promise: string) {
 }
 
 /** The fraction of the run in which a process is vulnerable. */
-const getVulnerableFraction = (strips: readonly Strip[], address: string, { untilMs }: Scenario): number =>
+const getVulnerableFraction = (strips: readonly VulnerabilityStrip[], address: string, { untilMs }: Scenario): number =>
   strips
     .find((strip) => strip.address === address)!
     .stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0) /
@@ -74,13 +75,13 @@ test.each(['pause', 'cut'] as const)(
   (fault) => {
     const scenario = getScenario('exponential');
     const world = worldOf(scenario.world)!;
-    const forMs = faultMs(scenario, hindsightOf[world.id]!);
+    const forMs = getFaultDurationMs(scenario, hindsightOf[world.id]!);
     const harms = getStrips(scenario, fault, 100).flatMap(({ address: target, stretches }) =>
       stretches.flatMap(({ fromMicros, toMicros, promise }) =>
         [0.1, 0.8].map((part) => {
           const atMicros = Math.ceil(fromMicros + part * (toMicros - fromMicros));
           const faulty = withFault(scenario, { fault, target, atMicros, forMs }, trialEndMs(scenario, forMs));
-          return breakOf(faulty, world, promise) !== undefined;
+          return findViolation(faulty, world, promise) !== undefined;
         }),
       ),
     );
@@ -143,7 +144,7 @@ test('no fault is injected while a process is down, since its recovery would res
     { atMs: 12_000, do: 'crash', target: 'worker-2' },
     { atMs: 20_000, do: 'restart', target: 'worker-2' },
   ]);
-  const intervals = stationsOf({ ...scenario, script }, worldOf('work-queue')!, ['worker'], 'crash');
+  const intervals = getFaultIntervals({ ...scenario, script }, worldOf('work-queue')!, ['worker'], 'crash');
   const own = intervals.filter(({ address }) => address === 'worker-2');
   expect(own.filter(({ fromMicros, toMicros }) => toMicros > 12_000_000 && fromMicros < 20_000_000)).toEqual([]);
   expect([own[0]!.fromMicros, own.at(-1)!.toMicros]).toEqual([0, 40_000_000]);

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fold, Micros } from '../../../src/kernel/types.ts';
 import { startRun } from '../../../src/lab/run.ts';
-import type { Measure } from '../../../src/measures/measure.ts';
+import type { Metric } from '../../../src/measures/measure.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
-import { sideOf } from '../../../src/scenarios/compare.ts';
+import { getSideScenario } from '../../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../../src/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
@@ -27,7 +27,7 @@ function said(world: World, scenario: Scenario, run: Instant): unknown {
 }
 type Instant = {
   readonly nowMicros: Micros;
-  readonly view: Parameters<NonNullable<Measure['jobPlaces']>>[0];
+  readonly view: Parameters<NonNullable<Metric['jobPlaces']>>[0];
   // biome-ignore lint/suspicious/noExplicitAny: each fold knows its own state.
   readonly fold: (one: Fold<any>) => any;
 };
@@ -72,7 +72,7 @@ describe.each(worlds.map(({ id }) => id))('after any detour, the page of %s', (i
           else state[one.what]();
           arrive(session);
           const { world, scenario: now, viewMicros, frame } = session.getState();
-          const straight = startRun(sideOf(now, 'first'), world);
+          const straight = startRun(getSideScenario(now, 'first'), world);
           straight.runUntil(viewMicros);
           const here = said(world, now, {
             nowMicros: viewMicros,

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../src/kernel/simulation.ts';
-import { microsOfMs, msOfMicros } from '../../../src/kernel/time.ts';
+import { microsToMs, msToMicros } from '../../../src/kernel/time.ts';
 import type { WorldView } from '../../../src/kernel/types.ts';
-import { recordOnce } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordOnce.ts';
 import { startRun } from '../../../src/lab/run.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
@@ -11,12 +11,12 @@ import { Truth } from './truth.ts';
 export class FollowedRun {
   readonly simulation: Simulation;
   readonly truth: Truth;
-  private readonly losses: ReturnType<typeof recordOnce>['entries'];
+  private readonly losses: ReturnType<typeof recordRunCached>['entries'];
   private lost = 0;
 
   constructor(scenario: Scenario) {
     const world = worldOf(scenario.world)!;
-    this.losses = recordOnce(scenario, world).entries.filter(({ kind }) => kind === 'jobLost');
+    this.losses = recordRunCached(scenario, world).entries.filter(({ kind }) => kind === 'jobLost');
     let truth: Truth | undefined;
     const early: Parameters<Truth['add']>[0][] = [];
     this.simulation = startRun(scenario, world, {
@@ -29,14 +29,14 @@ export class FollowedRun {
 
   /** All events until then have happened. */
   runUntil(ms: number): Truth {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this.look();
   }
 
   /** One more event; false after the last one before this moment. */
   step(untilMs: number): boolean {
     const next = this.simulation.nextAtMicros();
-    if (next === undefined || next > microsOfMs(untilMs)) return false;
+    if (next === undefined || next > msToMicros(untilMs)) return false;
     this.simulation.step();
     this.look();
     return true;
@@ -44,7 +44,7 @@ export class FollowedRun {
 
   private look(): Truth {
     const { truth, simulation, losses } = this;
-    truth.nowMs = msOfMicros(simulation.nowMicros);
+    truth.nowMs = microsToMs(simulation.nowMicros);
     // The entry that lost a job may not have come yet, though its moment has.
     const lastId = truth.entries.findLast(({ kind }) => kind !== 'jobLost')?.id ?? 0;
     while (this.lost < losses.length && losses[this.lost]!.causeId <= lastId) truth.add(losses[this.lost++]!);

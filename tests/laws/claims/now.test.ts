@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { figuresOf } from '../../../src/lab/run.ts';
-import type { Figure } from '../../../src/measures/measure.ts';
+import { getMetricValues } from '../../../src/lab/run.ts';
+import type { MetricValue } from '../../../src/measures/measure.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
@@ -37,7 +37,9 @@ function falseIn(scenario: Scenario): string[] {
       close = CLOSE_EVENTS;
     }
     if (close-- <= 0 && event % 10 > 0) continue;
-    const figures = new Map(figuresOf(simulation, world).map((figure): [string, Figure] => [figure.id, figure]));
+    const figures = new Map(
+      getMetricValues(simulation, world).map((figure): [string, MetricValue] => [figure.id, figure]),
+    );
     for (const [id, right] of Object.entries(HEADLINES[world.id]!)) {
       const text = world.headline(id, figures);
       if (isMiscounted(text)) found.push(`headline ${id}: “${text}”`);

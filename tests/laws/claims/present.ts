@@ -23,7 +23,7 @@ export function falseSides(world: World, { view }: Simulation, truth: Truth): st
   };
   return (rule?.sides ?? []).flatMap((side) => {
     if (side.length === 0) return [];
-    const said = stages[world.id]!.sideWords!(side, { view, fold });
+    const said = stages[world.id]!.describeSide!(side, { view, fold });
     const right =
       world.id === 'replicated-queue' ? sideOfCluster(side, truth) : sideOfKind(DEPENDS[world.id]!, side, truth);
     const isSo = Object.entries(right).every(([name, value]) => said[name as keyof typeof said] === value);
@@ -62,7 +62,7 @@ export function falseNodes(world: World, simulation: Simulation, truth: Truth): 
   const { view } = simulation;
   const fold = <State>(id: string): State => simulation.foldState(id) as State;
   return view.addresses().flatMap((address) => {
-    const { state, holds } = stages[world.id]!.spoken(address, { view, fold });
+    const { state, holds } = stages[world.id]!.describeNode(address, { view, fold });
     const { status } = truth.process(address);
     const isDown = /crashed|was leader|^down/.test(state);
     // One that was shut down cleanly has not crashed.

@@ -3,16 +3,16 @@ import { concepts } from '../../../src/lessons/reference/concepts.ts';
 import { reading } from '../../../src/lessons/reference/reading.ts';
 import { ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
 import { readStage } from './readStage.ts';
-import { words } from './words.ts';
+import { lessonData } from './words.ts';
 
 /**
  * All user-facing lesson text, with its location. Questions and misconceptions are excluded, because they are wrong on
  * purpose.
  */
-export async function allText(): Promise<readonly { readonly where: string; readonly text: string }[]> {
+export async function collectLessonText(): Promise<readonly { readonly where: string; readonly text: string }[]> {
   const texts: { where: string; text: string }[] = [];
   const add = (where: string, ...words: (string | undefined)[]) => texts.push({ where, text: words.join('\n') });
-  for (const { lesson, questions, runSheet, shortSheets, names, challenge } of words) {
+  for (const { lesson, questions, runSheet, shortSheets, names, challenge } of lessonData) {
     add(lesson.id, lesson.title, lesson.about);
     for (const stage of lesson.stages) {
       let text = (await readStage(stage)).everything;

@@ -5,7 +5,7 @@ import { catalogue } from '../../../src/worlds/released.ts';
 export const presetIds: readonly string[] = catalogue.presets.map((preset) => preset.preset ?? '');
 
 /** A preset with all its parameters filled in. */
-export function presetNamed(id: string): Scenario {
+export function getPreset(id: string): Scenario {
   const found = findPreset(catalogue, id);
   if (!found.ok) throw new Error(found.problem.sentence);
   return found.value;
@@ -13,7 +13,7 @@ export function presetNamed(id: string): Scenario {
 
 export const workQueueWorld: World = catalogue.worlds.find((world) => world.id === 'work-queue')!;
 
-export function worldOfPreset(id: string): World {
-  const { world } = presetNamed(id);
+export function getPresetWorld(id: string): World {
+  const { world } = getPreset(id);
   return catalogue.worlds.find((candidate) => candidate.id === world)!;
 }

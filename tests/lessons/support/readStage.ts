@@ -1,10 +1,10 @@
-import type { Card, CardAsk, CardRun, RoomQuestion, Stage } from '../../../src/lessons/lesson.ts';
-import { type Piece, plainWords, readMarkup } from '../../../src/lessons/markup.ts';
-import { type NumberNamed, numberNamed } from '../../../src/lessons/value.ts';
+import type { Card, CardAnalysis, CardRun, DiscussionQuestion, Stage } from '../../../src/lessons/lesson.ts';
+import { type InlineNode, markupToPlainText, parseMarkup } from '../../../src/lessons/markup.ts';
+import { parseValueReference, type ValueReference } from '../../../src/lessons/value.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 
 /** The text and references of one lesson stage. */
-export type ReadStage = {
+export type StageSummary = {
   readonly opens: readonly CardRun[];
   /** The content that is not collapsed. */
   readonly core: {
@@ -13,9 +13,9 @@ export type ReadStage = {
     readonly questions: readonly number[];
     readonly words: number;
   };
-  readonly asks: readonly CardAsk[];
+  readonly asks: readonly CardAnalysis[];
   readonly concepts: readonly { readonly id: string; readonly before: string }[];
-  readonly values: readonly (NumberNamed & { readonly preset: string })[];
+  readonly values: readonly (ValueReference & { readonly preset: string })[];
   readonly questions: readonly { readonly n: number; readonly misconception: string }[];
   readonly guesses: readonly string[];
   readonly guessesAgain: readonly string[];
@@ -43,7 +43,7 @@ const flattenCards = (cards: readonly Card[], isCore: boolean): readonly FlatCar
 /** A card's texts, in reading order. */
 const getCardTexts = (
   { heading, say, question, guess, guessAgain, runs = [], asks = [], notes }: Card,
-  questions: readonly RoomQuestion[],
+  questions: readonly DiscussionQuestion[],
 ): readonly CardText[] => {
   const asked = questions.find(({ n }) => n === question);
   const all: readonly (readonly [string | undefined, CardText['by']])[] = [
@@ -59,26 +59,26 @@ const getCardTexts = (
   return all.flatMap(([text, by]) => (text === undefined ? [] : [{ text, by }]));
 };
 
-const parseNodes = (text: string): readonly Piece[] =>
-  readMarkup(text).flatMap((block) => (block.is === 'paragraph' ? block.pieces : block.items.flat()));
+const parseNodes = (text: string): readonly InlineNode[] =>
+  parseMarkup(text).flatMap((block) => (block.is === 'paragraph' ? block.pieces : block.items.flat()));
 
 /** Flattens nested markup nodes. */
-const flattenNodes = (pieces: readonly Piece[]): readonly Exclude<Piece, string>[] =>
+const flattenNodes = (pieces: readonly InlineNode[]): readonly Exclude<InlineNode, string>[] =>
   pieces.flatMap((piece) => {
     if (typeof piece === 'string') return [];
     return 'pieces' in piece ? [piece, ...flattenNodes(piece.pieces)] : [piece];
   });
 
 export const plainText = (text: string): string =>
-  readMarkup(text)
+  parseMarkup(text)
     .flatMap((block) => (block.is === 'paragraph' ? [block.pieces] : block.items))
-    .map((pieces) => plainWords(pieces, () => '…'))
+    .map((pieces) => markupToPlainText(pieces, () => '…'))
     .join('\n');
 
 const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)];
 const isDefined = <Item>(item: Item | undefined): item is Item => item !== undefined;
 
-export async function readStage(stage: Stage): Promise<ReadStage> {
+export async function readStage(stage: Stage): Promise<StageSummary> {
   const lesson = lessons.find(({ stages }) => stages.includes(stage))!;
   const {
     words: { stages, questions },
@@ -98,7 +98,7 @@ export async function readStage(stage: Stage): Promise<ReadStage> {
     for (const piece of parseNodes(text)) {
       for (const inner of flattenNodes([piece]))
         if (inner.is === 'link' && !/^(?:https:|#)/.test(inner.to)) concepts.push({ id: inner.to, before });
-      before += plainWords([piece], () => '…');
+      before += markupToPlainText([piece], () => '…');
     }
   const core = found.filter(({ isCore }) => isCore).map(({ card }) => card);
   const coreText = core.flatMap((card) => getCardTexts(card, questions)).filter(({ by }) => by !== 'note');
@@ -115,7 +115,7 @@ export async function readStage(stage: Stage): Promise<ReadStage> {
       getCardTexts(card, questions).flatMap(({ text }) =>
         flattenNodes(parseNodes(text)).flatMap((piece) => {
           if (piece.is !== 'number') return [];
-          const named = numberNamed(piece.of);
+          const named = parseValueReference(piece.of);
           return [{ ...named, preset: named.preset ?? card.runs?.[0]?.preset ?? `no run beside ${piece.typed}` }];
         }),
       ),

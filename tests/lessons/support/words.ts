@@ -12,7 +12,7 @@ const challenges = byWorld(
 );
 
 /** A lesson with its supporting data. */
-export type Words = Pick<RunSheet, 'questions' | 'runSheet'> & {
+export type LessonData = Pick<RunSheet, 'questions' | 'runSheet'> & {
   readonly lesson: Lesson;
   /** Alternatives to the 90-minute run sheet. */
   readonly shortSheets: readonly (readonly RunSheetRow[])[];
@@ -21,7 +21,7 @@ export type Words = Pick<RunSheet, 'questions' | 'runSheet'> & {
 };
 
 /** The data of every workshop, loaded from the worlds' folders. */
-export const words: readonly Words[] = lessons.map((lesson) => {
+export const lessonData: readonly LessonData[] = lessons.map((lesson) => {
   const { questions, runSheet, shortSheet } = sheets[lesson.world]!;
   return {
     lesson,

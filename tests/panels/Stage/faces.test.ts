@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { brokenMarksOf, halfOf, marksOf } from '../../../src/panels/Stage/faces.ts';
-import type { Face, Mark } from '../../../src/stage/picture.ts';
+import type { Mark, MessageAppearance } from '../../../src/stage/picture.ts';
 
-const FACES: readonly Face[] = [
+const FACES: readonly MessageAppearance[] = [
   ...[1, 2, 3].map(
-    (width): Face => ({ form: 'card', job: { id: 888, width, isPoison: true, deliveries: 2 }, label: '12' }),
+    (width): MessageAppearance => ({
+      form: 'card',
+      job: { id: 888, width, isPoison: true, deliveries: 2 },
+      label: '12',
+    }),
   ),
   { form: 'diamond' },
   { form: 'ballot', isRefused: true },

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { createFlows } from '../../../src/panels/Stage/flows.ts';
-import type { Flow } from '../../../src/stage/picture.ts';
+import type { EdgeFlow } from '../../../src/stage/picture.ts';
 
 /** Messages that need 60 ms for their way. */
-const flow = (count: number): Flow => ({ key: 'a>b', d: 'M0 0', count, latencyMicros: 60_000 });
+const flow = (count: number): EdgeFlow => ({ key: 'a>b', d: 'M0 0', count, latencyMicros: 60_000 });
 
 /** Looks at every frame of ten seconds; `countAt` says how many messages are on their way. */
 function watched(countAt: (ms: number) => number) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createGlides, type Motion } from '../../../src/panels/Stage/glides.ts';
-import { extentOf } from '../../../src/stage/extent.ts';
-import { centreOf } from '../../../src/stage/parts/box.ts';
+import { getMarkBounds } from '../../../src/stage/extent.ts';
+import { getCentre } from '../../../src/stage/parts/box.ts';
 import type { Mark } from '../../../src/stage/picture.ts';
 
 const DOT: Mark = { tag: 'circle', attributes: { r: 1 } };
@@ -26,7 +26,9 @@ function changing(before: Mark, after: Mark, motion: Motion = 'all') {
   glides.set([before], motion, 0);
   glides.set([after], motion, 1_000);
   const at = (ms: number) =>
-    glides.at(1_000 + ms).map((mark) => ({ ...centreOf(extentOf(mark)!), opacity: mark.attributes.opacity ?? 1 }));
+    glides
+      .at(1_000 + ms)
+      .map((mark) => ({ ...getCentre(getMarkBounds(mark)!), opacity: mark.attributes.opacity ?? 1 }));
   return { glides, at };
 }
 

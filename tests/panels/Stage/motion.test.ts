@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { shareOf } from '../../../src/panels/Stage/gauge.ts';
 import { standOf } from '../../../src/panels/Stage/motion.ts';
-import type { Gauge, Traveller } from '../../../src/stage/picture.ts';
+import type { Gauge, Sprite } from '../../../src/stage/picture.ts';
 
-const traveller: Traveller = {
+const traveller: Sprite = {
   key: 'm1',
   kind: 'message',
   face: { form: 'dot' },
@@ -24,7 +24,7 @@ it('moves linearly, because time is the meaning; with reduced motion in four ste
 });
 
 it('leaves what was lost where it broke, and lets it fade', () => {
-  const lost: Traveller = { ...traveller, kind: 'lost', breaksAt: 0.4, startMicros: 1_000, endMicros: 1_000 };
+  const lost: Sprite = { ...traveller, kind: 'lost', breaksAt: 0.4, startMicros: 1_000, endMicros: 1_000 };
   expect(standOf(lost, 1_000)).toMatchObject({ x: 40, opacity: 1 });
   expect(standOf(lost, 2_900)).toMatchObject({ x: 40 });
   expect(standOf(lost, 2_900)!.opacity).toBeLessThan(0.2);

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 import type { Parameters } from '../../../src/kernel/types.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
-import { defaultsOf } from '../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
 import { world as workQueue } from '../../../src/worlds/work-queue/index.ts';
 
@@ -24,7 +24,7 @@ export function workQueueSession({
       untilMs: 60_000,
       speed: 1,
       title: 'A stage for a test',
-      parameters: { ...defaultsOf(workQueue), ...parameters },
+      parameters: { ...getDefaultParameters(workQueue), ...parameters },
       script,
     },
     viewMicros: atMs * 1_000,

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
+  getHistoryVerdict,
   jobQueueModel,
   keyValueModel,
   listAppendModel,
@@ -8,11 +9,18 @@ import {
   mutexModel,
   sequentialModel,
   startHistory,
-  verdictOf,
 } from '../../../src/promises/linearizability/index.ts';
-import { drawsOf, type HistoryEvent, heard, historyOf, type Play, type Program, playedHistory } from './histories.ts';
-import { askLists, askLocks, askQueue, askRegisters, lists, locks, queue, registers } from './programs.ts';
-import { isLinearizableByAllOrders, isLinearizableByWalk } from './wingGong.ts';
+import {
+  applyEvent,
+  buildHistory,
+  createRandomInt,
+  generateHistory,
+  type HistoryEvent,
+  type Program,
+  type Workload,
+} from './histories.ts';
+import { listInputs, lists, lockInputs, locks, queue, queueInputs, registerInputs, registers } from './programs.ts';
+import { isLinearizableByAllOrders, isLinearizableByWingGong } from './wingGong.ts';
 
 /** The same registers without read-only hints, so that every operation must be ordered. */
 const plainRegisters = sequentialModel({
@@ -30,7 +38,7 @@ const { answer: _, ...registersWithoutAnswer } = plainRegisters;
 
 type Case = {
   readonly name: string;
-  readonly played: (play: Omit<Play<never>, 'input'>, seed: number) => HistoryEvent<unknown, unknown>[];
+  readonly played: (play: Omit<Workload<never>, 'input'>, seed: number) => HistoryEvent<unknown, unknown>[];
   readonly model: Model<unknown, unknown, unknown>;
   /** An operation that never changes anything. */
   readonly idle: unknown;
@@ -40,31 +48,31 @@ function createCase<S, M, I, O>(
   name: string,
   model: Model<M, I, O>,
   program: Program<S, I, O>,
-  input: Play<I>['input'],
+  input: Workload<I>['input'],
   idle: I,
 ): Case {
   return {
     name,
     idle,
     model: model as Model<unknown, unknown, unknown>,
-    played: (play, seed) => playedHistory(program, model.partition, { ...play, input }, drawsOf(seed)),
+    played: (play, seed) => generateHistory(program, model.partition, { ...play, input }, createRandomInt(seed)),
   };
 }
 
 const CASES: readonly Case[] = [
-  createCase('registers', keyValueModel, registers, askRegisters(1, 3), { kind: 'read', key: 'k0' }),
-  createCase('registers without answers', registersWithoutAnswer, registers, askRegisters(1, 3), {
+  createCase('registers', keyValueModel, registers, registerInputs(1, 3), { kind: 'read', key: 'k0' }),
+  createCase('registers without answers', registersWithoutAnswer, registers, registerInputs(1, 3), {
     kind: 'read',
     key: 'k0',
   }),
-  createCase('lists', listAppendModel, lists, askLists(1), { kind: 'read', key: 'k0' }),
-  createCase('job queue', jobQueueModel, queue, askQueue, { kind: 'complete', queue: 'q', idempotencyKey: 'none' }),
-  createCase('mutex', mutexModel, locks, askLocks, { kind: 'release', lock: 'lock', holder: 'nobody' }),
+  createCase('lists', listAppendModel, lists, listInputs(1), { kind: 'read', key: 'k0' }),
+  createCase('job queue', jobQueueModel, queue, queueInputs, { kind: 'complete', queue: 'q', idempotencyKey: 'none' }),
+  createCase('mutex', mutexModel, locks, lockInputs, { kind: 'release', lock: 'lock', holder: 'nobody' }),
 ];
 
 /** Mutates a history by swapping outputs or abandoning operations, so that it may no longer be linearizable. */
 function mutated(events: readonly HistoryEvent<unknown, unknown>[], seed: number): HistoryEvent<unknown, unknown>[] {
-  const draw = drawsOf(seed);
+  const draw = createRandomInt(seed);
   const result = events.slice();
   const returns = result.flatMap((event, i) => (event.kind === 'returned' ? [i] : []));
   for (let n = 1 + draw(2); n > 0 && returns.length > 0; n -= 1) {
@@ -100,8 +108,8 @@ const getVerdictKinds = (
 ) => {
   let history = startHistory(model, stepLimit === undefined ? {} : { stepLimit });
   return events.map((event, i) => {
-    history = heard(history, event, i + 1);
-    return verdictOf(history).kind;
+    history = applyEvent(history, event, i + 1);
+    return getHistoryVerdict(history).kind;
   });
 };
 
@@ -136,9 +144,9 @@ describe.each(CASES)('$name', ({ model, played, idle }) => {
         const events = mutated(played(play, s), s + 1);
         let history = startHistory(model);
         for (const [i, event] of events.entries()) {
-          history = heard(history, event, i + 1);
+          history = applyEvent(history, event, i + 1);
           const isKept = isLinearizableByAllOrders(model, events.slice(0, i + 1));
-          expect(verdictOf(history).kind).toBe(isKept ? 'kept' : 'broken');
+          expect(getHistoryVerdict(history).kind).toBe(isKept ? 'kept' : 'broken');
           if (!isKept) broken += 1;
         }
       }),
@@ -156,7 +164,7 @@ describe.each(CASES)('$name', ({ model, played, idle }) => {
         const kinds = getVerdictKinds(model, events, 1_000_000);
         for (const end of [16, 32, events.length]) {
           if (end > events.length) continue;
-          const isKept = isLinearizableByWalk(model, events.slice(0, end));
+          const isKept = isLinearizableByWingGong(model, events.slice(0, end));
           expect(kinds[end - 1]).toBe(isKept ? 'kept' : 'broken');
           if (!isKept) broken += 1;
         }
@@ -174,7 +182,7 @@ describe.each(CASES)('$name', ({ model, played, idle }) => {
         // state.
         const open = { kind: 'invoked', id: 'open', client: 'patient', input: idle, atMicros: 0 } as const;
         const events = [open, ...mutated(played(play, s), s + 1)];
-        const verdict = verdictOf(historyOf(model, events));
+        const verdict = getHistoryVerdict(buildHistory(model, events));
         if (verdict.kind !== 'broken') return;
         broken += 1;
         const ids = verdict.window.map((one) => one.id);

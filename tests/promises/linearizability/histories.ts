@@ -26,7 +26,7 @@ export type Program<S, I, O> = {
 };
 
 /** Applies one event to a history. */
-export function heard<S, I, O>(
+export function applyEvent<S, I, O>(
   history: History<S, I, O>,
   event: HistoryEvent<I, O>,
   entryId: number,
@@ -38,16 +38,16 @@ export function heard<S, I, O>(
   return event.kind === 'returned' ? complete(history, id, event.output, atMicros, entryId) : abandon(history, id);
 }
 
-export function historyOf<S, I, O>(
+export function buildHistory<S, I, O>(
   model: Model<S, I, O>,
   events: readonly HistoryEvent<I, O>[],
   options: { readonly stepLimit?: number } = {},
 ): History<S, I, O> {
-  return events.reduce((history, event, i) => heard(history, event, i + 1), startHistory(model, options));
+  return events.reduce((history, event, i) => applyEvent(history, event, i + 1), startHistory(model, options));
 }
 
 /** A seeded generator of integers in [0, count) (mulberry32). */
-export function drawsOf(seed: number): (count: number) => number {
+export function createRandomInt(seed: number): (count: number) => number {
   let a = seed | 0;
   return (count) => {
     a = (a + 0x6d2b79f5) | 0;
@@ -57,7 +57,7 @@ export function drawsOf(seed: number): (count: number) => number {
   };
 }
 
-export type Play<I> = {
+export type Workload<I> = {
   readonly operations: number;
   readonly clients: number;
   readonly input: (draw: (count: number) => number, client: string, number: number) => I;
@@ -71,10 +71,10 @@ export type Play<I> = {
  * Simulates clients that each run one operation at a time. An operation takes effect at one instant between its call
  * and return or, if abandoned, later or never. The history is therefore linearizable.
  */
-export function playedHistory<S, I, O>(
+export function generateHistory<S, I, O>(
   program: Program<S, I, O>,
   keyOf: (input: I) => string,
-  workload: Play<I>,
+  workload: Workload<I>,
   draw: (count: number) => number,
 ): HistoryEvent<I, O>[] {
   const events: HistoryEvent<I, O>[] = [];

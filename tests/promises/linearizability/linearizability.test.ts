@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { InvariantBroken } from '../../../src/kernel/invariant.ts';
+import { InvariantError } from '../../../src/kernel/invariant.ts';
 import {
   abandon,
   complete,
+  getHistoryVerdict,
   type JobQueueInput,
   type JobQueueOutput,
   jobQueueModel,
@@ -16,10 +17,9 @@ import {
   mutexModel,
   openOperations,
   startHistory,
-  verdictOf,
 } from '../../../src/promises/linearizability/index.ts';
-import { drawsOf, type HistoryEvent, heard, historyOf, playedHistory } from './histories.ts';
-import { askLists, askRegisters, lists, registers } from './programs.ts';
+import { applyEvent, buildHistory, createRandomInt, generateHistory, type HistoryEvent } from './histories.ts';
+import { listInputs, lists, registerInputs, registers } from './programs.ts';
 
 /** Builds the call and return events of hand-written operations. */
 function toEvents<I, O>(
@@ -51,7 +51,7 @@ const WRITTEN: KeyValueOutput = { kind: 'written' };
 const saw = (value: string | null): KeyValueOutput => ({ kind: 'value', value });
 
 const registerVerdict = (events: readonly HistoryEvent<KeyValueInput, KeyValueOutput>[]) =>
-  verdictOf(historyOf(keyValueModel, events));
+  getHistoryVerdict(buildHistory(keyValueModel, events));
 
 describe('a register', () => {
   test('a stale read is a violation, explained by the confirmed write and the read', () => {
@@ -100,7 +100,7 @@ describe('a register', () => {
   });
 
   test('a write whose answer was lost may take effect long after, or never, but not be undone', () => {
-    const start = historyOf(keyValueModel, [
+    const start = buildHistory(keyValueModel, [
       ...toEvents<KeyValueInput, KeyValueOutput>([
         ['1', 'A', 0, 10, write('1'), WRITTEN],
         ['2', 'B', 20, undefined, write('2')],
@@ -111,7 +111,7 @@ describe('a register', () => {
       const events = toEvents<KeyValueInput, KeyValueOutput>(
         values.map((value, i) => [`r${i}`, 'A', 1_000 * (i + 1), 1_000 * (i + 1) + 5, read(), saw(value)] as const),
       );
-      return verdictOf(events.reduce((history, event, i) => heard(history, event, 100 + i), start)).kind;
+      return getHistoryVerdict(events.reduce((history, event, i) => applyEvent(history, event, 100 + i), start)).kind;
     };
     expect(reads('1', '1', '1')).toBe('kept');
     expect(reads('1', '1', '2', '2')).toBe('kept');
@@ -144,12 +144,12 @@ describe('a register', () => {
 
   test('within a microsecond, a call precedes the returns of other clients, but follows those of its own', () => {
     const at10 = (reader: string) => {
-      let history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
+      let history = buildHistory<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
         { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 0 },
         { kind: 'returned', id: '1', output: WRITTEN, atMicros: 10 },
       ]);
-      history = heard(history, { kind: 'invoked', id: '2', client: reader, input: read(), atMicros: 10 }, 3);
-      return verdictOf(complete(history, '2', saw(null), 20, 4)).kind;
+      history = applyEvent(history, { kind: 'invoked', id: '2', client: reader, input: read(), atMicros: 10 }, 3);
+      return getHistoryVerdict(complete(history, '2', saw(null), 20, 4)).kind;
     };
     expect(at10('B')).toBe('kept');
     expect(at10('A')).toBe('broken');
@@ -176,8 +176,8 @@ test('a list shows an append that took effect twice', () => {
       ['2', 'B', 0, 15, append('b'), null],
       ['3', 'A', 20, 30, { kind: 'read', key: 'log' }, seen],
     ]);
-  expect(verdictOf(historyOf(listAppendModel, events(['b', 'a']))).kind).toBe('kept');
-  const verdict = verdictOf(historyOf(listAppendModel, events(['a', 'b', 'a'])));
+  expect(getHistoryVerdict(buildHistory(listAppendModel, events(['b', 'a']))).kind).toBe('kept');
+  const verdict = getHistoryVerdict(buildHistory(listAppendModel, events(['a', 'b', 'a'])));
   expect(verdict).toMatchObject({ kind: 'broken' });
   expect(verdict.kind === 'broken' && verdict.because).toContain('A read log = [a, b, a].');
 });
@@ -189,7 +189,7 @@ describe('a job queue', () => {
   const job = (idempotencyKey: string): JobQueueOutput => ({ kind: 'job', idempotencyKey });
   const ACCEPTED: JobQueueOutput = { kind: 'accepted' };
   const verdict = (operations: Parameters<typeof toEvents<JobQueueInput, JobQueueOutput>>[0]) =>
-    verdictOf(historyOf(jobQueueModel, toEvents(operations)));
+    getHistoryVerdict(buildHistory(jobQueueModel, toEvents(operations)));
 
   test('jobs come out in the order in which they were put in', () => {
     const bySubmissions = (from: number, to: number) =>
@@ -224,8 +224,8 @@ test('a lock has one holder', () => {
       ['1', 'A', 0, 10, ask('acquire', 'A'), true],
       ['2', 'B', 20, 30, ask('acquire', 'B'), second],
     ]);
-  expect(verdictOf(historyOf(mutexModel, events(false))).kind).toBe('kept');
-  expect(verdictOf(historyOf(mutexModel, events(true)))).toMatchObject({
+  expect(getHistoryVerdict(buildHistory(mutexModel, events(false))).kind).toBe('kept');
+  expect(getHistoryVerdict(buildHistory(mutexModel, events(true)))).toMatchObject({
     because: 'At first, l was free. Then A acquired l; afterwards B acquired l.',
   });
 });
@@ -238,14 +238,14 @@ describe('a history', () => {
       ['2', 'B', 20, 30, read(), saw(null)],
     ]);
     const all = [start];
-    for (const [i, event] of events.entries()) all.push(heard(all[i]!, event, i + 1));
-    expect(all.map((one) => verdictOf(one).kind)).toEqual(['kept', 'kept', 'kept', 'kept', 'broken']);
+    for (const [i, event] of events.entries()) all.push(applyEvent(all[i]!, event, i + 1));
+    expect(all.map((one) => getHistoryVerdict(one).kind)).toEqual(['kept', 'kept', 'kept', 'kept', 'broken']);
     // An earlier version can be continued differently.
-    expect(verdictOf(complete(all[3]!, '2', saw('1'), 30, 4)).kind).toBe('kept');
+    expect(getHistoryVerdict(complete(all[3]!, '2', saw('1'), 30, 4)).kind).toBe('kept');
   });
 
   test('lists its open operations', () => {
-    let history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
+    let history = buildHistory<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
       { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 0 },
       { kind: 'invoked', id: '2', client: 'B', input: write('2'), atMicros: 5 },
       { kind: 'invoked', id: '3', client: 'C', input: write('3'), atMicros: 6 },
@@ -255,12 +255,14 @@ describe('a history', () => {
   });
 
   test('rejects unknown ids, duplicate ids and times in the past', () => {
-    const history = historyOf<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
+    const history = buildHistory<string | null, KeyValueInput, KeyValueOutput>(keyValueModel, [
       { kind: 'invoked', id: '1', client: 'A', input: write('1'), atMicros: 5 },
     ]);
-    expect(() => complete(history, '2', WRITTEN, 7, 2)).toThrow(InvariantBroken);
-    expect(() => complete(history, '1', WRITTEN, 4, 2)).toThrow(InvariantBroken);
-    expect(() => heard(history, { kind: 'invoked', id: '1', client: 'A', input: read(), atMicros: 6 }, 2)).toThrow();
+    expect(() => complete(history, '2', WRITTEN, 7, 2)).toThrow(InvariantError);
+    expect(() => complete(history, '1', WRITTEN, 4, 2)).toThrow(InvariantError);
+    expect(() =>
+      applyEvent(history, { kind: 'invoked', id: '1', client: 'A', input: read(), atMicros: 6 }, 2),
+    ).toThrow();
   });
 
   test('that exceeds the step budget is unknown, and stays within the budget', () => {
@@ -279,7 +281,7 @@ describe('a history', () => {
         return listAppendModel.step(...args);
       },
     };
-    const verdict = verdictOf(historyOf(counted, events, { stepLimit: 2_000 }));
+    const verdict = getHistoryVerdict(buildHistory(counted, events, { stepLimit: 2_000 }));
     expect(verdict.kind).toBe('unknown');
     // The read's two searches, the appends, and the checkpoint attempts while no call was open.
     expect(steps).toBeLessThan(2_000 * 2 + 16 * 100 * 2 + 1_000);
@@ -294,16 +296,16 @@ describe('a history', () => {
         return keyValueModel.step(...args);
       },
     };
-    const play = { operations: 4_000, clients: 4, input: askRegisters(2, 5), thinkMaxMicros: 20 };
-    const events = playedHistory(registers, counted.partition, play, drawsOf(7));
+    const play = { operations: 4_000, clients: 4, input: registerInputs(2, 5), thinkMaxMicros: 20 };
+    const events = generateHistory(registers, counted.partition, play, createRandomInt(7));
     let history = startHistory(counted);
     const quarter = events.length / 4;
     const stepsAt = [0, 1, 2, 3].map((part) => {
       const before = steps;
-      for (let i = part * quarter; i < (part + 1) * quarter; i += 1) history = heard(history, events[i]!, i + 1);
+      for (let i = part * quarter; i < (part + 1) * quarter; i += 1) history = applyEvent(history, events[i]!, i + 1);
       return steps - before;
     });
-    expect(verdictOf(history).kind).toBe('kept');
+    expect(getHistoryVerdict(history).kind).toBe('kept');
     expect(stepsAt[3]!).toBeLessThan(1.5 * stepsAt[0]!);
   });
 
@@ -318,8 +320,10 @@ describe('a history', () => {
           return listAppendModel.step(...args);
         },
       };
-      const play = { operations: 60, clients: 6, input: askLists(keys) };
-      expect(verdictOf(historyOf(counted, playedHistory(lists, partition, play, drawsOf(3)))).kind).toBe('kept');
+      const play = { operations: 60, clients: 6, input: listInputs(keys) };
+      expect(
+        getHistoryVerdict(buildHistory(counted, generateHistory(lists, partition, play, createRandomInt(3)))).kind,
+      ).toBe('kept');
       return steps;
     };
     expect(cost(listAppendModel.partition, 4) * 2).toBeLessThan(cost(() => 'all', 1));

@@ -9,9 +9,9 @@ import type {
   MutexInput,
   MutexOutput,
 } from '../../../src/promises/linearizability/index.ts';
-import type { Play, Program } from './histories.ts';
+import type { Program, Workload } from './histories.ts';
 
-type Inputs<I> = Play<I>['input'];
+type Inputs<I> = Workload<I>['input'];
 
 export const registers: Program<string | null, KeyValueInput, KeyValueOutput> = {
   initial: null,
@@ -22,7 +22,7 @@ export const registers: Program<string | null, KeyValueInput, KeyValueOutput> = 
   },
 };
 
-export const askRegisters =
+export const registerInputs =
   (keys: number, values: number): Inputs<KeyValueInput> =>
   (draw) => {
     const key = `k${draw(keys)}`;
@@ -38,7 +38,7 @@ export const lists: Program<readonly string[], ListAppendInput, ListAppendOutput
   apply: (state, input) => (input.kind === 'append' ? [null, [...state, input.value]] : [state, state]),
 };
 
-export const askLists =
+export const listInputs =
   (keys: number): Inputs<ListAppendInput> =>
   (draw, _, number) =>
     draw(2) === 0
@@ -72,7 +72,7 @@ export const queue: Program<Jobs, JobQueueInput, JobQueueOutput> = {
 };
 
 /** One submission in eight repeats an earlier one. */
-export const askQueue: Inputs<JobQueueInput> = (draw, _, number) => {
+export const queueInputs: Inputs<JobQueueInput> = (draw, _, number) => {
   const job = draw(8) === 0 ? `${1 + draw(number)}` : `${number}`;
   const kind = draw(5);
   if (kind < 2) return { kind: 'submit', queue: 'q', idempotencyKey: job };
@@ -88,7 +88,7 @@ export const locks: Program<string | null, MutexInput, MutexOutput> = {
   },
 };
 
-export const askLocks: Inputs<MutexInput> = (draw, client) => ({
+export const lockInputs: Inputs<MutexInput> = (draw, client) => ({
   kind: draw(2) === 0 ? 'acquire' : 'release',
   lock: 'lock',
   holder: client,

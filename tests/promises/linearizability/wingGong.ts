@@ -63,7 +63,10 @@ export function isLinearizableByAllOrders<S, I, O>(
 }
 
 /** Wing & Gong's algorithm over a doubly linked list. It has no step limit, so use it only on easy histories. */
-export function isLinearizableByWalk<S, I, O>(model: Model<S, I, O>, events: readonly HistoryEvent<I, O>[]): boolean {
+export function isLinearizableByWingGong<S, I, O>(
+  model: Model<S, I, O>,
+  events: readonly HistoryEvent<I, O>[],
+): boolean {
   const operations = toOperations(events);
   type Entry = { readonly piece: number; readonly isCall: boolean; before: Entry; next: Entry | undefined };
   const order = operations.flatMap((piece, i) => [

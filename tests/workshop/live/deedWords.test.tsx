@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { commandsOf } from '../../../src/scenarios/commands.ts';
+import { getCommands } from '../../../src/scenarios/commands.ts';
 import { deedOf, deedWords } from '../../../src/workshop/live/deedWords.ts';
 import { worlds } from '../../../src/worlds/index.ts';
 
 test('there are words for all that somebody can do, and each names only what the command has', () => {
   for (const world of worlds)
-    for (const { do: verb, fields } of commandsOf(world)) {
+    for (const { do: verb, fields } of getCommands(world)) {
       const deed = deedOf(verb);
       expect(deed, `${world.id}: ${verb}`).toBeDefined();
       for (const [, field] of deed!.matchAll(/\{(\w+)\}/g)) expect(fields.map(({ name }) => name)).toContain(field);

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { News } from '../../../src/gathering/messages.ts';
+import type { SessionUpdate } from '../../../src/gathering/messages.ts';
 import { openLine } from '../../../src/workshop/live/line.ts';
 
 /** Connects to a fake server whose first response arrives in these chunks. Resolves when the client makes its next request. */
@@ -13,7 +13,7 @@ async function receive(chunks: readonly Uint8Array[]) {
       controller.close();
     },
   });
-  const messages: News[] = [];
+  const messages: SessionUpdate[] = [];
   const fetch = vi.fn().mockResolvedValueOnce(new Response(body));
   // The second request stays pending, which stops the client's loop.
   fetch.mockReturnValue(new Promise(() => {}));
@@ -27,7 +27,7 @@ async function receive(chunks: readonly Uint8Array[]) {
   return { messages, nextUrl: fetch.mock.lastCall?.[0] };
 }
 
-const MESSAGES: readonly News[] = [{ heard: '1', people: ['Zoë'] }, { heard: '2' }];
+const MESSAGES: readonly SessionUpdate[] = [{ heard: '1', people: ['Zoë'] }, { heard: '2' }];
 // The empty line between them is the server's heartbeat.
 const BYTES = new TextEncoder().encode(`${MESSAGES.map((message) => JSON.stringify(message)).join('\n\n')}\n`);
 

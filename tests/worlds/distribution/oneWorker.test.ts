@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { explain } from '../../../src/lab/explain.ts';
-import { recordOnce } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordOnce.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
@@ -10,7 +10,7 @@ const parameters = { ...preset.parameters, dispatchPolicy: 'twoChoices', workers
 const scenario = { ...preset, compare: undefined, script: [], untilMs: 10_000, parameters };
 
 it('logs and explains the dispatch of two random choices when there is only one worker', () => {
-  const { entries } = recordOnce(scenario, world);
+  const { entries } = recordRunCached(scenario, world);
   const dispatch = entries.findLast(({ data }) => data.policy === 'twoChoices')!;
   expect(world.tell(dispatch)?.text).toContain('no other worker can get jobs');
   const question = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { microsOfMs } from '../../../src/kernel/time.ts';
+import { msToMicros } from '../../../src/kernel/time.ts';
 import { explain } from '../../../src/lab/explain.ts';
 import type { Scenario, SideName } from '../../../src/scenarios/types.ts';
 import { type Answer, answerInWords, type Thing } from '../../../src/telling/why.ts';
@@ -14,7 +14,7 @@ function ask(
   atMs: number,
   { side = 'first', ...changes }: { readonly side?: SideName } & Partial<Scenario> = {},
 ): Answer {
-  const question = { about, atMicros: microsOfMs(atMs), knownMicros: microsOfMs(atMs) };
+  const question = { about, atMicros: msToMicros(atMs), knownMicros: msToMicros(atMs) };
   return [...explain({ ...complete(id), ...changes }, distribution, question, side)].at(-1)!;
 }
 const job = (id: number): Thing => ({ kind: 'job', id });

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { Tape } from '../../../src/measures/tape.ts';
-import { type Troubles, troubles } from '../../../src/measures/troubles.ts';
-import { leaderElectionMeasure } from '../../../src/worlds/leader-election/measures/index.ts';
-import { type Lanes, leadershipLanes, SPANS_KEPT } from '../../../src/worlds/leader-election/measures/lanes.ts';
+import type { LeadershipTimeline } from '../../../src/measures/tape.ts';
+import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/troubles.ts';
+import { leaderElectionMetric } from '../../../src/worlds/leader-election/measures/index.ts';
+import {
+  type LeadershipLanes,
+  leadershipLanes,
+  MAX_SPANS,
+} from '../../../src/worlds/leader-election/measures/lanes.ts';
 import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/measures/ledger.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
-const lanesOf = (run: ElectionRun) => run.simulation.foldState(leadershipLanes.id) as Lanes;
-const tapeOf = (run: ElectionRun) => run.simulation.foldState('termTape') as Tape;
+const lanesOf = (run: ElectionRun) => run.simulation.foldState(leadershipLanes.id) as LeadershipLanes;
+const tapeOf = (run: ElectionRun) => run.simulation.foldState('termTape') as LeadershipTimeline;
 const at = (run: ElectionRun, kind: string, nth: number) => run.entries(kind)[nth]!.atMicros;
 
 describe('the leadership lanes', () => {
@@ -54,7 +58,7 @@ describe('the leadership lanes', () => {
     ]).flat();
     const run = new ElectionRun({ strategy: 'static' }, script).runUntil(505_000);
     const { beliefs } = lanesOf(run);
-    expect(beliefs).toHaveLength(SPANS_KEPT);
+    expect(beliefs).toHaveLength(MAX_SPANS);
     expect(beliefs.at(-1)).toMatchObject({ fromMicros: 501_000_000, toMicros: undefined });
   });
 });
@@ -110,8 +114,8 @@ describe('the leadership bands', () => {
 describe('the chart of φ', () => {
   const parameters = { strategy: 'bully', detector: 'phiAccrual', heartbeatIntervalMs: 1_000 };
   const phiOf = (run: ElectionRun, who: string) => {
-    const ledger = run.simulation.foldState(leaderElectionMeasure.id) as LeaderElectionLedger;
-    return leaderElectionMeasure.series!(ledger).find(({ id }) => id === `phi:${who}`);
+    const ledger = run.simulation.foldState(leaderElectionMetric.id) as LeaderElectionLedger;
+    return leaderElectionMetric.series!(ledger).find(({ id }) => id === `phi:${who}`);
   };
 
   it('rises after the last heartbeat, and crosses the threshold when the observer suspects the leader', () => {
@@ -139,7 +143,7 @@ describe('the timeline of an election', () => {
       { atMs: 3_000, do: 'cut', from: 'coordinator-2', to: 'lock-service' },
       { atMs: 9_000, do: 'resume', target: 'coordinator-1' },
     ]).runUntil(10_000);
-    expect(troubles.bands!(run.simulation.foldState(troubles.id) as Troubles)).toMatchObject([
+    expect(faultPeriodsMetric.bands!(run.simulation.foldState(faultPeriodsMetric.id) as FaultPeriods)).toMatchObject([
       { words: 'coordinator-1 is paused', fromMicros: 2_000_000, toMicros: 9_000_000 },
       { words: 'the link between coordinator-2 and lock-service is cut', fromMicros: 3_000_000, toMicros: undefined },
     ]);

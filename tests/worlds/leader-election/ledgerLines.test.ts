@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { lookedLines } from '../../../src/worlds/leader-election/ledgerLines.ts';
+import { classifyLedgerLines } from '../../../src/worlds/leader-election/ledgerLines.ts';
 
 it('a refused write shows the highest token accepted before it, not after it', () => {
   const write = (number: number, token: number, accepted: boolean) => ({
     ...{ number, token, accepted, jobId: number, worker: 'worker-1', from: `coordinator-${token}`, atMicros: number },
   });
-  const lines = lookedLines([write(1, 1, true), write(2, 1, false), write(3, 2, true), write(4, 1, false)]);
+  const lines = classifyLedgerLines([write(1, 1, true), write(2, 1, false), write(3, 2, true), write(4, 1, false)]);
   expect(lines.map(({ look, highest }) => [look, highest])).toEqual([
     ['accepted', 0],
     ['refused', 1],

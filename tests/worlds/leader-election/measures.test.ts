@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { msOfMicros } from '../../../src/kernel/index.ts';
+import { microsToMs } from '../../../src/kernel/index.ts';
 import type { TraceEntry } from '../../../src/kernel/types.ts';
 import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
-import { leaderElectionMeasure } from '../../../src/worlds/leader-election/measures/index.ts';
+import { leaderElectionMetric } from '../../../src/worlds/leader-election/measures/index.ts';
 import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/measures/ledger.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
-const ms = ({ atMicros }: TraceEntry) => msOfMicros(atMicros);
+const ms = ({ atMicros }: TraceEntry) => microsToMs(atMicros);
 const crash: readonly ScenarioEntry[] = [{ atMs: 3_000, do: 'crash', target: 'leader' }];
 
 const cutOff: readonly ScenarioEntry[] = [
@@ -182,8 +182,8 @@ describe('rates and charts', () => {
   });
 
   it('have a sample every 100 ms, and φ for each observer', () => {
-    const ledger = run.simulation.foldState(leaderElectionMeasure.id) as LeaderElectionLedger;
-    const lines = leaderElectionMeasure.series!(ledger);
+    const ledger = run.simulation.foldState(leaderElectionMetric.id) as LeaderElectionLedger;
+    const lines = leaderElectionMetric.series!(ledger);
     const ids = lines.map(({ id }) => id).filter((id) => id.startsWith('phi:'));
     // The highest number leads, and monitors nobody.
     expect(ids).toEqual(['phi:coordinator-1', 'phi:coordinator-2']);

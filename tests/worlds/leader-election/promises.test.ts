@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEntry, WorldView } from '../../../src/kernel/types.ts';
 import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
-import { electionWatchers } from '../../../src/worlds/leader-election/promises/index.ts';
+import { leaderElectionCheckers } from '../../../src/worlds/leader-election/promises/index.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 const BOUND = { someoneLeadsWithinMs: 8_000 };
@@ -257,7 +257,7 @@ describe('noJobLost', () => {
   it('is violated when the board removes a job that storage does not have', () => {
     const run = new ElectionRun({}, []).runUntil(2_050);
     const jobId = run.entries('jobAdded').at(-1)!.data.jobId as number;
-    const noJobLost = electionWatchers.find(({ id }) => id === 'noJobLost')!;
+    const noJobLost = leaderElectionCheckers.find(({ id }) => id === 'noJobLost')!;
     const entry: TraceEntry = {
       ...{ id: 9_999, atMicros: 2_050_000, kind: 'jobAssigned', address: 'broker', causeId: 1, data: { jobId } },
     };

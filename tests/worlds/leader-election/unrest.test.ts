@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../src/kernel/types.ts';
-import { type Lanes, leadershipLanes } from '../../../src/worlds/leader-election/measures/lanes.ts';
+import { type LeadershipLanes, leadershipLanes } from '../../../src/worlds/leader-election/measures/lanes.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 /*
@@ -55,7 +55,7 @@ describe.each(SETTINGS)('%s, with random faults', (_, parameters) => {
       const { none, several } = measureFromTrace(run);
       expect(run.figure('leaderlessMs')! * 1_000).toBeCloseTo(none, 3);
       expect(run.figure('splitBrainMs')! * 1_000).toBeCloseTo(several, 3);
-      const { overlaps } = run.simulation.foldState(leadershipLanes.id) as Lanes;
+      const { overlaps } = run.simulation.foldState(leadershipLanes.id) as LeadershipLanes;
       const total = overlaps.reduce((sum, one) => sum + (one.toMicros ?? UNTIL_MS * 1_000) - one.fromMicros, 0);
       expect(total).toBeCloseTo(several, 3);
     }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Micros } from '../../../src/kernel/types.ts';
 import { explain } from '../../../src/lab/explain.ts';
-import { recordOnce } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordOnce.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import type { RecordedRun } from '../../../src/telling/chronicle.ts';
 import { answerInWords, type Thing } from '../../../src/telling/why.ts';
@@ -18,7 +18,7 @@ const scenarioOf = (id: string, changes: Partial<Scenario> = {}): Scenario => ({
 function ask(scenario: Scenario, about: Thing, atMs: number, knownMs = scenario.untilMs, ownMicros: Micros[] = []) {
   const question = { about, atMicros: atMs * 1_000, knownMicros: knownMs * 1_000, ownMicros };
   const answer = [...explain(scenario, world, question)].at(-1)!;
-  const run = recordOnce(scenario, world);
+  const run = recordRunCached(scenario, world);
   const on = answer.steps.flatMap(({ entryIds }) => entryIds.map((id) => run.entries.find((one) => one.id === id)!));
   return { text: answerInWords(answer).slice(1).join(' '), on, set: answer.remedy?.set, run };
 }
@@ -69,7 +69,7 @@ test('a released lease needs no remedy', () => {
 
 test('storage refuses the write of a leader that was paused and replaced', () => {
   const scenario = scenarioOf('paused-zombie-fenced');
-  const refused = entryOf(recordOnce(scenario, world), 'writeRefused', 'coordinator-1');
+  const refused = entryOf(recordRunCached(scenario, world), 'writeRefused', 'coordinator-1');
   const { text, on } = ask(scenario, { kind: 'entry', id: refused.id }, 14_000);
   expect(kindsAt(on)[0]).toEqual(['paused', scripted(scenario, 'pause')]);
   expect(text).toMatch(/for 9 seconds.*coordinator 2 took the lead.*token 34.*refused.*token 33/);
@@ -104,7 +104,7 @@ test('two leaders assign the same job, and with a lease only one would have', ()
 test('a slow clock makes an expired lease look valid', () => {
   const drift = scenarioOf('drift');
   const scenario = { ...drift, parameters: { ...drift.parameters, storageChecksTokens: true } };
-  const refused = entryOf(recordOnce(scenario, world), 'writeRefused', 'coordinator-1');
+  const refused = entryOf(recordRunCached(scenario, world), 'writeRefused', 'coordinator-1');
   const { text, on } = ask(scenario, { kind: 'entry', id: refused.id }, 10_000);
   expect(on.map(({ kind }) => kind)).toEqual(['skewed', 'linkCut', 'leadershipBegan', 'writeRefused']);
   expect(text).toMatch(/30% speed.*coordinator 2 took the lead.*token 34.*token 33/);

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { addressOf } from '../../../src/kernel/addresses.ts';
 import { TRUE_RATE_PPM } from '../../../src/kernel/clock.ts';
-import { defaultsOf } from '../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../../src/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../src/worlds/leader-election/index.ts';
 import type { Params } from '../../../src/worlds/leader-election/parameters.ts';
-import { randomFaultsOfLeaderElection } from '../../../src/worlds/leader-election/randomFaults.ts';
-import { resolveRoleOfLeaderElection } from '../../../src/worlds/leader-election/roles.ts';
+import { generateLeaderElectionFaults } from '../../../src/worlds/leader-election/randomFaults.ts';
+import { resolveLeaderElectionRole } from '../../../src/worlds/leader-election/roles.ts';
 import type { Entry, View } from '../../../src/worlds/leader-election/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
@@ -49,34 +49,38 @@ describe('roles', () => {
     const parameters = { strategy: 'heartbeat', coordinators: 2, storageChecksTokens: false };
     const cut = { atMs: 1_000, do: 'cut', from: 'coordinator-1', to: 'coordinator-2' };
     const { view } = new ElectionRun(parameters, [cut]).runUntil(6_000).simulation;
-    const of = (role: string) => resolveRoleOfLeaderElection(role, view as View, () => 0);
+    const of = (role: string) => resolveLeaderElectionRole(role, view as View, () => 0);
     expect([of('leader'), of('old-leader'), of('any-standby')]).toEqual(['coordinator-2', 'coordinator-1', undefined]);
   });
 
   test('after a failover, `old-leader` is the previous leader', () => {
     const crash = { atMs: 3_000, do: 'pause', target: 'leader', forMs: 9_000 };
     const { view } = new ElectionRun({}, [crash]).runUntil(14_000).simulation;
-    const leader = resolveRoleOfLeaderElection('leader', view as View, () => 0);
+    const leader = resolveLeaderElectionRole('leader', view as View, () => 0);
     expect(leader).not.toBe('coordinator-1');
-    expect(resolveRoleOfLeaderElection('old-leader', view as View, () => 0)).toBe('coordinator-1');
-    expect(resolveRoleOfLeaderElection('any-standby', view as View, () => 0)).not.toBe(leader);
+    expect(resolveLeaderElectionRole('old-leader', view as View, () => 0)).toBe('coordinator-1');
+    expect(resolveLeaderElectionRole('any-standby', view as View, () => 0)).not.toBe(leader);
   });
 });
 
 describe('random faults', () => {
-  const parameters = { ...(defaultsOf(leaderElection) as Params), faultIntervalMs: 1_000, faultsUntilMs: 20_000 };
+  const parameters = {
+    ...(getDefaultParameters(leaderElection) as Params),
+    faultIntervalMs: 1_000,
+    faultsUntilMs: 20_000,
+  };
 
   test('are determined by the seed, sorted, and over at the end', () => {
-    const script = randomFaultsOfLeaderElection(parameters, 5);
-    expect(randomFaultsOfLeaderElection(parameters, 5)).toEqual(script);
-    expect(randomFaultsOfLeaderElection(parameters, 6)).not.toEqual(script);
+    const script = generateLeaderElectionFaults(parameters, 5);
+    expect(generateLeaderElectionFaults(parameters, 5)).toEqual(script);
+    expect(generateLeaderElectionFaults(parameters, 6)).not.toEqual(script);
     expect(script.map(({ atMs }) => atMs)).toEqual(script.map(({ atMs }) => atMs).sort((a, b) => a - b));
     expect(script.at(-1)!.atMs).toBe(20_000);
   });
 
   test('come after the scenario’s own entries at the same time', () => {
     const seed = 5;
-    const [first] = randomFaultsOfLeaderElection(parameters, seed);
+    const [first] = generateLeaderElectionFaults(parameters, seed);
     const script = [{ atMs: first!.atMs, do: 'resume', target: 'coordinator-1' }];
     const scenario = {
       ...catalogue.presets.find(({ world }) => world === leaderElection.id)!,
@@ -100,10 +104,10 @@ describe('random faults', () => {
   });
 
   test('an earlier end time gives the same faults up to then', () => {
-    const short = randomFaultsOfLeaderElection({ ...parameters, faultsUntilMs: 10_000 }, 5).filter(
+    const short = generateLeaderElectionFaults({ ...parameters, faultsUntilMs: 10_000 }, 5).filter(
       ({ atMs }) => atMs < 10_000,
     );
-    expect(short).toEqual(randomFaultsOfLeaderElection(parameters, 5).filter(({ atMs }) => atMs < 10_000));
+    expect(short).toEqual(generateLeaderElectionFaults(parameters, 5).filter(({ atMs }) => atMs < 10_000));
   });
 });
 

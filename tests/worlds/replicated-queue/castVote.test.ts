@@ -7,7 +7,7 @@ import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { twoElections } from '../../../src/worlds/replicated-queue/library/twoElections.ts';
 import type { CastVoteQuestion } from '../../../src/worlds/replicated-queue/protocol/rules.ts';
-import { voteOfRaft } from '../../../src/worlds/replicated-queue/votes.ts';
+import { getDefaultVote } from '../../../src/worlds/replicated-queue/votes.ts';
 
 const world = worldOf('replicated-queue')!;
 const election = catalogue.presets.find(({ preset }) => preset === twoElections.preset)!;
@@ -58,7 +58,7 @@ describe('when participants cast the votes', () => {
 
   it('the run matches plain Raft if they vote like Raft', () => {
     const [people, raft] = [open(asked), open(election)];
-    vote(people, voteOfRaft);
+    vote(people, getDefaultVote);
     play(raft);
     expect(hashOf(people)).toBe(hashOf(raft));
   });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { figure7 } from '../../../src/worlds/replicated-queue/library/figure7.ts';
 import {
+  buildLogGrid,
+  type DiscardWindow,
   type LogGrid,
   type LogRow,
-  logGrid,
   planLogGrid,
-  type Struck,
 } from '../../../src/worlds/replicated-queue/logGrid.ts';
 import type { RaftDisk, Server } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
@@ -14,9 +14,9 @@ import { RaftRun } from './support/raftRun.ts';
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
 
 function buildGrid(run: RaftRun, forMicros = 20_000): LogGrid {
-  const struck: Struck = { discards: run.discards, atMicros: run.micros, forMicros };
+  const struck: DiscardWindow = { discards: run.discards, atMicros: run.micros, forMicros };
   const plan = planLogGrid(run.view, struck);
-  return logGrid(plan, { from: plan.firstIndex, to: plan.lastIndex }, struck);
+  return buildLogGrid(plan, { from: plan.firstIndex, to: plan.lastIndex }, struck);
 }
 
 const rowOf = (grid: LogGrid, address: string): LogRow => grid.rows.find((row) => row.address === address)!;
@@ -92,8 +92,8 @@ describe('entry statuses', () => {
         },
       },
     });
-    const struck: Struck = { discards: [], atMicros: run.micros, forMicros: 1 };
-    const { rows } = logGrid(planLogGrid(lagging, struck), { from: 1, to: 5 }, struck);
+    const struck: DiscardWindow = { discards: [], atMicros: run.micros, forMicros: 1 };
+    const { rows } = buildLogGrid(planLogGrid(lagging, struck), { from: 1, to: 5 }, struck);
     expect(rows[0]!.cells.map(({ standing }) => standing)).toEqual([
       'applied',
       'applied',
@@ -130,8 +130,8 @@ describe('snapshots', () => {
 
   it('builds only the requested columns', () => {
     const run = new RaftRun({}, [LEADS]).to(1_500);
-    const struck: Struck = { discards: [], atMicros: run.micros, forMicros: 1 };
-    const { rows } = logGrid(planLogGrid(run.view, struck), { from: 3, to: 5 }, struck);
+    const struck: DiscardWindow = { discards: [], atMicros: run.micros, forMicros: 1 };
+    const { rows } = buildLogGrid(planLogGrid(run.view, struck), { from: 3, to: 5 }, struck);
     for (const { cells } of rows) expect(cells.map(({ index }) => index)).toEqual([3, 4, 5]);
   });
 });

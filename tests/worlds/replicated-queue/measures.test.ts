@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { msOfMicros } from '../../../src/kernel/index.ts';
+import { microsToMs } from '../../../src/kernel/index.ts';
 import type { Message } from '../../../src/kernel/types.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import { capConsistent } from '../../../src/worlds/replicated-queue/library/cap.ts';
@@ -9,11 +9,11 @@ import { minorityWrites } from '../../../src/worlds/replicated-queue/library/min
 import { partition32 } from '../../../src/worlds/replicated-queue/library/partition32.ts';
 import { atLeastOnce } from '../../../src/worlds/replicated-queue/library/threeLosses.ts';
 import { transfer } from '../../../src/worlds/replicated-queue/library/transfer.ts';
-import { replicatedQueueMeasure } from '../../../src/worlds/replicated-queue/measures/index.ts';
+import { replicatedQueueMetric } from '../../../src/worlds/replicated-queue/measures/index.ts';
 import type { ReplicatedQueueLedger } from '../../../src/worlds/replicated-queue/measures/ledger.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-const ms = (entry: { readonly atMicros: number }) => msOfMicros(entry.atMicros);
+const ms = (entry: { readonly atMicros: number }) => microsToMs(entry.atMicros);
 const crashAtMs = 700;
 
 describe('leaderless time', () => {
@@ -195,8 +195,8 @@ function isOkReplyTo(client: string) {
 
 test('every chart series has a value for every closed bucket', () => {
   const run = new WatchedRun(killTheLeaderScripted).runUntil(1_600);
-  const ledger = run.simulation.foldState(replicatedQueueMeasure.id) as ReplicatedQueueLedger;
-  const lines = replicatedQueueMeasure.series!(ledger);
+  const ledger = run.simulation.foldState(replicatedQueueMetric.id) as ReplicatedQueueLedger;
+  const lines = replicatedQueueMetric.series!(ledger);
   expect(new Set(lines.map(({ id }) => id)).size).toBe(lines.length);
   for (const { values, stepMicros } of lines) {
     expect(values.length).toBeGreaterThanOrEqual(Math.floor(1_550_000 / stepMicros));

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { OperationSeen } from '../../../src/worlds/replicated-queue/measures/operations.ts';
+import type { ClientOperation } from '../../../src/worlds/replicated-queue/measures/operations.ts';
 import {
   axisTicks,
   type LanesOptions,
   operationLanes,
-  placeOf,
+  timeToX,
   windowAround,
 } from '../../../src/worlds/replicated-queue/operationBars.ts';
 import { RaftRun } from './support/raftRun.ts';
@@ -18,7 +18,7 @@ function operation(
   fromMs: number,
   toMs?: number,
   kind: 'ok' | 'refused' | 'unknown' = 'ok',
-): OperationSeen {
+): ClientOperation {
   return {
     serial,
     client: 'client-1',
@@ -39,7 +39,7 @@ const options = (viewMs: number, more: Partial<LanesOptions> = {}): LanesOptions
   ...more,
 });
 
-const laneOf = (operations: readonly OperationSeen[], given: LanesOptions) =>
+const laneOf = (operations: readonly ClientOperation[], given: LanesOptions) =>
   operationLanes(operations, ['client-1'], given)[0]!;
 
 describe('bars', () => {
@@ -133,7 +133,7 @@ describe('the window', () => {
         const { fromMicros, toMicros } = windowAround(view, span);
         expect(toMicros - fromMicros).toBe(span);
         expect(fromMicros % (span / 2)).toBe(0);
-        const x = placeOf(view, { fromMicros, toMicros }, 1);
+        const x = timeToX(view, { fromMicros, toMicros }, 1);
         expect(x).toBeLessThan(1);
         expect(x >= 0.5 || fromMicros === 0).toBe(true);
       }),
@@ -144,7 +144,7 @@ describe('the window', () => {
     fc.assert(
       fc.property(fc.integer({ min: 70, max: 3_000 }), fc.constantFrom(200, 1_000, 5_000), (widthPx, spanMs) => {
         const window = windowAround(0, spanMs * MS);
-        const places = axisTicks(window, widthPx).map((at) => placeOf(at, window, widthPx));
+        const places = axisTicks(window, widthPx).map((at) => timeToX(at, window, widthPx));
         for (let k = 1; k < places.length; k++) expect(places[k]! - places[k - 1]!).toBeGreaterThanOrEqual(69.9);
       }),
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OPERATIONS_KEPT } from '../../../src/worlds/replicated-queue/measures/operations.ts';
+import { MAX_RECENT_OPERATIONS } from '../../../src/worlds/replicated-queue/measures/operations.ts';
 import { RaftRun } from './support/raftRun.ts';
 
 const LEADS = [20, { do: 'elect', target: 'server-1' }] as const;
@@ -58,7 +58,9 @@ describe('recent client operations', () => {
       2_500,
     );
     const calls = run.facts('operationInvoked').filter(({ address }) => address.startsWith('client'));
-    expect(calls.length).toBeGreaterThan(OPERATIONS_KEPT);
-    expect(run.operations.map(({ entryId }) => entryId)).toEqual(calls.slice(-OPERATIONS_KEPT).map(({ id }) => id));
+    expect(calls.length).toBeGreaterThan(MAX_RECENT_OPERATIONS);
+    expect(run.operations.map(({ entryId }) => entryId)).toEqual(
+      calls.slice(-MAX_RECENT_OPERATIONS).map(({ id }) => id),
+    );
   });
 });

@@ -1,29 +1,29 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createSimulation } from '../../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../../src/kernel/time.ts';
+import { msToMicros } from '../../../src/kernel/time.ts';
 import type { Command, TraceEntry } from '../../../src/kernel/types.ts';
-import type { Tape } from '../../../src/measures/tape.ts';
-import { type Troubles, troubles } from '../../../src/measures/troubles.ts';
-import { defaultsOf } from '../../../src/scenarios/parameters.ts';
-import { timelineBands } from '../../../src/stage/charts/timelineBands.ts';
+import type { LeadershipTimeline } from '../../../src/measures/tape.ts';
+import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/troubles.ts';
+import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
+import { layoutTimelineBands } from '../../../src/stage/charts/timelineBands.ts';
 import { world as replicatedQueue } from '../../../src/worlds/replicated-queue/index.ts';
-import { reignOf } from '../../../src/worlds/replicated-queue/measures/reign.ts';
-import { termTape } from '../../../src/worlds/replicated-queue/measures/tape.ts';
+import { getLeaderStatus } from '../../../src/worlds/replicated-queue/measures/reign.ts';
+import { termTimeline } from '../../../src/worlds/replicated-queue/measures/tape.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 
 function recordTimeline(seed: number, script: readonly (readonly [number, Command])[]) {
   const entries: TraceEntry[] = [];
   const simulation = createSimulation({
     world: replicatedQueue.kernel,
-    parameters: { ...defaultsOf(replicatedQueue), preVote: seed % 2 === 0 },
+    parameters: { ...getDefaultParameters(replicatedQueue), preVote: seed % 2 === 0 },
     seed,
-    script: script.map(([at, command]) => ({ atMicros: microsOfMs(at), command })),
-    folds: [termTape, troubles],
+    script: script.map(([at, command]) => ({ atMicros: msToMicros(at), command })),
+    folds: [termTimeline, faultPeriodsMetric],
     onEntry: (entry) => entries.push(entry),
   });
-  const troublesNow = () => troubles.bands!(simulation.foldState(troubles.id) as Troubles);
-  return { simulation, entries, troublesNow, tape: () => simulation.foldState(termTape.id) as Tape };
+  const troublesNow = () => faultPeriodsMetric.bands!(simulation.foldState(faultPeriodsMetric.id) as FaultPeriods);
+  return { simulation, entries, troublesNow, tape: () => simulation.foldState(termTimeline.id) as LeadershipTimeline };
 }
 
 const actions: readonly (readonly [number, Command])[] = [
@@ -41,8 +41,8 @@ describe('the term timeline', () => {
       fc.property(fc.integer({ min: 1, max: 500 }), (seed) => {
         const { simulation, tape } = recordTimeline(seed, actions);
         for (let ms = 0; ms <= 1_600; ms += 25) {
-          simulation.runUntil(microsOfMs(ms));
-          const { leader, term } = reignOf(simulation.view as RaftView);
+          simulation.runUntil(msToMicros(ms));
+          const { leader, term } = getLeaderStatus(simulation.view as RaftView);
           expect(tape().spells.last).toMatchObject({ leader, term });
         }
       }),
@@ -52,7 +52,7 @@ describe('the term timeline', () => {
 
   it('has periods that start at increasing times and differ from their predecessors', () => {
     const { simulation, tape } = recordTimeline(11, actions);
-    simulation.runUntil(microsOfMs(1_600));
+    simulation.runUntil(msToMicros(1_600));
     const spells = tape().spells.toArray();
     expect(spells.length).toBeGreaterThan(3);
     for (let i = 1; i < spells.length; i++) {
@@ -63,7 +63,7 @@ describe('the term timeline', () => {
 
   it('records each fault’s start and end', () => {
     const { simulation, troublesNow } = recordTimeline(11, actions);
-    simulation.runUntil(microsOfMs(1_600));
+    simulation.runUntil(msToMicros(1_600));
     const split = troublesNow().find(({ kind }) => kind === 'split');
     expect(split).toMatchObject({ fromMicros: 700_000, toMicros: 1_000_000 });
     const down = troublesNow().filter(({ kind }) => kind === 'down');
@@ -77,13 +77,13 @@ describe('the term timeline', () => {
       [430, { do: 'crash', target: 'server-1' }],
       [440, { do: 'pause', target: 'server-2', forMs: 20 }],
     ]);
-    simulation.runUntil(microsOfMs(470));
+    simulation.runUntil(msToMicros(470));
     expect(troublesNow()).toMatchObject([
       { kind: 'paused', fromMicros: 400_000, toMicros: 430_000 },
       { kind: 'down', fromMicros: 430_000, toMicros: undefined },
       { kind: 'paused', fromMicros: 440_000, toMicros: 460_000 },
     ]);
-    expect(termTape.bands!(tape()).at(-1)).toMatchObject({
+    expect(termTimeline.bands!(tape()).at(-1)).toMatchObject({
       kind: 'nobody',
       fromMicros: 400_000,
       because: 'server-1 is paused',
@@ -96,7 +96,7 @@ describe('the term timeline', () => {
 
   it('marks each commit once, and every election', () => {
     const { simulation, tape, entries } = recordTimeline(4, []);
-    simulation.runUntil(microsOfMs(1_000));
+    simulation.runUntil(msToMicros(1_000));
     const moments = tape().moments.toArray();
     const elections = new Set(entries.filter(({ kind }) => kind === 'electionStarted').map(({ atMicros }) => atMicros));
     for (const atMicros of elections) expect(moments.map((moment) => moment.atMicros)).toContain(atMicros);
@@ -110,9 +110,9 @@ describe('the term timeline', () => {
 describe('the timeline bands', () => {
   it('cover the run so far, without gaps or overlaps', () => {
     const { simulation, tape, troublesNow } = recordTimeline(11, actions);
-    simulation.runUntil(microsOfMs(1_400));
-    const bands = [...termTape.bands!(tape()), ...troublesNow()];
-    const { leaders, troubles: wrong } = timelineBands(bands, 1_400_000, 2_000_000);
+    simulation.runUntil(msToMicros(1_400));
+    const bands = [...termTimeline.bands!(tape()), ...troublesNow()];
+    const { leaders, troubles: wrong } = layoutTimelineBands(bands, 1_400_000, 2_000_000);
     expect(leaders[0]?.from).toBe(0);
     expect(leaders.at(-1)?.to).toBe(0.7);
     for (let i = 1; i < leaders.length; i++) expect(leaders[i]!.from).toBe(leaders[i - 1]!.to);

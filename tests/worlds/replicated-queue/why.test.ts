@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { microsOfMs } from '../../../src/kernel/time.ts';
+import { msToMicros } from '../../../src/kernel/time.ts';
 import type { Parameters, TraceEntry } from '../../../src/kernel/types.ts';
 import { explain } from '../../../src/lab/explain.ts';
-import { recordOnce } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordOnce.ts';
 import type { RecordedRule } from '../../../src/scenarios/types.ts';
 import { type Answer, answerInWords, type Thing } from '../../../src/telling/why.ts';
-import { span } from '../../../src/telling/wording.ts';
+import { formatSpan } from '../../../src/telling/wording.ts';
 import { catalogue } from '../../../src/worlds/replicated-queue/catalogue.ts';
 
 const world = catalogue.worlds[0]!;
@@ -17,9 +17,9 @@ function createRun(
 ) {
   const preset = catalogue.presets.find((one) => one.preset === id)!;
   const scenario = { ...preset, ...change, parameters: { ...preset.parameters, ...set } };
-  const { entries, broken, bands } = recordOnce(scenario, world);
+  const { entries, broken, bands } = recordRunCached(scenario, world);
   const why = (about: Thing, atMs: number, knownMs = atMs) => {
-    const question = { about, atMicros: microsOfMs(atMs), knownMicros: microsOfMs(knownMs) };
+    const question = { about, atMicros: msToMicros(atMs), knownMicros: msToMicros(knownMs) };
     const answer = [...explain(scenario, world, question)].at(-1)!;
     return { answer, text: answerInWords(answer).join(' '), rests: restsOn(answer, entries) };
   };
@@ -27,8 +27,8 @@ function createRun(
     entries.find((one) => one.kind === kind && where(one))!;
   /** The length of the leaderless period that starts at this time. */
   const gapFrom = (atMs: number) => {
-    const { fromMicros, toMicros } = bands.find((one) => one.kind === 'nobody' && one.fromMicros === microsOfMs(atMs))!;
-    return span((toMicros! - fromMicros) / 1_000);
+    const { fromMicros, toMicros } = bands.find((one) => one.kind === 'nobody' && one.fromMicros === msToMicros(atMs))!;
+    return formatSpan((toMicros! - fromMicros) / 1_000);
   };
   return {
     untilMs: scenario.untilMs,
@@ -60,7 +60,7 @@ describe('why nobody leads', () => {
     const elected = crash.first('leaderElected', ({ data }) => data.term === 2);
     const asked = crash.first('electionStarted', ({ data }) => data.term === 2);
     expect(asked.address).toBe(elected.address);
-    const later = span((asked.atMicros - crash.first('crashed').atMicros) / 1_000);
+    const later = formatSpan((asked.atMicros - crash.first('crashed').atMicros) / 1_000);
     expect(text).toContain(`timer ran out first, ${later} later`);
     expect(rests).toEqual(expect.arrayContaining([crash.first('crashed'), asked, elected]));
     const [heartbeat] = messages(rests, 'appendEntries');

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import type { Json } from '../../../src/kernel/types.ts';
 import { countProcesses, isAddress, isRole } from '../../../src/scenarios/addresses.ts';
-import { defaultsOf } from '../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
-import { continentOf, distanceMs } from '../../../src/worlds/replicated-queue/geography.ts';
+import { getBaseLatencyMs, getContinent } from '../../../src/worlds/replicated-queue/geography.ts';
 import { world } from '../../../src/worlds/replicated-queue/index.ts';
 import { figure7 } from '../../../src/worlds/replicated-queue/library/figure7.ts';
 import { partition32 } from '../../../src/worlds/replicated-queue/library/partition32.ts';
@@ -14,7 +14,7 @@ import { termAt } from '../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
-const defaults = defaultsOf(world) as Params;
+const defaults = getDefaultParameters(world) as Params;
 const bare = { ...partition32, parameters: {}, script: [], start: undefined };
 
 describe('a start state', () => {
@@ -139,9 +139,9 @@ describe('latencies', () => {
     const places = ['server-1', 'server-2', 'server-3', 'server-5', 'client-1', 'client-2', 'worker-3'];
     for (const from of places) {
       for (const to of places) {
-        expect(distanceMs(from, to, far)).toBe(distanceMs(to, from, far));
-        expect(distanceMs(from, to, defaults)).toBe(defaults.linkMs);
-        if (continentOf(from) === continentOf(to)) expect(distanceMs(from, to, far)).toBe(defaults.linkMs);
+        expect(getBaseLatencyMs(from, to, far)).toBe(getBaseLatencyMs(to, from, far));
+        expect(getBaseLatencyMs(from, to, defaults)).toBe(defaults.linkMs);
+        if (getContinent(from) === getContinent(to)) expect(getBaseLatencyMs(from, to, far)).toBe(defaults.linkMs);
       }
     }
   });
@@ -152,7 +152,7 @@ describe('latencies', () => {
     ['server-4', 'server-5', 80],
     ['server-5', 'server-1', 110],
   ])('%s to %s', (from, to, ms) => {
-    expect(distanceMs(from, to, far)).toBe(ms);
+    expect(getBaseLatencyMs(from, to, far)).toBe(ms);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { workQueueMeasure } from '../../../src/worlds/work-queue/measures/index.ts';
+import { workQueueMetric } from '../../../src/worlds/work-queue/measures/index.ts';
 import type { WorkQueueLedger } from '../../../src/worlds/work-queue/measures/ledger.ts';
 import { NO_DELAY, WorkQueueRun } from '../../support/workQueue.ts';
 
@@ -140,8 +140,8 @@ describe('the charts', () => {
     // A last event is needed to close the buckets before it.
     run.simulation.schedule({ atMicros: 6_200_000, command: { do: 'submit' } });
     run.runUntil(6_300);
-    const ledger = run.simulation.foldState<WorkQueueLedger>(workQueueMeasure.id);
-    const ready = workQueueMeasure.series!(ledger).find((line) => line.id === 'ready')!;
+    const ledger = run.simulation.foldState<WorkQueueLedger>(workQueueMetric.id);
+    const ready = workQueueMetric.series!(ledger).find((line) => line.id === 'ready')!;
     // Jobs come at 1, 2 and 3 s, when a bucket has just ended.
     expect(ready.values).toEqual([0, 0, 1, 1, 2, 2, 3, 3, 3, 3, 3, 3]);
     expect(ready.stepMicros).toBe(500_000);
@@ -161,8 +161,8 @@ describe('the charts', () => {
       [],
       9,
     ).runUntil(60_000);
-    const ledger = run.simulation.foldState<WorkQueueLedger>(workQueueMeasure.id);
-    const lines = workQueueMeasure.series!(ledger);
+    const ledger = run.simulation.foldState<WorkQueueLedger>(workQueueMetric.id);
+    const lines = workQueueMetric.series!(ledger);
     const values = (id: string) => lines.find((line) => line.id === id)!.values as number[];
     const area = values('ready').reduce((sum, ready, k) => sum + ready + values('inFlight')[k]!, 0) * 0.5;
     const spent = (run.figure('timeInSystemMeanMs')! * run.figure('completions')!) / 1_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEntry, WorldView } from '../../../src/kernel/types.ts';
-import type { Watcher } from '../../../src/promises/promise.ts';
-import { conservation, imbalance } from '../../../src/worlds/work-queue/promises/conservation.ts';
+import type { Checker } from '../../../src/promises/promise.ts';
+import { conservation, describeImbalance } from '../../../src/worlds/work-queue/promises/conservation.ts';
 import { deadLetterKeepsReason } from '../../../src/worlds/work-queue/promises/deadLetterKeepsReason.ts';
 import { queueBounded } from '../../../src/worlds/work-queue/promises/queueBounded.ts';
 import { NO_DELAY, WorkQueueRun } from '../../support/workQueue.ts';
@@ -22,7 +22,7 @@ function viewWith(run: WorkQueueRun, address: string, data: unknown): WorldView 
   };
 }
 
-function verdictAfter(watcher: Watcher<never>, entry: TraceEntry, view: WorldView) {
+function verdictAfter(watcher: Checker<never>, entry: TraceEntry, view: WorldView) {
   const state = watcher.step(watcher.start, entry, view);
   return watcher.verdict(state, { atMicros: 0, view });
 }
@@ -116,8 +116,8 @@ describe('checkers inspect process data, not reported facts', () => {
   });
 
   it('imbalance detects lost and misplaced messages', () => {
-    expect(imbalance(run.queue)).toBeUndefined();
-    expect(imbalance({ ...run.queue, counts: { ...run.queue.counts, deleted: 3 } })).toBeDefined();
-    expect(imbalance({ ...run.queue, inFlight: 1 })).toBeDefined();
+    expect(describeImbalance(run.queue)).toBeUndefined();
+    expect(describeImbalance({ ...run.queue, counts: { ...run.queue.counts, deleted: 3 } })).toBeDefined();
+    expect(describeImbalance({ ...run.queue, inFlight: 1 })).toBeDefined();
   });
 });

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { readRecord } from '../../../src/jobs/recordedJobs.ts';
-import { msOfMicros } from '../../../src/kernel/time.ts';
-import { saved } from '../../../src/lab/hindsight/saved.ts';
-import { changeWords } from '../../../src/lab/hindsight/words.ts';
+import { parseRecordedJobs } from '../../../src/jobs/recordedJobs.ts';
+import { microsToMs } from '../../../src/kernel/time.ts';
+import { findFixes } from '../../../src/lab/hindsight/saved.ts';
+import { describeFix } from '../../../src/lab/hindsight/words.ts';
 import { startRun } from '../../../src/lab/run.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import { checkScenario } from '../../../src/scenarios/schema.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
-import { photoOf } from '../../../src/stage/parts/photo.ts';
-import { pictureOf, planStage } from '../../../src/stage/stage.ts';
+import { getPhotoLayers } from '../../../src/stage/parts/photo.ts';
+import { buildScene, layoutScene } from '../../../src/stage/stage.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
@@ -26,7 +26,7 @@ const RECORD = {
   ends: '.!.~?..',
   workers: '2 1 2 2 1 2 2',
 };
-const JOBS = readRecord(RECORD);
+const JOBS = parseRecordedJobs(RECORD);
 
 const GIVEN = { format: 1, world: 'work-queue', title: 'A record', seed: 1, untilMs: 20_000, script: [] };
 
@@ -45,7 +45,7 @@ function attemptsIn(parameters?: object, script?: readonly object[]): readonly A
   const begun = new Map<string, [number, number]>();
   const run = startRun(checked.value, worldOf('work-queue')!, {
     onEntry({ kind, address, atMicros, data }) {
-      const atMs = msOfMicros(atMicros);
+      const atMs = microsToMs(atMicros);
       if (kind === 'workStarted') begun.set(address, [data.itemId as number, atMs]);
       if (kind !== 'workFinished' && kind !== 'workFailed') return;
       const [job, startMs] = begun.get(address)!;
@@ -63,8 +63,8 @@ test('an unchanged replay keeps each attempt’s worker, start and end', () => {
     attempts.map(({ worker, startMicros, workMicros, end }) => [
       place + 1,
       `worker-${worker}`,
-      msOfMicros(startMicros),
-      end === 'unknown' ? undefined : msOfMicros(workMicros),
+      microsToMs(startMicros),
+      end === 'unknown' ? undefined : microsToMs(workMicros),
     ]),
   ).sort((a, b) => (a[2] as number) - (b[2] as number));
   expect(attemptsIn().map((attempt) => attempt.slice(0, 4))).toEqual(recorded);
@@ -82,7 +82,7 @@ test('a parameter change affects nothing before it, and no arrival times', () =>
       attempts.filter(([, , startMs]) => startMs < atMs).map((attempt) => attempt.slice(0, 3));
     expect(begunBefore(changed)).toEqual(begunBefore(asItWas));
     for (const [job, , startMs] of changed)
-      expect(startMs).toBeGreaterThanOrEqual(msOfMicros(JOBS[job - 1]!.arrivedMicros));
+      expect(startMs).toBeGreaterThanOrEqual(microsToMs(JOBS[job - 1]!.arrivedMicros));
   }
 });
 
@@ -125,7 +125,7 @@ const pictureOfRun = (scenario: Scenario) => {
   const { view } = frame;
   const room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
   const options = { drops: [], fold: <S>(id: string) => frame.fold<S>(id) };
-  const picture = pictureOf(stage, planStage(stage, view, options, room as never), view, 5_000_000, options);
+  const picture = buildScene(stage, layoutScene(stage, view, options, room as never), view, 5_000_000, options);
   return JSON.stringify([picture.nodes, picture.furniture]);
 };
 
@@ -134,7 +134,7 @@ test('on the stage, recorded jobs are cards without a photo, with generic wordin
   const record = checked.ok ? pictureOfRun(checked.value) : checked.problem.sentence;
   expect(record).toContain('new jobs');
   expect(record).not.toMatch(/album|uploads/);
-  const hasPhoto = (picture: string) => [1, 2, 3, 4, 5].some((id) => picture.includes(photoOf(id)[0]![1]));
+  const hasPhoto = (picture: string) => [1, 2, 3, 4, 5].some((id) => picture.includes(getPhotoLayers(id)[0]![1]));
   expect(hasPhoto(record)).toBe(false);
   expect(hasPhoto(pictureOfRun(catalogue.presets.find(({ preset }) => preset === 'naive')!))).toBe(true);
 });
@@ -152,7 +152,7 @@ test('the hindsight analysis uses the settings under which the jobs are lost', (
   const wordsOf = (parameters: object) => {
     const checked = scenarioWith({ ...NO_DELAY, ...parameters });
     if (!checked.ok) throw new Error(checked.problem.sentence);
-    return [...saved(checked.value, world, 'noJobLost')].map((row) => changeWords(row, world));
+    return [...findFixes(checked.value, world, 'noJobLost')].map((row) => describeFix(row, world));
   };
   expect(wordsOf({ maxAttempts: 1 })).toContain('Maximum attempts: 2');
   // Under these settings the simulation loses nothing, so it finds no remedy.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startRun } from '../../../src/lab/run.ts';
-import type { JobPlace } from '../../../src/measures/jobPlaces.ts';
+import type { JobLocation } from '../../../src/measures/jobPlaces.ts';
 import { catalogue } from '../../../src/worlds/work-queue/catalogue.ts';
 
 test('a job is in exactly one list, even after the album’s disk is wiped', () => {
@@ -11,7 +11,7 @@ test('a job is in exactly one list, even after the album’s disk is wiped', () 
     { atMs: 2_600.048, do: 'wipeDisk', target: 'result-store' },
   ];
   const simulation = startRun({ ...naive, seed: 1, script: faults }, world!);
-  const placesAt = (atMs: number): readonly JobPlace[] => {
+  const placesAt = (atMs: number): readonly JobLocation[] => {
     simulation.runUntil(atMs * 1_000);
     return world!.measures.flatMap(({ id, jobPlaces }) => jobPlaces?.(simulation.view, simulation.foldState(id)) ?? []);
   };

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Attacked, BrokenRun } from '../../../exercises/news.ts';
-import type { Mistake } from '../../../exercises/ruleMistake.ts';
-import { FAULT_WORDS } from '../../../lab/faults.ts';
+import type { BrokenRun, StressTestProgress } from '../../../exercises/news.ts';
+import type { CodeError } from '../../../exercises/ruleMistake.ts';
+import { FAULT_KIND_LABELS } from '../../../lab/faults.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
@@ -13,11 +13,11 @@ import styles from './Build.module.css';
 const RUNS = 100;
 
 type State = {
-  readonly attacked?: Attacked;
+  readonly attacked?: StressTestProgress;
   /** All runs that broke, by their place. */
   readonly broken: ReadonlyMap<number, BrokenRun>;
   readonly isOver: boolean;
-  readonly mistake?: Mistake;
+  readonly mistake?: CodeError;
 };
 
 /** A hundred other days for the same rule: other seeds, rough weather, faults. First one bets how many it survives. */
@@ -43,7 +43,7 @@ export function Attack({
   }, [code]);
   const attack = () => {
     stop.current();
-    let last: Attacked | undefined;
+    let last: StressTestProgress | undefined;
     setState({ broken: new Map(), isOver: false });
     stop.current = runCode({ do: 'attack', exercise: exercise.id, code, runs: RUNS }, (news) => {
       if (news.kind === 'mistake') setState((before) => before && { ...before, mistake: news.mistake });
@@ -146,6 +146,6 @@ export function Attack({
 
 /** What was tried, because that is all that the numbers say. */
 function triedIn({ situations, randomFaults }: Exercise): string {
-  const kinds = randomFaults.situation.faults?.kinds.map((kind) => FAULT_WORDS[kind]) ?? ['random faults'];
+  const kinds = randomFaults.situation.faults?.kinds.map((kind) => FAULT_KIND_LABELS[kind]) ?? ['random faults'];
   return `Tried: ${situations.length} situations with ${RUNS} seeds each, and ${RUNS} runs with ${new Intl.ListFormat('en').format(kinds)}.`;
 }

@@ -1,8 +1,8 @@
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
-import type { TriedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/tries.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
-import type { Fault } from '../../../telling/entries.ts';
+import type { CheckFailure } from '../../../telling/entries.ts';
 import { Button, cx, lazyComponent, Segmented } from '../../../ui/index.ts';
 import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
@@ -114,7 +114,7 @@ function Write({
   }, [session, code]);
 
   const open = useCallback(
-    ({ scenario }: TriedSituation, fault?: Fault) => {
+    ({ scenario }: GradedSituation, fault?: CheckFailure) => {
       allowCode(scenario.code!);
       known.current = toWatch(scenario, fault);
       onOpen(known.current);

@@ -1,5 +1,5 @@
-import type { TriedSituation } from '../../../exercises/tries.ts';
-import type { Fault } from '../../../telling/entries.ts';
+import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { CheckFailure } from '../../../telling/entries.ts';
 import { Button, LampGlyph, VisuallyHidden } from '../../../ui/index.ts';
 import type { Exercise } from '../../../worlds/exercise.ts';
 import styles from './Build.module.css';
@@ -13,7 +13,7 @@ export function Checks({
 }: {
   readonly exercise: Exercise;
   readonly tried: TriedCode;
-  readonly onOpen: (tried: TriedSituation, fault?: Fault) => void;
+  readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
 }) {
   const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...checkIn(tried, exercise, id) }));
   const held = rows.filter(({ state }) => state === 'kept').length;

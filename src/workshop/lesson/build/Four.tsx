@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { TriedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/tries.ts';
 import { Button, cx, LampGlyph, useIsPhone } from '../../../ui/index.ts';
 import { type Exercise, toWatch, type Version, versionsOf } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';
@@ -17,7 +17,7 @@ const NOT_TRIED = 'The page could not run this version. Press it again in a mome
 /** What was tried stays known while the page is open: on a phone the cards go away with their sheet. */
 const remembered = new Map<string, ReadonlyMap<string, Tried>>();
 
-type Tried = { readonly situations: readonly TriedSituation[]; readonly isOver: boolean; readonly hasFailed?: true };
+type Tried = { readonly situations: readonly GradedSituation[]; readonly isOver: boolean; readonly hasFailed?: true };
 
 /** Which of four? One way to write the rule keeps every promise. A press on a card is the bet, and runs that version. */
 export function Four({ exercise }: { readonly exercise: Exercise }) {
@@ -39,7 +39,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
     if (!isOwn) writeCode(exercise, versions.find(({ id }) => id === version)!.code, code);
     if (tried.get(version)?.isOver) return;
     stop.current();
-    const situations: TriedSituation[] = [];
+    const situations: GradedSituation[] = [];
     // What this press stopped is no longer being tried.
     const over = [...tried].filter(([, { isOver }]) => isOver);
     setTried(new Map(over).set(version, { situations, isOver: false }));
@@ -61,7 +61,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
     const others = versions.filter((one) => one !== version && (version === solution || one === solution));
     return others.every(({ code }) => !bodyOf(code).split('\n').includes(line));
   };
-  const watch = ({ scenario, checks }: TriedSituation) => {
+  const watch = ({ scenario, checks }: GradedSituation) => {
     allowCode(scenario.code!);
     onOpen(toWatch(scenario, checks.find(({ fault }) => fault)?.fault));
   };
@@ -146,7 +146,7 @@ export function Four({ exercise }: { readonly exercise: Exercise }) {
   );
 }
 
-const isBroken = ({ checks }: TriedSituation): boolean => checks.some(({ fault }) => fault !== undefined);
+const isBroken = ({ checks }: GradedSituation): boolean => checks.some(({ fault }) => fault !== undefined);
 
 /** What stands between the braces, without comments, which would give the answer away. */
 const bodyOf = (code: string): string =>

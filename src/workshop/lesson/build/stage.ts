@@ -1,4 +1,4 @@
-import type { TriedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/tries.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import type { Exercise } from '../../../worlds/exercise.ts';
@@ -12,7 +12,7 @@ export function situationOnStage(exercise: Exercise, { rule, title }: Scenario):
 }
 
 /** Lets everybody on the stage follow the new code from the moment in view on, if its situation stands there. */
-export function followOnStage(session: Session, exercise: Exercise, { situation, scenario }: TriedSituation): void {
+export function followOnStage(session: Session, exercise: Exercise, { situation, scenario }: GradedSituation): void {
   const { scenario: here, playing, setRule } = session.getState();
   const { rule, code } = scenario;
   if (rule === undefined || code === undefined || here.code === code) return;

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Mistake } from '../../../exercises/ruleMistake.ts';
-import type { TriedSituation } from '../../../exercises/tries.ts';
+import type { CodeError } from '../../../exercises/ruleMistake.ts';
+import type { GradedSituation } from '../../../exercises/tries.ts';
 import type { Exercise, Hint } from '../../../worlds/exercise.ts';
 import { runCode } from '../codeTries.ts';
 
@@ -9,11 +9,11 @@ const SETTLED_MS = 300;
 
 export type TriedCode = {
   /** By situation: the last run of each, of this code or of the one before. */
-  readonly situations: ReadonlyMap<string, TriedSituation>;
+  readonly situations: ReadonlyMap<string, GradedSituation>;
   /** What is wrong with the code that stands there: the workers keep using the last version that could run. */
-  readonly mistake?: Mistake | undefined;
+  readonly mistake?: CodeError | undefined;
   /** The run in which the rule stopped, up to there. */
-  readonly stopped?: TriedSituation | undefined;
+  readonly stopped?: GradedSituation | undefined;
   /** What the code printed when it was last run: the first lines, and how many there were. */
   readonly printed?: { readonly lines: readonly string[]; readonly count: number } | undefined;
   /** This very code was run in every situation. */
@@ -21,7 +21,7 @@ export type TriedCode = {
 };
 
 /** Runs the code in every situation while it is written. `onTried` hears of each run as it comes. */
-export function useTried(exercise: Exercise, code: string, onTried: (tried: TriedSituation) => void): TriedCode {
+export function useTried(exercise: Exercise, code: string, onTried: (tried: GradedSituation) => void): TriedCode {
   const [state, setState] = useState<TriedCode>({ situations: new Map(), isOver: false });
   const reportTried = useEffectEvent(onTried);
   useEffect(() => {

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { forReaders, linkToLesson, TEXTS } from '../../../scenarios/ownLesson.ts';
+import { linkToLesson, MAX_LESSON_TEXT_LENGTHS, withoutPresenterNotes } from '../../../scenarios/ownLesson.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
 import { useLiveSession } from '../../liveSession.ts';
 import { saveFile } from '../../share/saveFile.ts';
@@ -17,7 +17,7 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
   const [isCodeShown, setCodeShown] = useState(false);
   const { here, card, change, say } = work;
   const { lesson } = here!;
-  const link = linkToLesson(forReaders(lesson));
+  const link = linkToLesson(withoutPresenterNotes(lesson));
   const copy = () =>
     navigator.clipboard.writeText(addressToKeep(link!, live)).then(
       () => say('Link copied.'),
@@ -28,7 +28,7 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
       <label className={styles.field}>
         The lesson’s title
         <input
-          maxLength={TEXTS.title}
+          maxLength={MAX_LESSON_TEXT_LENGTHS.title}
           value={lesson.title}
           onChange={({ target: { value } }) => value !== '' && change({ title: visible(value) }, card)}
         />
@@ -36,7 +36,7 @@ export function AuthorTools({ work }: { readonly work: OwnWork }) {
       <label className={styles.field}>
         Your name, as readers see it
         <input
-          maxLength={TEXTS.by}
+          maxLength={MAX_LESSON_TEXT_LENGTHS.by}
           value={lesson.by ?? ''}
           onChange={({ target: { value } }) => {
             keepOwnName(visible(value));

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { CardRun, LessonWords } from '../../../lessons/lesson.ts';
-import type { OwnCard } from '../../../scenarios/ownLesson.ts';
+import type { CardRun, LessonContent } from '../../../lessons/lesson.ts';
+import type { CustomCard } from '../../../scenarios/ownLesson.ts';
 import { keepTrying } from '../../../ui/keepTrying.ts';
 import { lessonParts } from '../lessonParts.ts';
 import { Cards } from '../parts/Cards.tsx';
@@ -9,15 +9,15 @@ import { WithWords } from '../WithWords.tsx';
 import { cardsOf } from './asLesson.ts';
 import { type FoundPiece, pieceOf } from './pieces.ts';
 
-const NO_WORDS: Pick<LessonWords, 'questions'> = { questions: [] };
-const OWN = { words: NO_WORDS as LessonWords, parts: lessonParts };
+const NO_WORDS: Pick<LessonContent, 'questions'> = { questions: [] };
+const OWN = { words: NO_WORDS as LessonContent, parts: lessonParts };
 
 /** What is said about the run of a card: by the author of the lesson, or by the workshop from which it is taken. */
 export function CardText({
   card,
   run,
 }: {
-  readonly card: OwnCard | string;
+  readonly card: CustomCard | string;
   /** The run before it, for words alone. */
   readonly run: CardRun | undefined;
 }) {
@@ -45,7 +45,7 @@ function PieceText({ card }: { readonly card: string }) {
 }
 
 /** The piece that a card names, as soon as its workshop's words are here. */
-export function usePiece(card: OwnCard | string | undefined): FoundPiece | undefined {
+export function usePiece(card: CustomCard | string | undefined): FoundPiece | undefined {
   const [found, setFound] = useState<{ readonly card: string; readonly piece: FoundPiece | undefined }>();
   useEffect(() => {
     if (typeof card !== 'string') return;

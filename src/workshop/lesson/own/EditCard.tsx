@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { type OwnCard, type OwnLesson, TEXTS } from '../../../scenarios/ownLesson.ts';
+import { type CustomCard, type CustomLesson, MAX_LESSON_TEXT_LENGTHS } from '../../../scenarios/ownLesson.ts';
 import { Button } from '../../../ui/index.ts';
 import { visible } from '../../write/plain.ts';
 import { usePiece } from './CardText.tsx';
@@ -17,11 +17,11 @@ export function EditCard({
   onWrite,
   onChange,
 }: {
-  readonly cards: OwnLesson['cards'];
+  readonly cards: CustomLesson['cards'];
   readonly at: number;
-  readonly runHere: () => OwnCard;
-  readonly onWrite: (card: OwnCard) => void;
-  readonly onChange: (cards: OwnLesson['cards'], at: number) => void;
+  readonly runHere: () => CustomCard;
+  readonly onWrite: (card: CustomCard) => void;
+  readonly onChange: (cards: CustomLesson['cards'], at: number) => void;
 }) {
   const card = cards[at]!;
   const found = usePiece(card);
@@ -61,7 +61,7 @@ export function EditCard({
 
 type Words = 'say' | 'after' | 'notes';
 
-function OwnWords({ card, onChange }: { readonly card: OwnCard; readonly onChange: (card: OwnCard) => void }) {
+function OwnWords({ card, onChange }: { readonly card: CustomCard; readonly onChange: (card: CustomCard) => void }) {
   // The author writes next.
   const first = useRef<HTMLTextAreaElement>(null);
   useEffect(() => first.current?.select(), []);
@@ -77,7 +77,7 @@ function OwnWords({ card, onChange }: { readonly card: OwnCard; readonly onChang
       <textarea
         ref={key === 'say' ? first : undefined}
         rows={3}
-        maxLength={TEXTS[key]}
+        maxLength={MAX_LESSON_TEXT_LENGTHS[key]}
         value={card[key] ?? ''}
         onChange={({ target: { value } }) => write(key, value)}
       />

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { OwnCard, OwnLesson } from '../../../scenarios/ownLesson.ts';
+import type { CustomCard, CustomLesson } from '../../../scenarios/ownLesson.ts';
 import { cx } from '../../../ui/index.ts';
 import { keepTrying } from '../../../ui/keepTrying.ts';
 import { Author } from '../../write/Author.tsx';
@@ -14,7 +14,7 @@ export function OwnList({
   onOpen,
   children,
 }: {
-  readonly lesson: OwnLesson;
+  readonly lesson: CustomLesson;
   /** The card whose run stands on the stage. */
   readonly current?: number | undefined;
   readonly onOpen: (card: number) => void;
@@ -67,20 +67,20 @@ export function OwnList({
   );
 }
 
-function beginningOf(card: OwnCard | string): OwnCard | undefined {
+function beginningOf(card: CustomCard | string): CustomCard | undefined {
   if (typeof card === 'string' || card.run === undefined) return undefined;
   const { after: _, ...rest } = card;
   return rest;
 }
 
-function useHeads({ cards }: OwnLesson): readonly Head[] {
+function useHeads({ cards }: CustomLesson): readonly Head[] {
   const [heads, setHeads] = useState<readonly Head[]>([]);
   useEffect(() => keepTrying(() => Promise.all(cards.map(headOf)), setHeads), [cards]);
   return heads;
 }
 
 /** The title of a lesson, and whose it is. */
-export function OwnHead({ lesson: { title, by } }: { readonly lesson: OwnLesson }) {
+export function OwnHead({ lesson: { title, by } }: { readonly lesson: CustomLesson }) {
   return (
     <header>
       <h2 className={styles.title}>{title}</h2>

@@ -1,12 +1,17 @@
-import type { Card, Lesson, LessonWords, StageWords } from '../../../lessons/lesson.ts';
-import { forReaders, linkToLesson, type OwnCard, type OwnLesson } from '../../../scenarios/ownLesson.ts';
+import type { Card, Lesson, LessonContent, StageContent } from '../../../lessons/lesson.ts';
+import {
+  type CustomCard,
+  type CustomLesson,
+  linkToLesson,
+  withoutPresenterNotes,
+} from '../../../scenarios/ownLesson.ts';
 import { headOf, ownRun } from './cards.ts';
 import type { KeptLesson } from './kept.ts';
 import { toOwnLessonId } from './lessonPosition.ts';
 import { pieceOf } from './pieces.ts';
 
 /** A card of one's own, as the workshops have theirs. */
-export function cardsOf({ run, say, after, notes }: OwnCard, by?: string): readonly Card[] {
+export function cardsOf({ run, say, after, notes }: CustomCard, by?: string): readonly Card[] {
   return [
     { isTheirs: true, ...(say && { say }), ...(run && { runs: [ownRun(run, by)] }), ...(notes && { notes }) },
     ...(after === undefined ? [] : [{ isTheirs: true as const, waits: true as const, say: after }]),
@@ -14,10 +19,10 @@ export function cardsOf({ run, say, after, notes }: OwnCard, by?: string): reado
 }
 
 /** The words of somebody's own lesson, with those that it takes from workshops, and from which of its cards each card comes. */
-export type OwnWords = LessonWords & { readonly placeOf: ReadonlyMap<Card, number> };
+export type OwnWords = LessonContent & { readonly placeOf: ReadonlyMap<Card, number> };
 
-async function wordsOfOwn({ cards, by }: OwnLesson): Promise<OwnWords> {
-  const from = new Map<Card, LessonWords>();
+async function wordsOfOwn({ cards, by }: CustomLesson): Promise<OwnWords> {
+  const from = new Map<Card, LessonContent>();
   const placeOf = new Map<Card, number>();
   const all = await Promise.all(
     cards.map(async (card, place) => {
@@ -35,7 +40,7 @@ async function wordsOfOwn({ cards, by }: OwnLesson): Promise<OwnWords> {
       return shown;
     }),
   );
-  const none: StageWords = { cards: [] };
+  const none: StageContent = { cards: [] };
   return {
     stages: {
       ...{ context: { cards: all.flat() }, observe: none, discuss: none },
@@ -47,7 +52,7 @@ async function wordsOfOwn({ cards, by }: OwnLesson): Promise<OwnWords> {
   };
 }
 
-const known = new WeakMap<OwnLesson, Lesson>();
+const known = new WeakMap<CustomLesson, Lesson>();
 
 /** Somebody's own lesson as a workshop of one stage: the wall, the notes and the phones lead it like ours. */
 export function asLesson({ key, lesson }: KeptLesson): Lesson {
@@ -61,7 +66,7 @@ export function asLesson({ key, lesson }: KeptLesson): Lesson {
     about: '',
     stages: [{ id: 'context', title: lesson.title, aim: '', minutes: 0, opens: '' }],
     loadWords: async () => ({ words: await wordsOfOwn(lesson) }),
-    own: { by: lesson.by, link: linkToLesson(forReaders(lesson)), notesLink: linkToLesson(lesson) },
+    own: { by: lesson.by, link: linkToLesson(withoutPresenterNotes(lesson)), notesLink: linkToLesson(lesson) },
     loadRunSheet: async () => ({ runSheet: [], questions: [], happenings: [] }),
   };
   known.set(lesson, made);

@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'react';
 import { sortedJson } from '../../../scenarios/json.ts';
-import { checkLesson, forReaders, type OwnLesson, readLesson } from '../../../scenarios/ownLesson.ts';
-import { accept, refuse, show } from '../../../scenarios/sentences.ts';
+import { type CustomLesson, checkLesson, readLesson, withoutPresenterNotes } from '../../../scenarios/ownLesson.ts';
+import { accept, describeValue, refuse } from '../../../scenarios/sentences.ts';
 import { parseScenarioText } from '../../../scenarios/text.ts';
 import type { Checked, Json } from '../../../scenarios/types.ts';
 import { keyOfLink, keyOfSite, readLessons } from './kept.ts';
 
 /** A lesson that an address names, and under which key it is kept here. */
-export type AskedLesson = { readonly key: string; readonly read: Checked<OwnLesson> };
+export type AskedLesson = { readonly key: string; readonly read: Checked<CustomLesson> };
 
-const jsonOf = (lesson: OwnLesson) => sortedJson(lesson as unknown as Json);
-const isSame = (one: OwnLesson, other: OwnLesson) => jsonOf(one) === jsonOf(other);
+const jsonOf = (lesson: CustomLesson) => sortedJson(lesson as unknown as Json);
+const isSame = (one: CustomLesson, other: CustomLesson) => jsonOf(one) === jsonOf(other);
 
 /** One that is too long for a link was opened as a file, and lies in this browser. The same link is the same lesson. */
 function inAddress(query: URLSearchParams): AskedLesson {
@@ -20,7 +20,9 @@ function inAddress(query: URLSearchParams): AskedLesson {
   if (here) return { key: here.key, read: accept(here.lesson) };
   const read = readLesson(query);
   // Its author opens their own link.
-  const own = read.ok && all.find(({ lesson }) => isSame(lesson, read.value) || isSame(forReaders(lesson), read.value));
+  const own =
+    read.ok &&
+    all.find(({ lesson }) => isSame(lesson, read.value) || isSame(withoutPresenterNotes(lesson), read.value));
   // It has the notes, too.
   return own ? { key: own.key, read: accept(own.lesson) } : { key: keyOfLink(query), read };
 }
@@ -33,7 +35,7 @@ async function ofSite(name: string): Promise<AskedLesson> {
   // Some servers answer with the page itself.
   const isFound = answer?.ok && !answer.headers.get('content-type')?.startsWith('text/html');
   if (!isFound)
-    return { key, read: refuse('lesson', `this site has no lesson ${show(name)}: expected a file ${file}`) };
+    return { key, read: refuse('lesson', `this site has no lesson ${describeValue(name)}: expected a file ${file}`) };
   const json = parseScenarioText(await answer.text(), `the file ${file}`);
   return { key, read: json.ok ? checkLesson(json.value) : json };
 }

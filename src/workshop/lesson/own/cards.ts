@@ -1,7 +1,7 @@
 import type { CardRun } from '../../../lessons/lesson.ts';
-import { plainWords, readMarkup } from '../../../lessons/markup.ts';
+import { markupToPlainText, parseMarkup } from '../../../lessons/markup.ts';
 import type { JsonObject } from '../../../scenarios/json.ts';
-import type { OwnCard, OwnLesson } from '../../../scenarios/ownLesson.ts';
+import type { CustomCard, CustomLesson } from '../../../scenarios/ownLesson.ts';
 import { diffFromPreset } from '../../../scenarios/scenario.ts';
 import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
@@ -15,7 +15,7 @@ import { type LessonPosition, setLessonPosition } from './lessonPosition.ts';
 import { pieceOf } from './pieces.ts';
 
 /** The run that a card sets up; undefined where it is about none. */
-async function runOf(card: OwnCard | string, by?: string): Promise<CardRun | undefined> {
+async function runOf(card: CustomCard | string, by?: string): Promise<CardRun | undefined> {
   if (typeof card === 'object') return card.run && ownRun(card.run, by);
   const found = await pieceOf(card);
   // A scenario may stand in no workshop.
@@ -29,7 +29,7 @@ export const ownRun = (own: JsonObject, by: string | undefined): CardRun => ({
 });
 
 /** A run as a card of a lesson holds it. */
-export function cardOf(scenario: Scenario): OwnCard {
+export function cardOf(scenario: Scenario): CustomCard {
   const preset = presetHere(scenario.preset);
   const { format: _, ...whole } = scenario;
   const run = preset
@@ -49,15 +49,15 @@ const TITLE_MOST = 60;
 
 /** How words without a run begin. */
 function beginningOf(say: string): string {
-  const [block] = readMarkup(say);
-  const text = plainWords((block?.is === 'list' ? block.items[0] : block?.pieces) ?? [], (_, typed) => typed);
+  const [block] = parseMarkup(say);
+  const text = markupToPlainText((block?.is === 'list' ? block.items[0] : block?.pieces) ?? [], (_, typed) => typed);
   return text.length > TITLE_MOST ? `${text.slice(0, TITLE_MOST - 2).trimEnd()} …` : text;
 }
 
-export async function headOf(card: OwnCard | string): Promise<Head> {
+export async function headOf(card: CustomCard | string): Promise<Head> {
   const run = await runOf(card);
   const named = typeof card === 'string' ? titleOfPiece(card) : undefined;
-  if (run === undefined) return { title: named ?? beginningOf((card as OwnCard).say ?? '') };
+  if (run === undefined) return { title: named ?? beginningOf((card as CustomCard).say ?? '') };
   const { preset, own = {} } = run;
   const { title, question } = own;
   // Only what the library has is looked for.
@@ -79,7 +79,7 @@ function titleOfPiece(card: string): string | undefined {
 
 /** Of which card the run stands beside a card: its own, that of the last one before it, or where there is none, of the next. */
 async function runBeside(
-  { cards, by }: OwnLesson,
+  { cards, by }: CustomLesson,
   at: number,
 ): Promise<{ readonly of: number; readonly run: CardRun }> {
   const before = cards.map((_, place) => place).slice(0, at + 1);
@@ -98,7 +98,7 @@ let openings = 0;
  * looks. Answers in one sentence why it can't.
  */
 export async function openCard(
-  lesson: OwnLesson,
+  lesson: CustomLesson,
   place: LessonPosition & { readonly card: number },
   from?: number,
 ): Promise<string | undefined> {

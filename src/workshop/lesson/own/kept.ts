@@ -1,8 +1,8 @@
-import { checkLesson, type OwnLesson } from '../../../scenarios/ownLesson.ts';
+import { type CustomLesson, checkLesson } from '../../../scenarios/ownLesson.ts';
 import { readStored, writeStored } from '../../storage.ts';
 
 /** A lesson that somebody here wrote or opened. */
-export type KeptLesson = { readonly key: string; readonly lesson: OwnLesson };
+export type KeptLesson = { readonly key: string; readonly lesson: CustomLesson };
 
 const KEY = 'lockstep.lessons';
 const FROM_LINKS_MOST = 20;

@@ -1,11 +1,11 @@
-import type { PlaceOnWall } from '../../../gathering/messages.ts';
+import type { PresenterLocation } from '../../../gathering/messages.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { readLesson } from '../../../scenarios/ownLesson.ts';
 import { asLesson } from './asLesson.ts';
 import { isFromWall, type KeptLesson, keepLesson, keyOfLink, keyOfWall } from './kept.ts';
 import { getLessonPosition, type LessonPosition, setLessonPosition } from './lessonPosition.ts';
 
-type OwnOnWall = NonNullable<PlaceOnWall['own']>;
+type OwnOnWall = NonNullable<PresenterLocation['own']>;
 
 const read = new Map<string, KeptLesson | undefined>();
 

@@ -1,14 +1,14 @@
-import type { Card, CardRun, Lesson, LessonWords } from '../../../lessons/lesson.ts';
-import { type Piece, piecesOf } from '../../../lessons/pieces.ts';
-import { numberNamed, valueWords } from '../../../lessons/value.ts';
+import type { Card, CardRun, Lesson, LessonContent } from '../../../lessons/lesson.ts';
+import { getLessonSections, type LessonSection } from '../../../lessons/pieces.ts';
+import { formatScenarioValue, parseValueReference } from '../../../lessons/value.ts';
 import type { JsonObject } from '../../../scenarios/json.ts';
-import type { OwnCard } from '../../../scenarios/ownLesson.ts';
+import type { CustomCard } from '../../../scenarios/ownLesson.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { presetHere } from '../../catalogues.ts';
 import { getLessonText } from '../words.ts';
 
 /** A piece of a workshop, with the words among which it stands there. */
-export type FoundPiece = { readonly lesson: Lesson; readonly words: LessonWords; readonly piece: Piece };
+export type FoundPiece = { readonly lesson: Lesson; readonly words: LessonContent; readonly piece: LessonSection };
 
 /** What a card such as `04-consensus/partition-3-2` names; undefined where no workshop says anything of it. */
 export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
@@ -16,7 +16,7 @@ export async function pieceOf(card: string): Promise<FoundPiece | undefined> {
   const lesson = lessons.find((one) => one.id === id);
   if (lesson === undefined) return undefined;
   const words = await getLessonText(lesson).load();
-  const piece = piecesOf(lesson, words).find((one) => one.id === name);
+  const piece = getLessonSections(lesson, words).find((one) => one.id === name);
   return piece && { lesson, words, piece };
 }
 
@@ -26,10 +26,10 @@ const NUMBER = /\{([\w.-]+(?: as \w+)?)\}/g;
 /** The words of a workshop as its reader may change them: links become words, and so do numbers of other runs. */
 function plainMarkup(text: string, own: string | undefined): string {
   return text.replace(LINK, '$1').replace(NUMBER, (typed, named) => {
-    const { preset, of, as } = numberNamed(named);
+    const { preset, of, as } = parseValueReference(named);
     const scenario = presetHere(preset ?? own);
     if (preset === undefined || preset === own) return `{${of.replace(/^parameters\./, '')}${as ? ` as ${as}` : ''}}`;
-    return (scenario && valueWords(scenario, of, as)) ?? typed;
+    return (scenario && formatScenarioValue(scenario, of, as)) ?? typed;
   });
 }
 
@@ -44,7 +44,7 @@ const ownRunOf = ({ preset, parameters, seed, rule }: CardRun, title: string | u
   }) as JsonObject;
 
 /** A piece as cards of one's own, so that its words can be changed. Undefined where it has parts that only a workshop can have. */
-export function asOwnCards({ words, piece }: FoundPiece): readonly OwnCard[] | undefined {
+export function asOwnCards({ words, piece }: FoundPiece): readonly CustomCard[] | undefined {
   // What the page tries out is asked on the stage.
   const cards = piece.cards.filter(({ asks }) => asks === undefined);
   const runs = cards.flatMap((card) => card.runs ?? []);

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { checkLesson, type OwnLesson } from '../../../scenarios/ownLesson.ts';
+import { type CustomLesson, checkLesson } from '../../../scenarios/ownLesson.ts';
 import { asSentence } from '../../../scenarios/sentences.ts';
 import { useStored } from '../../storage.ts';
 import { signed } from '../../write/own.ts';
@@ -7,7 +7,7 @@ import { openCard } from './cards.ts';
 import { forgetLesson, isFromLink, type KeptLesson, keepLesson, newKey, readLessons } from './kept.ts';
 import { setLessonPosition, useLessonPosition } from './lessonPosition.ts';
 
-type Cards = OwnLesson['cards'];
+type Cards = CustomLesson['cards'];
 
 /** The lesson that is read or written here, and what one can do with it. */
 export type OwnWork = {
@@ -20,7 +20,7 @@ export type OwnWork = {
   readonly said: string;
   readonly say: (said: string) => void;
   readonly open: (card: number) => Promise<void>;
-  readonly change: (next: Partial<Omit<OwnLesson, 'format'>>, card: number | undefined) => void;
+  readonly change: (next: Partial<Omit<CustomLesson, 'format'>>, card: number | undefined) => void;
   /** Other cards in other places, which can be undone. `done` says what was done. */
   readonly changeCards: (cards: Cards, card: number | undefined, done?: string) => void;
   readonly forget: () => void;

@@ -1,4 +1,4 @@
-import type { CardAsk } from '../../../lessons/lesson.ts';
+import type { CardAnalysis } from '../../../lessons/lesson.ts';
 import { askSaved, askWeak } from '../../../panels/Hindsight/asking.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
 import type { Session } from '../../../playback/session.ts';
@@ -10,7 +10,7 @@ import { useScenarioOf } from './cardRun.ts';
 import styles from './parts.module.css';
 
 /** Shows the end of a run, and asks there what would have saved it, or where it is weak. */
-export function Ask({ ask }: { readonly ask: CardAsk }) {
+export function Ask({ ask }: { readonly ask: CardAnalysis }) {
   const { promise, fault = 'crash', label } = ask;
   const scenario = useScenarioOf(ask);
   const session = useTheSession();

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import type { Card, CardRun, MoreCards, StageWords } from '../../../lessons/lesson.ts';
+import type { Card, CardRun, CollapsedCards, StageContent } from '../../../lessons/lesson.ts';
 import { ReadingContext, useReading } from '../room.ts';
 import { runAt, useScenarioOf } from './cardRun.ts';
 import { Folded } from './Folded.tsx';
@@ -9,7 +9,7 @@ import { Photo } from './Photo.tsx';
 import { TheirWords, Words } from './Words.tsx';
 
 /** A stage to read: all its cards, one below the other. */
-export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: StageWords }) {
+export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: StageContent }) {
   return (
     <>
       <Cards cards={cards} />
@@ -19,7 +19,7 @@ export function StageCards({ stage: { cards, deeper = [] } }: { readonly stage: 
 }
 
 /** What leads further than the minutes allow. */
-export const Deeper = ({ more }: { readonly more: readonly MoreCards[] }) =>
+export const Deeper = ({ more }: { readonly more: readonly CollapsedCards[] }) =>
   more.map(({ title, cards }) => (
     <Folded key={title} title={`Go deeper: ${title}`}>
       <Cards cards={cards} />

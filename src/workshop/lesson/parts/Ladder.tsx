@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { SweepLine } from '../../../lab/sweep.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { formatDuration, lazyComponent } from '../../../ui/index.ts';
-import { ladder, scenarioOfOwnRule, scenarioOfRung } from '../../../worlds/work-queue/lesson/ladder.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '../../../worlds/work-queue/lesson/ladder.ts';
 import { usePreset } from '../../useCatalogue.ts';
 import type { OwnRunProps } from '../build/OwnRun.tsx';
 import { runMany } from '../lab.ts';
@@ -22,10 +22,10 @@ export function Ladder() {
     setLines([]);
     const wishes = ladder.rungs.map((_, rung) => ({
       seed: preset.seed,
-      vary: scenarioOfRung(preset, rung).parameters,
+      vary: createRungScenario(preset, rung).parameters,
     }));
     runMany(
-      scenarioOfRung(preset, 0),
+      createRungScenario(preset, 0),
       wishes,
       (line) => {
         if (!isGone) setLines((before) => [...before, line]);
@@ -38,7 +38,7 @@ export function Ladder() {
       isGone = true;
     };
   }, [preset]);
-  const own = useMemo(() => preset && scenarioOfOwnRule(preset), [preset]);
+  const own = useMemo(() => preset && createCustomRuleScenario(preset), [preset]);
   if (preset === undefined || own === undefined) return null;
   const most = Math.max(1, ...lines.flatMap((line) => Object.keys(TONES).map((figure) => figureOf(line, figure))));
   return (
@@ -57,7 +57,12 @@ export function Ladder() {
           </tr>
         </thead>
         {ladder.rungs.map(({ id, title, sentence }, place) => (
-          <Row key={id} {...{ title, sentence, most }} line={lines[place]} scenario={scenarioOfRung(preset, place)} />
+          <Row
+            key={id}
+            {...{ title, sentence, most }}
+            line={lines[place]}
+            scenario={createRungScenario(preset, place)}
+          />
         ))}
         <OwnRun exercise="after-failure" scenario={own}>
           {({ scenario, line, mistake }) => (

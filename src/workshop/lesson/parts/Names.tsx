@@ -1,8 +1,8 @@
-import type { LessonWords } from '../../../lessons/lesson.ts';
+import type { LessonContent } from '../../../lessons/lesson.ts';
 import styles from './parts.module.css';
 
 /** Our names beside those that people may know already. */
-export function Names({ pairs, beside }: NonNullable<LessonWords['names']>) {
+export function Names({ pairs, beside }: NonNullable<LessonContent['names']>) {
   return (
     <dl className={styles.names}>
       {pairs.map(({ ours, theirs, is }) => (

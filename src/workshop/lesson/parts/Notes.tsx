@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { RoomQuestion } from '../../../lessons/lesson.ts';
+import type { DiscussionQuestion } from '../../../lessons/lesson.ts';
 import { useLessonRoom } from '../room.ts';
 import styles from './parts.module.css';
 
@@ -13,7 +13,7 @@ export function Question({
   asked: { n, question, note, misconception },
   children,
 }: {
-  readonly asked: RoomQuestion;
+  readonly asked: DiscussionQuestion;
   readonly children: ReactNode;
 }) {
   const { notes } = useLessonRoom();

@@ -1,7 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { cx, lazyComponent } from '../../../ui/index.ts';
-import { DAY_MS, type Day, days } from '../../../worlds/distribution/lesson/days.ts';
+import {
+  POLICY_BENCHMARK_MS,
+  type PolicyBenchmark,
+  policyBenchmarks,
+} from '../../../worlds/distribution/lesson/days.ts';
 import { presetHere } from '../../catalogues.ts';
 import { usePreset } from '../../useCatalogue.ts';
 import type { OwnRunProps } from '../build/OwnRun.tsx';
@@ -11,21 +15,21 @@ import styles from './parts.module.css';
 const OwnRun = lazyComponent<OwnRunProps>('your own rule', () => import('../build/OwnRun.tsx'), { silent: true });
 
 /** One run of the day, alone. */
-function scenarioOf({ preset }: Day): Scenario {
+function scenarioOf({ preset }: PolicyBenchmark): Scenario {
   const { compare: _, ...day } = presetHere(preset)!;
-  return { ...day, untilMs: DAY_MS };
+  return { ...day, untilMs: POLICY_BENCHMARK_MS };
 }
 
 /** Every policy on every day of Workshop 2. The runs are made here and now; the best of each day is marked, and the rule that this person wrote stands below. */
 export function Policies() {
   const [runs, setRuns] = useState<readonly (readonly PolicyRun[])[]>([]);
   const [trouble, setTrouble] = useState<string>();
-  const isHere = usePreset(days[0]!.preset) !== undefined;
+  const isHere = usePreset(policyBenchmarks[0]!.preset) !== undefined;
   useEffect(() => {
     if (!isHere) return;
     let isGone = false;
     const runAll = async () => {
-      for (const day of days) {
+      for (const day of policyBenchmarks) {
         const done = await runPolicies(scenarioOf(day), () => isGone);
         if (isGone) return;
         setRuns((before) => [...before, done]);
@@ -50,14 +54,14 @@ export function Policies() {
           ))}
         </tr>
       </thead>
-      {days.map((day, place) => (
+      {policyBenchmarks.map((day, place) => (
         <DayRow key={day.preset} day={day} runs={runs[place]} />
       ))}
     </table>
   );
 }
 
-function DayRow({ day, runs }: { readonly day: Day; readonly runs: readonly PolicyRun[] | undefined }) {
+function DayRow({ day, runs }: { readonly day: PolicyBenchmark; readonly runs: readonly PolicyRun[] | undefined }) {
   const scenario = useMemo(() => scenarioOf(day), [day]);
   const values = runs?.map(({ measures }) => inWords(day, Number(measures[day.figure])));
   const best = values && Math[day.isMoreBetter ? 'max' : 'min'](...values.map(Number));
@@ -91,5 +95,5 @@ function DayRow({ day, runs }: { readonly day: Day; readonly runs: readonly Poli
   );
 }
 
-const inWords = ({ figure }: Day, value: number): string =>
+const inWords = ({ figure }: PolicyBenchmark, value: number): string =>
   figure.endsWith('Ms') ? (value / 1_000).toFixed(1) : String(value);

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
-import { type Piece, readMarkup } from '../../../lessons/markup.ts';
-import { numberNamed, valueWords } from '../../../lessons/value.ts';
+import { type InlineNode, parseMarkup } from '../../../lessons/markup.ts';
+import { formatScenarioValue, parseValueReference } from '../../../lessons/value.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { usePreset } from '../../useCatalogue.ts';
 import { Concept } from './Concept.tsx';
@@ -17,7 +17,7 @@ export function TheirWords({ children, run }: { readonly children: string; reado
 
 const AsTyped: Link = ({ typed }) => typed;
 
-type Link = (link: Extract<Piece, { is: 'link' }> & { readonly children: ReactNode }) => ReactNode;
+type Link = (link: Extract<InlineNode, { is: 'link' }> & { readonly children: ReactNode }) => ReactNode;
 
 const OurLink: Link = ({ to, children }) =>
   /^(?:https:|#)/.test(to) ? <a href={to}>{children}</a> : <Concept id={to}>{children}</Concept>;
@@ -31,9 +31,9 @@ function Marked({
   readonly run: Scenario | undefined;
   readonly link: Link;
 }) {
-  const inWords = (pieces: readonly Piece[]): ReactNode =>
+  const inWords = (pieces: readonly InlineNode[]): ReactNode =>
     pieces.map((piece, place) => <Fragment key={place}>{inWord(piece)}</Fragment>);
-  const inWord = (piece: Piece): ReactNode => {
+  const inWord = (piece: InlineNode): ReactNode => {
     if (typeof piece === 'string') return piece;
     switch (piece.is) {
       case 'strong':
@@ -48,7 +48,7 @@ function Marked({
         return <NumberOf named={piece.of} typed={piece.typed} run={run} />;
     }
   };
-  return readMarkup(text).map((block, place) =>
+  return parseMarkup(text).map((block, place) =>
     block.is === 'paragraph' ? (
       <p key={place}>{inWords(block.pieces)}</p>
     ) : (
@@ -71,8 +71,8 @@ function NumberOf({
   readonly typed: string;
   readonly run: Scenario | undefined;
 }) {
-  const { preset, of, as } = numberNamed(named);
+  const { preset, of, as } = parseValueReference(named);
   const other = usePreset(preset ?? '');
   const scenario = preset === undefined ? run : other;
-  return (scenario && valueWords(scenario, of, as)) ?? typed;
+  return (scenario && formatScenarioValue(scenario, of, as)) ?? typed;
 }

@@ -1,4 +1,4 @@
-import type { Card, MoreCards, StageWords } from '../../../lessons/lesson.ts';
+import type { Card, CollapsedCards, StageContent } from '../../../lessons/lesson.ts';
 
 /** The cards of a section, by their places: from the last heading on, up to the next. */
 function sectionAt(cards: readonly Card[], at: number): { readonly from: number; readonly to: number } {
@@ -14,9 +14,9 @@ export const headingAt = (cards: readonly Card[], at: number): string | undefine
 
 /** What whoever leads reads beside a card: the cards of its section that have notes, and after the last one what leads further. */
 export function besideCard(
-  { cards, deeper = [] }: StageWords,
+  { cards, deeper = [] }: StageContent,
   at: number,
-): { readonly notes: readonly Card[]; readonly deeper: readonly MoreCards[] } {
+): { readonly notes: readonly Card[]; readonly deeper: readonly CollapsedCards[] } {
   const { from, to } = sectionAt(cards, at);
   return {
     notes: cards.slice(from, to).filter(({ notes }) => notes !== undefined),

@@ -1,4 +1,4 @@
-import type { OnBoard, Sentences } from '../../../gathering/messages.ts';
+import type { ScoreboardEntry, TextAnswers } from '../../../gathering/messages.ts';
 import type { CardRun } from '../../../lessons/lesson.ts';
 import type { CardPosition } from './place.ts';
 
@@ -24,9 +24,9 @@ export type RoomNews = {
   /** Whether phones may act on the wall's run. */
   readonly isOpen: boolean;
   /** What people wrote, and which of it stands on the wall. */
-  readonly sentences: Sentences;
+  readonly sentences: TextAnswers;
   readonly shown: readonly string[];
-  readonly board: readonly OnBoard[];
+  readonly board: readonly ScoreboardEntry[];
   /** Lessons of one's own that lie in the wall's browser. */
   readonly lessons: readonly { readonly id: string; readonly title: string }[];
   /** The address by which the trainer's own phone steers the wall. */

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Film } from '../../../panels/Stage/film.ts';
 import type { SessionState } from '../../../playback/types.ts';
 
@@ -19,7 +19,7 @@ export function startOf({
   untilMicros,
   speed,
 }: Pick<SessionState, 'scenario' | 'viewMicros' | 'untilMicros' | 'speed'>): number {
-  const openingMicros = microsOfMs(scenario.opensAtMs ?? 0);
+  const openingMicros = msToMicros(scenario.opensAtMs ?? 0);
   const latestMicros = untilMicros - CLIP_SECONDS * 1_000_000 * speed;
   return Math.round(Math.min(viewMicros, Math.max(openingMicros, latestMicros)));
 }

@@ -1,15 +1,15 @@
-import { type Challenge, type Check, figure } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric } from '../../../lessons/challenge.ts';
 import type { Distribution } from '../types.ts';
 
 const untilMs = 20_000;
 
 const waitsAtMost = (maxMs: number): Check => ({
   sentence: `Nobody waits more than ${maxMs / 1_000} s.`,
-  met: (result) => (figure(result, 'longestWaitMs') ?? 0) <= maxMs,
+  met: (result) => (getRunMetric(result, 'longestWaitMs') ?? 0) <= maxMs,
 });
 const nobodyTurnedAway: Check = {
   sentence: 'Nobody is turned away.',
-  met: (result) => figure(result, 'refused') === 0,
+  met: (result) => getRunMetric(result, 'refused') === 0,
 };
 const MIN_IN_TIME = 28;
 
@@ -32,7 +32,7 @@ export const challenge: Challenge = {
       checks: [
         {
           sentence: `At least ${MIN_IN_TIME} photos arrive in time.`,
-          met: (result) => (figure(result, 'inTime') ?? 0) >= MIN_IN_TIME,
+          met: (result) => (getRunMetric(result, 'inTime') ?? 0) >= MIN_IN_TIME,
         },
       ],
     },

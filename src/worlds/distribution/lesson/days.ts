@@ -1,5 +1,5 @@
 /** A "day" in the lesson's policy table: a preset, and the metric by which policies are compared. */
-export type Day = {
+export type PolicyBenchmark = {
   readonly preset: string;
   readonly title: string;
   readonly figure: string;
@@ -11,10 +11,10 @@ export type Day = {
 const wait = { figure: 'longestWaitMs', says: 'longest wait, in seconds' } as const;
 
 /** The duration of each run. */
-export const DAY_MS = 20_000;
+export const POLICY_BENCHMARK_MS = 20_000;
 
 /** Chosen so that no policy wins them all. */
-export const days: readonly Day[] = [
+export const policyBenchmarks: readonly PolicyBenchmark[] = [
   { preset: 'one-slow-worker', title: 'One worker is slow', ...wait },
   { preset: 'every-fourth-a-video', title: 'Every fourth job is a video', ...wait },
   { preset: 'one-queue-or-four', title: 'Every sixth job is a long video', ...wait },

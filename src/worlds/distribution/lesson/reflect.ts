@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const reflect: StageWords = {
+export const reflect: StageContent = {
   cards: [
     {
       id: 'policies',

@@ -1,4 +1,4 @@
-import type { Happening, RunSheetRow } from '../../../lessons/lesson.ts';
+import type { Contingency, RunSheetRow } from '../../../lessons/lesson.ts';
 
 export { questions } from './questions.ts';
 
@@ -98,7 +98,7 @@ export const shortSheet: readonly RunSheetRow[] = [
   { fromMinute: 18, minutes: 2, stage: 'reflect', do: 'Everyone names one setting to look up at work.', presets: [] },
 ];
 
-export const happenings: readonly Happening[] = [
+export const happenings: readonly Contingency[] = [
   {
     when: '“The game is unfair, I was too slow.”',
     then: '“So is every load balancer that thinks too long. Look at the jobs that waited for you.”',

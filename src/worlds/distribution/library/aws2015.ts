@@ -1,5 +1,5 @@
 import { onCall } from '../../../scenarios/onCall.ts';
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import { distributionScenario } from './define.ts';
 
 const cutAtMs = 8_000;
@@ -8,7 +8,7 @@ const link = { from: 'clients', to: 'dispatcher' } as const;
 
 export const aws2015 = distributionScenario('aws-2015', {
   title: 'AWS 2015: a short interruption',
-  watch: `Watch the calls per second after ${secondsOf(healAtMs)}.`,
+  watch: `Watch the calls per second after ${formatSecondsInWords(healAtMs)}.`,
   parameters: {
     dispatchPolicy: 'leastBusy',
     workers: 4,
@@ -26,7 +26,7 @@ export const aws2015 = distributionScenario('aws-2015', {
   actions: ['limit', 'budget', 'add-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { after: 'mend', figure: 'gaveUp', min: 10 },
-  question: `Clients can’t reach the service for ${secondsOf(healAtMs - cutAtMs)}. When are they answered in time again?`,
+  question: `Clients can’t reach the service for ${formatSecondsInWords(healAtMs - cutAtMs)}. When are they answered in time again?`,
   answers: [
     { text: 'As soon as the link works again.' },
     { text: 'After about 10 more seconds.' },

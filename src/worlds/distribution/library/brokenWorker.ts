@@ -1,11 +1,11 @@
-import { distributionScenario, policies, SETTLED_MS } from './define.ts';
+import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 
 export const brokenWorker = distributionScenario('broken-worker', {
   title: 'One worker fails everything',
   watch: 'Watch how many jobs worker 2 gets.',
   parameters: { arrivalRatePerSecond: 3, processingMs: 1_300 },
   script: [{ atMs: 4_000, do: 'set', parameter: 'brokenWorkers', value: [2] }],
-  compare: policies('roundRobin', 'leastBusy'),
+  compare: comparePolicies('roundRobin', 'leastBusy'),
   headline: 'failed',
   actions: ['break-worker', 'jobs', 'add-worker'],
   panels: ['charts', 'promises'],

@@ -20,7 +20,7 @@ const side = (dispatchPolicy: PolicyId): Side<Distribution> => ({
 });
 
 /** Compares two policies on the same jobs. */
-export const policies = (first: PolicyId, second: PolicyId): Comparison<Distribution> => ({
+export const comparePolicies = (first: PolicyId, second: PolicyId): Comparison<Distribution> => ({
   first: side(first),
   second: side(second),
 });

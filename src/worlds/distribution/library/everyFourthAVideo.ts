@@ -1,10 +1,10 @@
-import { distributionScenario, policies, SETTLED_MS } from './define.ts';
+import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 
 export const everyFourthAVideo = distributionScenario('every-fourth-a-video', {
   title: 'Videos among the photos',
   watch: 'Watch worker 4 and its neighbours.',
   parameters: { processingMs: 800, bigJobEvery: 4, bigJobFactor: 5 },
-  compare: policies('roundRobin', 'workStealing'),
+  compare: comparePolicies('roundRobin', 'workStealing'),
   actions: ['jobs', 'add-worker', 'slow-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'longestWaitMs', min: 6_000 },

@@ -1,4 +1,4 @@
-import { capital, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import { distributionScenario } from './define.ts';
 
 const slowdownAtMs = 8_000;
@@ -29,7 +29,7 @@ export const gmail2009 = distributionScenario('gmail-2009', {
     {
       text: 'They are taken out too.',
       right: true,
-      because: `A busy worker answers its health check too late, and is taken out. The others get its share, and are the next to be late. ${capital(inWords(workers))} workers would have been enough for the work.`,
+      because: `A busy worker answers its health check too late, and is taken out. The others get its share, and are the next to be late. ${capitalizeFirst(inWords(workers))} workers would have been enough for the work.`,
     },
     { text: 'Nothing: they have their own jobs.' },
   ],

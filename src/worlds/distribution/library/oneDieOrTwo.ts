@@ -1,11 +1,11 @@
-import { distributionScenario, policies, SETTLED_MS } from './define.ts';
+import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 
 export const oneDieOrTwo = distributionScenario('one-die-or-two', {
   title: 'A die or two',
   seed: 9,
   watch: 'Watch the longest queue on each side.',
   parameters: { workers: 5, processingMs: 1_800 },
-  compare: policies('random', 'twoChoices'),
+  compare: comparePolicies('random', 'twoChoices'),
   actions: ['jobs', 'add-worker', 'slow-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'longestWaitMs', min: 2_500 },

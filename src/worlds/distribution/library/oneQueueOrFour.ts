@@ -1,10 +1,10 @@
-import { distributionScenario, policies, SETTLED_MS } from './define.ts';
+import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 
 export const oneQueueOrFour = distributionScenario('one-queue-or-four', {
   title: 'One queue or four',
   watch: 'Watch the cards behind a video.',
   parameters: { processingMs: 800, bigJobEvery: 6, bigJobFactor: 8 },
-  compare: policies('leastBusy', 'sharedQueue'),
+  compare: comparePolicies('leastBusy', 'sharedQueue'),
   actions: ['jobs', 'add-worker', 'slow-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'longestWaitMs', min: 3_500 },

@@ -1,10 +1,10 @@
-import { distributionScenario, policies, SETTLED_MS } from './define.ts';
+import { comparePolicies, distributionScenario, SETTLED_MS } from './define.ts';
 
 export const oneSlowWorker = distributionScenario('one-slow-worker', {
   title: 'One worker is slow',
   watch: 'Watch the queue of worker 3.',
   script: [{ atMs: 3_000, do: 'slow', target: 'worker-3', factor: 4 }],
-  compare: policies('roundRobin', 'leastBusy'),
+  compare: comparePolicies('roundRobin', 'leastBusy'),
   actions: ['slow-worker', 'jobs', 'add-worker'],
   panels: ['charts', 'promises'],
   shownWhen: { figure: 'longestWaitMs', min: 6_000 },

@@ -1,5 +1,5 @@
 import type { Preset } from '../../../scenarios/preset.ts';
-import { capital, inWords, secondsOf, timesInWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords, timesInWords } from '../../../words/inWords.ts';
 import type { Distribution } from '../types.ts';
 import { distributionScenario, SETTLED_MS } from './define.ts';
 
@@ -7,7 +7,7 @@ const [BEGINS_MS, ENDS_MS] = [4_000, 9_000];
 export const ATTEMPTS = 3;
 
 /** All workers are slow for five seconds, and clients time out. */
-export const SPELL: Partial<Preset<Distribution>> = {
+export const SLOW_SPELL_SETUP: Partial<Preset<Distribution>> = {
   parameters: { dispatchPolicy: 'leastBusy', clientTimeoutMs: 3_000 },
   script: [
     { atMs: BEGINS_MS, do: 'set', parameter: 'processingMs', value: 4_000 },
@@ -18,16 +18,16 @@ export const SPELL: Partial<Preset<Distribution>> = {
 };
 
 export const slowSpell = distributionScenario('slow-spell', {
-  ...SPELL,
+  ...SLOW_SPELL_SETUP,
   title: 'Five slow seconds',
   watch: 'Watch the calls per second after 9 s.',
   compare: {
     first: { label: 'No retries', parameters: {} },
-    second: { label: `${capital(inWords(ATTEMPTS))} attempts`, parameters: { maxAttempts: ATTEMPTS } },
+    second: { label: `${capitalizeFirst(inWords(ATTEMPTS))} attempts`, parameters: { maxAttempts: ATTEMPTS } },
   },
   actions: ['jobs', 'limit', 'budget'],
   shownWhen: { figure: 'arrivals', min: 36 },
-  question: `All workers are slow for ${secondsOf(ENDS_MS - BEGINS_MS)}. Clients retry ${timesInWords(ATTEMPTS - 1)}. What happens afterwards?`,
+  question: `All workers are slow for ${formatSecondsInWords(ENDS_MS - BEGINS_MS)}. Clients retry ${timesInWords(ATTEMPTS - 1)}. What happens afterwards?`,
   answers: [
     { text: 'It is back to normal after a few seconds.' },
     { text: 'It is back to normal, but later than without retries.' },

@@ -1,11 +1,11 @@
 import { distributionScenario, SETTLED_MS } from './define.ts';
-import { ATTEMPTS, SPELL } from './slowSpell.ts';
+import { ATTEMPTS, SLOW_SPELL_SETUP } from './slowSpell.ts';
 
 export const stormCures = distributionScenario('storm-cures', {
-  ...SPELL,
+  ...SLOW_SPELL_SETUP,
   title: 'Ending a storm',
   watch: 'Watch the calls per second.',
-  parameters: { ...SPELL.parameters, maxAttempts: ATTEMPTS },
+  parameters: { ...SLOW_SPELL_SETUP.parameters, maxAttempts: ATTEMPTS },
   compare: {
     first: { label: 'Longer pauses', parameters: { backoffBaseMs: 500, jitter: 'full' } },
     second: { label: 'Fewer retries', parameters: { retryBudget: 0.1 } },

@@ -1,10 +1,10 @@
-import { compareAddresses, spokenAddress } from '../../../kernel/addresses.ts';
-import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
+import { compareAddresses, formatAddress } from '../../../kernel/addresses.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Band, Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
-import { type Chart, chartsOver, inMs } from '../../../measures/series.ts';
+import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../measures/series.ts';
 import type { Distribution } from '../types.ts';
-import { jobPlacesOfDistribution } from './jobPlaces.ts';
+import { getDistributionJobPlaces } from './jobPlaces.ts';
 import {
   BUCKET_MICROS,
   type Bucket,
@@ -32,11 +32,11 @@ const TOTAL_LABELS: readonly (readonly [keyof Totals, string])[] = [
 ];
 
 /** The metrics and charts of the distribution world. */
-export const distributionMeasure: Measure<DistributionLedger, Distribution> = {
+export const distributionMetric: Metric<DistributionLedger, Distribution> = {
   ...distributionLedger,
   figures: getMetricValues,
   series: ({ buckets }) => charts(buckets),
-  jobPlaces: jobPlacesOfDistribution,
+  jobPlaces: getDistributionJobPlaces,
   bands: ({ tracker }) =>
     tracker.losses.map(
       ({ itemId, atMicros, because }): Band => ({
@@ -51,9 +51,9 @@ export const distributionMeasure: Measure<DistributionLedger, Distribution> = {
     ),
 };
 
-function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonly Figure[] {
-  const list: Figure[] = [];
-  const add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) =>
+function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonly MetricValue[] {
+  const list: MetricValue[] = [];
+  const add = (id: string, label: string, unit: MetricUnit, value: number | undefined, window: MetricValue['window']) =>
     list.push({ id, label, unit, value, window });
   const { totals, waits, workers } = ledger;
   for (const [name, label] of TOTAL_LABELS) add(name, label, 'count', totals[name], 'run');
@@ -61,11 +61,17 @@ function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonl
   add('started', 'Started', 'count', waits.run.count, 'run');
   add('openJobs', 'Unfinished jobs', 'count', openJobs(ledger), 'now');
   add('lost', 'Lost', 'count', ledger.tracker.lostCount, 'run');
-  add('longestWaitMs', 'Longest wait', 'ms', msOfMicros(longestWait(ledger, nowMicros)), 'run');
-  add('totalWaitMs', 'All waits, added up', 'ms', msOfMicros(totalWait(ledger, nowMicros)), 'run');
-  add('waitingTimeMeanMs', 'Waiting time, mean', 'ms', inMs(waits.run.mean), 'run');
-  add('waitingTimeP50Ms', 'Waiting time, half are below', 'ms', inMs(waits.run.quantile(0.5)), 'run');
-  add('waitingTimeP95Ms', 'Waiting time, 95 of 100 are below', 'ms', inMs(waits.run.quantile(0.95)), 'run');
+  add('longestWaitMs', 'Longest wait', 'ms', microsToMs(longestWait(ledger, nowMicros)), 'run');
+  add('totalWaitMs', 'All waits, added up', 'ms', microsToMs(totalWait(ledger, nowMicros)), 'run');
+  add('waitingTimeMeanMs', 'Waiting time, mean', 'ms', optionalMicrosToMs(waits.run.mean), 'run');
+  add('waitingTimeP50Ms', 'Waiting time, half are below', 'ms', optionalMicrosToMs(waits.run.quantile(0.5)), 'run');
+  add(
+    'waitingTimeP95Ms',
+    'Waiting time, 95 of 100 are below',
+    'ms',
+    optionalMicrosToMs(waits.run.quantile(0.95)),
+    'run',
+  );
   add('workersUp', 'Workers', 'count', ledger.staff.count, 'now');
   add(
     'workerSeconds',
@@ -78,10 +84,10 @@ function getMetricValues(ledger: DistributionLedger, nowMicros: Micros): readonl
   for (const [address, busy] of [...workers].sort(([a], [b]) => compareAddresses(a, b))) {
     const busyMicros = busy.totalMicros + (busy.sinceMicros === undefined ? 0 : nowMicros - busy.sinceMicros);
     given.push(busy.given);
-    add(`given:${address}`, `Jobs given to ${spokenAddress(address)}`, 'count', busy.given, 'run');
+    add(`given:${address}`, `Jobs given to ${formatAddress(address)}`, 'count', busy.given, 'run');
     add(
       `busy:${address}`,
-      `Busy: ${spokenAddress(address)}`,
+      `Busy: ${formatAddress(address)}`,
       'share',
       nowMicros > 0 ? busyMicros / nowMicros : undefined,
       'run',
@@ -111,7 +117,13 @@ const CHARTS: readonly Chart<Bucket>[] = [
   {
     title: 'How long does a job wait?',
     unit: 'ms',
-    lines: [{ id: 'longestWaitMs', label: 'Longest wait so far', at: ({ longestMicros }) => inMs(longestMicros) }],
+    lines: [
+      {
+        id: 'longestWaitMs',
+        label: 'Longest wait so far',
+        at: ({ longestMicros }) => optionalMicrosToMs(longestMicros),
+      },
+    ],
   },
   {
     title: 'How many jobs are unfinished?',
@@ -145,4 +157,4 @@ const CHARTS: readonly Chart<Bucket>[] = [
   },
 ];
 
-const charts = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: RATE_BUCKETS }, () => CHARTS);
+const charts = createSeriesSelector<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: RATE_BUCKETS }, () => CHARTS);

@@ -1,18 +1,24 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address } from '../../../kernel/types.ts';
-import { inOnePlace, JOBS_LISTED, type JobPlace, type JobThere, lostJobs } from '../../../measures/jobPlaces.ts';
+import {
+  assignJobLocations,
+  type JobLocation,
+  type ListedJob,
+  lostJobs,
+  MAX_LISTED_JOBS,
+} from '../../../measures/jobPlaces.ts';
 import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
 import type { View } from '../types.ts';
 import type { DistributionLedger } from './ledger.ts';
 
 /** Groups the jobs by location: in transit or waiting, in progress, lost, done. Copies of a job count once. */
-export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLedger): readonly JobPlace[] {
+export function getDistributionJobPlaces(view: View, { tracker }: DistributionLedger): readonly JobLocation[] {
   const place = (title: string, rank: number, copies: readonly (readonly [number, Address | undefined])[]) => ({
     title,
     rank,
     jobs: copies
       .toSorted(([a], [b]) => a - b)
-      .map(([copy, who]): JobThere => ({ id: toJobId(copy), ...(who !== undefined && { who }) })),
+      .map(([copy, who]): ListedJob => ({ id: toJobId(copy), ...(who !== undefined && { who }) })),
   });
   const waiting = [...tracker.waiting].map(([copy, { at }]) => [copy, at] as const);
   const [unassigned, assigned] = [waiting.filter(([, at]) => at === undefined), waiting.filter(([, at]) => at)];
@@ -21,7 +27,7 @@ export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLed
   const results = getProcess(view, RESULTS)?.data;
   const awaited = getProcess(view, CLIENTS)?.data?.waiting ?? [];
   const recent = new Set(results?.recent);
-  const places = inOnePlace(
+  const places = assignJobLocations(
     [
       place('Without a worker', 2, unassigned),
       place('Waiting for their worker', 3, assigned),
@@ -45,6 +51,6 @@ export function jobPlacesOfDistribution(view: View, { tracker }: DistributionLed
     ],
     (id) => recent.has(id) || results?.times.has(id) === true,
   );
-  const latest = [...recent].slice(-JOBS_LISTED).reverse();
+  const latest = [...recent].slice(-MAX_LISTED_JOBS).reverse();
   return [...places, { title: 'Done', count: results?.stored ?? 0, jobs: latest.map((id) => ({ id })) }];
 }

@@ -2,7 +2,7 @@ import { parseAddress } from '../../../kernel/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import { getCopyId, type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { AnyEntry, Distribution } from '../types.ts';
 
@@ -21,7 +21,11 @@ export type Totals = {
   readonly takenOut: number;
 };
 
-export type Busy = { readonly totalMicros: Micros; readonly sinceMicros: Micros | undefined; readonly given: number };
+export type WorkerActivity = {
+  readonly totalMicros: Micros;
+  readonly sinceMicros: Micros | undefined;
+  readonly given: number;
+};
 
 export type Bucket = {
   readonly totals: Totals;
@@ -32,13 +36,13 @@ export type Bucket = {
 };
 
 /** The current number of workers, and their total time. A worker counts from when it is provisioned until it leaves. */
-export type Staff = { readonly count: number; readonly sinceMicros: Micros; readonly totalMicros: Micros };
+export type WorkerPoolStats = { readonly count: number; readonly sinceMicros: Micros; readonly totalMicros: Micros };
 
 export type DistributionLedger = {
   readonly tracker: WorkTracker;
-  readonly staff: Staff;
+  readonly staff: WorkerPoolStats;
   readonly totals: Totals;
-  readonly workers: PersistentMap<Address, Busy>;
+  readonly workers: PersistentMap<Address, WorkerActivity>;
   readonly waits: Durations;
   readonly sumMicros: Micros;
   readonly longestMicros: Micros;
@@ -62,13 +66,13 @@ const ZERO_TOTALS: Totals = {
 /** Tracks how long jobs waited, what each worker got and did, and how each job ended. */
 export const distributionLedger: Fold<DistributionLedger, Distribution> = {
   id: 'distribution-ledger',
-  hears: [...workTracker.hears, 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
+  entryKinds: [...workTracker.entryKinds, 'clientGaveUp', 'started', 'left', 'workerTakenOut'],
   start: {
     tracker: workTracker.start,
     staff: { count: 0, sinceMicros: 0, totalMicros: 0 },
     totals: ZERO_TOTALS,
     workers: emptyMap(),
-    waits: noDurations(),
+    waits: emptyDurations(),
     sumMicros: 0,
     longestMicros: 0,
     buckets: emptyVector(),
@@ -111,7 +115,7 @@ function closeBuckets(ledger: DistributionLedger, atMicros: Micros): Distributio
       lost: ledger.tracker.lostCount,
     });
   }
-  return update(ledger, { buckets, waits: slide(ledger.waits, atMicros) });
+  return update(ledger, { buckets, waits: slideWindow(ledger.waits, atMicros) });
 }
 
 export const openJobs = ({ tracker }: DistributionLedger): number => tracker.waiting.size + tracker.working.size;
@@ -144,9 +148,13 @@ function increment(ledger: DistributionLedger, name: keyof Totals): Distribution
   return update(ledger, { totals });
 }
 
-const NEW_WORKER: Busy = { totalMicros: 0, sinceMicros: undefined, given: 0 };
+const NEW_WORKER: WorkerActivity = { totalMicros: 0, sinceMicros: undefined, given: 0 };
 
-function withWorker(ledger: DistributionLedger, address: Address, change: (busy: Busy) => Busy): DistributionLedger {
+function withWorker(
+  ledger: DistributionLedger,
+  address: Address,
+  change: (busy: WorkerActivity) => WorkerActivity,
+): DistributionLedger {
   return update(ledger, { workers: ledger.workers.update(address, (busy = NEW_WORKER) => change(busy)) });
 }
 

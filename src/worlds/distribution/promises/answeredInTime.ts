@@ -1,15 +1,15 @@
 import type { Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { Distribution } from '../types.ts';
 
 type State = { readonly first?: { readonly atMicros: Micros; readonly entryId: number; readonly because: string } };
 
 /** No client gives up before it gets an answer. */
-export const answeredInTime: Watcher<State, Distribution, 'clientGaveUp'> = {
+export const answeredInTime: Checker<State, Distribution, 'clientGaveUp'> = {
   id: 'answeredInTime',
   title: 'No client gives up',
   sentence: 'Each client gets an answer before it stops waiting. “Not now” is an answer, too.',
-  hears: ['clientGaveUp'],
+  entryKinds: ['clientGaveUp'],
   start: {},
   step: (state, { atMicros, id: entryId, data }) =>
     state.first ? state : { first: { atMicros, entryId, because: `The client of job ${data.itemId} gave up.` } },

@@ -1,4 +1,4 @@
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { answeredInTime } from './answeredInTime.ts';
 import { noIdleBesideQueue } from './noIdleBesideQueue.ts';
 import { noJobLost } from './noJobLost.ts';
@@ -6,7 +6,7 @@ import { openJobsBounded } from './openJobsBounded.ts';
 import { takenOutGetsNothing } from './takenOutGetsNothing.ts';
 
 /** The invariant checkers of the distribution world. */
-export const distributionWatchers: readonly Watcher[] = [
+export const distributionCheckers: readonly Checker[] = [
   noJobLost,
   noIdleBesideQueue,
   answeredInTime,

@@ -1,14 +1,14 @@
 import { compareAddresses } from '../../../kernel/addresses.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { DISPATCHER, getWorkerNumber, isEjected } from '../protocol/index.ts';
 import type { Distribution, View } from '../types.ts';
 
 /** A shorter imbalance doesn't count. */
-const MAX_IMBALANCE_MICROS = microsOfMs(3_000);
+const MAX_IMBALANCE_MICROS = msToMicros(3_000);
 
 /** An idle worker, and another with queued jobs. */
 type Imbalance = { readonly idle: Address; readonly busy: Address };
@@ -21,11 +21,11 @@ type State = Workers & { readonly since?: Since; readonly first?: Since };
 const NONE: Workers = { idle: emptyMap(), busy: emptyMap() };
 
 /** No worker stays idle for long while a job is queued at another. */
-export const noIdleBesideQueue: Watcher<State, Distribution> = {
+export const noIdleBesideQueue: Checker<State, Distribution> = {
   id: 'noIdleBesideQueue',
   title: 'No worker idles beside a queue',
   sentence: 'No worker has nothing to do for 3 seconds while a job waits for another worker.',
-  hears: [
+  entryKinds: [
     'workStarted',
     'workFinished',
     'workFailed',

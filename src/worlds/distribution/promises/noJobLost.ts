@@ -1,9 +1,9 @@
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 
 /** Every job is done, failed or refused, or is still on its way. */
-export const noJobLost: Watcher<WorkTracker, Distribution> = {
+export const noJobLost: Checker<WorkTracker, Distribution> = {
   ...workTracker,
   id: 'noJobLost',
   title: 'No job is lost',

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 
@@ -11,11 +11,11 @@ type State = {
 };
 
 /** The dispatcher accepts a job only while fewer than `openJobsLimit` are unfinished. */
-export const openJobsBounded: Watcher<State, Distribution, 'jobDispatched'> = {
+export const openJobsBounded: Checker<State, Distribution, 'jobDispatched'> = {
   id: 'openJobsBounded',
   title: 'The limit holds',
   sentence: 'The dispatcher never accepts a job beyond its limit of unfinished jobs.',
-  hears: ['jobDispatched'],
+  entryKinds: ['jobDispatched'],
   start: { open: 0 },
   step(state, { atMicros, id: entryId }, view) {
     const limit = view.parameters.openJobsLimit;

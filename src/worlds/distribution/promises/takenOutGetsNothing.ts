@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 
@@ -9,11 +9,11 @@ type State = {
 };
 
 /** The dispatcher respects the results of its health checks. A user may still send a job to such a worker. */
-export const takenOutGetsNothing: Watcher<State, Distribution> = {
+export const takenOutGetsNothing: Checker<State, Distribution> = {
   id: 'takenOutGetsNothing',
   title: 'A worker that was taken out gets no jobs',
   sentence: 'The dispatcher sends no job to a worker that failed its health checks.',
-  hears: ['workerTakenOut', 'workerTakenBack', 'jobDispatched', 'parameterChanged', 'left', 'crashed'],
+  entryKinds: ['workerTakenOut', 'workerTakenBack', 'jobDispatched', 'parameterChanged', 'left', 'crashed'],
   start: { out: [] },
   step(state, { kind, address, atMicros, id: entryId, data }) {
     const { out, first } = state;

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
@@ -37,7 +37,7 @@ export function stabilize(
   isStarting: boolean,
   { workers, scaleDownAfterMs }: Params,
 ): { readonly recommendations: readonly Recommendation[]; readonly workers: number } {
-  const sinceMicros = now.atMicros - microsOfMs(scaleDownAfterMs);
+  const sinceMicros = now.atMicros - msToMicros(scaleDownAfterMs);
   const recommendations = [...history.filter(({ atMicros }) => atMicros > sinceMicros), now];
   if (now.workers >= workers) return { recommendations, workers: now.workers };
   const highest = Math.max(...recommendations.map((one) => one.workers));

@@ -1,5 +1,5 @@
 import { addressOf } from '../../../kernel/addresses.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Params } from '../parameters.ts';
 import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
 
@@ -24,7 +24,7 @@ export function recordOutcome(
 export const halfOpenTimer = (worker: number, { breakerOpenMs }: Params): DispatcherEffect => ({
   kind: 'startTimer',
   name: `breaker:${worker}`,
-  afterMicros: microsOfMs(breakerOpenMs),
+  afterMicros: msToMicros(breakerOpenMs),
 });
 
 /** Applies the outcome of a job to its worker's breaker. */

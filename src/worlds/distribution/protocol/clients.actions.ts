@@ -1,5 +1,5 @@
-import { gapMicros } from '../../../jobs/arrivals.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { interArrivalMicros } from '../../../jobs/arrivals.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import { DISPATCHER } from './addresses.ts';
 import { type ClientsData, type ClientsSpec, NEW_CLIENTS } from './clients.ts';
@@ -23,7 +23,7 @@ function nextArrivalTimer(made: number, env: Env): Effect {
   const afterMicros =
     itemCount > 0 && made >= itemCount
       ? undefined
-      : gapMicros(env.parameters, made + 1, 1, 1, () => env.fate(`arrivals:${made + 1}`));
+      : interArrivalMicros(env.parameters, made + 1, 1, 1, () => env.fate(`arrivals:${made + 1}`));
   return afterMicros === undefined
     ? { kind: 'cancelTimer', name: 'arrival' }
     : { kind: 'startTimer', name: 'arrival', afterMicros };
@@ -43,7 +43,7 @@ function requestEffects(job: Job, env: Env): readonly Effect[] {
   const key = String(toCopyId(job.id, job.attempt));
   const send: Effect = { kind: 'send', to: DISPATCHER, message: { kind: 'upload', key, job } };
   return clientTimeoutMs > 0
-    ? [send, { kind: 'startTimer', name: `wait:${job.id}`, afterMicros: microsOfMs(clientTimeoutMs) }]
+    ? [send, { kind: 'startTimer', name: `wait:${job.id}`, afterMicros: msToMicros(clientTimeoutMs) }]
     : [send];
 }
 

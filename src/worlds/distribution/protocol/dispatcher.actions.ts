@@ -1,6 +1,6 @@
 import { addressOf } from '../../../kernel/addresses.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
-import { ruled } from '../../../machines/ruled.ts';
+import { msToMicros } from '../../../kernel/time.ts';
+import { askLearnerRule } from '../../../machines/ruled.ts';
 import type { EventOf } from '../../../machines/typedMachine.ts';
 import { CLIENTS, getWorkerNumber } from './addresses.ts';
 import { getDesiredWorkers, needsWarmUp, stabilize, usesAutoscaler } from './autoscaler.ts';
@@ -68,7 +68,7 @@ function resizePool(data: DispatcherData, { parameters }: Env): DispatcherData {
 /** A learner's rule replaces the limit. Undefined in a run without one. */
 function admitByRule({ unfinished, waiting }: DispatcherData, env: Env): boolean | undefined {
   const { clientTimeoutMs, processingMs, workers } = env.parameters;
-  return ruled(env, ADMIT, () => ({
+  return askLearnerRule(env, ADMIT, () => ({
     job: { customerWaits: clientTimeoutMs },
     queue: {
       // One of each worker's jobs is in work, not waiting.
@@ -165,7 +165,7 @@ export function sendHealthCheck(data: DispatcherData, { env }: Event): Result {
   const nextCheckTimer: Effect = {
     kind: 'startTimer',
     name: 'check',
-    afterMicros: Math.max(1, Math.round(microsOfMs(healthCheckMs) / workers)),
+    afterMicros: Math.max(1, Math.round(msToMicros(healthCheckMs) / workers)),
   };
   const checked = { count: check, last: worker };
   if (data.starting.includes(worker)) return { data: { checked }, effects: [nextCheckTimer] };
@@ -173,7 +173,7 @@ export function sendHealthCheck(data: DispatcherData, { env }: Event): Result {
     data: { checked, checks: data.checks.set(check, worker) },
     effects: [
       nextCheckTimer,
-      { kind: 'startTimer', name: `late:${check}`, afterMicros: microsOfMs(healthTimeoutMs) },
+      { kind: 'startTimer', name: `late:${check}`, afterMicros: msToMicros(healthTimeoutMs) },
       { kind: 'send', to: addressOf('worker', worker), message: { kind: 'checkHealth', key: String(check), check } },
     ],
   };
@@ -207,7 +207,7 @@ function endHealthCheck(data: DispatcherData, check: number, isPassed: boolean, 
 
 function autoscalerTimer({ parameters }: Env): readonly Effect[] {
   return usesAutoscaler(parameters)
-    ? [{ kind: 'startTimer', name: 'scale', afterMicros: microsOfMs(parameters.scaleEveryMs) }]
+    ? [{ kind: 'startTimer', name: 'scale', afterMicros: msToMicros(parameters.scaleEveryMs) }]
     : [];
 }
 

@@ -1,5 +1,5 @@
 import { addressOf } from '../../../kernel/addresses.ts';
-import { ruled } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruled.ts';
 import { getWorkerNumber } from './addresses.ts';
 import { allowsRequest, halfOpenTimer } from './breaker.ts';
 import type { DispatcherData, DispatcherEffect, DispatcherEnv, DispatcherResult } from './dispatcher.ts';
@@ -52,7 +52,7 @@ function chooseByRule(data: DispatcherData, job: Job, env: DispatcherEnv): Choic
   const unfinished = getLoads(data, env);
   const available = getAvailableWorkers(data, unfinished.length) ?? unfinished.map((_, index) => index + 1);
   if (available.length === 0) return undefined;
-  const chosen = ruled(env, CHOOSE_WORKER, () => ({
+  const chosen = askLearnerRule(env, CHOOSE_WORKER, () => ({
     job: { number: job.id, random: env.random('dispatching') },
     workers: available.map((worker) => ({
       name: addressOf('worker', worker),

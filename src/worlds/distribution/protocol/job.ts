@@ -1,4 +1,4 @@
-import { nameOfPhoto, sizeOf } from '../../../jobs/workItem.ts';
+import { getPhotoName, sampleJobSize } from '../../../jobs/workItem.ts';
 import type { Env } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
@@ -20,8 +20,8 @@ export type JobCopy = { readonly itemId: number; readonly attempt?: number };
 export function createJob(id: number, env: Env<Params>): Job {
   const { bigJobEvery, bigJobFactor, itemSize } = env.parameters;
   const isVideo = bigJobEvery > 0 && id % bigJobEvery === 0;
-  const photoSize = sizeOf(id, itemSize, env);
-  return { id, name: nameOfPhoto(id), size: isVideo ? photoSize * bigJobFactor : photoSize, isVideo };
+  const photoSize = sampleJobSize(id, itemSize, env);
+  return { id, name: getPhotoName(id), size: isVideo ? photoSize * bigJobFactor : photoSize, isVideo };
 }
 
 /** Greater than every job id. */

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Env, Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
@@ -17,7 +17,7 @@ export function decideRetry(itemId: number, attempt: number, retryTokens: number
   if (attempt >= maxAttempts) return { do: 'giveUp' };
   if (retryBudget > 0 && retryTokens < 1) return { do: 'giveUp', isOverBudget: true };
   const share = jitter === 'full' ? env.fate(`retry:${itemId}:${attempt}`) : 1;
-  return { do: 'retry', afterMicros: microsOfMs(share * getBackoffMs(attempt, env.parameters)) };
+  return { do: 'retry', afterMicros: msToMicros(share * getBackoffMs(attempt, env.parameters)) };
 }
 
 /** base · factorⁿ. It multiplies in a loop, because `Math.pow` may differ between browsers. */

@@ -1,5 +1,5 @@
 import type { Address, Json } from '../../../kernel/types.ts';
-import { type RulePlace, yesOrNo } from '../../../machines/ruled.ts';
+import { booleanRuleHook, type RuleHook } from '../../../machines/ruled.ts';
 
 /*
  * What a learner's rule may decide in this world. A question holds the arguments of the learner's function, by name and in
@@ -34,9 +34,9 @@ export type ChosenWorker = Address | Pick<CountedWorker, 'name'>;
 export const toWorkerName = (answer: Json): Json =>
   typeof answer === 'object' && answer !== null && 'name' in answer ? (answer.name ?? answer) : answer;
 
-export const CHOOSE_WORKER: RulePlace<ChosenWorker> & { readonly name: 'chooseWorker' } = {
+export const CHOOSE_WORKER: RuleHook<ChosenWorker> & { readonly name: 'chooseWorker' } = {
   name: 'chooseWorker',
-  refuse(decision) {
+  validate(decision) {
     const name = toWorkerName(decision);
     return typeof name === 'string' && /^worker-[1-9]\d{0,2}$/.test(name) ? undefined : 'one of the workers';
   },
@@ -59,4 +59,4 @@ export type AdmitQuestion = {
   };
 };
 
-export const ADMIT = yesOrNo('admit');
+export const ADMIT = booleanRuleHook('admit');

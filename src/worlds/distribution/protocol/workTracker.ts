@@ -66,7 +66,7 @@ const EMPTY_TRACKER: WorkTracker = {
 
 export const workTracker = {
   id: 'distribution-tracker',
-  hears: TRACKED_KINDS,
+  entryKinds: TRACKED_KINDS,
   start: EMPTY_TRACKER,
   step,
 } satisfies Fold<WorkTracker, Distribution>;

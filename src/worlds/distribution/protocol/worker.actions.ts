@@ -1,5 +1,5 @@
 import { addressOf } from '../../../kernel/addresses.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
 import { type Job, toCopyId } from './job.ts';
@@ -29,7 +29,7 @@ export function trackLinkDelay({ slowestLinkMs }: WorkerData, { env }: Event): R
 }
 
 export function startWarmUp(_: WorkerData, { env }: Event): Result {
-  const afterMicros = microsOfMs(env.parameters.workerStartMs);
+  const afterMicros = msToMicros(env.parameters.workerStartMs);
   return { effects: [{ kind: 'startTimer', name: 'start', afterMicros, work: true }] };
 }
 
@@ -69,7 +69,7 @@ function startOldestJob(worker: WorkerData, env: Env): Result {
     effects: [
       { kind: 'cancelTimer', name: 'ask' },
       { kind: 'note', fact: { kind: 'workStarted', itemId: job.id, attempt: job.attempt, size: job.size } },
-      { kind: 'startTimer', name: isBroken ? 'fail' : 'finish', afterMicros: microsOfMs(ms), work: true },
+      { kind: 'startTimer', name: isBroken ? 'fail' : 'finish', afterMicros: msToMicros(ms), work: true },
     ],
   };
 }
@@ -150,14 +150,14 @@ function requestSteal(worker: WorkerData, victims: readonly number[], env: Env):
       data: { toAsk: [] },
       effects: [
         { kind: 'cancelTimer', name: 'ask' },
-        { kind: 'startTimer', name: 'rest', afterMicros: microsOfMs(STEAL_INTERVAL_MS) },
+        { kind: 'startTimer', name: 'rest', afterMicros: msToMicros(STEAL_INTERVAL_MS) },
       ],
     };
   return {
     data: { toAsk: victims },
     effects: [
       { kind: 'send', to: addressOf('worker', victim), message: { kind: 'mayITake', key: `${worker.done}:${victim}` } },
-      { kind: 'startTimer', name: 'ask', afterMicros: microsOfMs(TIMEOUT_LINK_DELAYS * env.parameters.linkMs) },
+      { kind: 'startTimer', name: 'ask', afterMicros: msToMicros(TIMEOUT_LINK_DELAYS * env.parameters.linkMs) },
     ],
   };
 }
@@ -208,7 +208,7 @@ export function handleStealReply(worker: WorkerData, event: EventOf<WorkerSpec, 
 
 /** The dispatcher stops sending at the same moment, so the last job arrives within one link delay, or two if it is stolen. */
 export function startDraining({ slowestLinkMs }: WorkerData): Result {
-  const afterMicros = microsOfMs(TIMEOUT_LINK_DELAYS * slowestLinkMs);
+  const afterMicros = msToMicros(TIMEOUT_LINK_DELAYS * slowestLinkMs);
   return { effects: [{ kind: 'startTimer', name: 'leave', afterMicros }] };
 }
 

@@ -1,4 +1,4 @@
-import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../lessons/challenge.ts';
 import type { LeaderElection } from '../types.ts';
 
 /*
@@ -12,13 +12,13 @@ const MAX_LEADERLESS_WITH_LOSS_MS = 6_000;
 
 const leaderlessAtMost = (maxMs: number): Check => ({
   sentence: `In total, nobody leads for at most ${maxMs / 1000} s, including the first election.`,
-  met: (result) => figure(result, 'leaderlessMs') <= maxMs,
+  met: (result) => getRunMetric(result, 'leaderlessMs') <= maxMs,
 });
 const neverTwoLeaders: Check = {
   sentence: 'There are never two leaders at once.',
-  met: (result) => isKept(result, 'atMostOneLeader'),
+  met: (result) => invariantHeld(result, 'atMostOneLeader'),
 };
-const noJobIsLost: Check = { sentence: 'No job is lost.', met: (result) => isKept(result, 'noJobLost') };
+const noJobIsLost: Check = { sentence: 'No job is lost.', met: (result) => invariantHeld(result, 'noJobLost') };
 
 export const challenge: Challenge = {
   lesson: '03-leader-election',
@@ -62,7 +62,9 @@ export const challenge: Challenge = {
       preset: 'paused-zombie',
       title: 'The pause',
       untilMs: 20_000,
-      checks: [{ sentence: 'No late write is accepted.', met: (result) => isKept(result, 'noStaleWriteAccepted') }],
+      checks: [
+        { sentence: 'No late write is accepted.', met: (result) => invariantHeld(result, 'noStaleWriteAccepted') },
+      ],
     },
     {
       preset: 'timeout-too-short',

@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const observe: StageWords = {
+export const observe: StageContent = {
   cards: [
     {
       heading: 'Kill the leader',

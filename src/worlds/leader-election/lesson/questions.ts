@@ -1,7 +1,7 @@
-import type { RoomQuestion } from '../../../lessons/lesson.ts';
+import type { DiscussionQuestion } from '../../../lessons/lesson.ts';
 
 /** Discussion questions, in lesson order. The run sheet uses four of them. */
-export const questions: readonly RoomQuestion[] = [
+export const questions: readonly DiscussionQuestion[] = [
   {
     n: 1,
     question: 'You have heard no heartbeat for 2 seconds. What do you know?',

@@ -1,4 +1,4 @@
-import type { Happening, RunSheetRow } from '../../../lessons/lesson.ts';
+import type { Contingency, RunSheetRow } from '../../../lessons/lesson.ts';
 
 export { questions } from './questions.ts';
 
@@ -110,7 +110,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
 ];
 
-export const happenings: readonly Happening[] = [
+export const happenings: readonly Contingency[] = [
   {
     when: '“Just ask the lock service before each write.”',
     then: '“Good. When would a pause have to come?” Play “Ask first, then write”.',

@@ -1,7 +1,7 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 import type { Params } from '../parameters.ts';
 
-export const test: StageWords = {
+export const test: StageContent = {
   cards: [
     {
       id: 'attack',

@@ -1,4 +1,4 @@
-import type { LessonWords } from '../../../lessons/lesson.ts';
+import type { LessonContent } from '../../../lessons/lesson.ts';
 import { challenge } from './challenge.ts';
 import { context } from './context.ts';
 import { discuss } from './discuss.ts';
@@ -9,7 +9,7 @@ import { questions } from './questions.ts';
 import { reflect } from './reflect.ts';
 import { test } from './test.ts';
 
-export const words: LessonWords = {
+export const words: LessonContent = {
   stages: { context, observe, discuss, implement, test, reflect },
   questions,
   challenge,

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../scenarios/types.ts';
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import type { Params } from '../parameters.ts';
 import { leaderElectionScenario } from './define.ts';
 
@@ -12,14 +12,14 @@ const ids = ['defaults-kubernetes', 'defaults-consul', 'defaults-etcd', 'default
  * The minimum and maximum leaderless time in whole seconds, over all crash times. `outcomes.test.ts` checks them
  * against many runs.
  */
-export const gaps = {
+export const failoverRangesSeconds = {
   ZooKeeper: [7, 10],
   Kubernetes: [13, 24],
   Consul: [38, 50],
   etcd: [40, 60],
 } as const;
 
-type Service = keyof typeof gaps;
+type Service = keyof typeof failoverRangesSeconds;
 
 type ServiceDefaults = {
   readonly service: Service;
@@ -36,7 +36,7 @@ function createDefaultsScenario(
   id: string,
   { service, settings, title, parameters, rule, offers }: ServiceDefaults,
 ): Scenario {
-  const [min, max] = gaps[service];
+  const [min, max] = failoverRangesSeconds[service];
   return leaderElectionScenario(id, {
     title,
     watch: 'Watch how long nobody leads.',
@@ -50,7 +50,7 @@ function createDefaultsScenario(
     shownWhen: { after: 'crash', figure: 'failovers', min: 1 },
     question: `The leader crashes. With ${settings}, how long does nobody lead?`,
     answers: offers.map((other) => ({
-      text: `${gaps[other][0]} to ${gaps[other][1]} seconds.`,
+      text: `${failoverRangesSeconds[other][0]} to ${failoverRangesSeconds[other][1]} seconds.`,
       ...(other === service && { right: true as const, because: rule }),
     })),
     expects: [
@@ -75,7 +75,7 @@ export const defaultsKubernetes = createDefaultsScenario('defaults-kubernetes', 
   title: 'Defaults of Kubernetes',
   settings: 'the defaults of Kubernetes',
   parameters: { strategy: 'lease', ...kubernetes, releasesOnStop: false },
-  rule: `A standby waits until it has seen no renewal for ${secondsOf(kubernetes.leaseDurationMs)}, and it looks only every ${kubernetes.retryPeriodMs / 1_000} to ${secondsOf(longestRetryMs)}.`,
+  rule: `A standby waits until it has seen no renewal for ${formatSecondsInWords(kubernetes.leaseDurationMs)}, and it looks only every ${kubernetes.retryPeriodMs / 1_000} to ${formatSecondsInWords(longestRetryMs)}.`,
   offers: ['ZooKeeper', 'Kubernetes', 'etcd'],
 });
 
@@ -88,7 +88,7 @@ export const defaultsConsul = createDefaultsScenario('defaults-consul', {
   settings: 'the defaults of Consul',
   // Consul's API waits five seconds after a refused acquisition (DefaultLockRetryTime).
   parameters: { strategy: 'lockDelay', ...consul, retryPeriodMs: 5_000, retryJitterFactor: 0 },
-  rule: `Consul ends a session only after twice its TTL of ${secondsOf(consul.sessionTimeoutMs)}. Then the lock delay keeps the lock closed for another ${secondsOf(consul.lockDelayMs)}.`,
+  rule: `Consul ends a session only after twice its TTL of ${formatSecondsInWords(consul.sessionTimeoutMs)}. Then the lock delay keeps the lock closed for another ${formatSecondsInWords(consul.lockDelayMs)}.`,
   offers: ['ZooKeeper', 'Kubernetes', 'Consul'],
 });
 
@@ -99,7 +99,7 @@ export const defaultsEtcd = createDefaultsScenario('defaults-etcd', {
   title: 'Default session of etcd',
   settings: 'the default session of etcd',
   parameters: { strategy: 'session', ...etcd },
-  rule: `A session lasts ${secondsOf(etcd.sessionTimeoutMs)} after its last renewal, unless the client chooses another time. The client renews it every ${secondsOf(etcd.sessionTimeoutMs / 3)}.`,
+  rule: `A session lasts ${formatSecondsInWords(etcd.sessionTimeoutMs)} after its last renewal, unless the client chooses another time. The client renews it every ${formatSecondsInWords(etcd.sessionTimeoutMs / 3)}.`,
   offers: ['etcd', 'Kubernetes', 'ZooKeeper'],
 });
 
@@ -111,6 +111,6 @@ export const defaultsZooKeeper = createDefaultsScenario('defaults-zookeeper', {
   title: 'A session of ZooKeeper',
   settings: `a ${zooKeeper.sessionTimeoutMs / 1_000}-second session of ZooKeeper`,
   parameters: { strategy: 'session', ...zooKeeper },
-  rule: `The session runs out ${secondsOf(zooKeeper.sessionTimeoutMs)} after the last sign of life. Then only the next coordinator in the queue is told. ZooKeeper has no default here: each client asks for a time.`,
+  rule: `The session runs out ${formatSecondsInWords(zooKeeper.sessionTimeoutMs)} after the last sign of life. Then only the next coordinator in the queue is told. ZooKeeper has no default here: each client asks for a time.`,
   offers: ['ZooKeeper', 'Kubernetes', 'etcd'],
 });

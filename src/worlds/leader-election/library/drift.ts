@@ -1,6 +1,6 @@
 import type { Preset } from '../../../scenarios/preset.ts';
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { inWords, secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords, inWords } from '../../../words/inWords.ts';
 import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 
@@ -64,7 +64,7 @@ export const driftSafe = leaderElectionScenario('drift-safe', {
     {
       text: 'Yes: there is a margin.',
       right: true,
-      because: `It steps down after ${secondsOf(renewDeadlineMs)} by its own clock. That is ${secondsOf((renewDeadlineMs * 1_000_000) / safePpm)} of real time. The others wait for ${secondsOf(leaseDurationMs)}. The difference is the margin for slow clocks.`,
+      because: `It steps down after ${formatSecondsInWords(renewDeadlineMs)} by its own clock. That is ${formatSecondsInWords((renewDeadlineMs * 1_000_000) / safePpm)} of real time. The others wait for ${formatSecondsInWords(leaseDurationMs)}. The difference is the margin for slow clocks.`,
     },
     { text: 'Yes, but only by luck.' },
   ],

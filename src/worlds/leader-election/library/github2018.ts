@@ -1,5 +1,5 @@
 import { onCall } from '../../../scenarios/onCall.ts';
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import { cutOff, leaderElectionScenario } from './define.ts';
 
 const cutAtMs = 10_000;
@@ -8,7 +8,7 @@ const failureTimeoutMs = 8_000;
 const others = ['coordinator-2', 'coordinator-3'];
 
 export const github2018 = leaderElectionScenario('github-2018', {
-  title: `GitHub 2018: ${secondsOf(mendAtMs - cutAtMs)} apart`,
+  title: `GitHub 2018: ${formatSecondsInWords(mendAtMs - cutAtMs)} apart`,
   watch: 'Watch what storage accepts.',
   parameters: {
     strategy: 'heartbeat',
@@ -24,14 +24,14 @@ export const github2018 = leaderElectionScenario('github-2018', {
   headline: 'splitBrain',
   panels: ['leadership', 'jobs', 'promises', 'log'],
   shownWhen: { after: 'cut', figure: 'staleWritesAccepted', min: 1 },
-  question: `The leader is cut off from the others for ${secondsOf(mendAtMs - cutAtMs)}. Who writes meanwhile?`,
+  question: `The leader is cut off from the others for ${formatSecondsInWords(mendAtMs - cutAtMs)}. Who writes meanwhile?`,
   answers: [
     { text: 'Nobody, until the links work again.' },
     { text: 'Only the old leader.' },
     {
       text: 'The old leader and a new one.',
       right: true,
-      because: `The others hear nothing for ${secondsOf(failureTimeoutMs)} and choose a new leader. Nobody can tell the old one, so both write. GitHub needed a day to repair what such a moment had done to its data.`,
+      because: `The others hear nothing for ${formatSecondsInWords(failureTimeoutMs)} and choose a new leader. Nobody can tell the old one, so both write. GitHub needed a day to repair what such a moment had done to its data.`,
     },
   ],
   expects: [

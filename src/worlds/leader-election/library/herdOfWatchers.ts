@@ -1,5 +1,5 @@
 import type { Preset } from '../../../scenarios/preset.ts';
-import { capital, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import type { Params } from '../parameters.ts';
 import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
@@ -29,7 +29,7 @@ export const herdOfWatchers = leaderElectionScenario('herd-of-watchers', {
   parameters: { ...sessionParameters, watchesPredecessorOnly: false },
   pair: ['herd-cured'],
   shownWhen: { figure: 'watchesFired', min: 8 },
-  question: `${capital(inWords(coordinators - 1))} coordinators watch the leader. It crashes. How many of them need to know?`,
+  question: `${capitalizeFirst(inWords(coordinators - 1))} coordinators watch the leader. It crashes. How many of them need to know?`,
   answers: [
     {
       text: 'One: the next in the queue.',

@@ -1,4 +1,4 @@
-import { momentOf } from '../../../scenarios/scenario.ts';
+import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
 import { crashLeader, FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';
 
 /** Tests check the right answer for a range of crash times. */
@@ -37,7 +37,7 @@ export const killTheCoordinator = leaderElectionScenario('kill-the-coordinator',
 
 const restartAtMs = 14_000;
 const script = crashLeader(restartAtMs);
-const crashAtMs = momentOf(script, 'crash');
+const crashAtMs = getFirstCommandMs(script, 'crash');
 
 /** The scripted version, with a crash at a fixed time, for lessons, the CLI and tests. */
 export const killTheCoordinatorScripted = leaderElectionScenario('kill-the-coordinator-scripted', {

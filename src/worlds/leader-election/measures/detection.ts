@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind } from '../types.ts';
 
@@ -13,8 +13,8 @@ export type Detection = {
   readonly falseSuspicions: number;
 };
 
-export function noDetection(): Detection {
-  return { unnoticed: [], timeToDetect: noDurations(), lastMicros: undefined, falseSuspicions: 0 };
+export function createDetection(): Detection {
+  return { unnoticed: [], timeToDetect: emptyDurations(), lastMicros: undefined, falseSuspicions: 0 };
 }
 
 export const DETECTION_KINDS: readonly Kind[] = [
@@ -27,7 +27,7 @@ export const DETECTION_KINDS: readonly Kind[] = [
 ];
 
 /** Applies a trace entry. `acting` lists the leaders before that entry. */
-export function followDetection(before: Detection, entry: Entry, acting: readonly ActingLeader[]): Detection {
+export function updateDetection(before: Detection, entry: Entry, acting: readonly ActingLeader[]): Detection {
   const { kind, address, atMicros, data } = entry;
   switch (kind) {
     case 'crashed':
@@ -64,6 +64,6 @@ function recordSuspicion(
   const failed = before.unnoticed.find((leader) => leader.who === who);
   if (failed === undefined) return before;
   const lastMicros = atMicros - failed.sinceMicros;
-  const timeToDetect = addDuration(slide(before.timeToDetect, atMicros), atMicros, lastMicros);
+  const timeToDetect = addDuration(slideWindow(before.timeToDetect, atMicros), atMicros, lastMicros);
   return { ...removeUndetected(before, who), lastMicros, timeToDetect };
 }

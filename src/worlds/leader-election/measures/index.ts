@@ -1,14 +1,14 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
-import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
-import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
 import type { LeaderElection } from '../types.ts';
-import { jobPlacesOfLeaderElection } from './jobPlaces.ts';
-import { BUCKET_MICROS, type LeaderElectionLedger, leaderElectionLedger, type Totals, totalsOf } from './ledger.ts';
-import { presentMicros, type Spells } from './reign.ts';
-import { seriesOfLeaderElection } from './series.ts';
-import { letJobsAge } from './work.ts';
+import { getLeaderElectionJobPlaces } from './jobPlaces.ts';
+import { BUCKET_MICROS, getTotals, type LeaderElectionLedger, leaderElectionLedger, type Totals } from './ledger.ts';
+import { getCurrentPeriodMicros, type PeriodStats } from './reign.ts';
+import { getLeaderElectionSeries } from './series.ts';
+import { markLateJobs } from './work.ts';
 
 /** Buckets in the sliding window. */
 const WINDOW_BUCKETS = WINDOW_MICROS / BUCKET_MICROS;
@@ -36,29 +36,29 @@ const LABELS: { readonly [name in keyof Totals]: string } = {
 type AddMetric = (
   id: string,
   label: string,
-  unit: FigureUnit,
+  unit: MetricUnit,
   value: number | undefined,
-  window?: Figure['window'],
+  window?: MetricValue['window'],
 ) => void;
 
 /** All metric values and charts of the leader-election world. */
-export const leaderElectionMeasure: Measure<LeaderElectionLedger, LeaderElection> = {
+export const leaderElectionMetric: Metric<LeaderElectionLedger, LeaderElection> = {
   ...leaderElectionLedger,
   figures: getMetricValues,
-  series: (ledger) => seriesOfLeaderElection(ledger.buckets),
-  jobPlaces: jobPlacesOfLeaderElection,
+  series: (ledger) => getLeaderElectionSeries(ledger.buckets),
+  jobPlaces: getLeaderElectionJobPlaces,
 };
 
-function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): readonly MetricValue[] {
   const ledger: LeaderElectionLedger = {
     ...before,
-    books: { ...before.books, work: letJobsAge(before.books.work, nowMicros) },
+    stats: { ...before.stats, work: markLateJobs(before.stats.work, nowMicros) },
   };
-  const list: Figure[] = [];
+  const list: MetricValue[] = [];
   const add: AddMetric = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
   addCounts(add, ledger, nowMicros);
   addLeadership(add, ledger, nowMicros);
-  const { detection, work, writes } = ledger.books;
+  const { detection, work, writes } = ledger.stats;
   add('timeToDetectMs', 'Time to notice a crashed leader', 'ms', toMs(detection.timeToDetect.run.mean));
   add('timeToDetectLastMs', 'Time to notice a crashed leader, the last one', 'ms', toMs(detection.lastMicros));
   addDurations(add, 'timeToDetect', 'Time to notice a crashed leader', detection.timeToDetect, nowMicros);
@@ -68,8 +68,8 @@ function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): reado
   return list;
 }
 
-function addCounts(add: AddMetric, { books, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
-  const totals = totalsOf(books, messages);
+function addCounts(add: AddMetric, { stats: books, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
+  const totals = getTotals(books, messages);
   const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
   // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
   const earlier = bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1)?.totals ?? totals);
@@ -82,8 +82,8 @@ function addCounts(add: AddMetric, { books, messages, buckets }: LeaderElectionL
   }
 }
 
-function addLeadership(add: AddMetric, { books }: LeaderElectionLedger, nowMicros: Micros): void {
-  const { acting, leaderless, split } = books.reign;
+function addLeadership(add: AddMetric, { stats: books }: LeaderElectionLedger, nowMicros: Micros): void {
+  const { acting, leaderless, split } = books.leadership;
   const leader = acting.reduce<(typeof acting)[number] | undefined>(
     (highest, candidate) => (highest === undefined || candidate.token > highest.token ? candidate : highest),
     undefined,
@@ -98,20 +98,20 @@ function addLeadership(add: AddMetric, { books }: LeaderElectionLedger, nowMicro
     'splitBrains',
     'How many times there were two or more leaders',
     'count',
-    split.count + (presentMicros(split, nowMicros) > 0 ? 1 : 0),
+    split.count + (getCurrentPeriodMicros(split, nowMicros) > 0 ? 1 : 0),
   );
 }
 
-function addPeriods(add: AddMetric, id: string, label: string, periods: Spells, nowMicros: Micros): void {
-  const now = presentMicros(periods, nowMicros);
-  add(`${id}Ms`, `${label}, in total`, 'ms', msOfMicros(periods.totalMicros + now));
-  add(`${id}NowMs`, `${label} for`, 'ms', msOfMicros(now), 'now');
+function addPeriods(add: AddMetric, id: string, label: string, periods: PeriodStats, nowMicros: Micros): void {
+  const now = getCurrentPeriodMicros(periods, nowMicros);
+  add(`${id}Ms`, `${label}, in total`, 'ms', microsToMs(periods.totalMicros + now));
+  add(`${id}NowMs`, `${label} for`, 'ms', microsToMs(now), 'now');
   add(`${id}LastMs`, `${label}, the last time`, 'ms', toMs(periods.lastMicros));
-  add(`${id}LongestMs`, `${label}, the longest time`, 'ms', msOfMicros(periods.longestMicros));
+  add(`${id}LongestMs`, `${label}, the longest time`, 'ms', microsToMs(periods.longestMicros));
 }
 
 function addDurations(add: AddMetric, id: string, label: string, durations: Durations, nowMicros: Micros): void {
-  const current = slide(durations, nowMicros);
+  const current = slideWindow(durations, nowMicros);
   for (const window of ['run', 'sliding'] as const) {
     const histogram = current[window];
     const suffix = window === 'run' ? '' : 'Sliding';
@@ -122,5 +122,5 @@ function addDurations(add: AddMetric, id: string, label: string, durations: Dura
 }
 
 function toMs(micros: Micros | undefined): number | undefined {
-  return micros === undefined ? undefined : msOfMicros(micros);
+  return micros === undefined ? undefined : microsToMs(micros);
 }

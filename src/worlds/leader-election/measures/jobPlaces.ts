@@ -1,17 +1,17 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
-import { inOnePlace, type JobPlace, type JobThere, lostJobs } from '../../../measures/jobPlaces.ts';
+import { assignJobLocations, type JobLocation, type ListedJob, lostJobs } from '../../../measures/jobPlaces.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import type { View } from '../types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';
 
 /** Groups the jobs by location: in flight, waiting, assigned, lost or done. */
-export function jobPlacesOfLeaderElection(view: View, { books }: LeaderElectionLedger): readonly JobPlace[] {
-  const { lost, losses } = books.work.book;
+export function getLeaderElectionJobPlaces(view: View, { stats: books }: LeaderElectionLedger): readonly JobLocation[] {
+  const { lost, losses } = books.work.tracker;
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const assigned = (getDataOrDisk(getProcess(view, STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
-  const open = [...books.work.book.open.keys()].sort((a, b) => a - b);
+  const open = [...books.work.tracker.open.keys()].sort((a, b) => a - b);
   const places = [
     { title: 'On the way', rank: 0, jobs: open.map(toJob), isRare: true },
     { title: 'Waiting to be assigned', rank: 2, jobs: waiting.map(toJob) },
@@ -21,7 +21,7 @@ export function jobPlacesOfLeaderElection(view: View, { books }: LeaderElectionL
       losses.map(({ jobId, because }) => ({ id: jobId, words: because })),
     ),
   ] as const;
-  return [...inOnePlace(places, hasResult(view)), doneJobs(view)];
+  return [...assignJobLocations(places, hasResult(view)), doneJobs(view)];
 }
 
-const toJob = (id: number): JobThere => ({ id });
+const toJob = (id: number): ListedJob => ({ id });

@@ -1,7 +1,7 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band, Measure } from '../../../measures/measure.ts';
+import type { Band, Metric } from '../../../measures/measure.ts';
 import {
   ACTING_KINDS,
   type ActingLeader,
@@ -32,22 +32,22 @@ export type Belief = Span & {
 export type Overlap = Span & { readonly who: readonly Address[] };
 
 /** The timeline's leadership lanes, oldest span first. */
-export type Lanes = {
+export type LeadershipLanes = {
   readonly beliefs: readonly Belief[];
   readonly overlaps: readonly Overlap[];
   readonly acting: readonly ActingLeader[];
 };
 
 /** Spans are stored in keyframes, so their number is capped. */
-export const SPANS_KEPT = 64;
+export const MAX_SPANS = 64;
 
 /**
  * Tracks when each coordinator believed that it led, with which token, and when leaders overlapped. Keeps only the
  * latest spans.
  */
-export const leadershipLanes: Measure<Lanes, LeaderElection> = {
+export const leadershipLanes: Metric<LeadershipLanes, LeaderElection> = {
   id: 'leadershipLanes',
-  hears: ACTING_KINDS,
+  entryKinds: ACTING_KINDS,
   start: { beliefs: [], overlaps: [], acting: [] },
   step,
   figures: () => [],
@@ -82,7 +82,7 @@ function getActiveSpans({ who, token, fromMicros, toMicros, because, pauses }: B
   });
 }
 
-function bands({ beliefs, overlaps }: Lanes): readonly Band[] {
+function bands({ beliefs, overlaps }: LeadershipLanes): readonly Band[] {
   const spans = beliefs.flatMap(getActiveSpans).sort((a, b) => a.fromMicros - b.fromMicros);
   const leaderBands = spans.map(({ who, token, fromMicros, toMicros, ended }): Band => {
     const name = `C${parseAddress(who).number}`;
@@ -121,15 +121,15 @@ function getLeaderlessBands(spans: readonly ActiveSpan[]): readonly Band[] {
   return gaps;
 }
 
-function step(lanes: Lanes, entry: Entry, view: View): Lanes {
+function step(lanes: LeadershipLanes, entry: Entry, view: View): LeadershipLanes {
   return isCoordinator(entry.address) ? updateBeliefs(updateOverlaps(lanes, entry, view), entry, view) : lanes;
 }
 
 function keepLatest<T>(spans: readonly T[]): readonly T[] {
-  return spans.length > SPANS_KEPT ? spans.slice(-SPANS_KEPT) : spans;
+  return spans.length > MAX_SPANS ? spans.slice(-MAX_SPANS) : spans;
 }
 
-function updateBeliefs(lanes: Lanes, entry: Entry, view: View): Lanes {
+function updateBeliefs(lanes: LeadershipLanes, entry: Entry, view: View): LeadershipLanes {
   const { address: who, atMicros, id } = entry;
   const process = getProcess(view, 'coordinator', who);
   const data = getLeaderData(process);
@@ -181,7 +181,7 @@ function closeLastPause(pauses: readonly Span[], atMicros: Micros): readonly Spa
 }
 
 /** Zero-length overlaps are dropped: one leader stopped in the same instant in which the other started. */
-function updateOverlaps(lanes: Lanes, entry: Entry, view: View): Lanes {
+function updateOverlaps(lanes: LeadershipLanes, entry: Entry, view: View): LeadershipLanes {
   const acting = updateActingLeaders(lanes.acting, entry, view);
   if (acting === lanes.acting) return lanes;
   const { atMicros } = entry;

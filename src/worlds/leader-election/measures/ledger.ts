@@ -1,15 +1,15 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { slide } from '../../../measures/window.ts';
+import { slideWindow } from '../../../measures/window.ts';
 import type { Params } from '../parameters.ts';
 import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
-import { DETECTION_KINDS, type Detection, followDetection, noDetection } from './detection.ts';
-import { countMessage, type Messages, NO_MESSAGES } from './messages.ts';
-import { followObservers, OBSERVER_KINDS, type Observers, type Phi, phiAtMicros } from './phi.ts';
-import { followReign, NO_REIGN, type Reign } from './reign.ts';
-import { followWork, letJobsAge, noWork, WORK_KINDS, type Work } from './work.ts';
-import { countWrite, NO_WRITES, WRITE_KINDS, type Writes } from './writes.ts';
+import { createDetection, DETECTION_KINDS, type Detection, updateDetection } from './detection.ts';
+import { countMessage, EMPTY_MESSAGE_COUNTS, type MessageCounts } from './messages.ts';
+import { getPhiByObserver, OBSERVER_KINDS, type Observers, type PhiByObserver, updateObservers } from './phi.ts';
+import { INITIAL_LEADERSHIP_STATS, type LeadershipStats, updateLeadershipStats } from './reign.ts';
+import { createJobStats, type JobStats, markLateJobs, updateJobStats, WORK_KINDS } from './work.ts';
+import { countWrite, EMPTY_WRITE_COUNTS, WRITE_KINDS, type WriteCounts } from './writes.ts';
 
 /** Cumulative counts since the start of the run. */
 export type Totals = {
@@ -33,11 +33,11 @@ export type Totals = {
 };
 
 /** The statistics other than message counts, kept apart because most messages don't change them. */
-export type Books = {
-  readonly reign: Reign;
+export type ElectionStats = {
+  readonly leadership: LeadershipStats;
   readonly detection: Detection;
-  readonly writes: Writes;
-  readonly work: Work;
+  readonly writes: WriteCounts;
+  readonly work: JobStats;
   readonly observers: Observers;
   readonly watchesFired: number;
   /** How often a coordinator other than the previous leader took over. The first leader does not count. */
@@ -52,14 +52,14 @@ export type Bucket = {
   readonly waiting: number;
   readonly assignP50Micros: Micros | undefined;
   readonly assignP95Micros: Micros | undefined;
-  readonly phi: Phi;
+  readonly phi: PhiByObserver;
 };
 
 /** The fold state from which all of this world's metric values and charts are derived. */
 export type LeaderElectionLedger = {
-  readonly messages: Messages;
+  readonly messages: MessageCounts;
   readonly buckets: ChunkedVector<Bucket>;
-  readonly books: Books;
+  readonly stats: ElectionStats;
 };
 
 export const BUCKET_MICROS: Micros = 100_000;
@@ -77,15 +77,15 @@ const KINDS: readonly Kind[] = [
 
 export const leaderElectionLedger: Fold<LeaderElectionLedger, LeaderElection> = {
   id: 'leaderElectionLedger',
-  hears: [...new Set(KINDS)],
+  entryKinds: [...new Set(KINDS)],
   start: {
-    messages: NO_MESSAGES,
+    messages: EMPTY_MESSAGE_COUNTS,
     buckets: emptyVector(),
-    books: {
-      reign: NO_REIGN,
-      detection: noDetection(),
-      writes: NO_WRITES,
-      work: noWork(),
+    stats: {
+      leadership: INITIAL_LEADERSHIP_STATS,
+      detection: createDetection(),
+      writes: EMPTY_WRITE_COUNTS,
+      work: createJobStats(),
       observers: {},
       watchesFired: 0,
       failovers: 0,
@@ -98,39 +98,42 @@ export const leaderElectionLedger: Fold<LeaderElectionLedger, LeaderElection> = 
 function step(before: LeaderElectionLedger, entry: Entry, view: View): LeaderElectionLedger {
   const ledger = closeBuckets(before, entry.atMicros, view.parameters);
   const { messages, buckets } = ledger;
-  if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
-  const books = updateStats(ledger.books, entry, view);
-  return books === ledger.books ? ledger : { messages, buckets, books };
+  if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, stats: ledger.stats };
+  const books = updateStats(ledger.stats, entry, view);
+  return books === ledger.stats ? ledger : { messages, buckets, stats: books };
 }
 
 /** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters: Params): LeaderElectionLedger {
-  let { buckets, books } = ledger;
+  let { buckets, stats: books } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    const aged = letJobsAge(books.work, end);
-    books = mergeStats(books, { work: { ...aged, timeToAssign: slide(aged.timeToAssign, end) } });
+    const aged = markLateJobs(books.work, end);
+    books = mergeStats(books, { work: { ...aged, timeToAssign: slideWindow(aged.timeToAssign, end) } });
     const { sliding } = books.work.timeToAssign;
     buckets = buckets.append({
-      totals: totalsOf(books, messages),
-      leaders: books.reign.acting.length,
+      totals: getTotals(books, messages),
+      leaders: books.leadership.acting.length,
       waiting: books.work.waiting,
       assignP50Micros: sliding.quantile(0.5),
       assignP95Micros: sliding.quantile(0.95),
-      phi: phiAtMicros(books.observers, end, parameters),
+      phi: getPhiByObserver(books.observers, end, parameters),
     });
   }
-  return buckets === ledger.buckets ? ledger : { messages, buckets, books };
+  return buckets === ledger.buckets ? ledger : { messages, buckets, stats: books };
 }
 
-export function totalsOf({ work, writes, detection, failovers, watchesFired }: Books, messages: Messages): Totals {
+export function getTotals(
+  { work, writes, detection, failovers, watchesFired }: ElectionStats,
+  messages: MessageCounts,
+): Totals {
   return {
     completions: work.completions,
-    jobsSubmitted: work.book.submitted,
+    jobsSubmitted: work.tracker.submitted,
     jobsLate: work.late,
     jobsAssignedTwice: work.assignedTwice,
     jobsDoneTwice: work.doneTwice,
-    jobsLost: work.book.lost,
+    jobsLost: work.tracker.lost,
     writesAccepted: writes.accepted,
     writesRefused: writes.refused,
     staleWritesAttempted: writes.staleAccepted + writes.staleRefused,
@@ -145,9 +148,9 @@ export function totalsOf({ work, writes, detection, failovers, watchesFired }: B
   };
 }
 
-function mergeStats(books: Books, change: Partial<Books>): Books {
-  const next: Books = {
-    reign: books.reign,
+function mergeStats(books: ElectionStats, change: Partial<ElectionStats>): ElectionStats {
+  const next: ElectionStats = {
+    leadership: books.leadership,
     detection: books.detection,
     writes: books.writes,
     work: books.work,
@@ -161,7 +164,7 @@ function mergeStats(books: Books, change: Partial<Books>): Books {
 
 const WORK_KIND_SET = new Set(WORK_KINDS);
 
-function updateStats(before: Books, entry: Entry, view: View): Books {
+function updateStats(before: ElectionStats, entry: Entry, view: View): ElectionStats {
   const { kind, address } = entry;
   if (kind === 'watchFired') return mergeStats(before, { watchesFired: before.watchesFired + 1 });
   if (kind === 'leadershipBegan') {
@@ -170,18 +173,18 @@ function updateStats(before: Books, entry: Entry, view: View): Books {
     return mergeStats(before, { lastLeader: address, failovers: failovers + (isAnother ? 1 : 0) });
   }
   const detection = DETECTION_KINDS.includes(kind)
-    ? followDetection(before.detection, entry, before.reign.acting)
+    ? updateDetection(before.detection, entry, before.leadership.acting)
     : before.detection;
-  const reign = followReign(before.reign, entry, view);
-  const observers = followObservers(before.observers, entry, view);
+  const reign = updateLeadershipStats(before.leadership, entry, view);
+  const observers = updateObservers(before.observers, entry, view);
   const writes =
     entry.kind === 'writeAccepted' || entry.kind === 'writeRefused' ? countWrite(before.writes, entry) : before.writes;
-  const work = WORK_KIND_SET.has(kind) ? followWork(before.work, entry, view) : before.work;
+  const work = WORK_KIND_SET.has(kind) ? updateJobStats(before.work, entry, view) : before.work;
   const isSame =
     detection === before.detection &&
-    reign === before.reign &&
+    reign === before.leadership &&
     observers === before.observers &&
     writes === before.writes &&
     work === before.work;
-  return isSame ? before : mergeStats(before, { detection, reign, observers, writes, work });
+  return isSame ? before : mergeStats(before, { detection, leadership: reign, observers, writes, work });
 }

@@ -2,7 +2,7 @@ import type { ElectionMessage } from '../protocol/messages.ts';
 import type { Entry } from '../types.ts';
 
 /** Counts of sent messages, by purpose. */
-export type Messages = {
+export type MessageCounts = {
   /** Acquiring or releasing leadership: requests and replies, watch notifications, bully elections. */
   readonly election: number;
   /** Keeping the lease and finding its holder: renewals, pings, heartbeats, lease record reads, and their replies. */
@@ -11,7 +11,7 @@ export type Messages = {
   readonly work: number;
 };
 
-export const NO_MESSAGES: Messages = { election: 0, upkeep: 0, work: 0 };
+export const EMPTY_MESSAGE_COUNTS: MessageCounts = { election: 0, upkeep: 0, work: 0 };
 
 const KINDS_BY_PURPOSE: { readonly [purpose in 'election' | 'upkeep']: readonly ElectionMessage['kind'][] } = {
   election: [
@@ -43,7 +43,7 @@ const KINDS_BY_PURPOSE: { readonly [purpose in 'election' | 'upkeep']: readonly 
   ],
 };
 
-export function countMessage(messages: Messages, { data }: Entry<'messageSent'>): Messages {
+export function countMessage(messages: MessageCounts, { data }: Entry<'messageSent'>): MessageCounts {
   const { kind } = data.message;
   const purpose = KINDS_BY_PURPOSE.election.includes(kind)
     ? 'election'

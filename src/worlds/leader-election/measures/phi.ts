@@ -11,13 +11,13 @@ import type { Entry, Kind, View } from '../types.ts';
 export type Observers = { readonly [observer: Address]: { readonly detector: Detector; readonly clock: Clock } };
 
 /** The suspicion level φ by observer. */
-export type Phi = { readonly [observer: Address]: number };
+export type PhiByObserver = { readonly [observer: Address]: number };
 
 /** Entry kinds after which a coordinator may have received a heartbeat, or stopped monitoring. */
 export const OBSERVER_KINDS: readonly Kind[] = [...ACTING_KINDS, 'skewed'];
 
 /** Applies a trace entry. Only the coordinator at the entry's address can have changed. */
-export function followObservers(before: Observers, entry: Entry, view: View): Observers {
+export function updateObservers(before: Observers, entry: Entry, view: View): Observers {
   const { address } = entry;
   if (!isCoordinator(address)) return before;
   const process = getProcess(view, 'coordinator', address);
@@ -40,7 +40,7 @@ function isMonitoring({ role, detector }: Coordinator): boolean {
 }
 
 /** Every observer's φ at the given true simulated time. */
-export function phiAtMicros(observers: Observers, atMicros: Micros, parameters: Params): Phi {
+export function getPhiByObserver(observers: Observers, atMicros: Micros, parameters: Params): PhiByObserver {
   const phi: { [observer: Address]: number } = {};
   for (const observer of Object.keys(observers)) {
     const { detector, clock } = observers[observer]!;

@@ -3,7 +3,7 @@ import { type ActingLeader, updateActingLeaders } from '../protocol/actingLeader
 import type { Entry, View } from '../types.ts';
 
 /** Statistics on the periods during which a condition held: the finished ones and the current one. */
-export type Spells = {
+export type PeriodStats = {
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
   readonly longestMicros: Micros;
@@ -14,10 +14,10 @@ export type Spells = {
    * When the latest period ended, and the statistics before that. They are restored if the condition holds again in the
    * same instant.
    */
-  readonly ended: { readonly atMicros: Micros; readonly before: Spells } | undefined;
+  readonly ended: { readonly atMicros: Micros; readonly before: PeriodStats } | undefined;
 };
 
-const EMPTY_PERIOD_STATS: Spells = {
+const EMPTY_PERIOD_STATS: PeriodStats = {
   sinceMicros: undefined,
   totalMicros: 0,
   longestMicros: 0,
@@ -27,22 +27,22 @@ const EMPTY_PERIOD_STATS: Spells = {
 };
 
 /** Which coordinators act as leader, in true simulated time. */
-export type Reign = {
+export type LeadershipStats = {
   readonly acting: readonly ActingLeader[];
   /** Periods without a leader. The first one starts with the run, and counts only towards the total. */
-  readonly leaderless: Spells;
+  readonly leaderless: PeriodStats;
   /** Split-brain periods, with two or more leaders. */
-  readonly split: Spells;
+  readonly split: PeriodStats;
 };
 
-export const NO_REIGN: Reign = {
+export const INITIAL_LEADERSHIP_STATS: LeadershipStats = {
   acting: [],
   leaderless: { ...EMPTY_PERIOD_STATS, sinceMicros: 0 },
   split: EMPTY_PERIOD_STATS,
 };
 
 /** Applies a trace entry. */
-export function followReign(before: Reign, entry: Entry, view: View): Reign {
+export function updateLeadershipStats(before: LeadershipStats, entry: Entry, view: View): LeadershipStats {
   const acting = updateActingLeaders(before.acting, entry, view);
   if (acting === before.acting) return before;
   const { atMicros } = entry;
@@ -57,7 +57,7 @@ export function followReign(before: Reign, entry: Entry, view: View): Reign {
 }
 
 /** Starts or ends a period. Zero-length periods and zero-length interruptions are ignored. */
-function updatePeriods(periods: Spells, isActive: boolean, atMicros: Micros): Spells {
+function updatePeriods(periods: PeriodStats, isActive: boolean, atMicros: Micros): PeriodStats {
   const { sinceMicros, ended } = periods;
   if (isActive === (sinceMicros !== undefined)) return periods;
   if (sinceMicros === undefined)
@@ -75,6 +75,6 @@ function updatePeriods(periods: Spells, isActive: boolean, atMicros: Micros): Sp
 }
 
 /** The duration of the current period so far, or 0 if there is none. */
-export function presentMicros({ sinceMicros }: Spells, nowMicros: Micros): Micros {
+export function getCurrentPeriodMicros({ sinceMicros }: PeriodStats, nowMicros: Micros): Micros {
   return sinceMicros === undefined ? 0 : nowMicros - sinceMicros;
 }

@@ -1,5 +1,5 @@
-import { compareAddresses, spokenAddress } from '../../../kernel/addresses.ts';
-import { type Chart, chartsOver, inMs } from '../../../measures/series.ts';
+import { compareAddresses, formatAddress } from '../../../kernel/addresses.ts';
+import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../measures/series.ts';
 import { BUCKET_MICROS, type Bucket } from './ledger.ts';
 
 const CHARTS: readonly Chart<Bucket>[] = [
@@ -52,12 +52,16 @@ const CHARTS: readonly Chart<Bucket>[] = [
     title: 'How long does a job wait to be assigned?',
     unit: 'ms',
     lines: [
-      { id: 'timeToAssignP50Ms', label: 'Half are below', at: ({ assignP50Micros }) => inMs(assignP50Micros) },
+      {
+        id: 'timeToAssignP50Ms',
+        label: 'Half are below',
+        at: ({ assignP50Micros }) => optionalMicrosToMs(assignP50Micros),
+      },
       {
         id: 'timeToAssignP95Ms',
         label: '95 of 100 are below',
         tone: 'suspect',
-        at: ({ assignP95Micros }) => inMs(assignP95Micros),
+        at: ({ assignP95Micros }) => optionalMicrosToMs(assignP95Micros),
       },
     ],
   },
@@ -77,10 +81,13 @@ const CHARTS: readonly Chart<Bucket>[] = [
 ];
 
 /** The chart series. Rates are averaged over one second. */
-export const seriesOfLeaderElection = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 10 }, (buckets) => {
-  const suspicion = createSuspicionChart(buckets);
-  return suspicion.lines.length > 0 ? [...CHARTS, suspicion] : CHARTS;
-});
+export const getLeaderElectionSeries = createSeriesSelector<Bucket>(
+  { stepMicros: BUCKET_MICROS, rateBuckets: 10 },
+  (buckets) => {
+    const suspicion = createSuspicionChart(buckets);
+    return suspicion.lines.length > 0 ? [...CHARTS, suspicion] : CHARTS;
+  },
+);
 
 /** One line for each coordinator that has ever monitored heartbeats. */
 function createSuspicionChart(buckets: readonly Bucket[]): Chart<Bucket> {
@@ -90,7 +97,7 @@ function createSuspicionChart(buckets: readonly Bucket[]): Chart<Bucket> {
     unit: 'count',
     lines: observers.map((observer) => ({
       id: `phi:${observer}`,
-      label: `By ${spokenAddress(observer)}`,
+      label: `By ${formatAddress(observer)}`,
       tone: 'suspect',
       at: ({ phi }) => phi[observer],
     })),

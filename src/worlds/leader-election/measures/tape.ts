@@ -1,5 +1,10 @@
-import type { Measure } from '../../../measures/measure.ts';
-import { addMoment, EMPTY_TAPE, type MomentKind, type Tape } from '../../../measures/tape.ts';
+import type { Metric } from '../../../measures/measure.ts';
+import {
+  addMoment,
+  EMPTY_LEADERSHIP_TIMELINE,
+  type LeadershipTimeline,
+  type MomentKind,
+} from '../../../measures/tape.ts';
 import type { Kind, LeaderElection } from '../types.ts';
 
 const MARKER_KINDS = new Map<Kind, MomentKind>([
@@ -17,10 +22,10 @@ const MARKER_KINDS = new Map<Kind, MomentKind>([
 ]);
 
 /** Collects the timeline's event markers. */
-export const electionTape: Measure<Tape, LeaderElection> = {
+export const electionTimelineMarkers: Metric<LeadershipTimeline, LeaderElection> = {
   id: 'termTape',
-  hears: [...MARKER_KINDS.keys()],
-  start: EMPTY_TAPE,
+  entryKinds: [...MARKER_KINDS.keys()],
+  start: EMPTY_LEADERSHIP_TIMELINE,
   step: (tape, { kind, atMicros }) => addMoment(tape, { atMicros, kind: MARKER_KINDS.get(kind)! }),
   figures: () => [],
 };

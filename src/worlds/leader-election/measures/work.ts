@@ -1,9 +1,9 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import type { Params } from '../parameters.ts';
 import { JOB_KINDS, type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { Entry, Kind, View } from '../types.ts';
@@ -12,8 +12,8 @@ import type { Entry, Kind, View } from '../types.ts';
 export type LateJob = { readonly jobId: number; readonly addedMicros: Micros };
 
 /** Job statistics. */
-export type Work = {
-  readonly book: JobTracker;
+export type JobStats = {
+  readonly tracker: JobTracker;
   /** Jobs that have not reached the lateness threshold yet, oldest first. Some are already assigned. */
   readonly young: PersistentDeque<LateJob>;
   /** A job is late when it has waited longer than this for its assignment (see `getLateAfterMicros`). */
@@ -30,15 +30,15 @@ export type Work = {
   readonly doneTwice: number;
 };
 
-export function noWork(): Work {
+export function createJobStats(): JobStats {
   return {
-    book: jobTrackerFold.start,
+    tracker: jobTrackerFold.start,
     young: emptyDeque(),
     lateAfterMicros: 0,
     late: 0,
     recentLate: [],
     waiting: 0,
-    timeToAssign: noDurations(),
+    timeToAssign: emptyDurations(),
     assignedTwice: 0,
     completions: 0,
     doneTwice: 0,
@@ -55,19 +55,19 @@ export const WORK_KINDS: readonly Kind[] = [...JOB_KINDS, 'started', 'restarted'
  */
 function getLateAfterMicros(parameters: Params): Micros {
   const roundTripMs = 2 * (parameters.linkMs + parameters.linkJitterMs);
-  return microsOfMs(
+  return msToMicros(
     roundTripMs + 2 * parameters.assignIntervalMs + parameters.prepareMs + parameters.storageDiskSyncMs,
   );
 }
 
 /** Counts the unassigned jobs that have passed the lateness threshold by `nowMicros`. */
-export function letJobsAge(before: Work, nowMicros: Micros): Work {
+export function markLateJobs(before: JobStats, nowMicros: Micros): JobStats {
   let { young, late, recentLate } = before;
   for (;;) {
     const oldest = young.front;
     if (oldest === undefined || oldest.addedMicros + before.lateAfterMicros >= nowMicros) break;
     young = young.popFront()![1];
-    const job = before.book.open.get(oldest.jobId);
+    const job = before.tracker.open.get(oldest.jobId);
     if (job === undefined || job.isAssigned) continue;
     late++;
     recentLate = [...recentLate, oldest].slice(-MAX_RECENT_LATE);
@@ -76,33 +76,33 @@ export function letJobsAge(before: Work, nowMicros: Micros): Work {
 }
 
 /** Applies a trace entry. */
-export function followWork(before: Work, entry: Entry, view: View): Work {
+export function updateJobStats(before: JobStats, entry: Entry, view: View): JobStats {
   const { kind, atMicros, address } = entry;
   if (kind === 'parameterChanged') return withLateAfter(before, view);
   let work = kind === 'started' ? withLateAfter(before, view) : before;
-  if (JOB_KINDS.includes(kind)) work = applyJobEntry(letJobsAge(work, atMicros), entry, view);
+  if (JOB_KINDS.includes(kind)) work = applyJobEntry(markLateJobs(work, atMicros), entry, view);
   return address === BROKER ? withWaiting(work, view) : work;
 }
 
-function withLateAfter(work: Work, { parameters }: View): Work {
+function withLateAfter(work: JobStats, { parameters }: View): JobStats {
   const micros = getLateAfterMicros(parameters);
   return micros === work.lateAfterMicros ? work : { ...work, lateAfterMicros: micros };
 }
 
-function applyJobEntry(before: Work, entry: Entry, view: View): Work {
+function applyJobEntry(before: JobStats, entry: Entry, view: View): JobStats {
   const { kind, atMicros, data } = entry;
-  const tracker = jobTrackerFold.step(before.book, entry, view);
-  const work: Work = tracker === before.book ? before : { ...before, book: tracker };
+  const tracker = jobTrackerFold.step(before.tracker, entry, view);
+  const work: JobStats = tracker === before.tracker ? before : { ...before, tracker };
   switch (kind) {
     case 'jobAdded': {
-      if (tracker.submitted === before.book.submitted) return work;
+      if (tracker.submitted === before.tracker.submitted) return work;
       return { ...work, young: work.young.pushBack({ jobId: data.jobId, addedMicros: atMicros }) };
     }
     case 'writeAccepted': {
-      const job = before.book.open.get(data.jobId);
+      const job = before.tracker.open.get(data.jobId);
       // A job that is no longer tracked is done, so it was assigned before.
       if (job === undefined || job.isAssigned) return { ...work, assignedTwice: work.assignedTwice + 1 };
-      const timeToAssign = addDuration(slide(work.timeToAssign, atMicros), atMicros, atMicros - job.addedMicros);
+      const timeToAssign = addDuration(slideWindow(work.timeToAssign, atMicros), atMicros, atMicros - job.addedMicros);
       return { ...work, timeToAssign };
     }
     case 'effectApplied':
@@ -113,7 +113,7 @@ function applyJobEntry(before: Work, entry: Entry, view: View): Work {
   }
 }
 
-function withWaiting(work: Work, view: View): Work {
+function withWaiting(work: JobStats, view: View): JobStats {
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting.length ?? 0;
   return waiting === work.waiting ? work : { ...work, waiting };
 }

@@ -2,7 +2,7 @@ import { type Fence, isStale, NO_FENCE, passFence } from '../protocol/fence.ts';
 import type { Entry, Kind } from '../types.ts';
 
 /** How many writes reached storage, and how many of them were stale (see `isStale`). */
-export type Writes = {
+export type WriteCounts = {
   readonly fence: Fence;
   readonly accepted: number;
   readonly refused: number;
@@ -10,11 +10,17 @@ export type Writes = {
   readonly staleRefused: number;
 };
 
-export const NO_WRITES: Writes = { fence: NO_FENCE, accepted: 0, refused: 0, staleAccepted: 0, staleRefused: 0 };
+export const EMPTY_WRITE_COUNTS: WriteCounts = {
+  fence: NO_FENCE,
+  accepted: 0,
+  refused: 0,
+  staleAccepted: 0,
+  staleRefused: 0,
+};
 
 export const WRITE_KINDS: readonly Kind[] = ['writeAccepted', 'writeRefused'];
 
-export function countWrite(before: Writes, { kind, data }: Entry<'writeAccepted' | 'writeRefused'>): Writes {
+export function countWrite(before: WriteCounts, { kind, data }: Entry<'writeAccepted' | 'writeRefused'>): WriteCounts {
   const { token, from } = data;
   const stale = isStale(before.fence, token, from) ? 1 : 0;
   if (kind === 'writeRefused') {

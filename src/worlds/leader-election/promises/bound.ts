@@ -1,4 +1,4 @@
-import { mostInARow } from '../../../promises/chance.ts';
+import { maxPlausibleStreak } from '../../../promises/chance.ts';
 import type { Params } from '../parameters.ts';
 import { hasLockService } from '../protocol/addresses.ts';
 import { getMaxSilenceMs } from '../protocol/detector.ts';
@@ -10,7 +10,7 @@ import { getLeaseTiming, getMaxRetryMs, getRoundTripMs, isJudgedByService } from
  * The configured time limit. With random message loss, it is raised to the longest time for which losses can plausibly
  * prevent an election.
  */
-export function leadsWithinMs(parameters: Params): number {
+export function getElectionTimeLimitMs(parameters: Params): number {
   const configuredMs = parameters.someoneLeadsWithinMs;
   const loss = parameters.messageLossProbability;
   if (loss === 0) return configuredMs;
@@ -24,7 +24,7 @@ export function leadsWithinMs(parameters: Params): number {
 function getMaxFailovers(loss: number, { strategy }: Params): number {
   if (!hasLockService(strategy)) return 1;
   const roundTripLoss = 1 - (1 - loss) * (1 - loss);
-  return mostInARow(roundTripLoss * roundTripLoss);
+  return maxPlausibleStreak(roundTripLoss * roundTripLoss);
 }
 
 /**
@@ -64,6 +64,6 @@ function getMaxFailoverMs(loss: number, parameters: Params): number {
 /** The longest silence that a standby tolerates. It is longer if the standby may have missed earlier heartbeats. */
 function getMaxWaitMs(loss: number, parameters: Params): number {
   const { heartbeatIntervalMs, linkJitterMs } = parameters;
-  const longestMs = heartbeatIntervalMs * (1 + mostInARow(loss)) + linkJitterMs;
+  const longestMs = heartbeatIntervalMs * (1 + maxPlausibleStreak(loss)) + linkJitterMs;
   return getMaxSilenceMs(parameters, longestMs);
 }

@@ -4,13 +4,13 @@ import { type Fence, NO_FENCE } from '../protocol/fence.ts';
 import type { Entry } from '../types.ts';
 
 /** The first violation of an invariant. */
-export type Broken = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
+export type ElectionViolation = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 
 /**
  * A state that an invariant forbids. It becomes a violation as soon as time passes in this state, or when a coordinator
  * in `by` writes to storage. A leader that steps down in the same instant has done no harm.
  */
-export type Fault = {
+export type PendingViolation = {
   readonly atMicros: Micros;
   readonly entryId: number;
   readonly because: string;
@@ -22,27 +22,37 @@ export type Fault = {
 export type ElectionHistory = {
   readonly acting: readonly ActingLeader[];
   /** The pending violations, by invariant id. */
-  readonly faults: { readonly [invariantId: string]: Fault };
+  readonly faults: { readonly [invariantId: string]: PendingViolation };
   readonly fence: Fence;
   /** The sequence number of the last checked write on storage's disk. */
   readonly written: number;
-  readonly broken: { readonly [invariantId: string]: Broken };
+  readonly broken: { readonly [invariantId: string]: ElectionViolation };
 };
 
-export const NO_HISTORY: ElectionHistory = { acting: [], faults: {}, fence: NO_FENCE, written: 0, broken: {} };
+export const EMPTY_ELECTION_HISTORY: ElectionHistory = {
+  acting: [],
+  faults: {},
+  fence: NO_FENCE,
+  written: 0,
+  broken: {},
+};
 
 /** Records a violation, unless the invariant already has one. */
-export function breaks(history: ElectionHistory, invariantId: string, broken: Broken): ElectionHistory {
+export function recordViolation(
+  history: ElectionHistory,
+  invariantId: string,
+  broken: ElectionViolation,
+): ElectionHistory {
   if (history.broken[invariantId] !== undefined) return history;
   const { atMicros, entryId, because } = broken;
   return { ...history, broken: { ...history.broken, [invariantId]: { atMicros, entryId, because } } };
 }
 
 /** Starts or continues a pending violation at this entry. `undefined` clears it. */
-export function setFault(
+export function setPendingViolation(
   history: ElectionHistory,
   invariantId: string,
-  pending: Omit<Fault, 'atMicros' | 'entryId'> | undefined,
+  pending: Omit<PendingViolation, 'atMicros' | 'entryId'> | undefined,
   { atMicros, id }: Entry,
 ): ElectionHistory {
   const known = history.faults[invariantId];
@@ -56,11 +66,11 @@ export function setFault(
 }
 
 /** Turns the pending violations that started before `nowMicros` into violations. */
-export function letTimePass(history: ElectionHistory, nowMicros: Micros): ElectionHistory {
+export function confirmPendingViolations(history: ElectionHistory, nowMicros: Micros): ElectionHistory {
   let after = history;
   for (const invariantId of Object.keys(history.faults)) {
     const pending = history.faults[invariantId]!;
-    if (pending.atMicros < nowMicros) after = breaks(after, invariantId, pending);
+    if (pending.atMicros < nowMicros) after = recordViolation(after, invariantId, pending);
   }
   return after;
 }

@@ -1,31 +1,31 @@
 import { eachJobTakesEffectOnce } from '../../../jobs/eachJobTakesEffectOnce.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { LeaderElection } from '../types.ts';
-import { type ElectionHistory, letTimePass, NO_HISTORY } from './history.ts';
+import { confirmPendingViolations, type ElectionHistory, EMPTY_ELECTION_HISTORY } from './history.ts';
 import { noJobLost } from './noJobLost.ts';
 import { someoneLeadsEventually } from './someoneLeads.ts';
-import { HEARD, watchElection } from './watch.ts';
+import { checkElection, ELECTION_ENTRY_KINDS } from './watch.ts';
 
 export type { ElectionHistory } from './history.ts';
 
 /** Creates a checker for a leader or write invariant. They all share one fold, so each entry is processed once. */
-function createChecker(id: string, title: string, sentence: string): Watcher<ElectionHistory, LeaderElection> {
+function createChecker(id: string, title: string, sentence: string): Checker<ElectionHistory, LeaderElection> {
   return {
     id,
     title,
     sentence,
-    hears: HEARD,
-    start: NO_HISTORY,
-    step: watchElection,
+    entryKinds: ELECTION_ENTRY_KINDS,
+    start: EMPTY_ELECTION_HISTORY,
+    step: checkElection,
     verdict: (history, { atMicros }) => {
-      const broken = letTimePass(history, atMicros).broken[id];
+      const broken = confirmPendingViolations(history, atMicros).broken[id];
       return broken === undefined ? { kind: 'kept' } : { kind: 'broken', ...broken };
     },
   };
 }
 
 /** The safety and liveness checkers of this world. */
-export const electionWatchers: readonly Watcher[] = [
+export const leaderElectionCheckers: readonly Checker[] = [
   createChecker('atMostOneLeader', 'At most one leader', 'At every moment, at most one coordinator acts as leader.'),
   createChecker(
     'leaderKnowsItLeads',

@@ -1,13 +1,13 @@
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { LeaderElection } from '../types.ts';
 
 /** Every job that the job board has acknowledged is either done or still held by some process. */
-export const noJobLost: Watcher<JobTracker, LeaderElection> = {
+export const noJobLost: Checker<JobTracker, LeaderElection> = {
   id: 'noJobLost',
   title: 'No job is lost',
   sentence: 'Every job that was accepted is done, or still on the job list, assigned or on its way.',
-  hears: jobTrackerFold.hears,
+  entryKinds: jobTrackerFold.entryKinds,
   start: jobTrackerFold.start,
   step: jobTrackerFold.step,
   verdict: ({ losses, lost }) => {

@@ -1,13 +1,13 @@
 import { TRUE_RATE_PPM } from '../../../kernel/clock.ts';
-import { blockedBy } from '../../../kernel/network.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { findBlockingRule } from '../../../kernel/network.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Ending, Verdict, Watcher } from '../../../promises/promise.ts';
+import type { Checker, Verdict, VerdictContext } from '../../../promises/promise.ts';
 import { ACTING_KINDS, type ActingLeader, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
-import { leadsWithinMs } from './bound.ts';
-import type { Broken } from './history.ts';
+import { getElectionTimeLimitMs } from './bound.ts';
+import type { ElectionViolation } from './history.ts';
 
 /*
  * No protocol can guarantee a leader under all circumstances (Fischer, Lynch and Paterson, 1985). So this invariant has
@@ -25,7 +25,7 @@ type LivenessState = {
   readonly withinMs: number | undefined;
   /** The last entry that changed this state. */
   readonly entryId: number;
-  readonly broken: Broken | undefined;
+  readonly broken: ElectionViolation | undefined;
 };
 
 /** Network faults and repairs, and parameter changes. */
@@ -54,11 +54,11 @@ const PROCESS_DISTURBANCES: readonly Kind[] = [
 ];
 
 /** Once the faults are over, a new leader is in place within the time limit. */
-export const someoneLeadsEventually: Watcher<LivenessState, LeaderElection> = {
+export const someoneLeadsEventually: Checker<LivenessState, LeaderElection> = {
   id: 'someoneLeadsEventually',
   title: 'A new leader in time',
   sentence: 'Once the faults are over, a new leader is in place within the time limit.',
-  hears: [...new Set([...GLOBAL_DISTURBANCES, ...PROCESS_DISTURBANCES, ...ACTING_KINDS])],
+  entryKinds: [...new Set([...GLOBAL_DISTURBANCES, ...PROCESS_DISTURBANCES, ...ACTING_KINDS])],
   start: {
     acting: [],
     leaderlessSinceMicros: 0,
@@ -93,7 +93,7 @@ function isDisturbance({ kind, address }: Entry): boolean {
   return (isCoordinator(address) || address === LOCK_SERVICE) && PROCESS_DISTURBANCES.includes(kind);
 }
 
-function verdict(state: LivenessState, { atMicros }: Ending): Verdict {
+function verdict(state: LivenessState, { atMicros }: VerdictContext): Verdict {
   const broken = state.broken ?? findMissedDeadline(state, atMicros);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
@@ -103,17 +103,17 @@ function verdict(state: LivenessState, { atMicros }: Ending): Verdict {
 }
 
 /** Uses the state before `nowMicros`: a repair at this instant doesn't mean that someone could have led earlier. */
-function findMissedDeadline(state: LivenessState, nowMicros: Micros): Broken | undefined {
+function findMissedDeadline(state: LivenessState, nowMicros: Micros): ElectionViolation | undefined {
   const { leaderlessSinceMicros, quietSinceMicros, withinMs, entryId } = state;
   if (leaderlessSinceMicros === undefined || withinMs === undefined) return undefined;
-  const atMicros = Math.max(leaderlessSinceMicros, quietSinceMicros) + microsOfMs(withinMs);
+  const atMicros = Math.max(leaderlessSinceMicros, quietSinceMicros) + msToMicros(withinMs);
   if (nowMicros <= atMicros) return undefined;
   const because = `Nobody led for ${withinMs / 1_000} s, although a coordinator was up and no fault kept it from leading.`;
   return { atMicros, entryId, because };
 }
 
 function getTimeLimitMs(view: View): number | undefined {
-  return someoneCanLead(view) ? leadsWithinMs(view.parameters) : undefined;
+  return someoneCanLead(view) ? getElectionTimeLimitMs(view.parameters) : undefined;
 }
 
 /**
@@ -141,8 +141,8 @@ function isHealthy(address: Address, view: View): boolean {
 function isLinkImpaired(coordinator: Address, view: View): boolean {
   const rules = view.rules();
   const isBlocked =
-    blockedBy(rules, coordinator, LOCK_SERVICE) !== undefined ||
-    blockedBy(rules, LOCK_SERVICE, coordinator) !== undefined;
+    findBlockingRule(rules, coordinator, LOCK_SERVICE) !== undefined ||
+    findBlockingRule(rules, LOCK_SERVICE, coordinator) !== undefined;
   const touches = (from: Address, to: Address) => [from, to].includes(coordinator) && [from, to].includes(LOCK_SERVICE);
   return isBlocked || rules.some((rule) => rule.kind === 'slowLink' && touches(rule.from, rule.to));
 }

@@ -1,10 +1,10 @@
-import { spokenAddress } from '../../../kernel/addresses.ts';
+import { formatAddress } from '../../../kernel/addresses.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import { isStale, passFence } from '../protocol/fence.ts';
 import type { LedgerLine } from '../protocol/types.ts';
 import type { Entry, View } from '../types.ts';
-import { breaks, type ElectionHistory } from './history.ts';
+import { type ElectionHistory, recordViolation } from './history.ts';
 
 /**
  * Runs when storage's disk changes. Compares each newly accepted write with all earlier ones, including those before a
@@ -30,10 +30,10 @@ function linesSince(ledger: readonly LedgerLine[], written: number): readonly Le
 
 function recordStaleWrite(history: ElectionHistory, { jobId, token, from }: LedgerLine, entry: Entry): ElectionHistory {
   const { fence } = history;
-  const accepted = `Storage accepted job ${jobId} from ${spokenAddress(from)} with token ${token}`;
+  const accepted = `Storage accepted job ${jobId} from ${formatAddress(from)} with token ${token}`;
   const because =
     token < fence.token
       ? `${accepted} after it had accepted token ${fence.token}.`
-      : `${accepted} after ${spokenAddress(fence.by!)} had taken over with the same token.`;
-  return breaks(history, 'noStaleWriteAccepted', { atMicros: entry.atMicros, entryId: entry.id, because });
+      : `${accepted} after ${formatAddress(fence.by!)} had taken over with the same token.`;
+  return recordViolation(history, 'noStaleWriteAccepted', { atMicros: entry.atMicros, entryId: entry.id, because });
 }

@@ -1,5 +1,5 @@
 import { RESULT_STORE } from '../../../jobs/addresses.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import { STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
@@ -43,7 +43,7 @@ export function startWork(worker: AssignedWorker, { env }: BaseEvent<WorkerSpec>
     data: { task, line },
     effects: [
       note({ kind: 'workStarted', jobId: task.jobId }),
-      { kind: 'startTimer', name: 'work', afterMicros: microsOfMs(env.parameters.processingMs), work: true },
+      { kind: 'startTimer', name: 'work', afterMicros: msToMicros(env.parameters.processingMs), work: true },
     ],
   };
 }

@@ -1,4 +1,4 @@
-import { microsOfMs, msOfMicros } from '../../../kernel/time.ts';
+import { microsToMs, msToMicros } from '../../../kernel/time.ts';
 import type { Address, Env, Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import { appendBounded } from './boundedList.ts';
@@ -51,9 +51,9 @@ function getIntervalStats({ intervalsMicros }: Detector, parameters: Params) {
     const meanMs = parameters.heartbeatIntervalMs;
     return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, meanMs / 4) };
   }
-  const meanMs = msOfMicros(intervalsMicros.reduce((sum, one) => sum + one, 0) / count);
+  const meanMs = microsToMs(intervalsMicros.reduce((sum, one) => sum + one, 0) / count);
   const variance =
-    intervalsMicros.reduce((sum, one) => sum + (msOfMicros(one) - meanMs) * (msOfMicros(one) - meanMs), 0) / count;
+    intervalsMicros.reduce((sum, one) => sum + (microsToMs(one) - meanMs) * (microsToMs(one) - meanMs), 0) / count;
   return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, Math.sqrt(variance)) };
 }
 
@@ -78,10 +78,10 @@ export function getPhi(detector: Detector, nowMicros: Micros, parameters: Params
   const { watched, lastHeardMicros } = detector;
   if (watched === undefined || lastHeardMicros === undefined) return 0;
   const { meanMs, deviationMs } = getIntervalStats(detector, parameters);
-  return phiAt(Math.max(0, msOfMicros(nowMicros - lastHeardMicros)), meanMs, deviationMs);
+  return phiAt(Math.max(0, microsToMs(nowMicros - lastHeardMicros)), meanMs, deviationMs);
 }
 
 /** The timer until the suspicion, counted from this heartbeat. */
 export function getSuspicionMicros(detector: Detector, parameters: Params): Micros {
-  return microsOfMs(getSuspicionMs(detector, parameters));
+  return msToMicros(getSuspicionMs(detector, parameters));
 }

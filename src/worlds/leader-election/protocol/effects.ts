@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { EffectOf, MachineSpec } from '../../../machines/typedMachine.ts';
 
@@ -12,7 +12,7 @@ export function effectsFor<S extends MachineSpec>() {
     startTimer: (name: TimerName, ms: number): EffectOf<S> => ({
       kind: 'startTimer',
       name,
-      afterMicros: microsOfMs(ms),
+      afterMicros: msToMicros(ms),
     }),
     cancelTimer: (name: TimerName): EffectOf<S> => ({ kind: 'cancelTimer', name }),
   };

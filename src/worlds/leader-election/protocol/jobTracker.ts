@@ -1,6 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
 import type { ResultStoreData } from '../../../jobs/resultStore.ts';
-import { spokenAddress } from '../../../kernel/addresses.ts';
+import { formatAddress } from '../../../kernel/addresses.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Fold, Micros } from '../../../kernel/types.ts';
@@ -65,7 +65,7 @@ export const JOB_KINDS: readonly Kind[] = [
 /** Shared by invariants and metrics. */
 export const jobTrackerFold: Fold<JobTracker, LeaderElection> = {
   id: 'jobBook',
-  hears: JOB_KINDS,
+  entryKinds: JOB_KINDS,
   start: INITIAL_TRACKER,
   step: memoizedStep,
 };
@@ -234,7 +234,7 @@ function getCarriedJobId(message: ElectionMessage): number | undefined {
 }
 
 function describeLoss(jobId: number, { kind, address, data }: Entry): string {
-  const who = spokenAddress(address);
+  const who = formatAddress(address);
   switch (kind) {
     case 'crashed':
       return `${who} crashed, and nothing else had job ${jobId}`;

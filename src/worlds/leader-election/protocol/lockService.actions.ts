@@ -1,4 +1,4 @@
-import { microsOfMs, msOfMicros } from '../../../kernel/time.ts';
+import { microsToMs, msToMicros } from '../../../kernel/time.ts';
 import type { Address, Env } from '../../../kernel/types.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
@@ -64,7 +64,7 @@ export function boot(_: LockService, { disk, env: { parameters } }: EventOf<Lock
 /** A grant whose time to live starts now. */
 function createGrant(holder: Address, token: Token, grantRevision: Revision, env: Env<Params>): Grant {
   const { nowMicros, parameters } = env;
-  const expiryMicros = nowMicros + microsOfMs(getLeaseTiming(parameters).durationMs);
+  const expiryMicros = nowMicros + msToMicros(getLeaseTiming(parameters).durationMs);
   return { holder, token, renewedMicros: nowMicros, expiryMicros, grantRevision };
 }
 
@@ -162,7 +162,7 @@ function toRecord({ grant, revision, lastToken }: LockService): LeaseRecord {
 /** When a lease ends that is granted or renewed now. Only a learner's rule reads it. */
 function getEndForRule({ decider, nowMicros, parameters }: Env<Params>): Pick<LeaseGrant, 'endsAt'> {
   if (decider?.rule !== MAY_STILL_ACT.name) return {};
-  return { endsAt: msOfMicros(nowMicros) + getLeaseTiming(parameters).durationMs };
+  return { endsAt: microsToMs(nowMicros) + getLeaseTiming(parameters).durationMs };
 }
 
 /** Empty if sessions or the standbys end the lease. */

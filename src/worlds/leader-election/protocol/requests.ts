@@ -1,4 +1,4 @@
-import { microsOfMs, msOfMicros } from '../../../kernel/time.ts';
+import { microsToMs, msToMicros } from '../../../kernel/time.ts';
 import type { EventOf } from '../../../machines/typedMachine.ts';
 import { LOCK_SERVICE } from './addresses.ts';
 import { cancelTimer, type Effect, type Env, type Result, send, startTimer } from './coordinator.ts';
@@ -68,14 +68,14 @@ export function extendLease(
   const lease =
     endsAt === undefined
       ? undefined
-      : { askedAt: msOfMicros(request.sentMicros), answeredAt: msOfMicros(env.nowMicros), length: durationMs, endsAt };
+      : { askedAt: microsToMs(request.sentMicros), answeredAt: microsToMs(env.nowMicros), length: durationMs, endsAt };
   return {
     ...coordinator,
     lease,
     renewedBy: number,
     requests: requests.filter((one) => one.number > number || !extendsLease(one.kind)),
     lastRenewedMicros: request.sentMicros,
-    leaseEndMicros: request.sentMicros + microsOfMs(deadlineMs),
+    leaseEndMicros: request.sentMicros + msToMicros(deadlineMs),
   };
 }
 

@@ -1,6 +1,6 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { addressOf } from '../../../kernel/addresses.ts';
-import { MICROS_PER_MS, microsOfMs, msOfMicros } from '../../../kernel/time.ts';
+import { MICROS_PER_MS, microsToMs, msToMicros } from '../../../kernel/time.ts';
 import type { EventOf } from '../../../machines/typedMachine.ts';
 import { hasLockService, STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
@@ -72,7 +72,7 @@ export function scheduleRound(_: Coordinator, { env }: Event): Result {
 }
 
 function startRoundTimer({ nowMicros, parameters }: Env): Effect {
-  const intervalMicros = microsOfMs(parameters.assignIntervalMs);
+  const intervalMicros = msToMicros(parameters.assignIntervalMs);
   const sinceLast = ((nowMicros % intervalMicros) + intervalMicros) % intervalMicros;
   return startTimer('round', (intervalMicros - sinceLast) / MICROS_PER_MS);
 }
@@ -97,7 +97,7 @@ export function startRound(coordinator: Coordinator, { env }: Event): Result {
 function planAssignments(coordinator: Coordinator, env: Env): readonly Assignment[] {
   const { workers, storageDiskSyncMs } = env.parameters;
   if (workers === 0) return [];
-  const replyTimeoutMicros = microsOfMs(getReplyTimeoutMs(storageDiskSyncMs, env.parameters));
+  const replyTimeoutMicros = msToMicros(getReplyTimeoutMs(storageDiskSyncMs, env.parameters));
   const isOpen = (jobId: number) =>
     coordinator.writing.some((one) => one.jobId === jobId && env.elapsedMicros - one.sentMicros < replyTimeoutMicros);
   return coordinator.jobs
@@ -107,7 +107,7 @@ function planAssignments(coordinator: Coordinator, env: Env): readonly Assignmen
 }
 
 function startPreparing({ parameters }: Env): Effect {
-  return { kind: 'startTimer', name: 'prepare', afterMicros: microsOfMs(parameters.prepareMs), work: true };
+  return { kind: 'startTimer', name: 'prepare', afterMicros: msToMicros(parameters.prepareMs), work: true };
 }
 
 export function isCheckFailed(coordinator: Coordinator, { message }: EventOf<CoordinatorSpec, 'checked'>): boolean {
@@ -132,7 +132,7 @@ export function writeAssignments(coordinator: Coordinator, { env }: Event): Resu
   const { assignments, token, revision } = round;
   const sentMicros = env.elapsedMicros;
   const forRule: Pick<WriteRequest, 'sentAt'> =
-    env.decider?.rule === ACCEPT.name ? { sentAt: msOfMicros(env.nowMicros) } : {};
+    env.decider?.rule === ACCEPT.name ? { sentAt: microsToMs(env.nowMicros) } : {};
   const effects: Effect[] = [];
   for (const { jobId, worker } of assignments) {
     const key = `${jobId}.${token}.${env.address}.${sentMicros}`;

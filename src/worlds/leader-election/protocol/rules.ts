@@ -1,4 +1,4 @@
-import { yesOrNo } from '../../../machines/ruled.ts';
+import { booleanRuleHook } from '../../../machines/ruled.ts';
 
 /*
  * The decisions that a learner's rule can take over in this world. A `…Question` type holds the arguments of the
@@ -21,7 +21,7 @@ export type Lease = {
 /** `now` is the time on your clock. */
 export type MayStillActQuestion = { readonly now: number; readonly lease: Lease };
 
-export const MAY_STILL_ACT = yesOrNo('mayStillAct');
+export const MAY_STILL_ACT = booleanRuleHook('mayStillAct');
 
 // ————— accept(write, seen): whether storage accepts a write —————
 
@@ -46,4 +46,4 @@ export type Seen = {
 
 export type AcceptQuestion = { readonly write: Write; readonly seen: Seen };
 
-export const ACCEPT = yesOrNo('accept');
+export const ACCEPT = booleanRuleHook('accept');

@@ -1,7 +1,7 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { addressOf } from '../../../kernel/addresses.ts';
 import type { Address } from '../../../kernel/types.ts';
-import { ruled } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruled.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import { getNumber } from './addresses.ts';
@@ -60,7 +60,7 @@ export function handleWrite(storage: Storage, { message, from, env }: EventOf<St
   const { key, jobId, worker, token, revision, sentAt = 0 } = message;
   const isStale = parameters.storageChecksTokens && token < storage.highestToken;
   const isOtherGrant = parameters.storageComparesRevision && revision !== storage.grantRevision;
-  const decided = ruled(env, ACCEPT, (): AcceptQuestion => {
+  const decided = askLearnerRule(env, ACCEPT, (): AcceptQuestion => {
     const { highestToken, lastAccepted } = storage;
     const seen = { highestToken, lastWriter: lastAccepted?.writer ?? '', lastSentAt: lastAccepted?.sentAt ?? 0 };
     return { write: { token, writer: from, sentAt }, seen };

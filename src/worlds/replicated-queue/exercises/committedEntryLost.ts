@@ -1,12 +1,12 @@
-import { spokenAddress } from '../../../kernel/addresses.ts';
-import type { Fault } from '../../../telling/entries.ts';
+import { formatAddress } from '../../../kernel/addresses.ts';
+import type { CheckFailure } from '../../../telling/entries.ts';
 import { all, at } from '../../../telling/entries.ts';
-import { capital } from '../../../telling/wording.ts';
+import { capitalise } from '../../../telling/wording.ts';
 import type { Exercise } from '../../exercise.ts';
 import type { RaftRun, ReplicatedQueue } from '../types.ts';
 
 /** Finds the first committed entry that a server deleted because a leader did not have it. */
-export function committedEntryLost(run: RaftRun): Fault | undefined {
+export function committedEntryLost(run: RaftRun): CheckFailure | undefined {
   const broken = run.broken.find(({ id }) => id === 'committedNeverRewritten');
   if (broken === undefined) return undefined;
   // A server deletes entries only in response to a leader's message.
@@ -14,13 +14,15 @@ export function committedEntryLost(run: RaftRun): Fault | undefined {
   const deleted = all(run, 'entriesDiscarded').find(({ causeId }) => causeId === delivery.id)!;
   const index = deleted.data.from;
   const committed = all(run, 'committed').find(({ data }) => data.to >= index)!;
-  const [leader, server] = [delivery.data.from, delivery.address].map(spokenAddress);
-  const because = `Entry ${index} was committed ${at(committed)}. ${capital(leader!)} was elected without it, and ${server} deleted it ${at(deleted)}.`;
+  const [leader, server] = [delivery.data.from, delivery.address].map(formatAddress);
+  const because = `Entry ${index} was committed ${at(committed)}. ${capitalise(leader!)} was elected without it, and ${server} deleted it ${at(deleted)}.`;
   return { atMicros: broken.atMicros, because };
 }
 
 /** The random-faults test of an exercise: a fault every 100 ms on average, and no committed entry may be lost. */
-export const manyFaults = (judge: (run: RaftRun) => Fault | undefined): Exercise<ReplicatedQueue>['randomFaults'] => ({
+export const createRandomFaultsCheck = (
+  judge: (run: RaftRun) => CheckFailure | undefined,
+): Exercise<ReplicatedQueue>['randomFaults'] => ({
   situation: {
     id: 'random-faults',
     label: 'Random faults',

@@ -1,4 +1,4 @@
-import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../lessons/challenge.ts';
 import type { ReplicatedQueue } from '../types.ts';
 
 /** Allows for the first term, one for the scenario's fault, and one split vote. */
@@ -10,11 +10,11 @@ const SUBMITTED_JOBS = 6;
 
 const noAcknowledgedJobIsLost: Check = {
   sentence: 'Nothing that a client was told is lost.',
-  met: (result) => isKept(result, 'noAcknowledgedJobLost'),
+  met: (result) => invariantHeld(result, 'noAcknowledgedJobLost'),
 };
 const fewTerms: Check = {
   sentence: `At most ${MAX_TERMS} terms begin.`,
-  met: (result) => figure(result, 'termsStarted') <= MAX_TERMS,
+  met: (result) => getRunMetric(result, 'termsStarted') <= MAX_TERMS,
 };
 
 export const challenge: Challenge = {
@@ -36,7 +36,7 @@ export const challenge: Challenge = {
       untilMs: 2500,
       checks: [
         fewTerms,
-        { sentence: 'Writes are committed.', met: (result) => figure(result, 'commits') > 0 },
+        { sentence: 'Writes are committed.', met: (result) => getRunMetric(result, 'commits') > 0 },
         noAcknowledgedJobIsLost,
       ],
     },
@@ -47,7 +47,7 @@ export const challenge: Challenge = {
       checks: [
         {
           sentence: `In total, nobody leads for at most ${MAX_LEADERLESS_MS / 1000} s, including the first election.`,
-          met: (result) => figure(result, 'leaderlessMs') <= MAX_LEADERLESS_MS,
+          met: (result) => getRunMetric(result, 'leaderlessMs') <= MAX_LEADERLESS_MS,
         },
         noAcknowledgedJobIsLost,
       ],
@@ -65,11 +65,12 @@ export const challenge: Challenge = {
       checks: [
         {
           sentence: `All ${SUBMITTED_JOBS} jobs are done.`,
-          met: (result) => figure(result, 'jobsDone') >= SUBMITTED_JOBS,
+          met: (result) => getRunMetric(result, 'jobsDone') >= SUBMITTED_JOBS,
         },
         {
           sentence: 'None is done twice.',
-          met: (result) => figure(result, 'jobsDoneTwice') === 0 && isKept(result, 'eachJobTakesEffectOnce'),
+          met: (result) =>
+            getRunMetric(result, 'jobsDoneTwice') === 0 && invariantHeld(result, 'eachJobTakesEffectOnce'),
         },
       ],
     },
@@ -91,7 +92,7 @@ export const challenge: Challenge = {
       checks: [
         {
           sentence: 'No client gets an outdated value.',
-          met: (result) => isKept(result, 'linearizable'),
+          met: (result) => invariantHeld(result, 'linearizable'),
         },
       ],
     },

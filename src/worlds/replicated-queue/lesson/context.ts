@@ -1,7 +1,7 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 import type { Params } from '../parameters.ts';
 
-export const context: StageWords = {
+export const context: StageContent = {
   cards: [
     {
       heading: 'Kill the leader',

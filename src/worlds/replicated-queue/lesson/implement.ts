@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const implement: StageWords = {
+export const implement: StageContent = {
   cards: [
     {
       id: 'rule',

@@ -1,7 +1,7 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 import type { Params } from '../parameters.ts';
 
-export const observe: StageWords = {
+export const observe: StageContent = {
   cards: [
     {
       heading: 'How many may crash?',

@@ -1,4 +1,4 @@
-import type { Happening, RunSheetRow } from '../../../lessons/lesson.ts';
+import type { Contingency, RunSheetRow } from '../../../lessons/lesson.ts';
 
 export { questions } from './questions.ts';
 
@@ -148,7 +148,7 @@ export const shortSheet: readonly RunSheetRow[] = [
   },
 ];
 
-export const happenings: readonly Happening[] = [
+export const happenings: readonly Contingency[] = [
   { when: '“Two leaders! It’s broken.”', then: '“Read the two terms. Which of them can still get a majority?”' },
   {
     when: '“Our broker guarantees exactly once.”',

@@ -1,13 +1,13 @@
 import type { Params } from '../parameters.ts';
 import type { RaftPreset } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
-import { FAR_APART, STANDS_AFTER_MS, smallSide } from './partition32.ts';
+import { ELECTION_DELAY_MS, smallSide, WIDE_ELECTION_TIMEOUTS } from './partition32.ts';
 
 const cutAtMs = 700;
 const healAtMs = 1_300;
 
 const parameters = {
-  ...FAR_APART,
+  ...WIDE_ELECTION_TIMEOUTS,
   clients: 2,
   workload: 'readsAndWrites',
   operationIntervalMs: 40,
@@ -20,7 +20,7 @@ const parameters = {
 const shared: Pick<RaftPreset, 'script' | 'headline' | 'panels' | 'stops' | 'untilMs'> = {
   script: [
     { atMs: cutAtMs, do: 'partition', sides: [smallSide, ['rest']] },
-    { atMs: cutAtMs + STANDS_AFTER_MS, do: 'elect', target: 'server-2' },
+    { atMs: cutAtMs + ELECTION_DELAY_MS, do: 'elect', target: 'server-2' },
     { atMs: healAtMs, do: 'heal' },
   ],
   untilMs: 1_700,

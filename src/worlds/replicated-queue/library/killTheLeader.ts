@@ -1,4 +1,4 @@
-import { momentOf } from '../../../scenarios/scenario.ts';
+import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 
@@ -41,7 +41,7 @@ const script: readonly RaftScriptEntry[] = [
   { atMs: 700, do: 'crash', target: 'leader' },
   { atMs: 1_300, do: 'restart', target: 'server-1' },
 ];
-const crashAtMs = momentOf(script, 'crash');
+const crashAtMs = getFirstCommandMs(script, 'crash');
 
 /** The scripted version, with a crash at a fixed time, for lessons, the CLI and tests. */
 export const killTheLeaderScripted = replicatedQueueScenario('kill-the-leader-scripted', {

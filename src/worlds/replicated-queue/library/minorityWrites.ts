@@ -1,5 +1,5 @@
 import { replicatedQueueScenario } from './define.ts';
-import { FAR_APART, STANDS_AFTER_MS, smallSide } from './partition32.ts';
+import { ELECTION_DELAY_MS, smallSide, WIDE_ELECTION_TIMEOUTS } from './partition32.ts';
 
 const cutAtMs = 650;
 const healAtMs = 1_250;
@@ -9,7 +9,7 @@ export const minorityWrites = replicatedQueueScenario('minority-writes', {
   watch: 'Watch x = 1.',
   // The client doesn't retry, so the write never reaches the other side.
   parameters: {
-    ...FAR_APART,
+    ...WIDE_ELECTION_TIMEOUTS,
     clients: 2,
     workload: 'nothing',
     delivery: 'atMostOnce',
@@ -19,7 +19,7 @@ export const minorityWrites = replicatedQueueScenario('minority-writes', {
   script: [
     { atMs: cutAtMs, do: 'partition', sides: [smallSide, ['rest']] },
     { atMs: 700, do: 'write', client: 'client-1', key: 'x', value: 1 },
-    { atMs: cutAtMs + STANDS_AFTER_MS, do: 'elect', target: 'server-2' },
+    { atMs: cutAtMs + ELECTION_DELAY_MS, do: 'elect', target: 'server-2' },
     { atMs: 1_000, do: 'write', client: 'client-2', key: 'x', value: 2 },
     { atMs: healAtMs, do: 'heal' },
   ],

@@ -11,10 +11,13 @@ export const smallSide = ['server-1', 'server-5', 'client-1'] as const;
  * The delay from the partition until server 2 starts an election. By then the majority side no longer waits for the old
  * leader.
  */
-export const STANDS_AFTER_MS = 155;
+export const ELECTION_DELAY_MS = 155;
 
 /** With such a wide range, another server hardly ever starts an election at the same time, whatever the seed. */
-export const FAR_APART = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 1_500 } satisfies Partial<Params>;
+export const WIDE_ELECTION_TIMEOUTS = {
+  electionTimeoutMinMs: 150,
+  electionTimeoutMaxMs: 1_500,
+} satisfies Partial<Params>;
 
 const healAtMs = 1_250;
 

@@ -1,7 +1,7 @@
 import type { Params } from '../parameters.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
-import { FAR_APART, STANDS_AFTER_MS, smallSide } from './partition32.ts';
+import { ELECTION_DELAY_MS, smallSide, WIDE_ELECTION_TIMEOUTS } from './partition32.ts';
 
 const partitionAtMs = 650;
 const writeAtMs = 960;
@@ -9,7 +9,7 @@ const readAtMs = 1_080;
 const untilMs = 1_600;
 
 const parameters = {
-  ...FAR_APART,
+  ...WIDE_ELECTION_TIMEOUTS,
   clients: 2,
   workload: 'nothing',
   delivery: 'atMostOnce',
@@ -20,7 +20,7 @@ const parameters = {
 const script: readonly RaftScriptEntry[] = [
   { atMs: 300, do: 'write', client: 'client-1', key: 'x', value: 1 },
   { atMs: partitionAtMs, do: 'partition', sides: [smallSide, ['rest']] },
-  { atMs: partitionAtMs + STANDS_AFTER_MS, do: 'elect', target: 'server-2' },
+  { atMs: partitionAtMs + ELECTION_DELAY_MS, do: 'elect', target: 'server-2' },
   { atMs: writeAtMs, do: 'write', client: 'client-2', key: 'x', value: 2 },
   { atMs: readAtMs, do: 'read', client: 'client-1', key: 'x', at: 'old-leader' },
 ];

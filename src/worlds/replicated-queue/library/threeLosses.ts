@@ -1,4 +1,4 @@
-import { capital, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
@@ -34,7 +34,7 @@ const parameters = {
   workers: 2,
 } satisfies Partial<Params>;
 
-const lossesInWords = `${capital(inWords(lostRequests.length))} of ${inWords(jobs)} requests are lost, and ${inWords(lostReplies.length)} reply.`;
+const lossesInWords = `${capitalizeFirst(inWords(lostRequests.length))} of ${inWords(jobs)} requests are lost, and ${inWords(lostReplies.length)} reply.`;
 
 const shared: Pick<RaftPreset, 'script' | 'untilMs' | 'headline' | 'panels' | 'stops'> = {
   script,

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Measure } from '../../../measures/measure.ts';
+import type { Metric } from '../../../measures/measure.ts';
 import { type Entry, entriesFrom, type LogIndex } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 
@@ -21,9 +21,9 @@ const MAX_ENTRIES = 64;
  * The last `MAX_DISCARDS` log truncations, oldest first, for the log grid. When a server reports one, the entries are
  * gone from its memory, but still on its disk.
  */
-export const recentDiscards: Measure<readonly Discard[], ReplicatedQueue, 'entriesDiscarded'> = {
+export const recentDiscards: Metric<readonly Discard[], ReplicatedQueue, 'entriesDiscarded'> = {
   id: 'recentDiscards',
-  hears: ['entriesDiscarded'],
+  entryKinds: ['entriesDiscarded'],
   start: [],
   step: (discards, entry, view) => [...discards.slice(-(MAX_DISCARDS - 1)), toDiscard(entry, view)],
   figures: () => [],

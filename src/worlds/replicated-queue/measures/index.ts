@@ -1,10 +1,10 @@
 import { compareAddresses, parseAddress } from '../../../kernel/addresses.ts';
-import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
-import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
 import type { ReplicatedQueue } from '../types.ts';
-import { jobPlacesOfReplicatedQueue } from './jobPlaces.ts';
+import { getReplicatedQueueJobPlaces } from './jobPlaces.ts';
 import {
   BUCKET_MICROS,
   type Bucket,
@@ -12,10 +12,10 @@ import {
   replicatedQueueLedger,
   type Totals,
 } from './ledger.ts';
-import type { Messages } from './messages.ts';
-import { unavailability } from './requests.ts';
-import { seriesOfReplicatedQueue } from './series.ts';
-import type { Side } from './sides.ts';
+import type { RaftMessageCounts } from './messages.ts';
+import { getUnavailability } from './requests.ts';
+import { getReplicatedQueueSeries } from './series.ts';
+import type { PartitionSide } from './sides.ts';
 
 /** Buckets in the sliding window. */
 const WINDOW_BUCKETS = WINDOW_MICROS / BUCKET_MICROS;
@@ -34,7 +34,7 @@ const LABELS: readonly (readonly [keyof Totals, string])[] = [
   ['memberChanges', 'Membership changes'],
 ];
 
-const MESSAGE_LABELS: readonly (readonly [keyof Messages, string])[] = [
+const MESSAGE_LABELS: readonly (readonly [keyof RaftMessageCounts, string])[] = [
   ['elections', 'Messages for elections'],
   ['log', 'Messages for the log'],
   ['snapshots', 'Messages for snapshots'],
@@ -44,21 +44,21 @@ const MESSAGE_LABELS: readonly (readonly [keyof Messages, string])[] = [
 type AddMetric = (
   id: string,
   label: string,
-  unit: FigureUnit,
+  unit: MetricUnit,
   value: number | undefined,
-  window?: Figure['window'],
+  window?: MetricValue['window'],
 ) => void;
 
 /** All metrics and charts of the replicated queue. */
-export const replicatedQueueMeasure: Measure<ReplicatedQueueLedger, ReplicatedQueue> = {
+export const replicatedQueueMetric: Metric<ReplicatedQueueLedger, ReplicatedQueue> = {
   ...replicatedQueueLedger,
   figures: getMetricValues,
-  series: (ledger) => seriesOfReplicatedQueue(ledger.buckets),
-  jobPlaces: jobPlacesOfReplicatedQueue,
+  series: (ledger) => getReplicatedQueueSeries(ledger.buckets),
+  jobPlaces: getReplicatedQueueJobPlaces,
 };
 
-function getMetricValues(ledger: ReplicatedQueueLedger, nowMicros: Micros): readonly Figure[] {
-  const list: Figure[] = [];
+function getMetricValues(ledger: ReplicatedQueueLedger, nowMicros: Micros): readonly MetricValue[] {
+  const list: MetricValue[] = [];
   const add: AddMetric = (id, label, unit, value, window = 'run') => list.push({ id, label, unit, value, window });
   addCounts(add, ledger, nowMicros);
   addLeadership(add, ledger, nowMicros);
@@ -67,7 +67,11 @@ function getMetricValues(ledger: ReplicatedQueueLedger, nowMicros: Micros): read
   return list;
 }
 
-function addCounts(add: AddMetric, { books, messages, buckets }: ReplicatedQueueLedger, nowMicros: Micros): void {
+function addCounts(
+  add: AddMetric,
+  { stats: books, messages, buckets }: ReplicatedQueueLedger,
+  nowMicros: Micros,
+): void {
   const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
   // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
   const earlier: Pick<Bucket, 'totals' | 'messages'> | undefined =
@@ -89,8 +93,8 @@ function addCounts(add: AddMetric, { books, messages, buckets }: ReplicatedQueue
   }
 }
 
-function addLeadership(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
-  const { reign, elections } = books;
+function addLeadership(add: AddMetric, { stats: books }: ReplicatedQueueLedger, nowMicros: Micros): void {
+  const { leaderStatus: reign, elections } = books;
   const { leaderless, transferGapMicros } = elections;
   const { sinceMicros } = leaderless;
   const now = sinceMicros === undefined ? 0 : nowMicros - sinceMicros;
@@ -101,17 +105,17 @@ function addLeadership(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicr
   add('leadersNow', 'Servers that believe they lead', 'count', reign.leaders, 'now');
   add('disputedTerm', 'Term with two leaders (0: none)', 'count', reign.disputedTerm, 'now');
   add('logsDiffering', 'Logs that differ from the leader’s', 'count', reign.logsDiffering, 'now');
-  add('leaderlessNowMs', 'Time without a leader, now', 'ms', msOfMicros(now), 'now');
-  add('leaderlessMs', 'Time without a leader, in total', 'ms', msOfMicros(leaderless.totalMicros + now));
+  add('leaderlessNowMs', 'Time without a leader, now', 'ms', microsToMs(now), 'now');
+  add('leaderlessMs', 'Time without a leader, in total', 'ms', microsToMs(leaderless.totalMicros + now));
   add('leaderlessLastMs', 'Time without a leader, most recent', 'ms', toMs(leaderless.lastMicros));
-  add('leaderlessLongestMs', 'Time without a leader, longest', 'ms', msOfMicros(leaderless.longestMicros));
-  add('sinceCommitMs', 'Time since the last commit', 'ms', msOfMicros(nowMicros - books.lastCommitMicros), 'now');
-  const sinceElectionMs = msOfMicros(nowMicros - books.lastElectionMicros);
+  add('leaderlessLongestMs', 'Time without a leader, longest', 'ms', microsToMs(leaderless.longestMicros));
+  add('sinceCommitMs', 'Time since the last commit', 'ms', microsToMs(nowMicros - books.lastCommitMicros), 'now');
+  const sinceElectionMs = microsToMs(nowMicros - books.lastElectionMicros);
   add('sinceElectionMs', 'Time since the last election started', 'ms', sinceElectionMs, 'now');
   add('transferGapMs', 'Duration of the handover', 'ms', toMs(transferGapMicros));
 }
 
-function addRequests(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicros: Micros): void {
+function addRequests(add: AddMetric, { stats: books }: ReplicatedQueueLedger, nowMicros: Micros): void {
   const { requests, sides, timeoutMicros } = books;
   add('operationsOk', 'Requests answered', 'count', requests.ok);
   add('operationsFailed', 'Requests refused', 'count', requests.failed);
@@ -124,25 +128,25 @@ function addRequests(add: AddMetric, { books }: ReplicatedQueueLedger, nowMicros
   add('commitLatencyLastMs', 'Time to commit, most recent', 'ms', toMs(books.commitLatencyLastMicros), 'now');
   addDurations(add, 'operationLatency', 'Time to answer', requests.latency, nowMicros);
   add('operationLatencyLastMs', 'Time to answer, most recent', 'ms', toMs(requests.lastMicros), 'now');
-  const longest: { [side in Side]: number } = { big: 0, small: 0 };
+  const longest: { [side in PartitionSide]: number } = { big: 0, small: 0 };
   for (const [client, waiting] of [...requests.waiting.entries()].sort(([a], [b]) => compareAddresses(a, b))) {
-    const { totalMicros, longestMicros } = unavailability(waiting, nowMicros, timeoutMicros);
-    add(`unavailableMs:${client}`, `Time without an answer: ${client}`, 'ms', msOfMicros(totalMicros));
-    add(`unavailableLongestMs:${client}`, `Longest time without an answer: ${client}`, 'ms', msOfMicros(longestMicros));
+    const { totalMicros, longestMicros } = getUnavailability(waiting, nowMicros, timeoutMicros);
+    add(`unavailableMs:${client}`, `Time without an answer: ${client}`, 'ms', microsToMs(totalMicros));
+    add(`unavailableLongestMs:${client}`, `Longest time without an answer: ${client}`, 'ms', microsToMs(longestMicros));
     const known = sides.get(client);
     if (known === undefined) continue;
     longest[known.side] = Math.max(longest[known.side], totalMicros - known.beforeMicros);
   }
-  add('bigSideUnavailableMs', 'Time without an answer since the partition, larger side', 'ms', msOfMicros(longest.big));
+  add('bigSideUnavailableMs', 'Time without an answer since the partition, larger side', 'ms', microsToMs(longest.big));
   add(
     'smallSideUnavailableMs',
     'Time without an answer since the partition, smaller side',
     'ms',
-    msOfMicros(longest.small),
+    microsToMs(longest.small),
   );
 }
 
-function addJobs(add: AddMetric, { books }: ReplicatedQueueLedger): void {
+function addJobs(add: AddMetric, { stats: books }: ReplicatedQueueLedger): void {
   const { jobs, requests } = books;
   add('jobsSubmitted', 'Jobs submitted', 'count', requests.jobsSubmitted);
   add('jobsQueued', 'Jobs added to the queue', 'count', jobs.queued);
@@ -154,7 +158,7 @@ function addJobs(add: AddMetric, { books }: ReplicatedQueueLedger): void {
 }
 
 function addDurations(add: AddMetric, id: string, label: string, durations: Durations, nowMicros: Micros): void {
-  const current = slide(durations, nowMicros);
+  const current = slideWindow(durations, nowMicros);
   for (const window of ['run', 'sliding'] as const) {
     const histogram = current[window];
     const suffix = window === 'run' ? '' : 'Sliding';
@@ -165,5 +169,5 @@ function addDurations(add: AddMetric, id: string, label: string, durations: Dura
 }
 
 function toMs(micros: Micros | undefined): number | undefined {
-  return micros === undefined ? undefined : msOfMicros(micros);
+  return micros === undefined ? undefined : microsToMs(micros);
 }

@@ -1,10 +1,10 @@
 import { getProcesses } from '../../../kernel/processLookup.ts';
-import { inOnePlace, JOBS_LISTED, type JobPlace, times } from '../../../measures/jobPlaces.ts';
+import { assignJobLocations, formatTimes, type JobLocation, MAX_LISTED_JOBS } from '../../../measures/jobPlaces.ts';
 import type { Server } from '../protocol/index.ts';
 import type { RaftView } from '../types.ts';
 
 /** Groups the jobs by location, according to the server that has applied the most entries. */
-export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] {
+export function getReplicatedQueueJobPlaces(view: RaftView): readonly JobLocation[] {
   const servers = getProcesses(view, 'server').flatMap(({ data }) => data ?? []);
   const furthest = servers.reduce<Server | undefined>(
     (best, server) => (best === undefined || server.lastApplied > best.lastApplied ? server : best),
@@ -20,9 +20,9 @@ export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] 
     results.delete(jobId);
     results.set(jobId, { who: by, count });
   }
-  const latest = [...results].slice(-JOBS_LISTED).reverse();
+  const latest = [...results].slice(-MAX_LISTED_JOBS).reverse();
   return [
-    ...inOnePlace(
+    ...assignJobLocations(
       [
         { title: 'Waiting', rank: 1, jobs: waiting.toArray().map(({ jobId }) => ({ id: jobId })) },
         {
@@ -31,7 +31,7 @@ export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] 
           jobs: held.map(({ jobId, holder, receiveCount }) => ({
             id: jobId,
             who: holder,
-            ...(receiveCount > 1 && { words: `delivered ${times(receiveCount)}` }),
+            ...(receiveCount > 1 && { words: `delivered ${formatTimes(receiveCount)}` }),
           })),
         },
         {
@@ -45,7 +45,11 @@ export function jobPlacesOfReplicatedQueue(view: RaftView): readonly JobPlace[] 
     {
       title: 'Done',
       count: results.size,
-      jobs: latest.map(([id, { who, count }]) => ({ id, who, ...(count > 1 && { words: `done ${times(count)}` }) })),
+      jobs: latest.map(([id, { who, count }]) => ({
+        id,
+        who,
+        ...(count > 1 && { words: `done ${formatTimes(count)}` }),
+      })),
     },
   ];
 }

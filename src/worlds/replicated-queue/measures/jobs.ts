@@ -4,7 +4,7 @@ import { entryAt, queueCounts, type Server } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 
 /** Job statistics, according to the server that has applied the most entries. */
-export type Jobs = {
+export type QueueJobStats = {
   readonly appliedIndex: number;
   /** How many jobs were completed, including duplicates. */
   readonly effects: number;
@@ -18,7 +18,7 @@ export type Jobs = {
   readonly lost: PersistentMap<number, true>;
 };
 
-export const NO_JOBS: Jobs = {
+export const EMPTY_QUEUE_JOB_STATS: QueueJobStats = {
   appliedIndex: 0,
   effects: 0,
   timesDone: emptyMap(),
@@ -29,12 +29,12 @@ export const NO_JOBS: Jobs = {
 };
 
 /** Applies a server's `committed` entry. */
-export function followJobs(
-  before: Jobs,
+export function updateQueueJobStats(
+  before: QueueJobStats,
   entry: RaftTraceEntry<'committed'>,
   view: RaftView,
   acknowledged: PersistentMap<number, number>,
-): Jobs {
+): QueueJobStats {
   const server = getProcess(view, 'server', entry.address)?.data;
   if (server === undefined) return before;
   const checked = acknowledged.size === 0 ? before : recordLostJobs(before, entry, server, acknowledged);
@@ -64,11 +64,11 @@ export function followJobs(
  * snapshots.
  */
 function recordLostJobs(
-  before: Jobs,
+  before: QueueJobStats,
   { data }: RaftTraceEntry<'committed'>,
   server: Server,
   acknowledged: PersistentMap<number, number>,
-): Jobs {
+): QueueJobStats {
   let { lost } = before;
   for (let index = data.from; index <= data.to; index++) {
     const jobId = acknowledged.get(index);

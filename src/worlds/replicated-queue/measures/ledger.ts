@@ -1,15 +1,28 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import type { LogIndex, Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
-import { followJobs, type Jobs, NO_JOBS } from './jobs.ts';
-import { countMessage, MESSAGE_KINDS, type Messages, NO_MESSAGES } from './messages.ts';
-import { countDiffering, mayEndReign, NO_REIGN, REIGN_KINDS, type Reign, reignOf } from './reign.ts';
-import { followRequests, NO_REQUESTS, REQUEST_KINDS, type Requests, unavailability } from './requests.ts';
-import { type SidesOfClients, sidesOf } from './sides.ts';
+import { EMPTY_QUEUE_JOB_STATS, type QueueJobStats, updateQueueJobStats } from './jobs.ts';
+import { countMessage, EMPTY_MESSAGE_COUNTS, MESSAGE_KINDS, type RaftMessageCounts } from './messages.ts';
+import {
+  countDifferingLogs,
+  getLeaderStatus,
+  LEADER_CHANGE_KINDS,
+  type LeaderStatus,
+  mayChangeLeader,
+  NO_LEADER_STATUS,
+} from './reign.ts';
+import {
+  EMPTY_REQUEST_STATS,
+  getUnavailability,
+  REQUEST_KINDS,
+  type RequestStats,
+  updateRequestStats,
+} from './requests.ts';
+import { type ClientSides, getClientSides } from './sides.ts';
 
 /** Cumulative counts since the start of the run. */
 export type Totals = {
@@ -32,7 +45,7 @@ export type Totals = {
 };
 
 /** Statistics on the periods without a leader (see `getLeaderStatus`). The first period starts with the run. */
-export type Leaderless = {
+export type LeaderlessStats = {
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
   /** The longest and the latest finished period, excluding the one before the first leader. */
@@ -43,10 +56,10 @@ export type Leaderless = {
 /** An uncommitted entry: when a leader first appended it, in which term, and whether it came from a client. */
 type PendingEntry = { readonly term: Term; readonly atMicros: Micros; readonly isCommand: boolean };
 
-export type Elections = {
+export type RaftElectionStats = {
   readonly highestTerm: Term;
   readonly lastLeader: Address | undefined;
-  readonly leaderless: Leaderless;
+  readonly leaderless: LeaderlessStats;
   readonly transfer: { readonly to: Address; readonly startedMicros: Micros } | undefined;
   /** From the start of the last successful leadership transfer until the new leader was elected. */
   readonly transferGapMicros: Micros | undefined;
@@ -55,8 +68,8 @@ export type Elections = {
 /** One chart sample, taken at the end of its time bucket. */
 export type Bucket = {
   readonly totals: Totals;
-  readonly messages: Messages;
-  readonly reign: Reign;
+  readonly messages: RaftMessageCounts;
+  readonly leaderStatus: LeaderStatus;
   readonly p50Micros: Micros | undefined;
   readonly p95Micros: Micros | undefined;
   readonly requestP50Micros: Micros | undefined;
@@ -66,25 +79,25 @@ export type Bucket = {
 
 /** The fold state from which this world's metric values and charts are derived. */
 export type ReplicatedQueueLedger = {
-  readonly messages: Messages;
+  readonly messages: RaftMessageCounts;
   readonly buckets: ChunkedVector<Bucket>;
-  readonly books: Books;
+  readonly stats: ClusterStats;
 };
 
 /** The statistics other than message counts, kept apart because they change less often. */
-export type Books = {
+export type ClusterStats = {
   readonly totals: Totals;
-  readonly elections: Elections;
-  readonly reign: Reign;
+  readonly elections: RaftElectionStats;
+  readonly leaderStatus: LeaderStatus;
   readonly pending: PersistentMap<LogIndex, PendingEntry>;
   readonly commitLatency: Durations;
   readonly commitLatencyLastMicros: Micros | undefined;
   readonly lastCommitMicros: Micros;
   /** When a server last asked for votes. Pre-votes don't count. */
   readonly lastElectionMicros: Micros;
-  readonly requests: Requests;
-  readonly jobs: Jobs;
-  readonly sides: SidesOfClients;
+  readonly requests: RequestStats;
+  readonly jobs: QueueJobStats;
+  readonly sides: ClientSides;
   /** The current value of the client timeout parameter. */
   readonly timeoutMicros: Micros;
 };
@@ -106,7 +119,7 @@ const EMPTY_TOTALS: Totals = {
   memberChanges: 0,
 };
 
-const INITIAL_STATS: Books = {
+const INITIAL_STATS: ClusterStats = {
   totals: EMPTY_TOTALS,
   elections: {
     highestTerm: 0,
@@ -115,14 +128,14 @@ const INITIAL_STATS: Books = {
     transfer: undefined,
     transferGapMicros: undefined,
   },
-  reign: NO_REIGN,
+  leaderStatus: NO_LEADER_STATUS,
   pending: emptyMap(),
-  commitLatency: noDurations(),
+  commitLatency: emptyDurations(),
   commitLatencyLastMicros: undefined,
   lastCommitMicros: 0,
   lastElectionMicros: 0,
-  requests: NO_REQUESTS,
-  jobs: NO_JOBS,
+  requests: EMPTY_REQUEST_STATS,
+  jobs: EMPTY_QUEUE_JOB_STATS,
   sides: new Map(),
   timeoutMicros: 0,
 };
@@ -140,35 +153,38 @@ const OTHER_KINDS: readonly RaftEntryKind[] = [
 
 export const replicatedQueueLedger: Fold<ReplicatedQueueLedger, ReplicatedQueue> = {
   id: 'replicatedQueueLedger',
-  hears: [...MESSAGE_KINDS, ...REQUEST_KINDS, ...REIGN_KINDS, ...LOG_KINDS, ...OTHER_KINDS],
-  start: { messages: NO_MESSAGES, buckets: emptyVector(), books: INITIAL_STATS },
+  entryKinds: [...MESSAGE_KINDS, ...REQUEST_KINDS, ...LEADER_CHANGE_KINDS, ...LOG_KINDS, ...OTHER_KINDS],
+  start: { messages: EMPTY_MESSAGE_COUNTS, buckets: emptyVector(), stats: INITIAL_STATS },
   step,
 };
 
 function step(before: ReplicatedQueueLedger, entry: RaftTraceEntry, view: RaftView): ReplicatedQueueLedger {
   const ledger = closeBuckets(before, entry.atMicros);
   const { messages, buckets } = ledger;
-  if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, books: ledger.books };
-  const books = updateStats(ledger.books, entry, view);
-  return books === ledger.books ? ledger : { messages, buckets, books };
+  if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, stats: ledger.stats };
+  const books = updateStats(ledger.stats, entry, view);
+  return books === ledger.stats ? ledger : { messages, buckets, stats: books };
 }
 
 /** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: ReplicatedQueueLedger, atMicros: Micros): ReplicatedQueueLedger {
-  let { buckets, books } = ledger;
+  let { buckets, stats: books } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    books = withChanges(books, { commitLatency: slide(books.commitLatency, end) });
+    books = withChanges(books, { commitLatency: slideWindow(books.commitLatency, end) });
     buckets = buckets.append(createBucket(books, messages));
   }
-  return buckets === ledger.buckets ? ledger : { messages, buckets, books };
+  return buckets === ledger.buckets ? ledger : { messages, buckets, stats: books };
 }
 
-function createBucket({ totals, reign, commitLatency, requests, jobs }: Books, messages: Messages): Bucket {
+function createBucket(
+  { totals, leaderStatus: reign, commitLatency, requests, jobs }: ClusterStats,
+  messages: RaftMessageCounts,
+): Bucket {
   return {
     totals,
     messages,
-    reign,
+    leaderStatus: reign,
     p50Micros: commitLatency.sliding.quantile(0.5),
     p95Micros: commitLatency.sliding.quantile(0.95),
     requestP50Micros: requests.latency.sliding.quantile(0.5),
@@ -177,11 +193,11 @@ function createBucket({ totals, reign, commitLatency, requests, jobs }: Books, m
   };
 }
 
-function withChanges(books: Books, change: Partial<Books>): Books {
-  const next: Books = {
+function withChanges(books: ClusterStats, change: Partial<ClusterStats>): ClusterStats {
+  const next: ClusterStats = {
     totals: books.totals,
     elections: books.elections,
-    reign: books.reign,
+    leaderStatus: books.leaderStatus,
     pending: books.pending,
     commitLatency: books.commitLatency,
     commitLatencyLastMicros: books.commitLatencyLastMicros,
@@ -195,19 +211,19 @@ function withChanges(books: Books, change: Partial<Books>): Books {
   return Object.assign(next, change);
 }
 
-function updateStats(before: Books, entry: RaftTraceEntry, view: RaftView): Books {
+function updateStats(before: ClusterStats, entry: RaftTraceEntry, view: RaftView): ClusterStats {
   const { kind, atMicros } = entry;
   let books = before;
   switch (entry.kind) {
     case 'started':
     case 'parameterChanged':
-      books = withChanges(books, { timeoutMicros: microsOfMs(view.parameters.clientTimeoutMs) });
+      books = withChanges(books, { timeoutMicros: msToMicros(view.parameters.clientTimeoutMs) });
       break;
     case 'operationInvoked':
     case 'operationReturned':
     case 'operationUnknown':
     case 'operationRetried':
-      return withChanges(books, { requests: followRequests(books.requests, entry, books.timeoutMicros) });
+      return withChanges(books, { requests: updateRequestStats(books.requests, entry, books.timeoutMicros) });
     case 'entryAppended':
       return withPending(books, entry);
     case 'committed':
@@ -215,7 +231,7 @@ function updateStats(before: Books, entry: RaftTraceEntry, view: RaftView): Book
       break;
     case 'partitioned':
       books = withChanges(books, {
-        sides: sidesOf(entry.data.sides, unavailableUntil(books, atMicros)),
+        sides: getClientSides(entry.data.sides, unavailableUntil(books, atMicros)),
       });
       break;
     case 'transferStarted':
@@ -225,25 +241,25 @@ function updateStats(before: Books, entry: RaftTraceEntry, view: RaftView): Book
     default:
       books = countEntry(books, entry);
   }
-  if (mayEndReign(entry, books.reign.leaders > 0) || kind === 'stateEntered')
-    return withLeaderStatus(books, reignOf(view), atMicros);
+  if (mayChangeLeader(entry, books.leaderStatus.leaders > 0) || kind === 'stateEntered')
+    return withLeaderStatus(books, getLeaderStatus(view), atMicros);
   if (!LOG_KINDS.includes(kind)) return books;
-  const { reign } = books;
-  return withLeaderStatus(books, { ...reign, logsDiffering: countDiffering(reign.leader, view) }, atMicros);
+  const { leaderStatus: reign } = books;
+  return withLeaderStatus(books, { ...reign, logsDiffering: countDifferingLogs(reign.leader, view) }, atMicros);
 }
 
-function unavailableUntil({ requests, timeoutMicros }: Books, atMicros: Micros) {
+function unavailableUntil({ requests, timeoutMicros }: ClusterStats, atMicros: Micros) {
   return (client: Address): Micros => {
     const waiting = requests.waiting.get(client);
-    return waiting === undefined ? 0 : unavailability(waiting, atMicros, timeoutMicros).totalMicros;
+    return waiting === undefined ? 0 : getUnavailability(waiting, atMicros, timeoutMicros).totalMicros;
   };
 }
 
-function withElections(books: Books, change: Partial<Elections>): Books {
+function withElections(books: ClusterStats, change: Partial<RaftElectionStats>): ClusterStats {
   return withChanges(books, { elections: { ...books.elections, ...change } });
 }
 
-function increment(books: Books, name: keyof Totals, by = 1): Books {
+function increment(books: ClusterStats, name: keyof Totals, by = 1): ClusterStats {
   const known = books.totals;
   const totals = {
     commits: known.commits,
@@ -262,7 +278,7 @@ function increment(books: Books, name: keyof Totals, by = 1): Books {
   return withChanges(books, { totals });
 }
 
-function countEntry(books: Books, entry: RaftTraceEntry): Books {
+function countEntry(books: ClusterStats, entry: RaftTraceEntry): ClusterStats {
   const { kind, data } = entry;
   switch (kind) {
     case 'electionStarted': {
@@ -289,7 +305,7 @@ function countEntry(books: Books, entry: RaftTraceEntry): Books {
   }
 }
 
-function withElected(before: Books, { address, atMicros }: RaftTraceEntry): Books {
+function withElected(before: ClusterStats, { address, atMicros }: RaftTraceEntry): ClusterStats {
   const { lastLeader, transfer } = before.elections;
   let books = increment(before, 'termsLed');
   if (lastLeader !== undefined && lastLeader !== address) books = increment(books, 'leaderChanges');
@@ -302,7 +318,7 @@ function withElected(before: Books, { address, atMicros }: RaftTraceEntry): Book
 }
 
 /** A deposed leader may still append entries. They must not replace those of the newer leader. */
-function withPending(books: Books, { data, atMicros }: RaftTraceEntry<'entryAppended'>): Books {
+function withPending(books: ClusterStats, { data, atMicros }: RaftTraceEntry<'entryAppended'>): ClusterStats {
   const { index, term } = data;
   if ((books.pending.get(index)?.term ?? 0) > term) return books;
   return withChanges(books, {
@@ -310,15 +326,15 @@ function withPending(books: Books, { data, atMicros }: RaftTraceEntry<'entryAppe
   });
 }
 
-function withCommitted(before: Books, entry: RaftTraceEntry<'committed'>, view: RaftView): Books {
+function withCommitted(before: ClusterStats, entry: RaftTraceEntry<'committed'>, view: RaftView): ClusterStats {
   const { data, atMicros } = entry;
-  const jobs = followJobs(before.jobs, entry, view, before.requests.acknowledged);
+  const jobs = updateQueueJobStats(before.jobs, entry, view, before.requests.acknowledged);
   let books = jobs === before.jobs ? before : withChanges(before, { jobs });
   const { to } = data;
   const { commits } = books.totals;
   if (to <= commits) return books;
   let { pending, commitLatencyLastMicros } = books;
-  let commitLatency = slide(books.commitLatency, atMicros);
+  let commitLatency = slideWindow(books.commitLatency, atMicros);
   for (let index = commits + 1; index <= to; index++) {
     const appended = pending.get(index);
     if (appended === undefined) continue;
@@ -331,8 +347,8 @@ function withCommitted(before: Books, entry: RaftTraceEntry<'committed'>, view: 
   return increment(books, 'commits', to - commits);
 }
 
-function withLeaderStatus(before: Books, reign: Reign, atMicros: Micros): Books {
-  const known = before.reign;
+function withLeaderStatus(before: ClusterStats, reign: LeaderStatus, atMicros: Micros): ClusterStats {
+  const known = before.leaderStatus;
   const isSame =
     known.leader === reign.leader &&
     known.term === reign.term &&
@@ -340,7 +356,7 @@ function withLeaderStatus(before: Books, reign: Reign, atMicros: Micros): Books 
     known.disputedTerm === reign.disputedTerm &&
     known.logsDiffering === reign.logsDiffering;
   if (isSame) return before;
-  const books = withChanges(before, { reign });
+  const books = withChanges(before, { leaderStatus: reign });
   const { leaderless } = books.elections;
   const { sinceMicros } = leaderless;
   const isLeaderless = reign.leader === undefined;
@@ -350,7 +366,7 @@ function withLeaderStatus(before: Books, reign: Reign, atMicros: Micros): Books 
 }
 
 /** The time before the first leader counts only towards the total, not as a period of its own. */
-function endLeaderlessPeriod(leaderless: Leaderless, sinceMicros: Micros, atMicros: Micros): Leaderless {
+function endLeaderlessPeriod(leaderless: LeaderlessStats, sinceMicros: Micros, atMicros: Micros): LeaderlessStats {
   const periodMicros = atMicros - sinceMicros;
   const isFirst = sinceMicros === 0 && leaderless.totalMicros === 0;
   return {

@@ -1,7 +1,7 @@
 import type { RaftEntryKind, RaftTraceEntry } from '../types.ts';
 
 /** Counts of sent messages, by purpose. */
-export type Messages = {
+export type RaftMessageCounts = {
   /** RequestVote, PreVote, their replies, and TimeoutNow. */
   readonly elections: number;
   /** AppendEntries (including heartbeats) and their replies. */
@@ -11,11 +11,11 @@ export type Messages = {
   readonly requests: number;
 };
 
-export const NO_MESSAGES: Messages = { elections: 0, log: 0, snapshots: 0, requests: 0 };
+export const EMPTY_MESSAGE_COUNTS: RaftMessageCounts = { elections: 0, log: 0, snapshots: 0, requests: 0 };
 
 export const MESSAGE_KINDS: readonly RaftEntryKind[] = ['messageSent'];
 
-export function countMessage(messages: Messages, { data }: RaftTraceEntry<'messageSent'>): Messages {
+export function countMessage(messages: RaftMessageCounts, { data }: RaftTraceEntry<'messageSent'>): RaftMessageCounts {
   const { elections, log, snapshots, requests } = messages;
   switch (data.message.kind) {
     case 'appendEntries':

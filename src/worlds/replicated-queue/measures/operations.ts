@@ -1,6 +1,6 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Measure } from '../../../measures/measure.ts';
+import type { Metric } from '../../../measures/measure.ts';
 import type { Operation, RequestFact, Result, UnknownReason } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 
@@ -15,7 +15,7 @@ export type OperationEnd = {
 };
 
 /** One operation from its client's point of view, from invocation to end. */
-export type OperationSeen = {
+export type ClientOperation = {
   /** The invocation's sequence number across all clients, from 0. */
   readonly serial: number;
   readonly client: Address;
@@ -32,9 +32,9 @@ export type OperationSeen = {
 };
 
 /** The clients' most recent operations, by serial. */
-export type OperationsSeen = {
+export type RecentOperations = {
   readonly nextSerial: number;
-  readonly bySerial: PersistentMap<number, OperationSeen>;
+  readonly bySerial: PersistentMap<number, ClientOperation>;
   /** The serials of the pending operations, keyed by client and request number. */
   readonly open: PersistentMap<string, number>;
 };
@@ -42,26 +42,26 @@ export type OperationsSeen = {
 type Kind = RequestFact['kind'] | 'crashed' | 'left';
 
 /** Operations are stored in keyframes, so their number is capped. */
-export const OPERATIONS_KEPT = 200;
+export const MAX_RECENT_OPERATIONS = 200;
 
 /**
  * Records the clients' last `MAX_RECENT_OPERATIONS` operations with their results. Workers are left out, because they
  * poll constantly. It reports no metric values; those come from the ledger.
  */
-export const operationsSeen: Measure<OperationsSeen, ReplicatedQueue, Kind> = {
+export const recentOperations: Metric<RecentOperations, ReplicatedQueue, Kind> = {
   id: 'operationsSeen',
-  hears: ['operationInvoked', 'operationReturned', 'operationUnknown', 'operationRetried', 'crashed', 'left'],
+  entryKinds: ['operationInvoked', 'operationReturned', 'operationUnknown', 'operationRetried', 'crashed', 'left'],
   start: { nextSerial: 0, bySerial: emptyMap(), open: emptyMap() },
   step,
   figures: () => [],
 };
 
 /** In invocation order. */
-export function operationsInOrder({ bySerial }: OperationsSeen): readonly OperationSeen[] {
+export function operationsInOrder({ bySerial }: RecentOperations): readonly ClientOperation[] {
   return [...bySerial.values()].sort((a, b) => a.serial - b.serial);
 }
 
-function step(state: OperationsSeen, entry: RaftTraceEntry<Kind>): OperationsSeen {
+function step(state: RecentOperations, entry: RaftTraceEntry<Kind>): RecentOperations {
   const { address, atMicros } = entry;
   if (!address.startsWith('client')) return state;
   if (entry.kind === 'crashed' || entry.kind === 'left') {
@@ -92,12 +92,12 @@ function toKey(client: Address, number: number): string {
 }
 
 function addOperation(
-  state: OperationsSeen,
+  state: RecentOperations,
   { id, address, atMicros, data }: RaftTraceEntry<'operationInvoked'>,
-): OperationsSeen {
+): RecentOperations {
   const serial = state.nextSerial;
   const { number, operation } = data;
-  const added: OperationSeen = {
+  const added: ClientOperation = {
     ...{ serial, client: address, number, entryId: id, operation },
     ...{ invokedMicros: atMicros, retries: [], end: undefined },
   };
@@ -105,8 +105,8 @@ function addOperation(
   return withoutOldest({ nextSerial: serial + 1, bySerial: state.bySerial.set(serial, added), open });
 }
 
-function withoutOldest(state: OperationsSeen): OperationsSeen {
-  const serial = state.nextSerial - 1 - OPERATIONS_KEPT;
+function withoutOldest(state: RecentOperations): RecentOperations {
+  const serial = state.nextSerial - 1 - MAX_RECENT_OPERATIONS;
   const oldest = state.bySerial.get(serial);
   if (oldest === undefined) return state;
   const key = toKey(oldest.client, oldest.number);
@@ -115,16 +115,16 @@ function withoutOldest(state: OperationsSeen): OperationsSeen {
 }
 
 function updateOperation(
-  state: OperationsSeen,
+  state: RecentOperations,
   key: string,
-  how: (item: OperationSeen) => OperationSeen,
-): OperationsSeen {
+  how: (item: ClientOperation) => ClientOperation,
+): RecentOperations {
   const serial = state.open.get(key);
   const known = serial === undefined ? undefined : state.bySerial.get(serial);
   return known === undefined ? state : { ...state, bySerial: state.bySerial.set(known.serial, how(known)) };
 }
 
-function end(state: OperationsSeen, key: string, how: OperationEnd): OperationsSeen {
+function end(state: RecentOperations, key: string, how: OperationEnd): RecentOperations {
   const ended = updateOperation(state, key, (item) => ({ ...item, end: how }));
   return ended === state ? state : { ...ended, open: ended.open.delete(key) };
 }

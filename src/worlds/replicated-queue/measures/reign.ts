@@ -3,7 +3,7 @@ import { isFollowed, leadersOf, serversOf, serverUp, type Term } from '../protoc
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
 
 /** The cluster's leadership at one instant. */
-export type Reign = {
+export type LeaderStatus = {
   /** The leader that a majority can follow; undefined if there is none. */
   readonly leader: Address | undefined;
   /** The term of that leader; 0 if there is none. */
@@ -18,10 +18,16 @@ export type Reign = {
   readonly logsDiffering: number;
 };
 
-export const NO_REIGN: Reign = { leader: undefined, term: 0, leaders: 0, disputedTerm: 0, logsDiffering: 0 };
+export const NO_LEADER_STATUS: LeaderStatus = {
+  leader: undefined,
+  term: 0,
+  leaders: 0,
+  disputedTerm: 0,
+  logsDiffering: 0,
+};
 
 /** Entry kinds that can change which leader a majority can follow. */
-export const REIGN_KINDS: readonly RaftEntryKind[] = [
+export const LEADER_CHANGE_KINDS: readonly RaftEntryKind[] = [
   'started',
   'restarted',
   'crashed',
@@ -40,13 +46,13 @@ export const REIGN_KINDS: readonly RaftEntryKind[] = [
   'messageDelivered',
 ];
 
-const kinds = new Set(REIGN_KINDS);
+const kinds = new Set(LEADER_CHANGE_KINDS);
 
 /**
  * Whether this entry can change the effective leader. A server that refuses its vote still learns of the newer term.
  * But without a leader a vote request changes nothing, and a large cluster sends thousands of them.
  */
-export const mayEndReign = ({ kind, data }: RaftTraceEntry, hasLeader: boolean): boolean =>
+export const mayChangeLeader = ({ kind, data }: RaftTraceEntry, hasLeader: boolean): boolean =>
   kind === 'messageDelivered' ? hasLeader && data.message.kind === 'requestVote' : kinds.has(kind);
 
 /**
@@ -54,7 +60,7 @@ export const mayEndReign = ({ kind, data }: RaftTraceEntry, hasLeader: boolean):
  * it is a voter) is up, is reachable in both directions, and knows no newer term. So a leader stops counting as soon as
  * it is cut off from the majority or replaced, even if it does not know that yet.
  */
-export function reignOf(view: RaftView): Reign {
+export function getLeaderStatus(view: RaftView): LeaderStatus {
   const leaders = leadersOf(view);
   const getTerm = (server: Address): Term => serverUp(server, view)!.disk.currentTerm;
   const followed = leaders.filter((candidate) => isFollowed(view, candidate));
@@ -68,12 +74,12 @@ export function reignOf(view: RaftView): Reign {
     term: leader === undefined ? 0 : getTerm(leader),
     leaders: leaders.length,
     disputedTerm: terms.find((term, index) => terms.indexOf(term) !== index) ?? 0,
-    logsDiffering: countDiffering(leader, view),
+    logsDiffering: countDifferingLogs(leader, view),
   };
 }
 
 /** By Log Matching, two logs that end with the same index and term are identical. */
-export function countDiffering(leader: Address | undefined, view: RaftView): number {
+export function countDifferingLogs(leader: Address | undefined, view: RaftView): number {
   const leaderLog = leader === undefined ? undefined : serverUp(leader, view)!.disk.log;
   let differing = 0;
   for (const server of serversOf(view)) {

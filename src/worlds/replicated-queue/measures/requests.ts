@@ -1,6 +1,6 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftEntryKind, RequestTraceEntry } from '../types.ts';
 
@@ -10,7 +10,7 @@ type OpenRequest = { readonly operation: Operation; readonly invokedMicros: Micr
  * How long a client went without a reply. Such a period starts with the first request after the last reply, and ends
  * with the next reply. If the client has no pending request, it ends when the client gave up on its last one.
  */
-export type Waiting = {
+export type ClientWaitStats = {
   readonly open: number;
   readonly sinceMicros: Micros | undefined;
   /** When the period's last request was abandoned or refused. */
@@ -20,7 +20,7 @@ export type Waiting = {
 };
 
 /** Statistics on client requests and their outcomes. Session registration does not count. */
-export type Requests = {
+export type RequestStats = {
   readonly ok: number;
   /** Refused, and so not executed. */
   readonly failed: number;
@@ -33,21 +33,21 @@ export type Requests = {
   readonly latency: Durations;
   /** The latency of the latest successful request. */
   readonly lastMicros: Micros | undefined;
-  readonly waiting: PersistentMap<Address, Waiting>;
+  readonly waiting: PersistentMap<Address, ClientWaitStats>;
   /** The ids of acknowledged jobs, by log index. */
   readonly acknowledged: PersistentMap<number, number>;
   readonly lastRead: number | undefined;
   readonly lastWrite: number | undefined;
 };
 
-export const NO_REQUESTS: Requests = {
+export const EMPTY_REQUEST_STATS: RequestStats = {
   ok: 0,
   failed: 0,
   unknown: 0,
   retried: 0,
   jobsSubmitted: 0,
   open: emptyMap(),
-  latency: noDurations(),
+  latency: emptyDurations(),
   lastMicros: undefined,
   waiting: emptyMap(),
   acknowledged: emptyMap(),
@@ -55,7 +55,13 @@ export const NO_REQUESTS: Requests = {
   lastWrite: undefined,
 };
 
-const EMPTY_WAIT_STATS: Waiting = { open: 0, sinceMicros: undefined, endedMicros: 0, totalMicros: 0, longestMicros: 0 };
+const EMPTY_WAIT_STATS: ClientWaitStats = {
+  open: 0,
+  sinceMicros: undefined,
+  endedMicros: 0,
+  totalMicros: 0,
+  longestMicros: 0,
+};
 
 export const REQUEST_KINDS: readonly RaftEntryKind[] = [
   'operationInvoked',
@@ -68,7 +74,11 @@ export const REQUEST_KINDS: readonly RaftEntryKind[] = [
  * Applies a client's trace entry, and ignores all others. A period without a reply counts as unavailability if it is
  * longer than `timeoutMicros`.
  */
-export function followRequests(before: Requests, entry: RequestTraceEntry, timeoutMicros: Micros): Requests {
+export function updateRequestStats(
+  before: RequestStats,
+  entry: RequestTraceEntry,
+  timeoutMicros: Micros,
+): RequestStats {
   const { address, atMicros, data } = entry;
   if (!address.startsWith('client')) return before;
   const id = `${address}:${data.number}`;
@@ -86,7 +96,7 @@ export function followRequests(before: Requests, entry: RequestTraceEntry, timeo
   if (request === undefined) return before;
   if (entry.kind === 'operationRetried') return { ...before, retried: before.retried + 1 };
   const isOk = entry.kind === 'operationReturned' && entry.data.status === 'ok';
-  const after: Requests = {
+  const after: RequestStats = {
     ...before,
     open: before.open.delete(id),
     waiting: stopWaiting(before.waiting, address, atMicros, isOk, timeoutMicros),
@@ -99,10 +109,10 @@ export function followRequests(before: Requests, entry: RequestTraceEntry, timeo
   return recordSuccess(after, request, entry.data.result!, atMicros);
 }
 
-function recordSuccess(before: Requests, request: OpenRequest, result: Result, atMicros: Micros): Requests {
+function recordSuccess(before: RequestStats, request: OpenRequest, result: Result, atMicros: Micros): RequestStats {
   const { operation, invokedMicros } = request;
   const lastMicros = atMicros - invokedMicros;
-  const latency = addDuration(slide(before.latency, atMicros), atMicros, lastMicros);
+  const latency = addDuration(slideWindow(before.latency, atMicros), atMicros, lastMicros);
   const after = { ...before, ok: before.ok + 1, latency, lastMicros };
   switch (operation.op) {
     case 'read':
@@ -118,18 +128,18 @@ function recordSuccess(before: Requests, request: OpenRequest, result: Result, a
   }
 }
 
-function startWaiting(waiting: Requests['waiting'], client: Address, atMicros: Micros): Requests['waiting'] {
+function startWaiting(waiting: RequestStats['waiting'], client: Address, atMicros: Micros): RequestStats['waiting'] {
   const known = waiting.get(client) ?? EMPTY_WAIT_STATS;
   return waiting.set(client, { ...known, open: known.open + 1, sinceMicros: known.sinceMicros ?? atMicros });
 }
 
 function stopWaiting(
-  waiting: Requests['waiting'],
+  waiting: RequestStats['waiting'],
   client: Address,
   atMicros: Micros,
   isOk: boolean,
   timeoutMicros: Micros,
-): Requests['waiting'] {
+): RequestStats['waiting'] {
   const known = waiting.get(client) ?? EMPTY_WAIT_STATS;
   const open = Math.max(0, known.open - 1);
   if (!isOk) return waiting.set(client, { ...known, open, endedMicros: atMicros });
@@ -145,8 +155,8 @@ function stopWaiting(
 }
 
 /** How long a client has gone without replies up to `nowMicros`: in total, and the longest period. */
-export function unavailability(
-  waiting: Waiting,
+export function getUnavailability(
+  waiting: ClientWaitStats,
   nowMicros: Micros,
   timeoutMicros: Micros,
 ): { readonly totalMicros: Micros; readonly longestMicros: Micros } {

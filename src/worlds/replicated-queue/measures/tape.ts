@@ -1,9 +1,15 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import type { Address } from '../../../kernel/types.ts';
-import type { Band, Measure } from '../../../measures/measure.ts';
-import { addMoment, EMPTY_TAPE, type MomentKind, type Spell, type Tape } from '../../../measures/tape.ts';
+import type { Band, Metric } from '../../../measures/measure.ts';
+import {
+  addMoment,
+  EMPTY_LEADERSHIP_TIMELINE,
+  type LeadershipPeriod,
+  type LeadershipTimeline,
+  type MomentKind,
+} from '../../../measures/tape.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
-import { mayEndReign, REIGN_KINDS, reignOf } from './reign.ts';
+import { getLeaderStatus, LEADER_CHANGE_KINDS, mayChangeLeader } from './reign.ts';
 
 const MARKER_KINDS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
   electionStarted: 'election',
@@ -17,10 +23,10 @@ const MARKER_KINDS: { readonly [Kind in RaftEntryKind]?: MomentKind } = {
 };
 
 /** Collects the timeline's data: terms and leaders over time, and event markers. */
-export const termTape: Measure<Tape, ReplicatedQueue> = {
+export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
   id: 'termTape',
-  hears: [...REIGN_KINDS, 'messageDropped', 'committed'],
-  start: EMPTY_TAPE,
+  entryKinds: [...LEADER_CHANGE_KINDS, 'messageDropped', 'committed'],
+  start: EMPTY_LEADERSHIP_TIMELINE,
   step,
   figures: () => [],
   bands: ({ spells }) => {
@@ -36,14 +42,14 @@ export const termTape: Measure<Tape, ReplicatedQueue> = {
   },
 };
 
-function step(before: Tape, entry: RaftTraceEntry, view: RaftView): Tape {
+function step(before: LeadershipTimeline, entry: RaftTraceEntry, view: RaftView): LeadershipTimeline {
   const tape = withMarker(before, entry);
   const last = tape.spells.last;
-  if (!mayEndReign(entry, last?.leader !== undefined)) return tape;
-  const { leader, term } = reignOf(view);
+  if (!mayChangeLeader(entry, last?.leader !== undefined)) return tape;
+  const { leader, term } = getLeaderStatus(view);
   if (last !== undefined && last.leader === leader && last.term === term) return tape;
   const because = leader === undefined ? getEndReason(last?.leader, entry) : START_REASONS[entry.kind];
-  const period: Spell = { fromMicros: entry.atMicros, leader, term, because };
+  const period: LeadershipPeriod = { fromMicros: entry.atMicros, leader, term, because };
   // Replace the previous period if it has zero length.
   const isSameInstant = last?.fromMicros === entry.atMicros;
   return { ...tape, spells: isSameInstant ? tape.spells.setLast(period) : tape.spells.append(period) };
@@ -80,7 +86,7 @@ function getEndReason(leader: Address | undefined, { kind, address }: RaftTraceE
   }
 }
 
-function withMarker(tape: Tape, { kind, atMicros, data }: RaftTraceEntry): Tape {
+function withMarker(tape: LeadershipTimeline, { kind, atMicros, data }: RaftTraceEntry): LeadershipTimeline {
   if (kind === 'committed') {
     // Every server reports each commit. Only the first report gets a marker.
     const { to } = data;

@@ -4,18 +4,22 @@ import { matches, peersOf, type Server, termAt } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView } from '../types.ts';
 import {
   type Acknowledged,
-  type Matched,
+  formatServerNameCapitalized,
+  type MatchIndexes,
   type Observation,
   type RaftHistory,
   recordViolation,
-  sentence,
   withField,
 } from './history.ts';
 
 const NOTHING_ACKNOWLEDGED: Acknowledged = { term: 0, vote: undefined, index: 0, indexTerm: 0 };
 
 /** Checks that a message that a server sent is consistent with its term, its votes and its disk. */
-export function checkSent(before: RaftHistory, entry: RaftTraceEntry<'messageSent'>, view: RaftView): RaftHistory {
+export function checkSentMessage(
+  before: RaftHistory,
+  entry: RaftTraceEntry<'messageSent'>,
+  view: RaftView,
+): RaftHistory {
   const self = entry.address;
   const message = entry.data.message;
   switch (message.kind) {
@@ -40,7 +44,7 @@ export function checkSent(before: RaftHistory, entry: RaftTraceEntry<'messageSen
 function checkOwnTerm(history: RaftHistory, entry: RaftTraceEntry, view: RaftView, term: number): RaftHistory {
   const server = getProcess(view, 'server', entry.address)?.data;
   if (server === undefined || term <= server.disk.currentTerm) return history;
-  const because = `${sentence(entry.address)} has sent a message with term ${term}, but is only in term ${server.disk.currentTerm}.`;
+  const because = `${formatServerNameCapitalized(entry.address)} has sent a message with term ${term}, but is only in term ${server.disk.currentTerm}.`;
   return recordViolation(history, 'messagesCarryOwnTerm', entry, because);
 }
 
@@ -61,14 +65,14 @@ function checkVote(
   let history = before;
   if (known === undefined) history = withField(history, 'votes', history.votes.set(key, candidate));
   else if (known !== candidate) {
-    const because = `${sentence(self)} has voted twice in term ${term}: for ${known.replace('-', ' ')} and for ${candidate.replace('-', ' ')}.`;
+    const because = `${formatServerNameCapitalized(self)} has voted twice in term ${term}: for ${known.replace('-', ' ')} and for ${candidate.replace('-', ' ')}.`;
     history = recordViolation(history, 'oneVotePerTerm', entry, because);
   }
   const disk = getProcess(view, 'server', self)?.disk;
   const isPersisted =
     disk !== undefined && (disk.currentTerm > term || (disk.currentTerm === term && disk.votedFor === candidate));
   if (!isPersisted) {
-    const because = `${sentence(self)} has sent its vote in term ${term} before the vote was on its disk.`;
+    const because = `${formatServerNameCapitalized(self)} has sent its vote in term ${term} before the vote was on its disk.`;
     history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
   const old = history.acknowledged.get(self) ?? NOTHING_ACKNOWLEDGED;
@@ -108,7 +112,7 @@ function checkAckIsPersisted(
       disk.currentTerm >= term &&
       (index <= disk.log.snapshotIndex || matches(disk.log, index, termInMemory)));
   if (!isPersisted) {
-    const because = `${sentence(self)} has confirmed entry ${index} before the entry was on its disk.`;
+    const because = `${formatServerNameCapitalized(self)} has confirmed entry ${index} before the entry was on its disk.`;
     history = recordViolation(history, 'diskReturnsWhatWasAcknowledged', entry, because);
   }
   const isLonger = index > old.index;
@@ -122,7 +126,7 @@ function checkAckIsPersisted(
 }
 
 /** After a restart, a server must still have everything that it acknowledged (DISS 3.8). */
-export function checkBooted(before: RaftHistory, observation: Observation): RaftHistory {
+export function checkRecovery(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
   const acknowledged = before.acknowledged.get(self);
   if (acknowledged === undefined) return before;
@@ -139,7 +143,7 @@ export function checkBooted(before: RaftHistory, observation: Observation): Raft
     before,
     'diskReturnsWhatWasAcknowledged',
     entry,
-    `${sentence(self)} has restarted and has forgotten ${lost}.`,
+    `${formatServerNameCapitalized(self)} has restarted and has forgotten ${lost}.`,
   );
 }
 
@@ -156,7 +160,7 @@ export function forgetMatches(before: RaftHistory, { self, server, before: seen 
 }
 
 /** The leader's `matchIndex` for a follower must be true, and must never decrease (I18, I23). */
-export function checkMatch(
+export function checkMatchIndex(
   before: RaftHistory,
   server: Server,
   entry: RaftTraceEntry<'messageDelivered'>,
@@ -174,11 +178,11 @@ export function checkMatch(
   const hasFallen = old !== undefined && old.term === currentTerm && matchIndex < old.index;
   if (hasFallen || nextIndex <= matchIndex) {
     const was = old === undefined ? '' : `, and before that up to entry ${old.index}`;
-    const because = `${sentence(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}${was}. It would send entry ${nextIndex} next.`;
+    const because = `${formatServerNameCapitalized(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}${was}. It would send entry ${nextIndex} next.`;
     history = recordViolation(history, 'matchIndexNeverFalls', entry, because);
   }
   if (old?.term !== currentTerm || old.index !== matchIndex) {
-    const matched: Matched = known ?? emptySmallMap();
+    const matched: MatchIndexes = known ?? emptySmallMap();
     const next = matched.set(follower, { term: currentTerm, index: matchIndex });
     history = withField(history, 'matched', history.matched.set(self, next));
   }
@@ -187,6 +191,6 @@ export function checkMatch(
   const term = termAt(log, matchIndex);
   if (followerDisk === undefined || followerDisk.currentTerm !== currentTerm || term === undefined) return history;
   if (matchIndex <= followerDisk.log.snapshotIndex || matches(followerDisk.log, matchIndex, term)) return history;
-  const because = `${sentence(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}, but that is wrong.`;
+  const because = `${formatServerNameCapitalized(self)} believes that ${follower.replace('-', ' ')} has its log up to entry ${matchIndex}, but that is wrong.`;
   return recordViolation(history, 'matchIndexIsTrue', entry, because);
 }

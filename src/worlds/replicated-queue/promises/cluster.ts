@@ -1,17 +1,17 @@
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { ReplicatedQueue } from '../types.ts';
-import { NO_HISTORY, type RaftHistory } from './history.ts';
-import { CHECKED_KINDS, watchRaft } from './watch.ts';
+import { EMPTY_RAFT_HISTORY, type RaftHistory } from './history.ts';
+import { CHECKED_KINDS, checkRaftEvent } from './watch.ts';
 
 /** Creates a checker for a cluster invariant. They all share one fold, so each entry is processed once. */
-function createChecker(id: string, title: string, sentence: string): Watcher<RaftHistory, ReplicatedQueue> {
+function createChecker(id: string, title: string, sentence: string): Checker<RaftHistory, ReplicatedQueue> {
   return {
     id,
     title,
     sentence,
-    hears: CHECKED_KINDS,
-    start: NO_HISTORY,
-    step: watchRaft,
+    entryKinds: CHECKED_KINDS,
+    start: EMPTY_RAFT_HISTORY,
+    step: checkRaftEvent,
     verdict: (history) => {
       const broken = history.broken[id];
       return broken === undefined ? { kind: 'kept' } : { kind: 'broken', ...broken };
@@ -20,7 +20,7 @@ function createChecker(id: string, title: string, sentence: string): Watcher<Raf
 }
 
 /** The safety invariants of a Raft cluster (Raft paper, figure 3, and what the proofs in the dissertation rely on). */
-export const clusterWatchers: readonly Watcher<RaftHistory, ReplicatedQueue>[] = [
+export const clusterCheckers: readonly Checker<RaftHistory, ReplicatedQueue>[] = [
   createChecker('electionSafety', 'One leader per term', 'In each term, at most one server is elected.'),
   createChecker(
     'leaderCompleteness',

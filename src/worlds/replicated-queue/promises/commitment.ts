@@ -4,16 +4,16 @@ import { type Configuration, type Entry, entryAt, isQuorum, matches, termAt } fr
 import type { RaftView } from '../types.ts';
 import { checkHasCommitted } from './elections.ts';
 import {
-  type Committed,
+  type CommittedEntry,
   committedAt,
+  formatServerNameCapitalized,
   type Observation,
   type RaftHistory,
   recordViolation,
-  sentence,
   withField,
 } from './history.ts';
 import { checkDone, checkJobLost, checkSessionless } from './jobs.ts';
-import { isSame } from './logs.ts';
+import { isSameEntry } from './logs.ts';
 
 /** Runs when a server's commit index changes, or it has just started. */
 export function checkCommit(before: RaftHistory, observation: Observation): RaftHistory {
@@ -34,7 +34,7 @@ export function checkCommit(before: RaftHistory, observation: Observation): Raft
       history,
       'appliedInOrder',
       entry,
-      `${sentence(self)} has applied entries up to ${lastApplied}. It knows of commits up to ${commitIndex}, and its log ends at ${disk.log.lastIndex}.`,
+      `${formatServerNameCapitalized(self)} has applied entries up to ${lastApplied}. It knows of commits up to ${commitIndex}, and its log ends at ${disk.log.lastIndex}.`,
     );
   }
   if (commitIndex <= oldIndex) return history;
@@ -64,8 +64,8 @@ function recordCommitted(before: RaftHistory, observation: Observation, logEntry
   const committed = committedAt(before, logEntry.index);
   const { currentTerm } = observation.server.disk;
   if (committed !== undefined) {
-    if (isSame(committed.entry, logEntry)) return before;
-    const because = `${sentence(observation.self)} has applied entry ${logEntry.index} of term ${logEntry.term}, but ${committed.by.replace('-', ' ')} has applied an entry of term ${committed.entry.term} there.`;
+    if (isSameEntry(committed.entry, logEntry)) return before;
+    const because = `${formatServerNameCapitalized(observation.self)} has applied entry ${logEntry.index} of term ${logEntry.term}, but ${committed.by.replace('-', ' ')} has applied an entry of term ${committed.entry.term} there.`;
     return checkJobLost(
       recordViolation(before, 'stateMachineSafety', observation.entry, because),
       observation.entry,
@@ -73,7 +73,7 @@ function recordCommitted(before: RaftHistory, observation: Observation, logEntry
     );
   }
   if (logEntry.index !== before.committed.endIndex + 1) return before;
-  const added: Committed = { entry: logEntry, commitTerm: currentTerm, by: observation.self };
+  const added: CommittedEntry = { entry: logEntry, commitTerm: currentTerm, by: observation.self };
   return checkSessionless(withField(before, 'committed', before.committed.append(added)), observation, logEntry);
 }
 
@@ -85,7 +85,7 @@ function checkLeaderCommits(before: RaftHistory, observation: Observation): Raft
   if (term === undefined) return before;
   let history = before;
   if (term !== disk.currentTerm) {
-    const because = `${sentence(self)} leads term ${disk.currentTerm} and has committed entry ${commitIndex} of term ${term} by counting copies.`;
+    const because = `${formatServerNameCapitalized(self)} leads term ${disk.currentTerm} and has committed entry ${commitIndex} of term ${term} by counting copies.`;
     history = recordViolation(history, 'leaderCommitsOwnTermOnly', entry, because);
   }
   const old = observation.before!;
@@ -94,7 +94,7 @@ function checkLeaderCommits(before: RaftHistory, observation: Observation): Raft
   const isOnQuorum = (configuration: Configuration) =>
     isQuorum(configuration, (voter) => hasOnDisk(view, voter, commitIndex, term));
   if (!isOnQuorum(server.configuration) && !(isAppendedNow && isOnQuorum(old.configuration))) {
-    const because = `${sentence(self)} has committed entry ${commitIndex}, but no majority has it on disk.`;
+    const because = `${formatServerNameCapitalized(self)} has committed entry ${commitIndex}, but no majority has it on disk.`;
     history = recordViolation(history, 'committedIsOnAQuorum', entry, because);
   }
   return history;

@@ -1,11 +1,11 @@
 import { type Log, matches } from '../protocol/index.ts';
 import {
   committedAt,
-  inWords,
+  formatServerName,
+  formatServerNameCapitalized,
   type Observation,
   type RaftHistory,
   recordViolation,
-  sentence,
   withField,
 } from './history.ts';
 
@@ -17,11 +17,11 @@ export function checkElected(before: RaftHistory, observation: Observation): Raf
   const other = history.elected.get(currentTerm);
   if (other === undefined) history = withField(history, 'elected', history.elected.set(currentTerm, self));
   else if (other !== self) {
-    const because = `${sentence(self)} was elected in term ${currentTerm}, and so was ${inWords(other)}.`;
+    const because = `${formatServerNameCapitalized(self)} was elected in term ${currentTerm}, and so was ${formatServerName(other)}.`;
     history = recordViolation(history, 'electionSafety', entry, because);
   }
   if (before.termsInLogs.has(currentTerm)) {
-    const because = `${sentence(self)} was elected in term ${currentTerm}, but a log already has an entry of that term.`;
+    const because = `${formatServerNameCapitalized(self)} was elected in term ${currentTerm}, but a log already has an entry of that term.`;
     history = recordViolation(history, 'candidateTermIsNew', entry, because);
   }
   return checkHasCommitted(history, observation, log, currentTerm, self);
@@ -43,6 +43,6 @@ export function checkHasCommitted(
   if (index === 0 || index <= log.snapshotIndex) return history;
   const { entry } = committedAt(history, index)!;
   if (matches(log, index, entry.term)) return history;
-  const because = `${sentence(leader)} leads term ${leaderTerm}, but lacks entry ${index} of term ${entry.term}, which was committed.`;
+  const because = `${formatServerNameCapitalized(leader)} leads term ${leaderTerm}, but lacks entry ${index} of term ${entry.term}, which was committed.`;
   return recordViolation(history, 'leaderCompleteness', observation.entry, because);
 }

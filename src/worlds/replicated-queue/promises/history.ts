@@ -1,5 +1,5 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { emptySmallMap, type SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
@@ -10,7 +10,7 @@ import type { RaftTraceEntry, RaftView } from '../types.ts';
 export type Violation = { readonly atMicros: Micros; readonly entryId: number; readonly because: string };
 
 /** The last known state of a server, as far as the checkers need it. */
-export type Seen = {
+export type LastServerState = {
   /** The in-memory copy, which includes writes that have not reached the disk yet. */
   readonly disk: RaftDisk;
   readonly commitIndex: LogIndex;
@@ -24,16 +24,16 @@ export type Seen = {
 };
 
 /** An entry as first seen in any log, with the term of its predecessor in that log. */
-export type Known = { readonly entry: Entry; readonly previousTerm: Term };
+export type KnownEntry = { readonly entry: Entry; readonly previousTerm: Term };
 
 /**
  * An entry that some server has committed. `commitTerm` is the term in which it was first committed, not the entry's
  * own term. With the entry's own term, correct Raft would violate Leader Completeness: a leader of term 2 may be cut
  * off while term 3 commits an entry of term 1.
  */
-export type Committed = { readonly entry: Entry; readonly commitTerm: Term; readonly by: Address };
+export type CommittedEntry = { readonly entry: Entry; readonly commitTerm: Term; readonly by: Address };
 
-export type Matched = SmallMap<{ readonly term: Term; readonly index: LogIndex }>;
+export type MatchIndexes = SmallMap<{ readonly term: Term; readonly index: LogIndex }>;
 
 /** What a server has acknowledged to others. */
 export type Acknowledged = {
@@ -49,19 +49,19 @@ export type Acknowledged = {
  * the server at which it happened.
  */
 export type RaftHistory = {
-  readonly seen: SmallMap<Seen>;
+  readonly seen: SmallMap<LastServerState>;
   readonly elected: PersistentMap<Term, Address>;
   /** By `<server>@<term>`: the candidate that the server announced its vote for. */
   readonly votes: PersistentMap<string, Address>;
   /** By log index: one item for each term that has had an entry at that index. */
-  readonly known: PersistentMap<LogIndex, readonly Known[]>;
+  readonly known: PersistentMap<LogIndex, readonly KnownEntry[]>;
   /** Terms that have had an entry in any log. */
   readonly termsInLogs: PersistentMap<Term, true>;
   /** The entry with index i is at i − 1. */
-  readonly committed: ChunkedVector<Committed>;
+  readonly committed: ChunkedVector<CommittedEntry>;
   readonly acknowledged: SmallMap<Acknowledged>;
   /** By leader, then by follower: the latest `matchIndex`, and the term in which it was reached. */
-  readonly matched: SmallMap<Matched>;
+  readonly matched: SmallMap<MatchIndexes>;
   /** The ids of jobs whose submission was acknowledged to a client, by log index. */
   readonly confirmedJobs: PersistentMap<LogIndex, number>;
   /** How many completed jobs have been checked. The queue lists them in completion order. */
@@ -73,7 +73,7 @@ export type RaftHistory = {
   readonly broken: { readonly [invariantId: string]: Violation };
 };
 
-export const NO_HISTORY: RaftHistory = {
+export const EMPTY_RAFT_HISTORY: RaftHistory = {
   seen: emptySmallMap(),
   elected: emptyMap(),
   votes: emptyMap(),
@@ -95,7 +95,7 @@ export function withField<F extends keyof RaftHistory>(
   field: F,
   value: RaftHistory[F],
 ): RaftHistory {
-  const history: Fresh<RaftHistory> = {
+  const history: MutableCopy<RaftHistory> = {
     seen: before.seen,
     elected: before.elected,
     votes: before.votes,
@@ -121,9 +121,9 @@ export type Observation = {
   readonly self: Address;
   readonly server: Server;
   /** Undefined if it has just started. */
-  readonly before: Seen | undefined;
+  readonly before: LastServerState | undefined;
   /** The log is unchanged up to this index since the last event, so that part need not be checked again. */
-  readonly agreedIndex: LogIndex;
+  readonly unchangedIndex: LogIndex;
   /** The log has been compared with the committed entries up to this index. */
   readonly comparedIndex: LogIndex;
 };
@@ -141,17 +141,17 @@ export function recordViolation(
 }
 
 /** The committed entry at an index, if it is known. */
-export function committedAt(history: RaftHistory, index: LogIndex): Committed | undefined {
+export function committedAt(history: RaftHistory, index: LogIndex): CommittedEntry | undefined {
   return history.committed.get(index - 1);
 }
 
 /** Formats an address for prose: "server 3". */
-export function inWords(address: Address): string {
+export function formatServerName(address: Address): string {
   return address.replace('-', ' ');
 }
 
 /** Formats an address for the start of a sentence: "Server 3". */
-export function sentence(address: Address): string {
-  const name = inWords(address);
+export function formatServerNameCapitalized(address: Address): string {
+  const name = formatServerName(address);
   return name.charAt(0).toUpperCase() + name.slice(1);
 }

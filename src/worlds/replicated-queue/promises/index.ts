@@ -1,5 +1,5 @@
-import type { Watcher } from '../../../promises/promise.ts';
-import { clusterWatchers } from './cluster.ts';
+import type { Checker } from '../../../promises/promise.ts';
+import { clusterCheckers } from './cluster.ts';
 import { linearizable } from './linearizable.ts';
 import { leaderUndisturbed, leaderWithin } from './liveness.ts';
 
@@ -7,4 +7,4 @@ export type { RaftHistory } from './history.ts';
 export type { KeyValueHistory, LinearizableState } from './linearizable.ts';
 
 /** The safety and liveness checkers of the replicated queue. */
-export const raftWatchers: readonly Watcher[] = [...clusterWatchers, linearizable, leaderWithin, leaderUndisturbed];
+export const raftCheckers: readonly Checker[] = [...clusterCheckers, linearizable, leaderWithin, leaderUndisturbed];

@@ -2,11 +2,11 @@ import type { Entry } from '../protocol/index.ts';
 import type { RaftTraceEntry } from '../types.ts';
 import {
   committedAt,
-  inWords,
+  formatServerName,
+  formatServerNameCapitalized,
   type Observation,
   type RaftHistory,
   recordViolation,
-  sentence,
   withField,
 } from './history.ts';
 
@@ -20,7 +20,7 @@ export function checkReturned(before: RaftHistory, entry: RaftTraceEntry<'operat
     const { jobId } = committed.command.operation;
     return withField(before, 'confirmedJobs', before.confirmedJobs.set(position, jobId));
   }
-  const because = `${sentence(entry.address)} was told that its job is in the queue (entry ${position}), but the entry is not committed.`;
+  const because = `${formatServerNameCapitalized(entry.address)} was told that its job is in the queue (entry ${position}), but the entry is not committed.`;
   return recordViolation(before, 'noAcknowledgedJobLost', entry, because);
 }
 
@@ -65,6 +65,6 @@ export function checkSessionless(before: RaftHistory, observation: Observation, 
   const key = `${client}/${number}`;
   const first = before.bareOperations.get(key);
   if (first === undefined) return withField(before, 'bareOperations', before.bareOperations.set(key, logEntry.index));
-  const because = `A request of ${inWords(client)} was carried out twice: as entry ${first} and as entry ${logEntry.index}.`;
+  const because = `A request of ${formatServerName(client)} was carried out twice: as entry ${first} and as entry ${logEntry.index}.`;
   return recordViolation(before, 'exactlyOnceInSession', observation.entry, because);
 }

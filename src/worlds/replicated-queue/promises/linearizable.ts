@@ -1,6 +1,7 @@
 import {
   abandon,
   complete,
+  getHistoryVerdict,
   type History,
   invoke,
   type KeyValueInput,
@@ -8,9 +9,8 @@ import {
   keyValueModel,
   openOperations,
   startHistory,
-  verdictOf,
 } from '../../../promises/linearizability/index.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 
@@ -25,16 +25,16 @@ export type LinearizableState = { readonly history: KeyValueHistory };
  * The clients' history of the key-value store is linearizable (Herlihy & Wing, 1990): every operation appears to take
  * effect at one instant between its invocation and its response. Checked incrementally, key by key.
  */
-export const linearizable: Watcher<LinearizableState, ReplicatedQueue, Kind> = {
+export const linearizable: Checker<LinearizableState, ReplicatedQueue, Kind> = {
   id: 'linearizable',
   title: 'No outdated reads',
   sentence:
     'Every read and write seems to happen at one moment between its request and its answer, as if there were only one server.',
-  hears: ['operationInvoked', 'operationReturned', 'operationUnknown', 'crashed', 'left'],
+  entryKinds: ['operationInvoked', 'operationReturned', 'operationUnknown', 'crashed', 'left'],
   start: { history: startHistory(keyValueModel) },
   step,
   verdict: ({ history }) => {
-    const verdict = verdictOf(history);
+    const verdict = getHistoryVerdict(history);
     if (verdict.kind !== 'broken') return verdict;
     const { atMicros, entryId, because } = verdict;
     return { kind: 'broken', atMicros, entryId, because };

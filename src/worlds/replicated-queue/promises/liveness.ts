@@ -1,14 +1,14 @@
 import { compareAddresses } from '../../../kernel/addresses.ts';
 import { readElapsed, TRUE_RATE_PPM } from '../../../kernel/clock.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { mostInARow } from '../../../promises/chance.ts';
-import type { Ending, Verdict, Watcher } from '../../../promises/promise.ts';
+import { maxPlausibleStreak } from '../../../promises/chance.ts';
+import type { Checker, Verdict, VerdictContext } from '../../../promises/promise.ts';
 import { isFollowed, isVoter, leadersOf, majorityOf, quorumValue } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
-import { inWords, sentence, type Violation } from './history.ts';
-import { connectedMajority } from './majorities.ts';
+import { formatServerName, formatServerNameCapitalized, type Violation } from './history.ts';
+import { findConnectedMajority } from './majorities.ts';
 
 /*
  * Liveness properties. No protocol can guarantee them in every situation (Fischer, Lynch and Paterson, 1985), so each
@@ -58,11 +58,11 @@ type LeaderWithinState = {
 };
 
 /** While a majority is up and connected, and nothing else fails, it must soon have a leader. */
-export const leaderWithin: Watcher<LeaderWithinState, ReplicatedQueue> = {
+export const leaderWithin: Checker<LeaderWithinState, ReplicatedQueue> = {
   id: 'leaderWithin',
   title: 'A new leader in time',
   sentence: `While a majority is up and connected and nothing else fails, a new leader is elected within ${LEADER_WITHIN_TIMEOUTS} election timeouts.`,
-  hears: [...DISTURBANCES, 'stateEntered', 'electionStarted', 'configurationChanged'],
+  entryKinds: [...DISTURBANCES, 'stateEntered', 'electionStarted', 'configurationChanged'],
   start: { quietSinceMicros: 0, leaderlessSinceMicros: 0, entryId: 0, broken: undefined },
   step: (state, entry, view) => {
     const checksDeadline = !AUTOMATIC_RECOVERY_KINDS.includes(entry.kind);
@@ -81,11 +81,11 @@ export const leaderWithin: Watcher<LeaderWithinState, ReplicatedQueue> = {
   verdict: (state, ending) => getVerdict(state, ending),
 };
 
-function getVerdict(state: LeaderWithinState, { atMicros, view }: Ending<ReplicatedQueue>): Verdict {
+function getVerdict(state: LeaderWithinState, { atMicros, view }: VerdictContext<ReplicatedQueue>): Verdict {
   const broken = state.broken ?? findOverdue(state, atMicros, state.entryId, view);
   if (broken !== undefined) return { kind: 'broken', ...broken };
   if (state.leaderlessSinceMicros === undefined) return { kind: 'kept' };
-  if (connectedMajority(view) === undefined)
+  if (findConnectedMajority(view) === undefined)
     return { kind: 'pending', because: 'No majority is up and connected, so nobody can be elected.' };
   return { kind: 'pending', because: 'No majority has a leader yet, but there is still time.' };
 }
@@ -101,14 +101,14 @@ function findOverdue(
   const boundMicros = getDeadlineMicros(view);
   const since = Math.max(leaderlessSinceMicros, quietSinceMicros);
   if (nowMicros - since <= boundMicros) return undefined;
-  const electors = connectedMajority(view);
+  const electors = findConnectedMajority(view);
   if (electors === undefined) return undefined;
   const ms = Math.round(boundMicros / 1_000);
   const [leader] = leadersOf(view);
   const because =
     leader === undefined
       ? `There was no leader for ${ms} ms, although a majority was up and connected and nothing else failed.`
-      : `${sentence(leader)} led without a majority for ${ms} ms, and nobody replaced it, although ${formatServers(electors)} were up and connected.`;
+      : `${formatServerNameCapitalized(leader)} led without a majority for ${ms} ms, and nobody replaced it, although ${formatServers(electors)} were up and connected.`;
   return { atMicros: since + boundMicros, entryId, because };
 }
 
@@ -123,12 +123,12 @@ function formatServers(servers: readonly Address[]): string {
  * majority, and with pre-vote it needs them twice.
  */
 function getDeadlineMicros({ parameters }: RaftView): Micros {
-  const timeoutMicros = microsOfMs(parameters.electionTimeoutMaxMs);
+  const timeoutMicros = msToMicros(parameters.electionTimeoutMaxMs);
   const loss = parameters.messageLossProbability;
   if (loss === 0) return LEADER_WITHIN_TIMEOUTS * timeoutMicros;
   const answered = getMajorityProbability((1 - loss) * (1 - loss), parameters.servers);
   const isElected = (1 - SPLIT_PROBABILITY) * answered * answered;
-  return Math.max(LEADER_WITHIN_TIMEOUTS, mostInARow(1 - isElected)) * timeoutMicros;
+  return Math.max(LEADER_WITHIN_TIMEOUTS, maxPlausibleStreak(1 - isElected)) * timeoutMicros;
 }
 
 /**
@@ -178,12 +178,12 @@ const FAULT_KINDS: readonly RaftEntryKind[] = [
  * While a majority answers the leader, no other server starts an election. With pre-vote, a server that is cut off does not
  * raise its term (DISS 9.6). Without it, the server comes back with a higher term, and the leader has to step down.
  */
-export const leaderUndisturbed: Watcher<LeaderUndisturbedState, ReplicatedQueue> = {
+export const leaderUndisturbed: Checker<LeaderUndisturbedState, ReplicatedQueue> = {
   id: 'leaderUndisturbed',
   title: 'A healthy leader stays',
   sentence:
     'While a majority answers the leader and nothing has failed for one election timeout, no server starts a new term.',
-  hears: [...FAULT_KINDS, 'electionStarted'],
+  entryKinds: [...FAULT_KINDS, 'electionStarted'],
   start: { lastFaultMicros: 0, lastCommandMicros: Number.NEGATIVE_INFINITY, broken: undefined, isExcused: false },
   step: (state, entry, view) => {
     if (state.broken !== undefined) return state;
@@ -211,7 +211,7 @@ function findDisruption(
   view: RaftView,
 ): Violation | undefined {
   const { parameters } = view;
-  const quietMicros = microsOfMs(parameters.electionTimeoutMaxMs);
+  const quietMicros = msToMicros(parameters.electionTimeoutMaxMs);
   if (entry.atMicros - state.lastFaultMicros < quietMicros) return undefined;
   const leader = leadersOf(view)
     .slice()
@@ -219,8 +219,8 @@ function findDisruption(
     .find((address) => hasRecentQuorum(view, address, entry.address));
   if (leader === undefined) return undefined;
   const isMember = isVoter(getProcess(view, 'server', leader)!.data!.configuration, entry.address);
-  const who = `${sentence(entry.address)}${isMember ? '' : ', which is no longer a member,'}`;
-  const because = `${who} starts term ${entry.data.term}, although ${inWords(leader)} leads and a majority answers it.`;
+  const who = `${formatServerNameCapitalized(entry.address)}${isMember ? '' : ', which is no longer a member,'}`;
+  const because = `${who} starts term ${entry.data.term}, although ${formatServerName(leader)} leads and a majority answers it.`;
   return { atMicros: entry.atMicros, entryId: entry.id, because };
 }
 
@@ -238,6 +238,6 @@ function hasRecentQuorum(view: RaftView, leader: Address, challenger: Address): 
       ? Number.POSITIVE_INFINITY
       : (leadership.progress.get(voter)?.heardSentMicros ?? Number.NEGATIVE_INFINITY),
   );
-  const timeoutMicros = microsOfMs(view.parameters.electionTimeoutMinMs);
+  const timeoutMicros = msToMicros(view.parameters.electionTimeoutMinMs);
   return readElapsed(process.clock, view.nowMicros) - since < timeoutMicros;
 }

@@ -2,11 +2,11 @@ import { type Entry, entriesFrom, entryAt, type Log, termAt } from '../protocol/
 import {
   type Acknowledged,
   committedAt,
-  type Known,
+  formatServerNameCapitalized,
+  type KnownEntry,
   type Observation,
   type RaftHistory,
   recordViolation,
-  sentence,
   withField,
 } from './history.ts';
 
@@ -25,7 +25,7 @@ export function checkLog(before: RaftHistory, observation: Observation): RaftHis
   const old = observation.before?.disk.log;
   let history = before;
   // Entries that were appended and compacted in the same event are already gone.
-  const from = Math.max(observation.agreedIndex, log.snapshotIndex) + 1;
+  const from = Math.max(observation.unchangedIndex, log.snapshotIndex) + 1;
   if (old !== undefined && from <= old.lastIndex) history = checkDeleted(history, observation, old, from);
   let previousTerm = termAt(log, from - 1) ?? 0;
   for (const added of entriesFrom(log, from, Number.MAX_SAFE_INTEGER)) {
@@ -33,7 +33,7 @@ export function checkLog(before: RaftHistory, observation: Observation): RaftHis
     previousTerm = added.term;
   }
   if (log.lastTerm > currentTerm) {
-    const because = `${sentence(observation.self)} has an entry of term ${log.lastTerm}, but is only in term ${currentTerm}.`;
+    const because = `${formatServerNameCapitalized(observation.self)} has an entry of term ${log.lastTerm}, but is only in term ${currentTerm}.`;
     history = recordViolation(history, 'termsInLogRise', observation.entry, because);
   }
   return history;
@@ -47,7 +47,7 @@ function checkDeleted(before: RaftHistory, observation: Observation, old: Log, f
     observation.before!.ledTerm === server.disk.currentTerm &&
     server.leadership !== undefined
   ) {
-    const because = `${sentence(self)} leads term ${server.disk.currentTerm} and has deleted its own entry ${from}.`;
+    const because = `${formatServerNameCapitalized(self)} leads term ${server.disk.currentTerm} and has deleted its own entry ${from}.`;
     history = recordViolation(history, 'leaderAppendOnly', entry, because);
   }
   for (let index = from; index <= old.lastIndex; index++) {
@@ -55,7 +55,7 @@ function checkDeleted(before: RaftHistory, observation: Observation, old: Log, f
     const committed = committedAt(history, index);
     if (committed === undefined) break;
     if (committed.entry.term !== termAt(old, index)) continue;
-    const because = `${sentence(self)} has deleted entry ${index} of term ${committed.entry.term}, which was committed.`;
+    const because = `${formatServerNameCapitalized(self)} has deleted entry ${index} of term ${committed.entry.term}, which was committed.`;
     history = recordViolation(history, 'committedNeverRewritten', entry, because);
     break;
   }
@@ -77,7 +77,7 @@ function checkAdded(before: RaftHistory, observation: Observation, added: Entry,
   const known = findByTerm(atIndex, added.term);
   let history = before;
   if (previousTerm > added.term) {
-    const because = `${sentence(self)} has entry ${added.index} of term ${added.term} after an entry of the newer term ${previousTerm}.`;
+    const because = `${formatServerNameCapitalized(self)} has entry ${added.index} of term ${added.term} after an entry of the newer term ${previousTerm}.`;
     history = recordViolation(history, 'termsInLogRise', entry, because);
   }
   if (known === undefined) {
@@ -88,22 +88,22 @@ function checkAdded(before: RaftHistory, observation: Observation, added: Entry,
     const isOwn = server.leadership !== undefined && server.disk.currentTerm === added.term;
     // Initial logs from the scenario contain entries from before the run.
     if (!isOwn && observation.before !== undefined) {
-      const because = `${sentence(self)} has entry ${added.index} of term ${added.term}, but no leader of that term has written it.`;
+      const because = `${formatServerNameCapitalized(self)} has entry ${added.index} of term ${added.term}, but no leader of that term has written it.`;
       history = recordViolation(history, 'leaderOwnsItsTerm', entry, because);
     }
     return history;
   }
-  if (known.previousTerm !== previousTerm || !isSame(known.entry, added)) {
+  if (known.previousTerm !== previousTerm || !isSameEntry(known.entry, added)) {
     const because = `Entry ${added.index} of term ${added.term} on ${self.replace('-', ' ')} differs from the same entry on another server, or the entry before it does.`;
     history = recordViolation(history, 'logMatching', entry, because);
   }
   return history;
 }
 
-const findByTerm = (known: readonly Known[], term: number) => known.find(({ entry }) => entry.term === term);
+const findByTerm = (known: readonly KnownEntry[], term: number) => known.find(({ entry }) => entry.term === term);
 
 /** Servers share entries by reference. Only entries that were read back from a disk need a deep comparison. */
-export function isSame(a: Entry, b: Entry): boolean {
+export function isSameEntry(a: Entry, b: Entry): boolean {
   return a === b || (a.term === b.term && JSON.stringify(a) === JSON.stringify(b));
 }
 
@@ -111,18 +111,18 @@ export function isSame(a: Entry, b: Entry): boolean {
  * Only one membership change at a time, and none before the leader has committed an entry of its term (DISS 4.1; Ongaro
  * 2015).
  */
-export function checkChange(before: RaftHistory, observation: Observation): RaftHistory {
+export function checkMembershipChange(before: RaftHistory, observation: Observation): RaftHistory {
   const { self, server, entry } = observation;
   const { configurationIndex, leadership, commitIndex, disk } = server;
   const old = observation.before;
   if (leadership === undefined || old === undefined || configurationIndex <= old.configurationIndex) return before;
   if (entryAt(disk.log, configurationIndex)?.term !== disk.currentTerm) return before;
   if (old.configurationIndex > commitIndex && entryAt(disk.log, old.configurationIndex) !== undefined) {
-    const because = `${sentence(self)} has started to change the members (entry ${configurationIndex}), but the change before it (entry ${old.configurationIndex}) is not committed yet.`;
+    const because = `${formatServerNameCapitalized(self)} has started to change the members (entry ${configurationIndex}), but the change before it (entry ${old.configurationIndex}) is not committed yet.`;
     return recordViolation(before, 'oneChangeAtATime', entry, because);
   }
   if (commitIndex < leadership.firstIndexOfTerm) {
-    const because = `${sentence(self)} has started to change the members before it committed anything in term ${disk.currentTerm}.`;
+    const because = `${formatServerNameCapitalized(self)} has started to change the members before it committed anything in term ${disk.currentTerm}.`;
     return recordViolation(before, 'oneChangeAtATime', entry, because);
   }
   return before;

@@ -8,7 +8,7 @@ import type { RaftProcess, RaftView } from '../types.ts';
 /**
  * Finds a majority that can elect a leader: its servers are healthy and pairwise connected. Undefined if there is none.
  */
-export function connectedMajority(view: RaftView): readonly Address[] | undefined {
+export function findConnectedMajority(view: RaftView): readonly Address[] | undefined {
   const rules = view.rules();
   // Slow links and pending message faults can disrupt an election.
   if (rules.some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return undefined;

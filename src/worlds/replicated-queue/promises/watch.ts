@@ -1,11 +1,18 @@
 import type { RaftDisk, Server } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView } from '../types.ts';
-import { checkBooted, checkMatch, checkSent, forgetMatches } from './answers.ts';
+import { checkMatchIndex, checkRecovery, checkSentMessage, forgetMatches } from './answers.ts';
 import { checkCommit } from './commitment.ts';
 import { checkElected } from './elections.ts';
-import { type Observation, type RaftHistory, recordViolation, type Seen, sentence, withField } from './history.ts';
+import {
+  formatServerNameCapitalized,
+  type LastServerState,
+  type Observation,
+  type RaftHistory,
+  recordViolation,
+  withField,
+} from './history.ts';
 import { checkReturned } from './jobs.ts';
-import { checkChange, checkLog, firstDifference } from './logs.ts';
+import { checkLog, checkMembershipChange, firstDifference } from './logs.ts';
 
 /** Entry kinds after which a server may have changed, or has sent a message. */
 export const CHECKED_KINDS: readonly RaftEntryKind[] = [
@@ -22,11 +29,11 @@ export const CHECKED_KINDS: readonly RaftEntryKind[] = [
 ];
 
 /** Checks one event for all invariants of the cluster at once. */
-export function watchRaft(history: RaftHistory, entry: RaftTraceEntry, view: RaftView): RaftHistory {
+export function checkRaftEvent(history: RaftHistory, entry: RaftTraceEntry, view: RaftView): RaftHistory {
   const self = entry.address;
   switch (entry.kind) {
     case 'messageSent':
-      return checkSent(history, entry, view);
+      return checkSentMessage(history, entry, view);
     case 'operationReturned':
       return checkReturned(history, entry);
     case 'stateEntered':
@@ -49,7 +56,7 @@ function observe(before: RaftHistory, entry: RaftTraceEntry, view: RaftView): Ra
   if (leadership !== undefined && entry.kind === 'messageDelivered') {
     const { kind } = entry.data.message;
     if (kind === 'appendEntriesReply' || kind === 'installSnapshotReply') {
-      history = checkMatch(history, server, entry, view);
+      history = checkMatchIndex(history, server, entry, view);
     }
   }
   const ledTerm = leadership === undefined ? 0 : disk.currentTerm;
@@ -63,7 +70,7 @@ function observe(before: RaftHistory, entry: RaftTraceEntry, view: RaftView): Ra
   const comparedIndex = Math.min(last?.comparedIndex ?? 0, agreedIndex);
   return checkChanged(
     history,
-    { entry, view, self, server, before: seen, agreedIndex, comparedIndex },
+    { entry, view, self, server, before: seen, unchangedIndex: agreedIndex, comparedIndex },
     isBoot,
     ledTerm,
   );
@@ -73,15 +80,15 @@ function checkChanged(before: RaftHistory, observation: Observation, isBoot: boo
   const { entry, self, server, before: seen, comparedIndex } = observation;
   const { disk, commitIndex } = server;
   let history = before;
-  if (isBoot) history = checkBooted(history, observation);
+  if (isBoot) history = checkRecovery(history, observation);
   if (seen !== undefined && disk.currentTerm < seen.disk.currentTerm) {
-    const because = `${sentence(self)} has gone back from term ${seen.disk.currentTerm} to term ${disk.currentTerm}.`;
+    const because = `${formatServerNameCapitalized(self)} has gone back from term ${seen.disk.currentTerm} to term ${disk.currentTerm}.`;
     history = recordViolation(history, 'termsNeverFall', entry, because);
   }
   // Check the election first, because the leader's first entry belongs to the term that it has just won.
   if (ledTerm > 0 && ledTerm !== seen?.ledTerm) history = checkElected(history, observation);
   if (seen === undefined || seen.disk.log !== disk.log) {
-    history = forgetMatches(checkChange(checkLog(history, observation), observation), observation);
+    history = forgetMatches(checkMembershipChange(checkLog(history, observation), observation), observation);
   }
   if (seen === undefined || seen.commitIndex !== commitIndex) history = checkCommit(history, observation);
   // Entries rewritten below the commit index are compared when the server applies them again, after a restart.
@@ -91,12 +98,12 @@ function checkChanged(before: RaftHistory, observation: Observation, isBoot: boo
 }
 
 /** The last index up to which a log has not changed. */
-function getUnchangedIndex(last: Seen | undefined, log: RaftDisk['log']): number {
+function getUnchangedIndex(last: LastServerState | undefined, log: RaftDisk['log']): number {
   if (last === undefined) return 0;
   return last.disk.log === log ? log.lastIndex : firstDifference(last.disk.log, log) - 1;
 }
 
-function toLastServerState(server: Server, ledTerm: number, comparedIndex: number): Seen {
+function toLastServerState(server: Server, ledTerm: number, comparedIndex: number): LastServerState {
   const { disk, commitIndex, lastApplied, configuration, configurationIndex } = server;
   return { disk, commitIndex, lastApplied, ledTerm, configuration, configurationIndex, comparedIndex };
 }
@@ -122,6 +129,6 @@ function checkRole(history: RaftHistory, entry: RaftTraceEntry<'stateEntered'>):
     history,
     'rolesFollowTheRules',
     entry,
-    `${sentence(entry.address)} has changed directly from ${from} to ${to}.`,
+    `${formatServerNameCapitalized(entry.address)} has changed directly from ${from} to ${to}.`,
   );
 }

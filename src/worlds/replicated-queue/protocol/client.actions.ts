@@ -1,5 +1,5 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { RaftEnv } from '../parameters.ts';
@@ -221,5 +221,5 @@ function scheduleNext(client: Client, env: RaftEnv): readonly Effect[] {
   }
   const share = nth === 1 ? parseAddress(address).number! / parameters.clients : 1;
   const gapMs = Math.max(MIN_INTERVAL_MS, parameters.operationIntervalMs * share);
-  return [{ kind: 'startTimer', name: 'operation', afterMicros: microsOfMs(gapMs) }];
+  return [{ kind: 'startTimer', name: 'operation', afterMicros: msToMicros(gapMs) }];
 }

@@ -1,4 +1,4 @@
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import type { Address, Json } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
@@ -60,7 +60,7 @@ export const NEW_CLIENT: Client = {
   latest: undefined,
 };
 
-export function copyClient(client: Client): Fresh<Client> {
+export function copyClient(client: Client): MutableCopy<Client> {
   return {
     asker: client.asker,
     waiting: client.waiting,

@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import { ruled } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruled.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { commitTo } from './apply.ts';
 import { afterConfigurationCommitted } from './configChange.ts';
@@ -56,7 +56,7 @@ function getCommitIndexByRule(
 ): LogIndex | undefined {
   const { voters, outgoing } = configuration;
   const says = (index: LogIndex, servers: readonly Address[]) =>
-    ruled(env, IS_COMMITTED, () => ({
+    askLearnerRule(env, IS_COMMITTED, () => ({
       entry: { copies: servers.filter((one) => getMatchIndex(one) >= index).length, term: termAt(disk.log, index)! },
       cluster: { servers: servers.length, term: disk.currentTerm },
     }));

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
@@ -128,5 +128,5 @@ export function giveUpOnSilentLearners(
 }
 
 function getMinElectionTimeoutMicros(env: RaftEnv): Micros {
-  return microsOfMs(env.parameters.electionTimeoutMinMs);
+  return msToMicros(env.parameters.electionTimeoutMinMs);
 }

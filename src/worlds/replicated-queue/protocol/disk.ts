@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { broadcastAppend } from './broadcast.ts';
 import { advanceCommit } from './commitment.ts';
@@ -20,7 +20,7 @@ export function completeWrite(server: Draft, env: RaftEnv, out: Output): Server 
 
 /** A hanging disk takes no write and reports no error. The writes, and all that depends on them, wait until it works again. */
 export function hangDisk(server: Server, forMs: number | undefined, out: Output): Server {
-  if (forMs !== undefined) out.now.push({ kind: 'startTimer', name: 'disk', afterMicros: microsOfMs(forMs) });
+  if (forMs !== undefined) out.now.push({ kind: 'startTimer', name: 'disk', afterMicros: msToMicros(forMs) });
   if (server.heldWrites !== undefined) return server;
   note(out, { kind: 'diskHung' });
   return { ...server, heldWrites: [] };

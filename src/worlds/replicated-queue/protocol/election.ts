@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import { ruled } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruled.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { isUpToDate } from './log.ts';
 import { configurationIn, initialConfiguration, isVoter, otherVoters } from './membership.ts';
@@ -81,8 +81,8 @@ export function receiveRequestVote(
   const { currentTerm, votedFor } = server.disk;
   const granted =
     !isStale &&
-    (ruled(env, GRANT_VOTE, () => createVoteQuestion(server, request, from)) ??
-      ruled(
+    (askLearnerRule(env, GRANT_VOTE, () => createVoteQuestion(server, request, from)) ??
+      askLearnerRule(
         env,
         CAST_VOTE,
         (): CastVoteQuestion => ({

@@ -1,5 +1,5 @@
 import { emptySmallMap } from '../../../kernel/smallMap.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
@@ -56,12 +56,12 @@ function startLeaderTimers(env: RaftEnv, out: Output): void {
 }
 
 function startHeartbeat(env: RaftEnv, out: Output): void {
-  const afterMicros = microsOfMs(env.parameters.heartbeatIntervalMs);
+  const afterMicros = msToMicros(env.parameters.heartbeatIntervalMs);
   out.now.push({ kind: 'startTimer', name: 'heartbeat', afterMicros });
 }
 
 function startQuorumCheck(env: RaftEnv, out: Output): void {
-  const afterMicros = microsOfMs(env.parameters.electionTimeoutMinMs);
+  const afterMicros = msToMicros(env.parameters.electionTimeoutMinMs);
   out.now.push({ kind: 'startTimer', name: 'quorum', afterMicros });
 }
 

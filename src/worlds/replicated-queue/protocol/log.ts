@@ -1,5 +1,5 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 
@@ -77,7 +77,7 @@ function copyLog({
   entries,
   shift,
   configuredUpTo,
-}: Log): Fresh<Log> {
+}: Log): MutableCopy<Log> {
   return { snapshotIndex, snapshotTerm, lastIndex, lastTerm, entries, shift, configuredUpTo };
 }
 

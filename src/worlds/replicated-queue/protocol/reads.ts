@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { broadcastAppend } from './broadcast.ts';
@@ -93,7 +93,7 @@ export function leaseEndMicros(server: Server, env: RaftEnv): number {
       ? Number.POSITIVE_INFINITY
       : (leadership.progress.get(voter)?.heardSentMicros ?? Number.NEGATIVE_INFINITY),
   );
-  const timeoutMicros = microsOfMs(parameters.electionTimeoutMinMs);
+  const timeoutMicros = msToMicros(parameters.electionTimeoutMinMs);
   return since + timeoutMicros / parameters.clockDriftBound;
 }
 

@@ -1,6 +1,6 @@
-import { VISIBILITY_RAN_OUT } from '../../../jobs/workItem.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
@@ -58,7 +58,7 @@ export const EMPTY_QUEUE: JobQueue = {
   positionsByKey: emptyMap(),
 };
 
-function copyQueue(queue: JobQueue): Fresh<JobQueue> {
+function copyQueue(queue: JobQueue): MutableCopy<JobQueue> {
   const { waiting, inFlight, nextVisibleMicros, done, deadLetters, positionsByKey } = queue;
   return { waiting, inFlight, nextVisibleMicros, done, deadLetters, positionsByKey };
 }
@@ -149,7 +149,7 @@ export function requeueExpired(queue: JobQueue, atMicros: Micros, maxReceiveCoun
     if (job.visibleAtMicros <= atMicros) due.push(job);
   });
   due.sort((a, b) => a.visibleAtMicros - b.visibleAtMicros || a.position - b.position);
-  return due.reduce((rest, job) => requeue(rest, job, VISIBILITY_RAN_OUT, maxReceiveCount), queue);
+  return due.reduce((rest, job) => requeue(rest, job, VISIBILITY_TIMEOUT_REASON, maxReceiveCount), queue);
 }
 
 /** The earliest time at which one of these jobs becomes visible; undefined if there are none. */
@@ -175,7 +175,7 @@ function requeue(queue: JobQueue, job: JobInFlight, reason: string, maxReceiveCo
   return next;
 }
 
-function withoutInFlight(queue: JobQueue, job: JobInFlight): Fresh<JobQueue> {
+function withoutInFlight(queue: JobQueue, job: JobInFlight): MutableCopy<JobQueue> {
   const next = copyQueue(queue);
   next.inFlight = queue.inFlight.delete(job.position);
   if (job.visibleAtMicros === queue.nextVisibleMicros) next.nextVisibleMicros = earliestVisible(next.inFlight);

@@ -1,4 +1,4 @@
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { commitTo } from './apply.ts';
@@ -119,7 +119,7 @@ export function createProgress(lastIndex: number): Progress {
 
 const NONE: readonly number[] = [];
 
-export function copyProgress(progress: Progress): Fresh<Progress> {
+export function copyProgress(progress: Progress): MutableCopy<Progress> {
   return {
     nextIndex: progress.nextIndex,
     matchIndex: progress.matchIndex,
@@ -152,7 +152,7 @@ export function createAppendEntries(server: Server, progress: Progress, limit: n
 export function recordReply(
   progress: Progress,
   reply: { readonly round: number; readonly sentMicros: number },
-): Fresh<Progress> {
+): MutableCopy<Progress> {
   const heard = copyProgress(progress);
   heard.heardRound = Math.max(progress.heardRound, reply.round);
   heard.heardSentMicros = Math.max(progress.heardSentMicros, reply.sentMicros);

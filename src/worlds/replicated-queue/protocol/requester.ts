@@ -1,7 +1,7 @@
 import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
-import { exhausted } from '../../../kernel/invariant.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
+import { assertNever } from '../../../kernel/invariant.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Effect } from '../../../kernel/types.ts';
 import type { Params, RaftEnv } from '../parameters.ts';
 import type { RequestFact, UnknownReason } from './facts.ts';
@@ -99,11 +99,11 @@ export function bootRequester(disk: RequesterDisk | undefined, env: RaftEnv): Re
   };
 }
 
-function copyRequester({ nextNumber, session, preferred, open }: Requester): Fresh<Requester> {
+function copyRequester({ nextNumber, session, preferred, open }: Requester): MutableCopy<Requester> {
   return { nextNumber, session, preferred, open };
 }
 
-function copyOperation(open: OpenOperation): Fresh<OpenOperation> {
+function copyOperation(open: OpenOperation): MutableCopy<OpenOperation> {
   return {
     number: open.number,
     operation: open.operation,
@@ -181,7 +181,7 @@ export function onReply(asker: Requester, reply: ClientReply, from: Address, env
       if (from !== open.to || open.isPausing) return { asker, effects: NO_EFFECTS };
       return handleRejection(asker, open, reply.status, reply.leader, env);
     default:
-      return exhausted(reply.status);
+      return assertNever(reply.status);
   }
 }
 
@@ -296,7 +296,7 @@ function backOff(asker: Requester, open: OpenOperation, times: number, env: Raft
     asker: withOpen(asker, paused),
     effects: [
       { kind: 'cancelTimer', name: `answer:${number}` },
-      { kind: 'startTimer', name: `again:${number}`, afterMicros: microsOfMs(getBackoffMs(times, env)) },
+      { kind: 'startTimer', name: `again:${number}`, afterMicros: msToMicros(getBackoffMs(times, env)) },
     ],
   };
 }
@@ -322,7 +322,7 @@ function sendRequest(asker: Requester, open: OpenOperation, env: RaftEnv): reado
   const timeoutMs = Math.max(MIN_TIMEOUT_MS, env.parameters.clientTimeoutMs);
   return [
     { kind: 'send', to, message },
-    { kind: 'startTimer', name: `answer:${number}`, afterMicros: microsOfMs(timeoutMs) },
+    { kind: 'startTimer', name: `answer:${number}`, afterMicros: msToMicros(timeoutMs) },
   ];
 }
 

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
@@ -60,7 +60,7 @@ export function receiveRequest(
     firstOpenNumber: request.firstOpenNumber,
     operation,
     atMicros: env.nowMicros,
-    visibilityTimeoutMicros: microsOfMs(parameters.visibilityTimeoutMs),
+    visibilityTimeoutMicros: msToMicros(parameters.visibilityTimeoutMs),
     maxReceiveCount: parameters.maxReceiveCount,
   };
   return advanceCommit(appendEntry(before, { kind: 'command', command }, env, out), env, out);

@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import { type RulePlace, yesOrNo } from '../../../machines/ruled.ts';
+import { booleanRuleHook, type RuleHook } from '../../../machines/ruled.ts';
 import type { LogIndex, Term } from './entry.ts';
 
 /** A candidate requests your vote for a term. A request from an older term is refused before your rule is asked. */
@@ -19,7 +19,7 @@ export type GrantVoteQuestion = {
   };
 };
 
-export const GRANT_VOTE: RulePlace<boolean> = yesOrNo('grantVote');
+export const GRANT_VOTE: RuleHook<boolean> = booleanRuleHook('grantVote');
 
 /**
  * The same question for a person who plays this server. It names the voter and the term, so that an answer can't apply
@@ -27,7 +27,7 @@ export const GRANT_VOTE: RulePlace<boolean> = yesOrNo('grantVote');
  */
 export type CastVoteQuestion = GrantVoteQuestion & { readonly voter: Address; readonly term: Term };
 
-export const CAST_VOTE: RulePlace<boolean> = yesOrNo('castVote');
+export const CAST_VOTE: RuleHook<boolean> = booleanRuleHook('castVote');
 
 /**
  * You are the leader. Is this entry committed, so that clients may be told? You are asked about your newest entry first, then
@@ -51,4 +51,4 @@ export type IsCommittedQuestion = {
   };
 };
 
-export const IS_COMMITTED: RulePlace<boolean> = yesOrNo('isCommitted');
+export const IS_COMMITTED: RuleHook<boolean> = booleanRuleHook('isCommitted');

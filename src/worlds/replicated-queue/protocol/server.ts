@@ -1,4 +1,4 @@
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import type { SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Effect, Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';
@@ -193,7 +193,7 @@ export type Server = {
  * The copy of a server that belongs to one event (see `createDraft`). Helpers may write the server's own fields into it;
  * everything below them (disk, log, leadership, configuration) is shared with earlier states and is replaced, never changed.
  */
-export type Draft = Fresh<Server>;
+export type Draft = MutableCopy<Server>;
 
 export function createDraft(server: Server): Draft {
   return {
@@ -215,7 +215,7 @@ export function createDraft(server: Server): Draft {
 }
 
 /** Copy-on-write: replaces the draft's disk with a copy, and returns it for writing. */
-export function editDisk(server: Draft): Fresh<RaftDisk> {
+export function editDisk(server: Draft): MutableCopy<RaftDisk> {
   const { currentTerm, votedFor, log, snapshot } = server.disk;
   const disk = { currentTerm, votedFor, log, snapshot };
   server.disk = disk;
@@ -223,7 +223,7 @@ export function editDisk(server: Draft): Fresh<RaftDisk> {
 }
 
 /** Copy-on-write: replaces the draft's leader state with a copy, and returns it for writing. */
-export function editLeadership(server: Draft): Fresh<Leadership> {
+export function editLeadership(server: Draft): MutableCopy<Leadership> {
   const known = server.leadership!;
   const leadership = {
     progress: known.progress,

@@ -1,5 +1,5 @@
 import { vectorOf } from '../../../kernel/chunkedVector.ts';
-import { exhausted } from '../../../kernel/invariant.ts';
+import { assertNever } from '../../../kernel/invariant.ts';
 import { dequeOf } from '../../../kernel/persistentDeque.ts';
 import { mapOf } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
@@ -33,7 +33,7 @@ export type SnapshotRow =
   | readonly ['idempotencyKey', key: string, position: number]
   | readonly ['value', key: string, value: number]
   | readonly ['session', session: number, client: Address, lastUsedIndex: number, firstOpenNumber: number]
-  | readonly ['reply', session: number, number: number, ...ResultFields];
+  | readonly ['reply', session: number, number, ...ResultFields];
 
 /** The whole state, row by row. Equal states give equal rows, however they came about. */
 export function toRows({ queue, values, sessions }: StateMachine): SnapshotRow[] {
@@ -102,7 +102,7 @@ export function fromRows(rows: readonly SnapshotRow[]): StateMachine {
         sessions.get(row[1])!.replies.push({ number: row[2], result: parseResult(row) });
         break;
       default:
-        exhausted(row);
+        assertNever(row);
     }
   }
   const held = mapOf(inFlight);
@@ -157,6 +157,6 @@ function parseResult(row: Extract<SnapshotRow, { 0: 'reply' }>): Result {
     case 'isSet':
       return { isSet: row[4], value: row[6] };
     default:
-      return exhausted(row);
+      return assertNever(row);
   }
 }

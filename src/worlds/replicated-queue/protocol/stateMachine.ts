@@ -1,4 +1,4 @@
-import { exhausted } from '../../../kernel/invariant.ts';
+import { assertNever } from '../../../kernel/invariant.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Json } from '../../../kernel/types.ts';
 import type { LogIndex } from './entry.ts';
@@ -56,7 +56,7 @@ export function applyCommand(machine: StateMachine, command: ClientCommand, inde
       return { machine: withSessions(next, rememberReply(next.sessions, use, result, index)), result };
     }
     default:
-      return exhausted(answer);
+      return assertNever(answer);
   }
 }
 
@@ -110,7 +110,7 @@ function performOperation(machine: StateMachine, command: ClientCommand, index: 
     case 'read':
       return performOnValues(machine, operation);
     default:
-      return exhausted(operation);
+      return assertNever(operation);
   }
 }
 
@@ -131,7 +131,7 @@ function performOnValues(
         result: { isSet: true, value: operation.value },
       };
     default:
-      return exhausted(operation);
+      return assertNever(operation);
   }
 }
 

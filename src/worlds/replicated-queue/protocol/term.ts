@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { Output } from './output.ts';
 import { type Draft, editDisk, type Server } from './server.ts';
@@ -9,7 +9,7 @@ export function restartElectionTimer(env: RaftEnv, out: Output): void {
   const minMs = parameters.electionTimeoutMinMs;
   const spanMs = Math.max(0, parameters.electionTimeoutMaxMs - minMs);
   const share = parameters.randomisesTimeout && spanMs > 0 ? env.random('electionTimeout') : 0;
-  out.now.push({ kind: 'startTimer', name: 'election', afterMicros: microsOfMs(minMs + share * spanMs) });
+  out.now.push({ kind: 'startTimer', name: 'election', afterMicros: msToMicros(minMs + share * spanMs) });
 }
 
 /** Changes to a higher term (DISS 3.3). In it, the server has not voted yet and knows no leader yet. */
@@ -26,5 +26,5 @@ export function adoptTerm(before: Server, term: number): Server {
 
 /** Whether the server has heard from a leader so recently that it should vote for nobody else (DISS 4.2.3, 9.6). */
 export function hasRecentLeader(server: Server, env: RaftEnv): boolean {
-  return env.elapsedMicros - server.leaderHeardMicros < microsOfMs(env.parameters.electionTimeoutMinMs);
+  return env.elapsedMicros - server.leaderHeardMicros < msToMicros(env.parameters.electionTimeoutMinMs);
 }

@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { sendAppend } from './broadcast.ts';
@@ -21,7 +21,7 @@ export function startTransfer(before: Server, to: Address, env: RaftEnv, out: Ou
   }
   if (leadership.transfer?.to === to) return before;
   note(out, { kind: 'transferStarted', to });
-  const afterMicros = microsOfMs(env.parameters.electionTimeoutMinMs);
+  const afterMicros = msToMicros(env.parameters.electionTimeoutMinMs);
   out.now.push({ kind: 'startTimer', name: 'transfer', afterMicros });
   const begun = { ...before, leadership: { ...leadership, transfer: { to, isTold: false } } };
   return maybeSendTimeoutNow(sendAppend(begun, to, false, env, out), to, out);

@@ -1,6 +1,6 @@
 import { attemptFails, TRANSIENT_REASON } from '../../../jobs/workItem.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { Operation } from './operations.ts';
@@ -65,7 +65,7 @@ export function startWork(worker: RaftWorker, { env }: Event): Result {
   return {
     effects: [
       { kind: 'note', fact: { kind: 'workStarted', jobId, position, receiveCount } },
-      { kind: 'startTimer', name: 'work', afterMicros: microsOfMs(workMs), work: true },
+      { kind: 'startTimer', name: 'work', afterMicros: msToMicros(workMs), work: true },
     ],
   };
 }
@@ -110,7 +110,7 @@ function applyUpdate(worker: RaftWorker, { asker, effects, ended }: RequestUpdat
   return { next: ended === undefined ? next : chooseNextPhase(next, ended, env), effects };
 }
 
-function chooseNextPhase(worker: Fresh<RaftWorker>, ended: EndedOperation, env: RaftEnv): RaftWorker {
+function chooseNextPhase(worker: MutableCopy<RaftWorker>, ended: EndedOperation, env: RaftEnv): RaftWorker {
   switch (ended.operation.op) {
     case 'register':
       return withPhase(worker, 'asking', env);
@@ -124,7 +124,7 @@ function chooseNextPhase(worker: Fresh<RaftWorker>, ended: EndedOperation, env: 
   }
 }
 
-function takeJob(worker: Fresh<RaftWorker>, job: Omit<HeldJob, 'fatedReason'>, env: RaftEnv): RaftWorker {
+function takeJob(worker: MutableCopy<RaftWorker>, job: Omit<HeldJob, 'fatedReason'>, env: RaftEnv): RaftWorker {
   const { jobId, position, receipt, receiveCount } = job;
   const fails = attemptFails(jobId, receiveCount, env.parameters.failureProbability, env);
   const fatedReason = fails ? TRANSIENT_REASON : undefined;

@@ -1,4 +1,4 @@
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import type { Params } from '../parameters.ts';
 import type { RequestFact, WorkFact } from './facts.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';
@@ -47,6 +47,6 @@ export const NEW_WORKER: RaftWorker = {
   failed: 0,
 };
 
-export function copyWorker({ asker, turn, held, leaving, succeeded, failed }: RaftWorker): Fresh<RaftWorker> {
+export function copyWorker({ asker, turn, held, leaving, succeeded, failed }: RaftWorker): MutableCopy<RaftWorker> {
   return { asker, turn, held, leaving, succeeded, failed };
 }

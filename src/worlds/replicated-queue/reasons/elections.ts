@@ -1,7 +1,7 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Band } from '../../../measures/measure.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { capital, moment, span, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftChronicle, RaftEntryKind, RaftReason, RaftRemedy, RaftTraceEntry } from '../types.ts';
 import {
@@ -25,10 +25,10 @@ import { leadsByNow, noMajority } from './majority.ts';
 type Election = RaftTraceEntry<'electionStarted'>;
 type When = { readonly atMicros: Micros };
 
-const spanBetween = (one: When, other: When): string => span((other.atMicros - one.atMicros) / 1_000);
+const spanBetween = (one: When, other: When): string => formatSpan((other.atMicros - one.atMicros) / 1_000);
 
 /** The silence that a server took for the end of its leader, with the last sign of it. */
-function afterSilence(text: string, election: RaftTraceEntry, run: RaftChronicle): Because {
+function afterSilence(text: string, election: RaftTraceEntry, run: RaftChronicle): ExplanationSentence {
   const sign = lastSign(election.address, run, election.id);
   if (sign === undefined) return because(text, election);
   const silence = { address: election.address, sinceMicros: sign.atMicros, untilMicros: election.atMicros };
@@ -43,17 +43,17 @@ function firstAsk(address: Address, term: number, run: RaftChronicle): Election 
 }
 
 /** The votes that counted, and how long they took. */
-function wonBy(elected: Elected, since: When, run: RaftChronicle): Because {
+function wonBy(elected: Elected, since: When, run: RaftChronicle): ExplanationSentence {
   const { voters, messages } = votesFor(elected, run);
   const others =
-    voters.length === 0 ? '' : ` and ${voters.length === 1 ? 'that' : 'those'} of ${them(voters, run.name)}`;
+    voters.length === 0 ? '' : ` and ${voters.length === 1 ? 'that' : 'those'} of ${formatProcesses(voters, run.name)}`;
   const text = `${run.nameFirst(elected.address)} had a majority ${spanBetween(since, elected)} later: its own vote${others}.`;
   return because(text, elected, ...messages);
 }
 
-const handedOver = (order: RaftTraceEntry<'transferStarted'>, run: RaftChronicle): Because =>
+const handedOver = (order: RaftTraceEntry<'transferStarted'>, run: RaftChronicle): ExplanationSentence =>
   because(
-    `${run.nameFirst(order.address)} was told to hand over to ${run.name(order.data.to)} ${moment(order)}.`,
+    `${run.nameFirst(order.address)} was told to hand over to ${run.name(order.data.to)} ${timeLink(order)}.`,
     order,
   );
 
@@ -67,8 +67,8 @@ export function electionStarted(election: Election, run: RaftChronicle): RaftRea
   const sign = lastSign(address, run, election.id);
   if (sign === undefined) {
     const reign = run.last('steppedDown', (one) => one.address === address && one.id < election.id);
-    const before = reign === undefined ? 'had not heard from a leader yet' : `had stepped down ${moment(reign)}`;
-    const text = `${name} ${before}, and its timer ran out ${moment(election)}.`;
+    const before = reign === undefined ? 'had not heard from a leader yet' : `had stepped down ${timeLink(reign)}`;
+    const text = `${name} ${before}, and its timer ran out ${timeLink(election)}.`;
     return { question, because: [because(text, election, reign)] };
   }
   const leader = sign.data.from;
@@ -99,13 +99,23 @@ export function electionStarted(election: Election, run: RaftChronicle): RaftRea
 }
 
 /** A server that was removed is the last to know. */
-const whyIgnored = (address: Address, leader: Address, run: RaftChronicle, untilId: number): Because | undefined =>
+const whyIgnored = (
+  address: Address,
+  leader: Address,
+  run: RaftChronicle,
+  untilId: number,
+): ExplanationSentence | undefined =>
   membersOf(leader, run, untilId).includes(address)
     ? undefined
     : because(`${run.nameFirst(address)} had been removed from the cluster, so nobody sent it heartbeats.`);
 
 /** Why a leader sends nothing: nothing would get through, or its clock is slow. */
-function whySilent(address: Address, leader: Address, run: RaftChronicle, untilId: number): Because | undefined {
+function whySilent(
+  address: Address,
+  leader: Address,
+  run: RaftChronicle,
+  untilId: number,
+): ExplanationSentence | undefined {
   const fault = hindrance(address, leader, run, untilId);
   const isOtherWay = fault?.kind === 'linkCut' && fault.data.bothWays !== true && fault.data.from === address;
   if (fault !== undefined && !isOtherWay) return run.fault(fault);
@@ -129,7 +139,7 @@ export function leaderElected(elected: Elected, run: RaftChronicle): RaftReason 
   const order = run.last('transferStarted', (one) => one.id < asked.id && one.data.to === address);
   if (asked.data.isTransfer && order !== undefined)
     return { question, because: [handedOver(order, run), wonBy(elected, order, run)] };
-  const text = `${run.nameFirst(address)}’s timer ran out ${moment(asked)}, and it asked for votes.`;
+  const text = `${run.nameFirst(address)}’s timer ran out ${timeLink(asked)}, and it asked for votes.`;
   return { question, because: [afterSilence(text, asked, run), wonBy(elected, asked, run)] };
 }
 
@@ -138,10 +148,13 @@ export function steppedDown(entry: RaftTraceEntry<'steppedDown'>, run: RaftChron
 }
 
 /** First what a leader noticed, then where that came from. */
-function steppingDown(entry: RaftTraceEntry<'steppedDown'>, run: RaftChronicle): readonly (Because | undefined)[] {
+function steppingDown(
+  entry: RaftTraceEntry<'steppedDown'>,
+  run: RaftChronicle,
+): readonly (ExplanationSentence | undefined)[] {
   const { address, data } = entry;
   const name = run.nameFirst(address);
-  const when = moment(entry);
+  const when = timeLink(entry);
   if (data.because === 'removed')
     return [because(`${name} was no longer a member of the cluster, and stepped down ${when}.`, entry)];
   if (data.because === 'quorumLost') {
@@ -169,7 +182,7 @@ const MISSED: { readonly [how: string]: string } = {
 };
 
 /** Where a newer term came from, although there was a leader. */
-function newerTerm(origin: Election, leader: Address, run: RaftChronicle): Because | undefined {
+function newerTerm(origin: Election, leader: Address, run: RaftChronicle): ExplanationSentence | undefined {
   const { address } = origin;
   const name = run.nameFirst(address);
   if (origin.data.isTransfer) {
@@ -179,7 +192,7 @@ function newerTerm(origin: Election, leader: Address, run: RaftChronicle): Becau
   const elected = run.first('leaderElected', (one) => one.address === address && termOf(one) === termOf(origin));
   if (elected !== undefined)
     return because(
-      `${name} had been elected in that term ${moment(elected)}.`,
+      `${name} had been elected in that term ${timeLink(elected)}.`,
       elected,
       ...votesFor(elected, run).messages,
     );
@@ -269,7 +282,7 @@ function heldBack(run: RaftChronicle, now: number): Pick<RaftReason, 'because' |
     const isLed = leader !== undefined && reignOf(leader, run, now) !== undefined && !hasMajority(leader, run, now);
     if (!isLed || hindrance(voter, leader, run, now) !== undefined || (sign?.id ?? 0) < refusal.id - 1_000) continue;
     const reached = reachedBy(leader, run, now).filter((one) => one !== leader);
-    const still = `${capital(them(reached, run.name))} still ${reached.length === 1 ? 'hears' : 'hear'} from ${run.name(leader)}`;
+    const still = `${capitalise(formatProcesses(reached, run.name))} still ${reached.length === 1 ? 'hears' : 'hear'} from ${run.name(leader)}`;
     return {
       because: [
         because(
@@ -292,7 +305,7 @@ function heldBack(run: RaftChronicle, now: number): Pick<RaftReason, 'because' |
 }
 
 /** Why a majority could no longer follow the last leader. */
-function lastOf(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] {
+function lastOf(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | undefined)[] {
   const { before } = gap;
   if (before === undefined) return [];
   const leader = before.address;
@@ -316,12 +329,12 @@ function lastOf(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] 
   switch (fault.kind) {
     case 'partitioned':
       return [
-        because(`${isOwn ? 'You split the network' : 'The network split'} ${moment(fault)}, and ${left}.`, fault),
+        because(`${isOwn ? 'You split the network' : 'The network split'} ${timeLink(fault)}, and ${left}.`, fault),
       ];
     case 'linkCut':
       return [
         because(
-          `${isOwn ? 'You broke links' : 'Links broke'} ${moment(fault)}, and ${left}.`,
+          `${isOwn ? 'You broke links' : 'Links broke'} ${timeLink(fault)}, and ${left}.`,
           ...run.all('linkCut', isThen),
         ),
       ];
@@ -330,7 +343,7 @@ function lastOf(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] 
   }
 }
 
-function inVain({ failed }: Gap, run: RaftChronicle): Because | undefined {
+function inVain({ failed }: Gap, run: RaftChronicle): ExplanationSentence | undefined {
   if (failed.length === 0) return undefined;
   const terms = [...new Set(failed.map(termOf))];
   const [first, last] = [Math.min(...terms), Math.max(...terms)];
@@ -341,7 +354,7 @@ function inVain({ failed }: Gap, run: RaftChronicle): Because | undefined {
   const isEqual =
     !run.setting('randomisesTimeout', id) ||
     run.setting('electionTimeoutMinMs', id) >= run.setting('electionTimeoutMaxMs', id);
-  const names = capital(them(rivals ?? candidatesIn(first), run.name));
+  const names = capitalise(formatProcesses(rivals ?? candidatesIn(first), run.name));
   const text =
     rivals === undefined
       ? `${names} asked for votes in ${lost}, but got no majority.`
@@ -352,7 +365,7 @@ function inVain({ failed }: Gap, run: RaftChronicle): Because | undefined {
 }
 
 /** How the next leader came to lead, as far as that has happened. */
-function nextIn(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] {
+function nextIn(gap: Gap, run: RaftChronicle): readonly (ExplanationSentence | undefined)[] {
   const { before, next, elections, failed, fromMicros, toMicros } = gap;
   const order =
     before && run.last('transferStarted', ({ id, address }) => address === before.address && id > before.id);
@@ -362,11 +375,11 @@ function nextIn(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] 
     if (asked?.data.isTransfer === true) return [wonBy(next, order ?? asked, run)];
     if (failed.length > 0 || asked === undefined || asked.atMicros < fromMicros) {
       const { voters, messages } = votesFor(next, run);
-      const text = `${name} won term ${termOf(next)} ${moment(next)}, with the votes of ${them(voters, run.name)}.`;
+      const text = `${name} won term ${termOf(next)} ${timeLink(next)}, with the votes of ${formatProcesses(voters, run.name)}.`;
       return [because(text, next, ...messages)];
     }
     const first = elections[0]?.address === next.address ? ' first' : '';
-    const later = before === undefined ? moment(asked) : `${spanBetween({ atMicros: fromMicros }, asked)} later`;
+    const later = before === undefined ? timeLink(asked) : `${spanBetween({ atMicros: fromMicros }, asked)} later`;
     return [afterSilence(`${name}’s timer ran out${first}, ${later}.`, asked, run), wonBy(next, asked, run)];
   }
   if (toMicros !== undefined) return [majorityAgain(toMicros, run)];
@@ -375,7 +388,7 @@ function nextIn(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] 
     return [because(`${run.nameFirst(successor.address)} waits for the votes of the others.`, successor)];
   const asked = elections.at(-1);
   if (asked !== undefined) {
-    const text = `${run.nameFirst(asked.address)}’s timer ran out ${moment(asked)}, and it waits for the votes of the others.`;
+    const text = `${run.nameFirst(asked.address)}’s timer ran out ${timeLink(asked)}, and it waits for the votes of the others.`;
     return [afterSilence(text, asked, run)];
   }
   if (before === undefined)
@@ -394,7 +407,7 @@ function nextIn(gap: Gap, run: RaftChronicle): readonly (Because | undefined)[] 
 }
 
 /** The last leader can be followed again. */
-function majorityAgain(toMicros: Micros, run: RaftChronicle): Because | undefined {
+function majorityAgain(toMicros: Micros, run: RaftChronicle): ExplanationSentence | undefined {
   const end = run.last(
     ['restarted', 'resumed', 'healed', 'linkMended', 'configurationChanged'],
     ({ atMicros }) => atMicros === toMicros,
@@ -403,7 +416,7 @@ function majorityAgain(toMicros: Micros, run: RaftChronicle): Because | undefine
   if (end === undefined || leader === undefined) return undefined;
   const isBack = end.kind === 'restarted' || end.kind === 'resumed';
   const what = isBack ? `${run.name(end.address)} was back` : MAJORITY_BACK[end.kind];
-  return because(`${run.nameFirst(leader.address)} had a majority again ${moment(end)}, when ${what}.`, end);
+  return because(`${run.nameFirst(leader.address)} had a majority again ${timeLink(end)}, when ${what}.`, end);
 }
 
 const MAJORITY_BACK: { readonly [Kind in RaftEntryKind]?: string } = {
@@ -455,7 +468,7 @@ function remediesFor({ before, failed, fromMicros, toMicros }: Gap, run: RaftChr
         const same = other.run.bands.find((one) => one.kind === 'nobody' && one.fromMicros === fromMicros);
         const [took, takes] = [toMicros - fromMicros, (same?.toMicros ?? Number.POSITIVE_INFINITY) - fromMicros];
         if (takes > took * WORTH_IT) return undefined;
-        return `${words} it would have taken ${span(takes / 1_000)} instead of ${span(took / 1_000)}.`;
+        return `${words} it would have taken ${formatSpan(takes / 1_000)} instead of ${formatSpan(took / 1_000)}.`;
       },
     });
   return remedies;

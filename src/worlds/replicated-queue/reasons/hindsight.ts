@@ -1,6 +1,6 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { capital, moment, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { capitalise, formatProcesses, timeLink } from '../../../telling/wording.ts';
 import type { Entry, LogIndex, RaftMessage, Term } from '../protocol/index.ts';
 import type { RaftChronicle, RaftTraceEntry } from '../types.ts';
 
@@ -105,7 +105,7 @@ export function newestFault(
   others: readonly Address[],
   run: RaftChronicle,
   now: number,
-): readonly Because[] {
+): readonly ExplanationSentence[] {
   const faults = others.flatMap((other) => {
     const fault = hindrance(address, other, run, now);
     return fault === undefined ? [] : [{ fault, other }];
@@ -117,11 +117,13 @@ export function newestFault(
   if (last === undefined) return [];
   const same = faults.filter(({ fault }) => fault.kind === 'linkCut' && fault.atMicros === last.atMicros);
   if (last.kind !== 'linkCut' || same.length < 2) return [run.fault(last)];
-  const links = `the links between ${run.name(address)} and ${them(
+  const links = `the links between ${run.name(address)} and ${formatProcesses(
     same.map(({ other }) => other),
     run.name,
   )}`;
-  const text = run.isOwn(last) ? `You broke ${links} ${moment(last)}.` : `${capital(links)} broke ${moment(last)}.`;
+  const text = run.isOwn(last)
+    ? `You broke ${links} ${timeLink(last)}.`
+    : `${capitalise(links)} broke ${timeLink(last)}.`;
   return [because(text, ...same.map(({ fault }) => fault))];
 }
 

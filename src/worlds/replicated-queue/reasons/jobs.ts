@@ -1,5 +1,5 @@
 import { because } from '../../../telling/chronicle.ts';
-import { moment, span } from '../../../telling/wording.ts';
+import { formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { WorkFact } from '../protocol/index.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
 
@@ -30,7 +30,7 @@ function twice(entry: Work, run: RaftChronicle): RaftReason | undefined {
   const question = `Why was job ${jobId} done twice?`;
   if (first.data.position === entry.data.position) {
     const hidden = run.story.parameters.visibilityTimeoutMs;
-    const text = `The queue heard nothing from ${run.name(first.address)} for ${span(hidden)}, and delivered job ${jobId} again.`;
+    const text = `The queue heard nothing from ${run.name(first.address)} for ${formatSpan(hidden)}, and delivered job ${jobId} again.`;
     return { question, because: [because(text, first, entry)] };
   }
   const asked = submitted(jobId, run);
@@ -57,12 +57,12 @@ function twice(entry: Work, run: RaftChronicle): RaftReason | undefined {
             asked,
           )
         : because(
-            `Job ${jobId} was in the queue, but the reply to ${client} got lost ${moment(lost)}.`,
+            `Job ${jobId} was in the queue, but the reply to ${client} got lost ${timeLink(lost)}.`,
             run.get(lost.data.messageId),
             lost,
           ),
       because(
-        `So ${client} asked again after ${span((again.atMicros - asked.atMicros) / 1_000)}, and the job was put into the queue a second time.`,
+        `So ${client} asked again after ${formatSpan((again.atMicros - asked.atMicros) / 1_000)}, and the job was put into the queue a second time.`,
         again,
         entry,
       ),
@@ -94,13 +94,13 @@ export const workStarted = (entry: Work, run: RaftChronicle): RaftReason =>
 export const workSucceeded = (entry: Work, run: RaftChronicle): RaftReason =>
   twice(entry, run) ?? {
     question: `What became of job ${jobOf(entry)}?`,
-    because: [because(`${run.nameFirst(entry.address)} finished it ${moment(entry)}.`, entry)],
+    because: [because(`${run.nameFirst(entry.address)} finished it ${timeLink(entry)}.`, entry)],
   };
 
 export const workFailed = (entry: Work, run: RaftChronicle): RaftReason => ({
   question: `What became of job ${jobOf(entry)}?`,
   because: [
-    because(`${run.nameFirst(entry.address)} failed it ${moment(entry)}, by chance.`, entry),
+    because(`${run.nameFirst(entry.address)} failed it ${timeLink(entry)}, by chance.`, entry),
     because(
       entry.data.receiveCount === run.story.parameters.maxReceiveCount
         ? 'That was its last delivery, so it goes to the dead-letter queue.'
@@ -125,12 +125,12 @@ export function inQueue(returned: RaftTraceEntry, jobId: number, run: RaftChroni
   const work = run.first('workStarted', isAbout(jobId));
   const next =
     work !== undefined
-      ? `${run.nameFirst(work.address)} took it ${moment(work)}.`
+      ? `${run.nameFirst(work.address)} took it ${timeLink(work)}.`
       : run.story.parameters.workers === 0
         ? 'There are no workers here, so it stays there.'
         : 'No worker has taken it yet.';
-  const text = `It is in the queue: ${run.name(returned.address)} was told so ${moment(returned)}.`;
-  const past = `${run.nameFirst(returned.address)} was told ${moment(returned)} that it is in the queue.`;
+  const text = `It is in the queue: ${run.name(returned.address)} was told so ${timeLink(returned)}.`;
+  const past = `${run.nameFirst(returned.address)} was told ${timeLink(returned)} that it is in the queue.`;
   return {
     question: `Where is job ${jobId}?`,
     because: [because(work === undefined ? text : past, returned), because(next, work)],

@@ -1,9 +1,9 @@
 import type { Address } from '../../../kernel/types.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { capital, moment, span, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import { ruleParameters } from '../parameters.ts';
 import { CAST_VOTE, GRANT_VOTE, IS_COMMITTED } from '../protocol/rules.ts';
-import { asked } from '../requests.ts';
+import { summarizeOperation } from '../requests.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import {
   arrived,
@@ -27,7 +27,9 @@ function contentOf(written: RaftTraceEntry, run: RaftChronicle): string | undefi
   const request = getCause(written, run)?.data.message;
   if (request?.kind !== 'request') return undefined;
   const { op } = request.operation;
-  return op === 'submit' || op === 'write' || op === 'compareAndSet' ? asked(request.operation) : undefined;
+  return op === 'submit' || op === 'write' || op === 'compareAndSet'
+    ? summarizeOperation(request.operation)
+    : undefined;
 }
 
 /** Why a server deleted entries: they were never committed, and a new leader has others there. */
@@ -55,7 +57,7 @@ export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run:
   }
   const commit = commitOf(from, old.term, run, entry.causeId);
   if (commit !== undefined) {
-    const text = `${run.nameFirst(commit.address)} had called entry ${from} committed ${moment(commit)}, but ${leader ? run.name(leader.address) : 'the leader'} was elected without it.`;
+    const text = `${run.nameFirst(commit.address)} had called entry ${from} committed ${timeLink(commit)}, but ${leader ? run.name(leader.address) : 'the leader'} was elected without it.`;
     return { question, because: [because(text, commit, leader), rest] };
   }
   const by = written.address;
@@ -68,8 +70,8 @@ export function entriesDiscarded(entry: RaftTraceEntry<'entriesDiscarded'>, run:
       : `A majority got ${content} only after its term was over, and that doesn’t make it committed.`;
     return { question, because: [because(text, written), rest] };
   }
-  const only = copies.length === 0 ? 'nobody copied it' : `only ${them(copies, run.name)} copied it`;
-  const text = `${run.nameFirst(by)} wrote ${content} ${moment(written)}, but ${only}: no majority, so it was never committed.`;
+  const only = copies.length === 0 ? 'nobody copied it' : `only ${formatProcesses(copies, run.name)} copied it`;
+  const text = `${run.nameFirst(by)} wrote ${content} ${timeLink(written)}, but ${only}: no majority, so it was never committed.`;
   return { question, because: [because(text, written), ...whatKept(written, entry, run), rest] };
 }
 
@@ -78,11 +80,11 @@ function whatKept(
   written: RaftTraceEntry<'entryAppended'>,
   deleted: RaftTraceEntry,
   run: RaftChronicle,
-): readonly Because[] {
+): readonly ExplanationSentence[] {
   const { address, data } = written;
   const rival = leaderAt(run, written.id);
   if (rival !== undefined && rival.address !== address) {
-    const text = `${run.nameFirst(rival.address)} had been elected ${moment(rival)}, and ${run.name(address)} didn’t know that yet.`;
+    const text = `${run.nameFirst(rival.address)} had been elected ${timeLink(rival)}, and ${run.name(address)} didn’t know that yet.`;
     return [because(text, rival)];
   }
   const lost = run.all('messageDropped', (one) => {
@@ -115,7 +117,7 @@ export function committed(entry: RaftTraceEntry<'committed'>, run: RaftChronicle
   );
   const first = new Map(replies.toReversed().map((one) => [one.data.from, one]));
   if (first.size === 0) return undefined;
-  const confirmed = `${capital(them([...first.keys()], run.name))} confirmed it`;
+  const confirmed = `${capitalise(formatProcesses([...first.keys()], run.name))} confirmed it`;
   const text = isRuled(run, IS_COMMITTED)
     ? `${confirmed}, and the rule said that this was enough.`
     : `${confirmed}: with ${run.name(address)}, that is a majority.`;
@@ -160,7 +162,7 @@ export function messageSent(entry: RaftTraceEntry<'messageSent'>, run: RaftChron
     const sign = lastSign(address, run, id);
     const agoMs = sign === undefined ? Number.POSITIVE_INFINITY : (entry.atMicros - sign.atMicros) / 1_000;
     if (sign !== undefined && agoMs < run.story.parameters.electionTimeoutMinMs) {
-      const text = `${name} had heard from ${run.name(sign.data.from)}, its leader, only ${span(agoMs)} before.`;
+      const text = `${name} had heard from ${run.name(sign.data.from)}, its leader, only ${formatSpan(agoMs)} before.`;
       return { question, because: [because(text, entry, run.get(sign.causeId))] };
     }
   }
@@ -191,5 +193,5 @@ export function messageDropped(entry: RaftTraceEntry<'messageDropped'>, run: Raf
   if (fault !== undefined) return { question, because: [run.fault(fault)] };
   const text =
     data.reason === 'byHand' ? 'It was dropped on purpose' : `It got lost by chance, as some messages do in this run`;
-  return { question, because: [because(`${text}, ${moment(entry)}.`, entry)] };
+  return { question, because: [because(`${text}, ${timeLink(entry)}.`, entry)] };
 }

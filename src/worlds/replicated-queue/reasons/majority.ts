@@ -1,8 +1,8 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
 import type { Band } from '../../../measures/measure.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { ending, obstacle } from '../../../telling/obstacles.ts';
-import { capital, later, moment, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { createObstacle, toRemedy } from '../../../telling/obstacles.ts';
+import { capitalise, formatDelay, formatProcesses, timeLink } from '../../../telling/wording.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, ReplicatedQueue } from '../types.ts';
 import { between, bodyAt, type Fault, isServer, membersOf, reachedBy, termOf } from './hindsight.ts';
@@ -34,8 +34,8 @@ export function noMajority(
     ],
     // Whoever is down is brought back first: the network may be split for a reason.
     remedies: faults.map((fault) => {
-      const inTheWay = obstacle(fault, run);
-      return ending<ReplicatedQueue>(inTheWay, leadsSooner(inTheWay.label, run.untilMicros));
+      const inTheWay = createObstacle(fault, run);
+      return toRemedy<ReplicatedQueue>(inTheWay, leadsSooner(inTheWay.label, run.untilMicros));
     }),
   };
 }
@@ -50,7 +50,13 @@ function faultsAmong(members: readonly Address[], run: RaftChronicle, now: numbe
 
 const newestFirst = (faults: readonly Fault[]) => faults.toSorted((one, other) => other.id - one.id);
 
-function tooFew(best: Address, members: readonly Address[], run: RaftChronicle, now: number, isOver: boolean): Because {
+function tooFew(
+  best: Address,
+  members: readonly Address[],
+  run: RaftChronicle,
+  now: number,
+  isOver: boolean,
+): ExplanationSentence {
   const count = reachedBy(best, run, now).length;
   const needed = `${majorityOf(members.length)} ${isOver ? 'were' : 'are'} needed`;
   if (count === 1)
@@ -60,30 +66,30 @@ function tooFew(best: Address, members: readonly Address[], run: RaftChronicle, 
 }
 
 /** "Server 1 crashed at 0.7 s, and the network split at 1.5 s." */
-function inWords(faults: readonly Fault[], run: RaftChronicle, isOver: boolean): Because | undefined {
+function inWords(faults: readonly Fault[], run: RaftChronicle, isOver: boolean): ExplanationSentence | undefined {
   const ofKind = (kind: Fault['kind']) => faults.filter((one) => one.kind === kind);
   const [crashed, paused, split, cut] = [ofKind('crashed'), ofKind('paused'), ofKind('partitioned'), ofKind('linkCut')];
   const only = faults.length === 1 ? run.fault(faults[0]!) : undefined;
   if (only !== undefined) return only;
   const who = (some: readonly Fault[]) =>
-    them(
+    formatProcesses(
       some.map(({ address }) => address),
       run.name,
     );
   const parts = [
-    crashed.length === 1 && `${who(crashed)} crashed ${moment(crashed[0]!)}`,
+    crashed.length === 1 && `${who(crashed)} crashed ${timeLink(crashed[0]!)}`,
     crashed.length > 1 && `${who(crashed)} ${isOver ? 'were' : 'are'} down`,
     paused.length > 0 && `${who(paused)} ${isOver || paused.length > 1 ? (isOver ? 'had been' : 'are') : 'is'} paused`,
-    split.length > 0 && `the network split ${moment(split.at(-1)!)}`,
-    cut.length > 0 && `${cut.length === 1 ? 'a link' : 'links'} broke ${moment(newestFirst(cut)[0]!)}`,
+    split.length > 0 && `the network split ${timeLink(split.at(-1)!)}`,
+    cut.length > 0 && `${cut.length === 1 ? 'a link' : 'links'} broke ${timeLink(newestFirst(cut)[0]!)}`,
   ].filter((part) => part !== false);
   const [last = '', ...before] = parts.toReversed();
   const text = before.length === 0 ? last : `${before.toReversed().join(', ')}, and ${last}`;
-  return faults.length === 0 ? undefined : because(`${capital(text)}.`, ...faults);
+  return faults.length === 0 ? undefined : because(`${capitalise(text)}.`, ...faults);
 }
 
 /** A new member that raised the majority. */
-function raisedBy(best: Address, run: RaftChronicle, now: number): Because | undefined {
+function raisedBy(best: Address, run: RaftChronicle, now: number): ExplanationSentence | undefined {
   const members = membersOf(best, run, now);
   const change = run.last('configurationChanged', ({ id, data }) => id <= now && data.voters.join() === members.join());
   if (change === undefined) return undefined;
@@ -93,7 +99,7 @@ function raisedBy(best: Address, run: RaftChronicle, now: number): Because | und
   if (added.length === 0 || reached < majorityOf(before.length)) return undefined;
   const needed = `${majorityOf(members.length)} of ${members.length} votes are needed`;
   return because(
-    `${capital(them(added, run.name))} became a member ${moment(change)}, and since then ${needed}.`,
+    `${capitalise(formatProcesses(added, run.name))} became a member ${timeLink(change)}, and since then ${needed}.`,
     change,
   );
 }
@@ -109,7 +115,7 @@ export const leadsSooner =
     const without = leadingFrom(asItIs(), sinceMicros)?.fromMicros ?? Number.POSITIVE_INFINITY;
     const leader = next && other.last('leaderElected', (one) => termOf(one) === next.term);
     if (next === undefined || leader === undefined || next.fromMicros > without - 50_000) return undefined;
-    return `${label}, and ${other.name(leader.address)} leads ${later((next.fromMicros - sinceMicros) / 1_000)}.`;
+    return `${label}, and ${other.name(leader.address)} leads ${formatDelay((next.fromMicros - sinceMicros) / 1_000)}.`;
   };
 
 /** There a majority follows a leader by now. */

@@ -1,6 +1,6 @@
 import type { Address } from '../../../kernel/types.ts';
-import { type Because, type Broken, because } from '../../../telling/chronicle.ts';
-import { moment, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence, type RecordedViolation } from '../../../telling/chronicle.ts';
+import { formatProcesses, timeLink } from '../../../telling/wording.ts';
 import { MAY_BREAK } from '../mayBreak.ts';
 import type { Params } from '../parameters.ts';
 import { ruleParameters } from '../parameters.ts';
@@ -24,7 +24,7 @@ import { outdatedRead } from './requests.ts';
 /** A rule of Raft that is switched off. */
 type Rule = {
   /** The last time that it made a difference. `untilId`: what the entry that broke the promise led to at once. */
-  readonly lapse: (run: RaftChronicle, untilId: number, breaking: RaftTraceEntry) => Because | undefined;
+  readonly lapse: (run: RaftChronicle, untilId: number, breaking: RaftTraceEntry) => ExplanationSentence | undefined;
   /** The promise that is the rule itself, and what can follow when it is broken. */
   readonly itself?: { readonly promise: string; readonly danger: string };
 };
@@ -40,7 +40,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
         return run.first('entryAppended', isOwn) === undefined;
       });
       if (commit === undefined) return undefined;
-      const text = `${run.nameFirst(commit.address)} counted copies of entry ${commit.data.to}, of an older term, and called it committed ${moment(commit)}.`;
+      const text = `${run.nameFirst(commit.address)} counted copies of entry ${commit.data.to}, of an older term, and called it committed ${timeLink(commit)}.`;
       return because(text, commit);
     },
     itself: {
@@ -63,7 +63,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       const first = second && run.last(kinds, before(second));
       if (second === undefined || first === undefined) return undefined;
       const restart = run.last('restarted', (one) => one.address === second.address && one.id < second.id);
-      const text = `${run.nameFirst(second.address)} voted for ${them([candidateOf(first), candidateOf(second)], run.name)} in term ${termOf(second)}: it forgot the first vote when it restarted.`;
+      const text = `${run.nameFirst(second.address)} voted for ${formatProcesses([candidateOf(first), candidateOf(second)], run.name)} in term ${termOf(second)}: it forgot the first vote when it restarted.`;
       return because(text, first, restart, second);
     },
     itself: {
@@ -88,7 +88,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       const said = crash && unsafe(crash);
       if (said === undefined) return undefined;
       const what = said.data.message.kind === 'requestVoteReply' ? 'given its vote' : 'confirmed entries';
-      const text = `${run.nameFirst(said.address)} had ${what}, and crashed ${moment(crash!)} before that was on its disk.`;
+      const text = `${run.nameFirst(said.address)} had ${what}, and crashed ${timeLink(crash!)} before that was on its disk.`;
       return because(text, said, crash);
     },
     itself: {
@@ -123,7 +123,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
       });
       if (obeyed === undefined) return undefined;
       const term = getOwnTerm(obeyed.data.message);
-      const text = `${run.nameFirst(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${moment(obeyed)}.`;
+      const text = `${run.nameFirst(obeyed.address)}, already in term ${own(obeyed)}, obeyed ${run.name(obeyed.data.from)}, the leader of term ${term}, ${timeLink(obeyed)}.`;
       return because(text, obeyed, run.get(obeyed.causeId));
     },
   },
@@ -134,7 +134,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
         return reign !== undefined && !hasCommittedOwn(reign, one.id, run);
       });
       if (change === undefined) return undefined;
-      const text = `${run.nameFirst(change.address)} changed the members too early, ${moment(change)}: two majorities can then have no common member.`;
+      const text = `${run.nameFirst(change.address)} changed the members too early, ${timeLink(change)}: two majorities can then have no common member.`;
       return because(text, change);
     },
     itself: { promise: 'oneChangeAtATime', danger: 'Then there can be two majorities that have no member in common.' },
@@ -163,7 +163,7 @@ const RULES: { readonly [Name in keyof Params]?: Rule } = {
 };
 
 const capitalOf = (addresses: readonly Address[], run: RaftChronicle): string => {
-  const names = them(addresses, run.name);
+  const names = formatProcesses(addresses, run.name);
   return names.charAt(0).toUpperCase() + names.slice(1);
 };
 
@@ -201,7 +201,7 @@ function hasCommittedOwn(reign: Elected, beforeId: number, run: RaftChronicle): 
 }
 
 /** A server whose disk was wiped came back, and had forgotten what others rely on. One that voted for the new leader says most. */
-function forgotten(run: RaftChronicle, untilId: number): Because | undefined {
+function forgotten(run: RaftChronicle, untilId: number): ExplanationSentence | undefined {
   const isBack = (wipe: RaftTraceEntry) =>
     wipe.id <= untilId &&
     run.last('restarted', ({ address, id }) => address === wipe.address && id > wipe.id) !== undefined;
@@ -212,11 +212,11 @@ function forgotten(run: RaftChronicle, untilId: number): Because | undefined {
   const wipe = vote ?? wipes.at(-1);
   if (wipe === undefined) return undefined;
   const then = vote ? 'so it voted without knowing what it had confirmed' : 'and it forgot what it had confirmed';
-  return because(`The disk of ${run.name(wipe.address)} was wiped ${moment(wipe)}, ${then}.`, wipe, elected);
+  return because(`The disk of ${run.name(wipe.address)} was wiped ${timeLink(wipe)}, ${then}.`, wipe, elected);
 }
 
 /** Why a promise is broken: what happened, and the rule that would have prevented it. */
-export function promise(broken: Broken, run: RaftChronicle): Pick<RaftReason, 'because'> | undefined {
+export function promise(broken: RecordedViolation, run: RaftChronicle): Pick<RaftReason, 'because'> | undefined {
   const entry = run.get(broken.entryId);
   if (entry === undefined) return undefined;
   if (broken.id === 'leaderWithin') return noLeader(run, broken.atMicros);

@@ -1,12 +1,20 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { moment, span } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { Params } from '../parameters.ts';
 import type { Operation } from '../protocol/index.ts';
 import { IS_COMMITTED } from '../protocol/rules.ts';
-import { asked, getKey, getReturnedValue, getWrittenValue, invocationOf, newerThan, operationOf } from '../requests.ts';
+import {
+  findInvocation,
+  findMissedWrite,
+  findOperation,
+  getKey,
+  getReturnedValue,
+  getWrittenValue,
+  summarizeOperation,
+} from '../requests.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
-import { inWords } from '../words.ts';
+import { formatOperation } from '../words.ts';
 import {
   commitOf,
   getCause,
@@ -34,9 +42,9 @@ const isSame = (one: Operation, other: Operation): boolean => JSON.stringify(one
 
 /** What somebody wants from the cluster, as the rest of "Client 1 wants …". */
 function wish(operation: Operation): string {
-  if (operation.op === 'submit') return `${asked(operation)} in the queue`;
-  if (operation.op === 'write' || operation.op === 'compareAndSet') return `${asked(operation)} written`;
-  return `to ${inWords(operation)}`;
+  if (operation.op === 'submit') return `${summarizeOperation(operation)} in the queue`;
+  if (operation.op === 'write' || operation.op === 'compareAndSet') return `${summarizeOperation(operation)} written`;
+  return `to ${formatOperation(operation)}`;
 }
 
 /** The last time that somebody sent this request. */
@@ -52,7 +60,12 @@ const lastSent = (invoked: RequestTraceEntry, run: RaftChronicle, untilId: numbe
   });
 
 /** What became of a request without an answer. `isOver`: its sender waits no longer. */
-function fateOf(sent: Sent, run: RaftChronicle, untilId: number, isOver = false): readonly (Because | undefined)[] {
+function fateOf(
+  sent: Sent,
+  run: RaftChronicle,
+  untilId: number,
+  isOver = false,
+): readonly (ExplanationSentence | undefined)[] {
   const { address } = sent;
   const to = sent.data.to;
   const name = run.nameFirst(to);
@@ -67,10 +80,10 @@ function fateOf(sent: Sent, run: RaftChronicle, untilId: number, isOver = false)
   if (lost !== undefined) {
     const crash = lostTo(lost, run);
     const isDown = crash?.kind === 'crashed';
-    const end = isDown ? `which had crashed ${moment(crash)}` : 'and got lost on the way';
+    const end = isDown ? `which had crashed ${timeLink(crash)}` : 'and got lost on the way';
     const { clientTimeoutMs, delivery } = run.story.parameters;
     const then = delivery === 'atMostOnce' ? 'gives up' : 'asks another server';
-    const next = `After ${span(clientTimeoutMs)} without an answer, ${run.name(address)} ${then}.`;
+    const next = `After ${formatSpan(clientTimeoutMs)} without an answer, ${run.name(address)} ${then}.`;
     return [
       because(`Its request went to ${run.name(to)}, ${end}.`, sent, lost, isDown ? crash : undefined),
       isDown ? undefined : faultOf(lost),
@@ -100,7 +113,7 @@ function fateOf(sent: Sent, run: RaftChronicle, untilId: number, isOver = false)
     const dropped = run.last('messageDropped', ({ id, data }) => data.messageId === reply.id && id <= untilId);
     if (dropped !== undefined)
       return [
-        because(`${name} answered, but the reply got lost ${moment(dropped)}.`, reply, dropped),
+        because(`${name} answered, but the reply got lost ${timeLink(dropped)}.`, reply, dropped),
         faultOf(dropped),
       ];
     const text = isOver ? 'had answered, but its reply was still' : 'has answered, and its reply is';
@@ -122,7 +135,7 @@ function fateOf(sent: Sent, run: RaftChronicle, untilId: number, isOver = false)
   return [because(text, sent)];
 }
 
-function ifNobodyLed({ run }: RaftChronicle, atMicros: Micros): Because | undefined {
+function ifNobodyLed({ run }: RaftChronicle, atMicros: Micros): ExplanationSentence | undefined {
   const gap = run.bands.find(
     ({ kind, fromMicros, toMicros }) =>
       kind === 'nobody' && fromMicros <= atMicros && atMicros < (toMicros ?? Number.POSITIVE_INFINITY),
@@ -155,12 +168,12 @@ export function ofAsker(address: Address, run: RaftChronicle, atMicros: Micros):
       last === undefined
         ? `${name} has not asked for anything yet.`
         : isEmpty
-          ? `The queue was empty when ${run.name(address)} last asked for a job, ${moment(last)}.`
-          : `${name} got its last answer ${moment(last)}, and has not asked for anything since.`;
+          ? `The queue was empty when ${run.name(address)} last asked for a job, ${timeLink(last)}.`
+          : `${name} got its last answer ${timeLink(last)}, and has not asked for anything since.`;
     return { question, because: [because(text, last)] };
   }
   const operation = open.data.operation;
-  const waited = span((atMicros - open.atMicros) / 1_000);
+  const waited = formatSpan((atMicros - open.atMicros) / 1_000);
   return {
     question,
     because: [
@@ -175,11 +188,11 @@ export function operationUnknown(
   entry: RaftTraceEntry<'operationUnknown'>,
   run: RaftChronicle,
 ): RaftReason | undefined {
-  const invoked = invocationOf(entry, run.story);
+  const invoked = findInvocation(entry, run.story);
   const sent = invoked && lastSent(invoked, run, entry.id);
   if (invoked === undefined || sent === undefined) return undefined;
   const wanted = wish(invoked.data.operation);
-  const took = span((entry.atMicros - invoked.atMicros) / 1_000);
+  const took = formatSpan((entry.atMicros - invoked.atMicros) / 1_000);
   const isTold = entry.data.because !== 'noAnswer';
   const end = isTold ? `was told after ${took} that the outcome is unknown` : `gave up after ${took} without an answer`;
   const [fate, fault] = fateOf(sent, run, isTold ? entry.id : entry.id - 1, true);
@@ -194,7 +207,7 @@ export function operationUnknown(
 }
 
 /** What really became of a request, if it ever came into a log. */
-function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): Because | undefined {
+function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): ExplanationSentence | undefined {
   const written = run.last('entryAppended', (one) => {
     const cause = getCause(one, run)?.data;
     return (
@@ -208,7 +221,7 @@ function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): Because | unde
     });
     const isLost = (one: RaftTraceEntry) =>
       run.last('messageDropped', ({ data }) => data.messageId === one.id) !== undefined;
-    const isRead = operationOf(entry, run.story)?.op === 'read';
+    const isRead = findOperation(entry, run.story)?.op === 'read';
     return tries.every(isLost) && !isRead
       ? because('No server ever got it, so nothing came of it.', ...tries)
       : undefined;
@@ -216,7 +229,7 @@ function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): Because | unde
   const index = written.data.index;
   const commit = commitOf(index, termOf(written), run, Number.POSITIVE_INFINITY);
   if (commit !== undefined)
-    return because(`The request was carried out all the same: it was committed ${moment(commit)}.`, written, commit);
+    return because(`The request was carried out all the same: it was committed ${timeLink(commit)}.`, written, commit);
   const deleted = run.first(
     'entriesDiscarded',
     ({ id, address, data }) => address === written.address && id > written.id && data.from <= index,
@@ -224,7 +237,7 @@ function outcomeOf(entry: RequestTraceEntry, run: RaftChronicle): Because | unde
   return (
     deleted &&
     because(
-      `Its entry was never committed: ${run.name(deleted.address)} deleted it ${moment(deleted)}.`,
+      `Its entry was never committed: ${run.name(deleted.address)} deleted it ${timeLink(deleted)}.`,
       written,
       deleted,
     )
@@ -235,14 +248,14 @@ export function operationRetried(
   entry: RaftTraceEntry<'operationRetried'>,
   run: RaftChronicle,
 ): RaftReason | undefined {
-  const invoked = invocationOf(entry, run.story);
+  const invoked = findInvocation(entry, run.story);
   const sent = invoked && lastSent(invoked, run, entry.id);
   if (sent === undefined) return undefined;
   return { question: `Why did ${run.name(entry.address)} ask again?`, because: fateOf(sent, run, entry.id - 1, true) };
 }
 
 export function operationReturned(entry: Returned, run: RaftChronicle): RaftReason | undefined {
-  const operation = operationOf(entry, run.story);
+  const operation = findOperation(entry, run.story);
   const reply = run.get(run.get(entry.causeId)?.causeId ?? 0);
   if (operation === undefined || reply === undefined) return undefined;
   const by = run.nameFirst(reply.address);
@@ -278,14 +291,14 @@ const ANSWERED: Readonly<Record<Params['readMode'], string>> = {
 
 /** A read that shows an old value, although a newer one had been confirmed before. */
 export function outdatedRead(entry: Returned, run: RaftChronicle): RaftReason | undefined {
-  const operation = operationOf(entry, run.story);
-  const newer = operation?.op === 'read' ? newerThan(entry, run.story) : undefined;
+  const operation = findOperation(entry, run.story);
+  const newer = operation?.op === 'read' ? findMissedWrite(entry, run.story) : undefined;
   const reply = run.get(run.get(entry.causeId)?.causeId ?? 0);
   if (operation === undefined || newer === undefined || reply === undefined) return undefined;
   const by = reply.address;
   const write = run.last(
     'operationReturned',
-    (one) => one.id < entry.id && getWrittenValue(operationOf(one, run.story)) === newer,
+    (one) => one.id < entry.id && getWrittenValue(findOperation(one, run.story)) === newer,
   );
   const leader = leaderAt(run, reply.id);
   const isReplaced = leader !== undefined && leader.address !== by && reignOf(by, run, reply.id) !== undefined;
@@ -326,12 +339,12 @@ const askingAMajority = (entry: RaftTraceEntry, operation: Operation, newer: num
     const isThere = (one: RaftTraceEntry) => one.address === entry.address && one.atMicros <= entry.atMicros;
     const same = other.last('operationInvoked', (one) => isThere(one) && isSame(one.data.operation, operation));
     const isConfirmed = (one: Returned) =>
-      one.id < (same?.id ?? 0) && getWrittenValue(operationOf(one, other.story)) === newer;
+      one.id < (same?.id ?? 0) && getWrittenValue(findOperation(one, other.story)) === newer;
     if (same === undefined || other.last('operationReturned', isConfirmed) === undefined) return undefined;
     const answer = other.first('operationReturned', isOf(same));
     if (answer?.data.status !== 'ok') return `${words}it would not have answered.`;
     const value = getReturnedValue(answer);
-    if (newerThan(answer, other.story) !== undefined) return undefined;
+    if (findMissedWrite(answer, other.story) !== undefined) return undefined;
     return `${words}${other.name(entry.address)} would have read ${getKey(operation)} = ${value}.`;
   },
 });

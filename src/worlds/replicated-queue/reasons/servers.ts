@@ -1,6 +1,6 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { type Because, because } from '../../../telling/chronicle.ts';
-import { moment, span, them } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import { electionStarted, leaderElected } from './elections.ts';
 import {
@@ -35,10 +35,10 @@ export function withoutMajority(
   run: RaftChronicle,
   now: number,
   { work = 'commit anything', isOver = false } = {},
-): readonly Because[] {
+): readonly ExplanationSentence[] {
   const others = membersOf(address, run, now).filter((one) => one !== address);
   const reached = others.filter((one) => hindrance(address, one, run, now) === undefined);
-  const only = reached.length === 0 ? 'nobody' : `only ${them(reached, run.name)}`;
+  const only = reached.length === 0 ? 'nobody' : `only ${formatProcesses(reached, run.name)}`;
   const [reaches, can] = isOver ? ['reached', 'couldn’t'] : ['reaches', 'can’t'];
   const text = `${run.nameFirst(address)} ${reaches} ${only}, and without a majority it ${can} ${work}.`;
   return [because(text), ...newestFault(address, others, run, now)];
@@ -102,8 +102,8 @@ function ofFollower(address: Address, run: RaftChronicle, now: number, atMicros:
   if (sign === undefined || (other !== undefined && other.id > sign.id)) {
     const since =
       other?.kind === 'voteGranted'
-        ? `${name} voted for ${run.name(other.data.candidate)} ${moment(other)}, and waits for its first heartbeat.`
-        : `${name} ${other?.kind === 'steppedDown' ? 'stepped down' : 'started'} ${moment(other!)}, and has not heard from a leader since.`;
+        ? `${name} voted for ${run.name(other.data.candidate)} ${timeLink(other)}, and waits for its first heartbeat.`
+        : `${name} ${other?.kind === 'steppedDown' ? 'stepped down' : 'started'} ${timeLink(other!)}, and has not heard from a leader since.`;
     return { question, because: [because(since, other), ending('When its timer runs out')] };
   }
   const leader = sign.data.from;
@@ -116,12 +116,12 @@ function ofFollower(address: Address, run: RaftChronicle, now: number, atMicros:
     because: [
       {
         ...because(
-          `${name} last heard from the leader, ${run.name(leader)}, ${span(agoMs)} ago.`,
+          `${name} last heard from the leader, ${run.name(leader)}, ${formatSpan(agoMs)} ago.`,
           run.get(sign.causeId),
         ),
         silence: { address, sinceMicros: sign.atMicros, untilMicros: atMicros },
       },
-      isMissed ? missing : because(`A heartbeat comes every ${span(beatMs)}, and each one restarts the timer.`),
+      isMissed ? missing : because(`A heartbeat comes every ${formatSpan(beatMs)}, and each one restarts the timer.`),
       ending('If its timer runs out first'),
     ],
   };

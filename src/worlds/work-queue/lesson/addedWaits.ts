@@ -1,4 +1,4 @@
-import { valueWords } from '../../../lessons/value.ts';
+import { formatScenarioValue } from '../../../lessons/value.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { formatNumber } from '../../../words/format.ts';
 import type { Params } from '../parameters.ts';
@@ -8,9 +8,9 @@ import { waitsBetweenAttempts } from '../protocol/waits.ts';
 const MAX_LISTED_WAITS = 6;
 
 /** "Waits: 1 + 2 + 4 + 8 = 15 seconds. The outage lasts 6 seconds." */
-export function addedWaits(scenario: Scenario): string {
+export function describeTotalWait(scenario: Scenario): string {
   // The lesson's scenarios are validated, so they have all parameters of this world.
-  return `${describeWaits(scenario.parameters as Params)} The outage lasts ${valueWords(scenario, 'script.outage..recover')}.`;
+  return `${describeWaits(scenario.parameters as Params)} The outage lasts ${formatScenarioValue(scenario, 'script.outage..recover')}.`;
 }
 
 function describeWaits(parameters: Params): string {

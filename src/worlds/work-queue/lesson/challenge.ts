@@ -1,11 +1,11 @@
-import { type Challenge, type Check, figure, isKept } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../lessons/challenge.ts';
 import type { WorkQueue } from '../types.ts';
-import { addedWaits } from './addedWaits.ts';
+import { describeTotalWait } from './addedWaits.ts';
 
 /** Long enough for the longest delays that still meet every goal. */
 const untilMs = 60_000;
 
-const noJobIsLost: Check = { sentence: 'No job is lost.', met: (result) => isKept(result, 'noJobLost') };
+const noJobIsLost: Check = { sentence: 'No job is lost.', met: (result) => invariantHeld(result, 'noJobLost') };
 
 export const challenge: Challenge = {
   lesson: '01-work-queues',
@@ -18,7 +18,7 @@ export const challenge: Challenge = {
     'jitter',
     'maxReceiveCount',
   ],
-  readout: addedWaits,
+  readout: describeTotalWait,
   goals: [
     {
       preset: 'retry-at-once',
@@ -28,10 +28,10 @@ export const challenge: Challenge = {
       changes: { itemCount: 24 },
       checks: [
         noJobIsLost,
-        { sentence: 'There are no dead letters.', met: (result) => figure(result, 'deadLettered') === 0 },
+        { sentence: 'There are no dead letters.', met: (result) => getRunMetric(result, 'deadLettered') === 0 },
         {
           sentence: 'All jobs are done.',
-          met: (result) => figure(result, 'completions') === figure(result, 'arrivals'),
+          met: (result) => getRunMetric(result, 'completions') === getRunMetric(result, 'arrivals'),
         },
       ],
     },
@@ -44,11 +44,11 @@ export const challenge: Challenge = {
         noJobIsLost,
         {
           sentence: 'Only the broken file is a dead letter, with its reason.',
-          met: (result) => figure(result, 'deadLettered') === 1 && isKept(result, 'deadLetterKeepsReason'),
+          met: (result) => getRunMetric(result, 'deadLettered') === 1 && invariantHeld(result, 'deadLetterKeepsReason'),
         },
         {
           sentence: 'All other jobs are done.',
-          met: (result) => figure(result, 'completions') === figure(result, 'arrivals') - 1,
+          met: (result) => getRunMetric(result, 'completions') === getRunMetric(result, 'arrivals') - 1,
         },
       ],
     },

@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const context: StageWords = {
+export const context: StageContent = {
   cards: [
     {
       heading: 'Where is wedding-1.jpg?',

@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const discuss: StageWords = {
+export const discuss: StageContent = {
   cards: [
     {
       id: 'discuss',

@@ -87,8 +87,8 @@ export const ladder: {
 const CUSTOM_RULE_PARAMETERS: Partial<Params> = { retryStrategy: 'immediate', maxReceiveCount: 1_000 };
 
 /** The same scenario for a learner's rule. */
-export function scenarioOfOwnRule(preset: Scenario): Scenario {
-  const first = scenarioOfRung(preset, 0);
+export function createCustomRuleScenario(preset: Scenario): Scenario {
+  const first = createRungScenario(preset, 0);
   return {
     ...first,
     title: `${preset.title}: your rule`,
@@ -97,7 +97,7 @@ export function scenarioOfOwnRule(preset: Scenario): Scenario {
 }
 
 /** Builds a rung's scenario from the preset that `ladder.preset` names. */
-export function scenarioOfRung(preset: Scenario, index: number): Scenario {
+export function createRungScenario(preset: Scenario, index: number): Scenario {
   const changes = ladder.rungs.slice(0, index + 1).map((rung) => rung.changes);
   const rung = ladder.rungs[index];
   return {

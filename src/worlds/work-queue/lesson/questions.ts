@@ -1,7 +1,7 @@
-import type { RoomQuestion } from '../../../lessons/lesson.ts';
+import type { DiscussionQuestion } from '../../../lessons/lesson.ts';
 
 /** Discussion questions, in lesson order. The run sheet uses four of them. */
-export const questions: readonly RoomQuestion[] = [
+export const questions: readonly DiscussionQuestion[] = [
   {
     n: 1,
     question: 'A worker is busy with a job. Where is that job now? And if the worker crashes?',

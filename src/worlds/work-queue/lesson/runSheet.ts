@@ -1,4 +1,4 @@
-import type { Happening, RunSheetRow } from '../../../lessons/lesson.ts';
+import type { Contingency, RunSheetRow } from '../../../lessons/lesson.ts';
 
 export { questions } from './questions.ts';
 
@@ -101,7 +101,7 @@ export const runSheet: readonly RunSheetRow[] = [
   },
 ];
 
-export const happenings: readonly Happening[] = [
+export const happenings: readonly Contingency[] = [
   {
     when: '“We use SQS or Kafka, it does all that.”',
     then: '“Which of the two do you have: lost, or twice? Look up one setting now.” The page “In the cloud” names them.',

@@ -1,6 +1,6 @@
-import type { StageWords } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../lessons/lesson.ts';
 
-export const test: StageWords = {
+export const test: StageContent = {
   cards: [
     {
       id: 'attack',

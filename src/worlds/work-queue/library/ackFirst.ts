@@ -1,11 +1,11 @@
 import { workQueueScenario } from './define.ts';
-import { deathParameters, deathScript } from './workerDies.ts';
+import { workerCrashParameters, workerCrashScript } from './workerDies.ts';
 
 export const ackFirst = workQueueScenario('ack-first', {
   title: 'Delete first, then work',
   watch: 'When a worker crashes, watch its job.',
-  parameters: { ...deathParameters, retryStrategy: 'none' },
-  script: deathScript,
+  parameters: { ...workerCrashParameters, retryStrategy: 'none' },
+  script: workerCrashScript,
   stops: [
     { when: { atMs: 6_500 }, why: 'A worker has crashed in the middle of a job. Look for that job in the queue.' },
   ],

@@ -1,5 +1,5 @@
-import { moreComeFrom } from '../../../scenarios/preset.ts';
-import { capital, inWords } from '../../../words/inWords.ts';
+import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 
 const poisonItems = [1, 3];
@@ -14,7 +14,7 @@ export const deadLetters = workQueueScenario('dead-letters', {
     { atMs: 9_000, do: 'redrive' },
     { atMs: 17_000, do: 'set', parameter: 'poisonMended', value: true },
     { atMs: 18_000, do: 'redrive' },
-    moreComeFrom(24_500),
+    unlimitedJobsFrom(24_500),
   ],
   stops: [
     {
@@ -30,7 +30,7 @@ export const deadLetters = workQueueScenario('dead-letters', {
   panels: ['jobs'],
   actions: ['redrive', 'kill-worker', 'fails'],
   shownWhen: { after: 'redrive', figure: 'deadLettered', min: 4 },
-  question: `${capital(letters)} jobs are in the dead-letter queue. You send them back. What happens?`,
+  question: `${capitalizeFirst(letters)} jobs are in the dead-letter queue. You send them back. What happens?`,
   answers: [
     {
       text: 'They fail again.',

@@ -1,6 +1,6 @@
 import type { ParamOverrides } from '../../../kernel/types.ts';
 import type { Preset } from '../../../scenarios/preset.ts';
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
@@ -38,7 +38,7 @@ function createQuestion(
   /** What the client libraries do about it. */
   clients: string,
 ): Pick<Preset, 'question' | 'answers' | 'shownWhen' | 'headline' | 'untilMs' | 'speed' | 'panels'> {
-  const because = `By default it hides a job for ${secondsOf(timeoutMs)}. Whenever that time ends before the work does, it delivers the job again. ${clients}`;
+  const because = `By default it hides a job for ${formatSecondsInWords(timeoutMs)}. Whenever that time ends before the work does, it delivers the job again. ${clients}`;
   const answers = [byServiceBus, bySqs, byPubSub].map((times) => ({
     text: times === 1 ? '1 time.' : `${times} times.`,
     ...(times === countDeliveries(timeoutMs) && { right: true as const, because }),

@@ -1,6 +1,6 @@
-import { capital, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
-import { outageParameters, outageScript, outForMs } from './retryAtOnce.ts';
+import { outageDurationMs, outageParameters, outageScript } from './retryAtOnce.ts';
 
 export const exponential = workQueueScenario('exponential', {
   title: 'Retry with backoff',
@@ -12,7 +12,7 @@ export const exponential = workQueueScenario('exponential', {
   panels: ['charts', 'promises'],
   actions: ['outage', 'fails', 'kill-worker'],
   shownWhen: { figure: 'completions', min: outageParameters.itemCount },
-  question: `A ${outForMs / 1_000}-second outage. ${capital(inWords(outageParameters.maxAttempts))} attempts, with longer and longer waits. How many jobs are lost?`,
+  question: `A ${outageDurationMs / 1_000}-second outage. ${capitalizeFirst(inWords(outageParameters.maxAttempts))} attempts, with longer and longer waits. How many jobs are lost?`,
   answers: [
     {
       text: 'None.',

@@ -1,4 +1,4 @@
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 import { shortVisibilityParameters } from './visibilityTooShort.ts';
 
@@ -17,11 +17,11 @@ export const heartbeatExtends = workQueueScenario('heartbeat-extends', {
   question: `A worker renews a ${visibilityTimeoutMs / 1_000}-second timeout, then crashes. When does another worker get the job?`,
   answers: [
     { text: 'As soon as the worker crashes.' },
-    { text: `After the ${secondsOf(processingMs)} that the work takes.` },
+    { text: `After the ${formatSecondsInWords(processingMs)} that the work takes.` },
     {
-      text: `About ${secondsOf(visibilityTimeoutMs)} later.`,
+      text: `About ${formatSecondsInWords(visibilityTimeoutMs)} later.`,
       right: true,
-      because: `The last renewal hid the job for another ${secondsOf(visibilityTimeoutMs)}. A crashed worker sends no more of them, so the queue then delivers the job again.`,
+      because: `The last renewal hid the job for another ${formatSecondsInWords(visibilityTimeoutMs)}. A crashed worker sends no more of them, so the queue then delivers the job again.`,
     },
   ],
   expects: [

@@ -1,7 +1,7 @@
 import type { ParamOverrides } from '../../../kernel/types.ts';
-import { momentOf } from '../../../scenarios/scenario.ts';
+import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
@@ -31,7 +31,7 @@ export const herdScript = [
 
 const all = inWords(herdParameters.itemCount);
 const served = inWords(herdParameters.dependencyConcurrency);
-const back = secondsOf(momentOf(herdScript, 'recover'));
+const back = formatSecondsInWords(getFirstCommandMs(herdScript, 'recover'));
 
 export const herd = workQueueScenario('herd', {
   title: 'Everyone at the same moment',
@@ -43,7 +43,7 @@ export const herd = workQueueScenario('herd', {
   panels: ['charts'],
   actions: ['outage', 'add-worker'],
   shownWhen: { figure: 'completions', min: herdParameters.itemCount },
-  question: `${capital(all)} jobs failed together. The store is back after ${back}. When are all done?`,
+  question: `${capitalizeFirst(all)} jobs failed together. The store is back after ${back}. When are all done?`,
   answers: [
     { text: 'After about 5 seconds.' },
     { text: 'After about 10 seconds.' },

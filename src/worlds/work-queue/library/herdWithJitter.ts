@@ -1,4 +1,4 @@
-import { capital, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 import { herdParameters, herdScript } from './herd.ts';
 
@@ -12,7 +12,7 @@ export const herdWithJitter = workQueueScenario('herd-with-jitter', {
   panels: ['charts'],
   actions: ['outage', 'add-worker'],
   shownWhen: { figure: 'completions', min: herdParameters.itemCount },
-  question: `${capital(inWords(herdParameters.itemCount))} jobs failed together. Each one waits for a random time. What does that change?`,
+  question: `${capitalizeFirst(inWords(herdParameters.itemCount))} jobs failed together. Each one waits for a random time. What does that change?`,
   answers: [
     {
       text: 'They are done in half the time.',

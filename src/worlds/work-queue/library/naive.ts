@@ -1,4 +1,4 @@
-import { moreComeFrom } from '../../../scenarios/preset.ts';
+import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const itemCount = 20;
@@ -20,7 +20,7 @@ export const naive = workQueueScenario('naive', {
     failureProbability,
     retryStrategy: 'none',
   },
-  script: [moreComeFrom(14_500)],
+  script: [unlimitedJobsFrom(14_500)],
   panels: ['controls', 'promises'],
   shownWhen: { after: 'set', figure: 'arrivals', min: itemCount },
   question: `${100 * failureProbability}% of the attempts fail. How many of the first ${itemCount} photos get done?`,

@@ -1,4 +1,4 @@
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 
 const visibilityTimeoutMs = 2_500;
@@ -18,7 +18,7 @@ export const race = workQueueScenario('race', {
   headline: 'duplicates',
   panels: ['jobs', 'promises'],
   shownWhen: { figure: 'completions', min: 1 },
-  question: `A queue delivers a job, then hides it for ${secondsOf(visibilityTimeoutMs)}. Is the job done once or twice?`,
+  question: `A queue delivers a job, then hides it for ${formatSecondsInWords(visibilityTimeoutMs)}. Is the job done once or twice?`,
   answers: [
     {
       text: 'It depends on the photo.',

@@ -1,5 +1,5 @@
 import { workQueueScenario } from './define.ts';
-import { outageParameters, outageScript, outForMs } from './retryAtOnce.ts';
+import { outageDurationMs, outageParameters, outageScript } from './retryAtOnce.ts';
 
 export const requeue = workQueueScenario('requeue', {
   title: 'Back to the queue',
@@ -11,7 +11,7 @@ export const requeue = workQueueScenario('requeue', {
   panels: ['charts', 'promises'],
   actions: ['outage', 'fails', 'kill-worker'],
   shownWhen: { after: 'recover', promise: 'noJobLost', is: 'broken' },
-  question: `Failed jobs go to the end of the queue. Does that save them from a ${outForMs / 1_000}-second outage?`,
+  question: `Failed jobs go to the end of the queue. Does that save them from a ${outageDurationMs / 1_000}-second outage?`,
   answers: [
     { text: 'Yes: another worker does them.' },
     { text: 'No: none of them is done.' },

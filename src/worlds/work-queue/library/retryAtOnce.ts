@@ -1,8 +1,8 @@
 import type { ParamOverrides } from '../../../kernel/types.ts';
-import { moreComeFrom } from '../../../scenarios/preset.ts';
-import { momentOf } from '../../../scenarios/scenario.ts';
+import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
+import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
 import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { capital, inWords, secondsOf } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
@@ -23,11 +23,11 @@ export const outageParameters = {
 export const outageScript = [
   { atMs: 4_000, do: 'outage' },
   { atMs: 10_000, do: 'recover' },
-  moreComeFrom(26_000),
+  unlimitedJobsFrom(26_000),
 ] as const satisfies readonly ScenarioEntry<WorkQueue>[];
 
-const outageStartMs = momentOf(outageScript, 'outage');
-export const outForMs = momentOf(outageScript, 'recover') - outageStartMs;
+const outageStartMs = getFirstCommandMs(outageScript, 'outage');
+export const outageDurationMs = getFirstCommandMs(outageScript, 'recover') - outageStartMs;
 const { maxAttempts, dependencyRefuseMs, storeLinkMs } = outageParameters;
 const attempts = inWords(maxAttempts);
 /** In each attempt the worker calls the store and waits for the refusal. */
@@ -43,13 +43,13 @@ export const retryAtOnce = workQueueScenario('retry-at-once', {
   panels: ['charts', 'promises'],
   actions: ['outage', 'fails', 'kill-worker'],
   shownWhen: { after: 'recover', promise: 'noJobLost', is: 'broken' },
-  question: `The photo store is down for ${secondsOf(outForMs)}. Do ${attempts} attempts in a row save the jobs?`,
+  question: `The photo store is down for ${formatSecondsInWords(outageDurationMs)}. Do ${attempts} attempts in a row save the jobs?`,
   answers: [
     { text: 'Yes, all of them.' },
     {
       text: 'Only those near the end of the outage.',
       right: true,
-      because: `${capital(attempts)} attempts in a row take about ${inWords(attemptsMs / 1_000)} seconds, and the outage lasts ${inWords(outForMs / 1_000)}. Most jobs run out of attempts, and the store gets far more calls than usual.`,
+      because: `${capitalizeFirst(attempts)} attempts in a row take about ${inWords(attemptsMs / 1_000)} seconds, and the outage lasts ${inWords(outageDurationMs / 1_000)}. Most jobs run out of attempts, and the store gets far more calls than usual.`,
     },
     { text: 'No: all jobs fail, even after the outage.' },
   ],

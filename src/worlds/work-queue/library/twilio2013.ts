@@ -1,4 +1,4 @@
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import { workQueueScenario } from './define.ts';
 
 const wrongAtMs = 8_000;
@@ -22,7 +22,7 @@ export const twilio2013 = workQueueScenario('twilio-2013', {
     {
       text: 'They are done again and again.',
       right: true,
-      because: `The queue hides a job for only ${secondsOf(hiddenMs)}, and the work takes ${secondsOf(processingMs)}. So the worker reports too late, and another one gets the same job. At Twilio, each time charged a customer’s credit card.`,
+      because: `The queue hides a job for only ${formatSecondsInWords(hiddenMs)}, and the work takes ${formatSecondsInWords(processingMs)}. So the worker reports too late, and another one gets the same job. At Twilio, each time charged a customer’s credit card.`,
     },
     { text: 'They wait until the queue notes it.' },
     { text: 'They are lost, although they were done.' },

@@ -1,5 +1,5 @@
 import type { ParamOverrides } from '../../../kernel/types.ts';
-import { secondsOf } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../words/inWords.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
@@ -24,7 +24,7 @@ export const visibilityTooShort = workQueueScenario('visibility-too-short', {
   pair: ['idempotent'],
   panels: ['controls', 'promises'],
   shownWhen: { promise: 'eachJobTakesEffectOnce', is: 'broken' },
-  question: `A job takes ${secondsOf(processingMs)}. The queue hides it for ${visibilityTimeoutMs / 1_000}. What happens then?`,
+  question: `A job takes ${formatSecondsInWords(processingMs)}. The queue hides it for ${visibilityTimeoutMs / 1_000}. What happens then?`,
   answers: [
     { text: 'The queue waits for the worker.' },
     {

@@ -4,14 +4,14 @@ import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 
 /** Shared with `ack-first`: a worker crashes in the middle of a job. */
-export const deathParameters = {
+export const workerCrashParameters = {
   workers: 3,
   arrivalRatePerSecond: 0.25,
   processingMs: 4_000,
   visibilityTimeoutMs: 6_000,
 } as const satisfies ParamOverrides<WorkQueue>;
 
-export const deathScript = [
+export const workerCrashScript = [
   { atMs: 6_000, do: 'crash', target: 'busy-worker' },
   { atMs: 18_000, do: 'restart', target: 'worker-1' },
 ] as const satisfies readonly ScenarioEntry<WorkQueue>[];
@@ -19,8 +19,8 @@ export const deathScript = [
 export const workerDies = workQueueScenario('worker-dies', {
   title: 'A worker crashes',
   watch: 'When a worker crashes, watch its job.',
-  parameters: deathParameters,
-  script: deathScript,
+  parameters: workerCrashParameters,
+  script: workerCrashScript,
   stops: [{ when: { atMs: 6_500 }, why: 'A worker has crashed in the middle of a job. Who notices?' }],
   pair: ['ack-first'],
   panels: ['jobs', 'promises'],

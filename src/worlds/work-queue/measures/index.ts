@@ -1,18 +1,18 @@
-import { compareAddresses, spokenAddress } from '../../../kernel/addresses.ts';
-import { MICROS_PER_SECOND, msOfMicros } from '../../../kernel/time.ts';
+import { compareAddresses, formatAddress } from '../../../kernel/addresses.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Band, Figure, FigureUnit, Measure } from '../../../measures/measure.ts';
-import { type Chart, chartsOver, inMs } from '../../../measures/series.ts';
-import { type Durations, slide, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../measures/series.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
 import type { Loss } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
-import { jobPlacesOfWorkQueue } from './jobPlaces.ts';
+import { getWorkQueueJobPlaces } from './jobPlaces.ts';
 import {
   BUCKET_MICROS,
   type Bucket,
-  type Busy,
   type LedgerKind,
   type Totals,
+  type WorkerTime,
   type WorkQueueLedger,
   workQueueLedger,
 } from './ledger.ts';
@@ -38,11 +38,11 @@ const COUNTERS: readonly (readonly [name: keyof Totals, label: string])[] = [
 ];
 
 /** The metrics and charts of the work-queue world. */
-export const workQueueMeasure: Measure<WorkQueueLedger, WorkQueue, LedgerKind> = {
+export const workQueueMetric: Metric<WorkQueueLedger, WorkQueue, LedgerKind> = {
   ...workQueueLedger,
   figures: getMetricValues,
   series: ({ buckets }) => getCharts(buckets),
-  jobPlaces: jobPlacesOfWorkQueue,
+  jobPlaces: getWorkQueueJobPlaces,
   bands: ({ tracker }) => tracker.losses.map(toLossBand),
 };
 
@@ -51,10 +51,10 @@ function toLossBand({ itemId, atMicros, because }: Loss): Band {
   return { kind: 'lost', ...when, words: `job ${itemId} is lost`, because, short: [], jobId: itemId };
 }
 
-function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly Figure[] {
+function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly MetricValue[] {
   const { totals, gauge, tracker } = ledger;
-  const list: Figure[] = [];
-  const add = (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) =>
+  const list: MetricValue[] = [];
+  const add = (id: string, label: string, unit: MetricUnit, value: number | undefined, window: MetricValue['window']) =>
     list.push({ id, label, unit, value, window });
 
   const { before, startMicros } = windowStart(ledger, nowMicros);
@@ -111,7 +111,7 @@ function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly F
       busyMicros += workerBusy;
       presentMicros += workerPresent;
       const share = workerPresent > 0 ? workerBusy / workerPresent : undefined;
-      add(`utilisation${suffix}:${address}`, `Busy: ${spokenAddress(address)}`, 'share', share, window);
+      add(`utilisation${suffix}:${address}`, `Busy: ${formatAddress(address)}`, 'share', share, window);
     }
     const share = presentMicros > 0 ? busyMicros / presentMicros : undefined;
     add(`utilisation${suffix}`, 'Workers busy', 'share', share, window);
@@ -120,27 +120,30 @@ function getMetricValues(ledger: WorkQueueLedger, nowMicros: Micros): readonly F
 }
 
 function addDurations(
-  add: (id: string, label: string, unit: FigureUnit, value: number | undefined, window: Figure['window']) => void,
+  add: (id: string, label: string, unit: MetricUnit, value: number | undefined, window: MetricValue['window']) => void,
   id: string,
   label: string,
   durations: Durations,
   nowMicros: Micros,
 ): void {
-  const slid = slide(durations, nowMicros);
+  const slid = slideWindow(durations, nowMicros);
   for (const window of ['run', 'sliding'] as const) {
     const histogram = slid[window];
     const suffix = window === 'run' ? '' : 'Sliding';
-    add(`${id}MeanMs${suffix}`, `${label}, average`, 'ms', inMs(histogram.mean), window);
-    add(`${id}P50Ms${suffix}`, `${label}, median`, 'ms', inMs(histogram.quantile(0.5)), window);
-    add(`${id}P95Ms${suffix}`, `${label}, 95th percentile`, 'ms', inMs(histogram.quantile(0.95)), window);
-    add(`${id}P99Ms${suffix}`, `${label}, 99th percentile`, 'ms', inMs(histogram.quantile(0.99)), window);
+    add(`${id}MeanMs${suffix}`, `${label}, average`, 'ms', optionalMicrosToMs(histogram.mean), window);
+    add(`${id}P50Ms${suffix}`, `${label}, median`, 'ms', optionalMicrosToMs(histogram.quantile(0.5)), window);
+    add(`${id}P95Ms${suffix}`, `${label}, 95th percentile`, 'ms', optionalMicrosToMs(histogram.quantile(0.95)), window);
+    add(`${id}P99Ms${suffix}`, `${label}, 99th percentile`, 'ms', optionalMicrosToMs(histogram.quantile(0.99)), window);
   }
 }
 
 const ZERO_WORKER_TIME = { busy: 0, present: 0 };
 
 /** How long a worker was busy and present until an instant. */
-function getWorkerTime(busy: Busy | undefined, atMicros: Micros): { readonly busy: Micros; readonly present: Micros } {
+function getWorkerTime(
+  busy: WorkerTime | undefined,
+  atMicros: Micros,
+): { readonly busy: Micros; readonly present: Micros } {
   if (busy === undefined) return ZERO_WORKER_TIME;
   const open = (sinceMicros: Micros | undefined) => (sinceMicros === undefined ? 0 : atMicros - sinceMicros);
   return {
@@ -169,7 +172,7 @@ function ageOfOldestMs(ledger: WorkQueueLedger, nowMicros: Micros): number | und
     if (item.endedMicros === undefined && (oldest === undefined || item.submittedMicros < oldest))
       oldest = item.submittedMicros;
   });
-  return oldest === undefined ? undefined : msOfMicros(nowMicros - oldest);
+  return oldest === undefined ? undefined : microsToMs(nowMicros - oldest);
 }
 
 const P50_LABEL = 'Half are faster';
@@ -207,9 +210,19 @@ const QUEUE_CHARTS: readonly Chart<Bucket>[] = [
     title: 'How long does a job take?',
     unit: 'ms',
     lines: [
-      { id: 'timeInSystemP50Ms', label: P50_LABEL, at: ({ p50Micros }) => inMs(p50Micros) },
-      { id: 'timeInSystemP95Ms', label: P95_LABEL, tone: 'suspect', at: ({ p95Micros }) => inMs(p95Micros) },
-      { id: 'timeInSystemP99Ms', label: P99_LABEL, tone: 'failed', at: ({ p99Micros }) => inMs(p99Micros) },
+      { id: 'timeInSystemP50Ms', label: P50_LABEL, at: ({ p50Micros }) => optionalMicrosToMs(p50Micros) },
+      {
+        id: 'timeInSystemP95Ms',
+        label: P95_LABEL,
+        tone: 'suspect',
+        at: ({ p95Micros }) => optionalMicrosToMs(p95Micros),
+      },
+      {
+        id: 'timeInSystemP99Ms',
+        label: P99_LABEL,
+        tone: 'failed',
+        at: ({ p99Micros }) => optionalMicrosToMs(p99Micros),
+      },
     ],
   },
 ];
@@ -223,7 +236,7 @@ const STORE_CHART: Chart<Bucket> = {
   ],
 };
 
-const getCharts = chartsOver<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 2 }, (buckets) =>
+const getCharts = createSeriesSelector<Bucket>({ stepMicros: BUCKET_MICROS, rateBuckets: 2 }, (buckets) =>
   // Only some scenarios have a photo store.
   (buckets.at(-1)?.totals.calls ?? 0) > 0 ? [...QUEUE_CHARTS, STORE_CHART] : QUEUE_CHARTS,
 );

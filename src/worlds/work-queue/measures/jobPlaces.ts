@@ -3,12 +3,12 @@ import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../../kernel/processLookup.ts';
 import type { WorldView } from '../../../kernel/types.ts';
 import {
-  type Candidates,
-  inOnePlace,
-  type JobPlace,
-  type JobThere,
+  assignJobLocations,
+  formatTimes,
+  type JobLocation,
+  type ListedJob,
+  type LocationCandidates,
   lostJobs,
-  times,
 } from '../../../measures/jobPlaces.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
 import type { RedriveCommand } from '../protocol/messages.ts';
@@ -16,11 +16,14 @@ import type { WorkQueue } from '../types.ts';
 import type { WorkQueueLedger } from './ledger.ts';
 
 /** Groups the jobs by location. */
-export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: WorkQueueLedger): readonly JobPlace[] {
+export function getWorkQueueJobPlaces(
+  view: WorldView<WorkQueue>,
+  { tracker }: WorkQueueLedger,
+): readonly JobLocation[] {
   const queue = getDataOrDisk(getProcess(view, BROKER));
   const messages = queue === undefined ? [] : [...queue.messages.values()];
   const ready = [...(queue?.line ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
-  const hidden = (state: QueueMessage['state']): readonly JobThere[] =>
+  const hidden = (state: QueueMessage['state']): readonly ListedJob[] =>
     messages
       .filter((message) => message.state === state)
       .sort((a, b) => a.visibleMicros - b.visibleMicros || a.messageId - b.messageId)
@@ -37,7 +40,7 @@ export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: Wo
   const stillSomewhere = [...tracker.open.values()].filter(
     ({ itemId, status }) => status === 'completed' && !isDone(itemId),
   );
-  const places: readonly Candidates[] = [
+  const places: readonly LocationCandidates[] = [
     { title: 'Not accepted yet', rank: -1, jobs: getResubmittedJobs(view), isRare: true },
     { title: 'On the way', rank: 0, jobs: open, isRare: true },
     { title: 'Waiting', rank: 3, jobs: ready.map(toListedJob) },
@@ -54,32 +57,32 @@ export function jobPlacesOfWorkQueue(view: WorldView<WorkQueue>, { tracker }: Wo
       isRare: true,
     },
   ];
-  return [...inOnePlace(places, isDone), doneJobs(view)];
+  return [...assignJobLocations(places, isDone), doneJobs(view)];
 }
 
-function toListedJob({ item, receiveCount }: QueueMessage): JobThere {
+function toListedJob({ item, receiveCount }: QueueMessage): ListedJob {
   return {
     id: item.id,
     isPoison: item.poison,
-    ...(receiveCount > 1 && { words: `delivered ${times(receiveCount)}` }),
+    ...(receiveCount > 1 && { words: `delivered ${formatTimes(receiveCount)}` }),
   };
 }
 
 /** Jobs that their producer had to submit again: the queue was full, or did not answer. */
-const getResubmittedJobs = (view: WorldView<WorkQueue>): readonly JobThere[] =>
+const getResubmittedJobs = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
   getProcesses(view, 'producer').flatMap(({ address: who, data }) => {
     const pending = data?.pending ?? [];
     return pending.flatMap(({ item, tries }) => (tries > 1 ? [{ id: item.id, isPoison: item.poison, who }] : []));
   });
 
 /** Jobs that only their worker has: its strategy deletes them before the work. */
-const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly JobThere[] =>
+const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
   getProcesses(view, 'worker').flatMap(({ address: who, data }) => {
     const item = data?.holding?.item;
     return item === undefined ? [] : [{ id: item.id, isPoison: item.poison, who }];
   });
 
-function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly Candidates[] {
+function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly LocationCandidates[] {
   const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue);
   // Include the letters in transit, which no other group has.
   const all = [...letters, ...(queue?.outgoing.values() ?? [])];
@@ -92,7 +95,7 @@ function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined):
       jobs: all.map(({ item, reason, receives }) => ({
         id: item.id,
         isPoison: item.poison,
-        words: `${reason}; delivered ${times(receives)}`,
+        words: `${reason}; delivered ${formatTimes(receives)}`,
         action: { label: 'Redrive', command: { do: 'redrive', item: item.id } satisfies RedriveCommand },
       })),
       actions: [

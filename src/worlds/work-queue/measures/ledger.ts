@@ -1,10 +1,10 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, EntryOf, Fold, Micros, WorldView } from '../../../kernel/types.ts';
-import { addDuration, type Durations, noDurations, slide } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
 import {
   DEAD_LETTER_QUEUE,
   getDeadLetters,
@@ -48,7 +48,7 @@ export type Gauge = {
 };
 
 /** How long a worker was busy, and how long it was part of the run (running or crashed): finished periods and the current one. */
-export type Busy = {
+export type WorkerTime = {
   readonly totalMicros: Micros;
   readonly sinceMicros: Micros | undefined;
   readonly presentMicros: Micros;
@@ -62,7 +62,7 @@ export type Bucket = {
   readonly p50Micros: Micros | undefined;
   readonly p95Micros: Micros | undefined;
   readonly p99Micros: Micros | undefined;
-  readonly busy: PersistentMap<Address, Busy>;
+  readonly busy: PersistentMap<Address, WorkerTime>;
 };
 
 /** Everything that the metrics and charts of the work-queue world are calculated from. */
@@ -72,7 +72,7 @@ export type WorkQueueLedger = {
   readonly gauge: Gauge;
   readonly timeInSystem: Durations;
   readonly waiting: Durations;
-  readonly busy: PersistentMap<Address, Busy>;
+  readonly busy: PersistentMap<Address, WorkerTime>;
   readonly buckets: ChunkedVector<Bucket>;
 };
 
@@ -96,7 +96,7 @@ const ZERO_TOTALS: Totals = {
   callsRefused: 0,
 };
 
-function copyTotals(totals: Totals): Fresh<Totals> {
+function copyTotals(totals: Totals): MutableCopy<Totals> {
   return {
     arrivals: totals.arrivals,
     completions: totals.completions,
@@ -137,20 +137,20 @@ type LedgerEntry = EntryOf<WorkQueue, LedgerKind>;
 
 export const workQueueLedger: Fold<WorkQueueLedger, WorkQueue, LedgerKind> = {
   id: 'workQueueLedger',
-  hears: [...TRACKED_KINDS, ...EXTRA_ENTRY_KINDS],
+  entryKinds: [...TRACKED_KINDS, ...EXTRA_ENTRY_KINDS],
   start: {
     tracker: workTrackerFold.start,
     totals: ZERO_TOTALS,
     gauge: ZERO_GAUGE,
-    timeInSystem: noDurations(),
-    waiting: noDurations(),
+    timeInSystem: emptyDurations(),
+    waiting: emptyDurations(),
     busy: emptyMap(),
     buckets: emptyVector(),
   },
   step,
 };
 
-function copyLedger(ledger: WorkQueueLedger): Fresh<WorkQueueLedger> {
+function copyLedger(ledger: WorkQueueLedger): MutableCopy<WorkQueueLedger> {
   const { tracker, totals, gauge, timeInSystem, waiting, busy, buckets } = ledger;
   return { tracker, totals, gauge, timeInSystem, waiting, busy, buckets };
 }
@@ -184,7 +184,7 @@ function withTracker(ledger: WorkQueueLedger, tracker: WorkTracker): WorkQueueLe
 function closeBuckets(ledger: WorkQueueLedger, atMicros: Micros): WorkQueueLedger {
   let { buckets, timeInSystem } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    timeInSystem = slide(timeInSystem, end);
+    timeInSystem = slideWindow(timeInSystem, end);
     buckets = buckets.append(createBucket(ledger, timeInSystem));
   }
   if (buckets === ledger.buckets) return ledger;
@@ -206,7 +206,7 @@ function createBucket(ledger: WorkQueueLedger, timeInSystem: Durations): Bucket 
   };
 }
 
-function increment(ledger: WorkQueueLedger, ...names: readonly (keyof Totals)[]): Fresh<WorkQueueLedger> {
+function increment(ledger: WorkQueueLedger, ...names: readonly (keyof Totals)[]): MutableCopy<WorkQueueLedger> {
   const totals = copyTotals(ledger.totals);
   for (const name of names) totals[name]++;
   const next = copyLedger(ledger);
@@ -223,7 +223,7 @@ function countEntry(ledger: WorkQueueLedger, entry: LedgerEntry): WorkQueueLedge
       const counted = data.attempt > 1 ? increment(ledger, 'attempts', 'retries') : increment(ledger, 'attempts');
       const item = ledger.tracker.open.get(data.itemId);
       if (item === undefined || item.firstStartMicros !== undefined) return counted;
-      counted.waiting = addDuration(slide(counted.waiting, atMicros), atMicros, atMicros - item.submittedMicros);
+      counted.waiting = addDuration(slideWindow(counted.waiting, atMicros), atMicros, atMicros - item.submittedMicros);
       return counted;
     }
     case 'workFailed':
@@ -236,7 +236,7 @@ function countEntry(ledger: WorkQueueLedger, entry: LedgerEntry): WorkQueueLedge
       const item = ledger.tracker.open.get(data.itemId);
       if (item === undefined) return counted;
       counted.timeInSystem = addDuration(
-        slide(counted.timeInSystem, atMicros),
+        slideWindow(counted.timeInSystem, atMicros),
         atMicros,
         atMicros - item.submittedMicros,
       );
@@ -266,7 +266,12 @@ function countEntry(ledger: WorkQueueLedger, entry: LedgerEntry): WorkQueueLedge
   }
 }
 
-const NEW_WORKER: Busy = { totalMicros: 0, sinceMicros: undefined, presentMicros: 0, presentSinceMicros: undefined };
+const NEW_WORKER: WorkerTime = {
+  totalMicros: 0,
+  sinceMicros: undefined,
+  presentMicros: 0,
+  presentSinceMicros: undefined,
+};
 
 function setBusy(
   ledger: WorkQueueLedger,
@@ -278,7 +283,7 @@ function setBusy(
   const known = ledger.busy.get(address) ?? NEW_WORKER;
   const { sinceMicros, presentSinceMicros } = known;
   if (isBusy === (sinceMicros !== undefined) && isPresent === (presentSinceMicros !== undefined)) return ledger;
-  const after: Busy = {
+  const after: WorkerTime = {
     totalMicros: known.totalMicros + (sinceMicros === undefined ? 0 : atMicros - sinceMicros),
     sinceMicros: isBusy ? atMicros : undefined,
     presentMicros: known.presentMicros + (presentSinceMicros === undefined ? 0 : atMicros - presentSinceMicros),

@@ -1,7 +1,7 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { BrokerDisk } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 
@@ -13,24 +13,24 @@ type State = {
 const ENTRY_KINDS = ['started', 'restarted', 'messageDelivered', 'timerFired', 'diskSynced', 'crashed'] as const;
 
 /** Enqueued = ready + delayed + in flight + deleted + dead-lettered + expired, after every event at the broker. */
-export const conservation: Watcher<State, WorkQueue> = {
+export const conservation: Checker<State, WorkQueue> = {
   id: 'conservation',
   title: 'The queue accounts for every job',
   sentence:
     'Every job that entered the queue is waiting, delayed, in flight, deleted, expired or in the dead-letter queue.',
-  hears: ENTRY_KINDS,
+  entryKinds: ENTRY_KINDS,
   start: { first: undefined },
   step: (state, entry, view) => {
     if (state.first !== undefined || entry.address !== BROKER) return state;
     const queue = getDataOrDisk(getProcess(view, BROKER));
-    const problem = queue === undefined ? undefined : imbalance(queue);
+    const problem = queue === undefined ? undefined : describeImbalance(queue);
     return problem === undefined ? state : { first: { atMicros: entry.atMicros, entryId: entry.id, because: problem } };
   },
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),
 };
 
 /** What does not add up in the queue's counts, as a sentence; undefined if everything does. */
-export function imbalance(queue: BrokerDisk): string | undefined {
+export function describeImbalance(queue: BrokerDisk): string | undefined {
   const { counts, messages, line, delayed, inFlight } = queue;
   const accounted = messages.size + counts.deleted + counts.deadLettered + counts.expired;
   if (counts.enqueued !== accounted)

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { DEAD_LETTER_QUEUE } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 
@@ -9,12 +9,12 @@ type State = {
 };
 
 /** A person has to be able to see from a dead letter what went wrong. */
-export const deadLetterKeepsReason: Watcher<State, WorkQueue, 'letterArrived'> = {
+export const deadLetterKeepsReason: Checker<State, WorkQueue, 'letterArrived'> = {
   id: 'deadLetterKeepsReason',
   title: 'A dead letter keeps its reason',
   sentence:
     'Each dead letter says why the job failed, how many times it was delivered, and when it failed first and last.',
-  hears: ['letterArrived'],
+  entryKinds: ['letterArrived'],
   start: { first: undefined },
   step: (state, entry, view) => {
     if (state.first !== undefined) return state;

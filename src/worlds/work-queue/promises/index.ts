@@ -1,12 +1,12 @@
 import { eachJobTakesEffectOnce } from '../../../jobs/eachJobTakesEffectOnce.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { conservation } from './conservation.ts';
 import { deadLetterKeepsReason } from './deadLetterKeepsReason.ts';
 import { noJobLost } from './noJobLost.ts';
 import { queueBounded } from './queueBounded.ts';
 
 /** The invariant checkers of the work-queue world. */
-export const workQueueWatchers: readonly Watcher[] = [
+export const workQueueCheckers: readonly Checker[] = [
   noJobLost,
   eachJobTakesEffectOnce,
   deadLetterKeepsReason,

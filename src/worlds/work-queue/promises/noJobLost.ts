@@ -1,13 +1,13 @@
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import { type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 
 /** Every submitted job is completed, dead-lettered, or still on its way. */
-export const noJobLost: Watcher<WorkTracker, WorkQueue, TrackedKind> = {
+export const noJobLost: Checker<WorkTracker, WorkQueue, TrackedKind> = {
   id: 'noJobLost',
   title: 'No job is lost',
   sentence: 'Every submitted job is done, in the dead-letter queue, or still on its way.',
-  hears: workTrackerFold.hears,
+  entryKinds: workTrackerFold.entryKinds,
   start: workTrackerFold.start,
   step: workTrackerFold.step,
   verdict: (tracker) => {

@@ -1,7 +1,7 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Watcher } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/promise.ts';
 import type { WorkQueue } from '../types.ts';
 
 type State = {
@@ -9,11 +9,11 @@ type State = {
 };
 
 /** The queue holds no more messages (ready, delayed and in flight) than `queueCapacity`, if it is set. */
-export const queueBounded: Watcher<State, WorkQueue, 'itemEnqueued'> = {
+export const queueBounded: Checker<State, WorkQueue, 'itemEnqueued'> = {
   id: 'queueBounded',
   title: 'The queue stays within its capacity',
   sentence: 'If the queue has a capacity, it never holds more jobs than that.',
-  hears: ['itemEnqueued'],
+  entryKinds: ['itemEnqueued'],
   start: { first: undefined },
   step: (state, entry, view) => {
     // A redriven job is always accepted, because the queue was responsible for it before.

@@ -1,6 +1,6 @@
-import { VISIBILITY_RAN_OUT } from '../../../jobs/workItem.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
 import { emptyMap } from '../../../kernel/persistentMap.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import { type BrokerData, type BrokerSpec, emptyQueue, withFailure } from './broker.ts';
@@ -24,7 +24,7 @@ export function boot(_: BrokerData, { disk = emptyQueue(), env }: EventOf<Broker
   // Sorted, so that timers that fire at the same instant have a fixed order.
   for (const { messageId, state, visibleMicros, enqueuedMicros } of sortById(disk.messages.values())) {
     if (state !== 'ready') tx.startTimer(`hidden:${messageId}`, visibleMicros - now);
-    if (retentionMs > 0) tx.startTimer(`expire:${messageId}`, enqueuedMicros + microsOfMs(retentionMs) - now);
+    if (retentionMs > 0) tx.startTimer(`expire:${messageId}`, enqueuedMicros + msToMicros(retentionMs) - now);
   }
   for (const letter of sortById(disk.outgoing.values())) tx.sendLetter(letter);
   return { data, effects: tx.commit().effects };
@@ -74,7 +74,7 @@ export function startPoll(broker: BrokerData, { message, from, env }: EventOf<Br
   tx.waiters = [...tx.waiters.filter((waiter) => waiter.from !== from), { from, requestId, most }];
   tx.dispatch();
   if (tx.waiters.some((waiter) => waiter.from === from)) {
-    if (waitMs > 0) tx.startTimer(`poll:${from}`, microsOfMs(waitMs));
+    if (waitMs > 0) tx.startTimer(`poll:${from}`, msToMicros(waitMs));
     else replyEmpty(tx, from);
   }
   return tx.commit();
@@ -196,7 +196,7 @@ export function makeVisible(broker: BrokerData, { name, env }: EventOf<BrokerSpe
   if (hidden === undefined) return tx.commit();
   const { messageId, item, holder } = hidden;
   if (hidden.state === 'inFlight') {
-    const failure = { reason: VISIBILITY_RAN_OUT, atMicros: env.nowMicros, by: holder };
+    const failure = { reason: VISIBILITY_TIMEOUT_REASON, atMicros: env.nowMicros, by: holder };
     tx.requeue(hidden, { ...withFailure(hidden, failure), lastDelayMs: 0 });
     tx.note({ kind: 'visibilityExpired', itemId: item.id, messageId, holder });
   } else {

@@ -1,10 +1,10 @@
 import type { RecordedAttempt } from '../../../jobs/recordedJobs.ts';
-import { type ImageWorkItem, VISIBILITY_RAN_OUT } from '../../../jobs/workItem.ts';
+import { type ImageWorkItem, VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
 import { addressOf } from '../../../kernel/addresses.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import type { PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap } from '../../../kernel/persistentMap.ts';
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Env, Micros } from '../../../kernel/types.ts';
 import type { EffectOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
@@ -43,7 +43,7 @@ export class BrokerTransaction {
   }
 
   /** The queue for writing. Marks the transaction as dirty. */
-  private get draft(): Fresh<BrokerDisk> {
+  private get draft(): MutableCopy<BrokerDisk> {
     this.isDirty = true;
     return this.queue;
   }
@@ -97,7 +97,7 @@ export class BrokerTransaction {
     queue.nextMessageId += 1;
     this.count('enqueued');
     const { retentionMs } = this.env.parameters;
-    if (retentionMs > 0) this.startTimer(`expire:${message.messageId}`, microsOfMs(retentionMs));
+    if (retentionMs > 0) this.startTimer(`expire:${message.messageId}`, msToMicros(retentionMs));
     this.scheduleRecordedDelivery(message);
     this.note({ kind: 'itemEnqueued', itemId: item.id, messageId: message.messageId, redriven });
     return message;
@@ -126,7 +126,7 @@ export class BrokerTransaction {
     }
     const isDuplicate = remembered.has(item.id);
     if (!isDuplicate) {
-      remembered = remembered.set(item.id, now + microsOfMs(windowMs));
+      remembered = remembered.set(item.id, now + msToMicros(windowMs));
       rememberedByAge = rememberedByAge.pushBack(item.id);
     }
     this.draft.remembered = remembered;
@@ -199,7 +199,7 @@ export class BrokerTransaction {
   /** In a replay a lease expires only if the log lost the worker, and then at the time of the next attempt. */
   private getVisibilityTimeoutMicros(message: QueueMessage): Micros {
     const next = this.getRecordedAttempt(message);
-    if (next === undefined) return microsOfMs(this.env.parameters.visibilityTimeoutMs);
+    if (next === undefined) return msToMicros(this.env.parameters.visibilityTimeoutMs);
     const after = message.item.recorded!.asItWas[message.receiveCount + 1];
     if (next.end !== 'unknown' || after === undefined) return NEVER_MICROS;
     return Math.max(0, after.startMicros - this.env.elapsedMicros);
@@ -216,7 +216,7 @@ export class BrokerTransaction {
       const { maxReceiveCount } = this.env.parameters;
       if (maxReceiveCount === 0 || message.receiveCount < maxReceiveCount) return message;
       // The job moves when delivery m + 1 is due, so it was delivered exactly m times.
-      this.deadLetter(message, message.lastFailure?.reason ?? VISIBILITY_RAN_OUT);
+      this.deadLetter(message, message.lastFailure?.reason ?? VISIBILITY_TIMEOUT_REASON);
     }
     return undefined;
   }
@@ -289,7 +289,7 @@ export class BrokerTransaction {
   /** Hides a message for `delayMs` after a worker returned it. */
   delay(message: QueueMessage, delayMs: number, changes: Partial<QueueMessage>): void {
     const now = this.env.nowMicros;
-    const visibleMicros = now + microsOfMs(delayMs);
+    const visibleMicros = now + msToMicros(delayMs);
     this.unhide(message);
     const queue = this.draft;
     const delayed: QueueMessage = { ...message, ...changes, state: 'delayed', hiddenMicros: now, visibleMicros };
@@ -302,7 +302,7 @@ export class BrokerTransaction {
   /** The new timeout replaces the old one; they do not add up (AWS API reference, ChangeMessageVisibility). */
   changeVisibility(message: QueueMessage, timeoutMs: number): void {
     const now = this.env.nowMicros;
-    const visibleMicros = now + microsOfMs(timeoutMs);
+    const visibleMicros = now + msToMicros(timeoutMs);
     const changed = { ...message, hiddenMicros: now, visibleMicros };
     this.draft.messages = this.queue.messages.set(message.messageId, changed);
     this.startTimer(`hidden:${message.messageId}`, visibleMicros - now);
@@ -350,7 +350,7 @@ export class BrokerTransaction {
     const key = `${letter.item.id}.${letter.messageId}.${this.env.nowMicros}`;
     this.send(DEAD_LETTER_QUEUE, { kind: 'deadLetter', key, letter });
     const timeoutMs = replyTimeoutMs('linkMs', this.env, this.env.parameters.diskSyncMs, MIN_LETTER_TIMEOUT_MS);
-    this.startTimer(`letter:${letter.messageId}`, microsOfMs(timeoutMs));
+    this.startTimer(`letter:${letter.messageId}`, msToMicros(timeoutMs));
   }
 
   confirmLetter(messageId: number): void {
@@ -368,9 +368,9 @@ export class BrokerTransaction {
   }
 }
 
-// The copies list their fields, because a spread is much slower: see `Fresh`.
+// The copies list their fields, because a spread is much slower: see `MutableCopy`.
 
-function copyQueue(queue: BrokerDisk): Fresh<BrokerDisk> {
+function copyQueue(queue: BrokerDisk): MutableCopy<BrokerDisk> {
   return {
     messages: queue.messages,
     line: queue.line,
@@ -388,7 +388,7 @@ function copyQueue(queue: BrokerDisk): Fresh<BrokerDisk> {
 }
 
 function toBrokerData(queue: BrokerDisk, waiters: readonly Waiter[], called: BrokerData['called']): BrokerData {
-  const data: Fresh<BrokerData> = {
+  const data: MutableCopy<BrokerData> = {
     messages: queue.messages,
     line: queue.line,
     byItem: queue.byItem,
@@ -407,6 +407,6 @@ function toBrokerData(queue: BrokerDisk, waiters: readonly Waiter[], called: Bro
   return data;
 }
 
-function copyCounts({ enqueued, deleted, deadLettered, expired }: BrokerCounts): Fresh<BrokerCounts> {
+function copyCounts({ enqueued, deleted, deadLettered, expired }: BrokerCounts): MutableCopy<BrokerCounts> {
   return { enqueued, deleted, deadLettered, expired };
 }

@@ -1,5 +1,5 @@
 import { BROKER } from '../../../jobs/addresses.ts';
-import { MICROS_PER_SECOND, microsOfMs } from '../../../kernel/time.ts';
+import { MICROS_PER_SECOND, msToMicros } from '../../../kernel/time.ts';
 import type { Env, Micros } from '../../../kernel/types.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
@@ -60,7 +60,7 @@ function scheduleExpiry(letter: StoredLetter, { parameters, nowMicros }: Env<Par
   const retentionMs = parameters.deadLetterRetentionMs > 0 ? parameters.deadLetterRetentionMs : parameters.retentionMs;
   if (retentionMs === 0) return [];
   const sinceMicros = parameters.fifoGroups === 0 ? letter.enqueuedMicros : letter.arrivedMicros;
-  const afterMicros = Math.max(0, sinceMicros + microsOfMs(retentionMs) - nowMicros);
+  const afterMicros = Math.max(0, sinceMicros + msToMicros(retentionMs) - nowMicros);
   return [{ kind: 'startTimer', name: `expire:${letter.messageId}`, afterMicros }];
 }
 
@@ -132,7 +132,7 @@ function redriveEffects(letter: StoredLetter, tries: number, env: Env<Params>): 
 
 function resendTimer(letter: StoredLetter, env: Env<Params>): Effect {
   const timeoutMs = replyTimeoutMs('linkMs', env, 0, MIN_REDRIVE_TIMEOUT_MS);
-  return { kind: 'startTimer', name: `back:${letter.messageId}`, afterMicros: microsOfMs(timeoutMs) };
+  return { kind: 'startTimer', name: `back:${letter.messageId}`, afterMicros: msToMicros(timeoutMs) };
 }
 
 function nextRedriveTimer(afterMicros: Micros): Effect {

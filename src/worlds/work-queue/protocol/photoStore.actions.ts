@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../kernel/time.ts';
+import { msToMicros } from '../../../kernel/time.ts';
 import type { EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { PhotoStoreReply } from './messages.ts';
 import { type Call, NEW_PHOTO_STORE, type PhotoStoreData, type PhotoStoreSpec } from './photoStore.ts';
@@ -28,7 +28,7 @@ function noteArrival({ itemId, from }: Call, serves: boolean): Effect {
 
 export function startServing(store: PhotoStoreData, event: CallEvent): Result {
   const call = createCall(store, event);
-  const afterMicros = microsOfMs(event.env.parameters.dependencyMs);
+  const afterMicros = msToMicros(event.env.parameters.dependencyMs);
   return {
     data: { calls: call.id, serving: [...store.serving, call] },
     effects: [noteArrival(call, true), { kind: 'startTimer', name: `serve:${call.id}`, afterMicros, work: true }],
@@ -38,7 +38,7 @@ export function startServing(store: PhotoStoreData, event: CallEvent): Result {
 /** A refusal takes time too. */
 export function startRefusing(store: PhotoStoreData, event: CallEvent): Result {
   const call = createCall(store, event);
-  const afterMicros = microsOfMs(event.env.parameters.dependencyRefuseMs);
+  const afterMicros = msToMicros(event.env.parameters.dependencyRefuseMs);
   return {
     data: { calls: call.id, refusing: [...store.refusing, call] },
     effects: [noteArrival(call, false), { kind: 'startTimer', name: `refuse:${call.id}`, afterMicros }],

@@ -1,4 +1,4 @@
-import type { RulePlace } from '../../../machines/ruled.ts';
+import type { RuleHook } from '../../../machines/ruled.ts';
 import { isObject, type JsonObject } from '../../../scenarios/json.ts';
 
 /*
@@ -31,9 +31,9 @@ export type AfterFailureDecision =
 
 const MAX_WAIT_MS = 3_600_000;
 
-export const AFTER_FAILURE: RulePlace<AfterFailureDecision> = {
+export const AFTER_FAILURE: RuleHook<AfterFailureDecision> = {
   name: 'afterFailure',
-  refuse(decision) {
+  validate(decision) {
     const { do: what, ms }: JsonObject = isObject(decision) ? decision : {};
     if (what === 'retryNow' || what === 'giveUp') return undefined;
     if (what !== 'retryAfter') return 'retryNow(), retryAfter(ms) or giveUp()';

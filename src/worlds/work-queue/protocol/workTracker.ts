@@ -1,6 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
 import type { ResultStoreData } from '../../../jobs/resultStore.ts';
-import type { Fresh } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { DropReason } from '../../../kernel/trace.ts';
@@ -106,12 +106,12 @@ const EMPTY_TRACKER: WorkTracker = {
   thrownAway: [],
 };
 
-function copyTracker(tracker: WorkTracker): Fresh<WorkTracker> {
+function copyTracker(tracker: WorkTracker): MutableCopy<WorkTracker> {
   const { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway } = tracker;
   return { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway };
 }
 
-function copyItem(item: TrackedItem): Fresh<TrackedItem> {
+function copyItem(item: TrackedItem): MutableCopy<TrackedItem> {
   const { itemId, status, submittedMicros, firstStartMicros, endedMicros, starts, failures } = item;
   return { itemId, status, submittedMicros, firstStartMicros, endedMicros, starts, failures };
 }
@@ -119,7 +119,7 @@ function copyItem(item: TrackedItem): Fresh<TrackedItem> {
 /** The tracker as a fold. Invariants and metrics use it. */
 export const workTrackerFold: Fold<WorkTracker, WorkQueue, TrackedKind> = {
   id: 'workTracker',
-  hears: TRACKED_KINDS,
+  entryKinds: TRACKED_KINDS,
   start: EMPTY_TRACKER,
   step: memoizedStep,
 };
@@ -193,7 +193,7 @@ function updateCounts(tracker: WorkTracker, from: WorkStatus | undefined, to: Wo
 }
 
 /** Updates an open job and the counts. */
-function withItem(tracker: WorkTracker, before: TrackedItem | undefined, item: TrackedItem): Fresh<WorkTracker> {
+function withItem(tracker: WorkTracker, before: TrackedItem | undefined, item: TrackedItem): MutableCopy<WorkTracker> {
   const next = copyTracker(tracker);
   next.open = tracker.open.set(item.itemId, item);
   next.counts = updateCounts(tracker, before?.status, item.status);
@@ -299,7 +299,7 @@ function getLedger(view: WorldView<WorkQueue>, where: 'data' | 'disk'): ResultSt
  * result that the store is writing. If the broker is running, both its memory and its disk count, because after a crash it
  * continues from the disk.
  */
-export function isOnItsWay(itemId: number, view: WorldView<WorkQueue>): boolean {
+export function isJobHeld(itemId: number, view: WorldView<WorkQueue>): boolean {
   return createHeldCheck(view, 1)(itemId);
 }
 

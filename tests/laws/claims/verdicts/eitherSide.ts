@@ -1,5 +1,5 @@
 import type fc from 'fast-check';
-import { SIDES, sideOf } from '../../../../src/scenarios/compare.ts';
+import { getSideScenario, SIDES } from '../../../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../../../src/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { played, storiesOf } from '../../../support/peopleAct.ts';
@@ -8,7 +8,9 @@ import { played, storiesOf } from '../../../support/peopleAct.ts';
 export const libraryOf = ({ id }: World): readonly Scenario[] =>
   catalogue.presets
     .filter(({ world }) => world === id)
-    .flatMap((preset) => (preset.compare === undefined ? [preset] : SIDES.map((side) => sideOf(preset, side))));
+    .flatMap((preset) =>
+      preset.compare === undefined ? [preset] : SIDES.map((side) => getSideScenario(preset, side)),
+    );
 
 /** Whatever people do in any of them. */
 export const runsOfEitherSide = (world: World): fc.Arbitrary<Scenario> =>

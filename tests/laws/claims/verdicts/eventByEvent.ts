@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../../src/kernel/simulation.ts';
-import { microsOfMs, msOfMicros } from '../../../../src/kernel/time.ts';
+import { microsToMs, msToMicros } from '../../../../src/kernel/time.ts';
 import type { TraceEntry } from '../../../../src/kernel/types.ts';
 import { startRun } from '../../../../src/lab/run.ts';
 import type { Scenario } from '../../../../src/scenarios/types.ts';
@@ -24,12 +24,12 @@ export function* eventByEvent(scenario: Scenario): Generator<Moment> {
     news.push({ ...entry, held: truth.view.process(entry.address)?.data });
   };
   early.forEach(hear);
-  const endMicros = microsOfMs(scenario.untilMs);
+  const endMicros = msToMicros(scenario.untilMs);
   for (let isOver = false; !isOver; ) {
     isOver = (simulation.nextAtMicros() ?? Number.POSITIVE_INFINITY) > endMicros;
     if (isOver) simulation.runUntil(endMicros);
     else simulation.step();
-    truth.nowMs = msOfMicros(simulation.nowMicros);
+    truth.nowMs = microsToMs(simulation.nowMicros);
     yield { truth, news, simulation };
     news = [];
   }

@@ -1,11 +1,11 @@
 import type { Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { HistoryEvent } from '../../../promises/linearizability/histories.ts';
-import { isLinearizableByWalk } from '../../../promises/linearizability/wingGong.ts';
+import { isLinearizableByWingGong } from '../../../promises/linearizability/wingGong.ts';
 import type { Look } from './reading.ts';
 
 type Asked = Operation & { readonly key: string; readonly value: number; readonly expected?: number | null };
 type Answer = { readonly value: number | null; readonly isSet?: boolean };
-type Model = Parameters<typeof isLinearizableByWalk<number | null, Asked, Answer>>[0];
+type Model = Parameters<typeof isLinearizableByWingGong<number | null, Asked, Answer>>[0];
 
 /** One value that one server keeps. Who heard no answer has a symbol for it. */
 const register = {
@@ -42,7 +42,7 @@ export function linearizable(): Look {
       const history = histories.get(answered.key)!;
       history.push({ kind: 'returned', id: answered.id, output: data.result as Answer, atMicros });
       const unanswered = history.filter(({ kind: what }) => what === 'invoked').length * 2 - history.length;
-      return unanswered > MOST_UNANSWERED ? undefined : !isLinearizableByWalk(register, history);
+      return unanswered > MOST_UNANSWERED ? undefined : !isLinearizableByWingGong(register, history);
     });
     return found.includes(true) || (found.includes(undefined) ? undefined : false);
   };

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import type { Scenario, ScenarioEntry } from '../../../../src/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
@@ -32,5 +32,5 @@ export const raftWithLongFaults: fc.Arbitrary<Scenario> = fc
     seed,
     untilMs: 8_000,
     script: script.toSorted(([one], [other]) => one - other).map(([atMs, deed]): ScenarioEntry => ({ atMs, ...deed })),
-    parameters: { ...defaultsOf(replicatedQueue), servers: 3, workload: 'nothing', ...parameters },
+    parameters: { ...getDefaultParameters(replicatedQueue), servers: 3, workload: 'nothing', ...parameters },
   }));

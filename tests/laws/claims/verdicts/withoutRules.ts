@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import type { Scenario } from '../../../../src/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
@@ -35,7 +35,7 @@ export const raftWithoutRules: fc.Arbitrary<Scenario> = fc
     seed,
     untilMs: 3_000,
     parameters: {
-      ...defaultsOf(replicatedQueue),
+      ...getDefaultParameters(replicatedQueue),
       ...chaosRaft.parameters,
       ...parameters,
       ...Object.fromEntries(rules.map((rule) => [rule, false])),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decideWith, tryRule } from '../../../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../../../src/exercises/grade.ts';
 import { runScenario } from '../../../../src/lab/run.ts';
 import { admit } from '../../../../src/worlds/distribution/exercises/admit/index.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
@@ -18,7 +18,7 @@ testExercise(admit, distribution, catalogue.presets, {
 it('load shedding serves three times as many jobs in time', () => {
   const [world, [situation]] = [distribution, admit.situations];
   const inTime = (version: Version) => {
-    const { scenario } = tryRule(admit, situation!, decideWith(version), { world, library: catalogue.presets });
+    const { scenario } = gradeSituation(admit, situation!, decideWith(version), { world, library: catalogue.presets });
     return runScenario(scenario, world).measures.inTime as number;
   };
   expect(inTime(admit.solution)).toBeGreaterThan(3 * inTime(admit.starter));

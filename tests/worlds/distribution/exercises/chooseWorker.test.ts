@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decideWith, tryRule } from '../../../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../../../src/exercises/grade.ts';
 import type { Json } from '../../../../src/kernel/types.ts';
 import { chooseWorker } from '../../../../src/worlds/distribution/exercises/chooseWorker/index.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
@@ -24,13 +24,13 @@ testExercise(
 it('an invalid return value is reported with the allowed values', () => {
   const worker = { name: 'worker-2', waiting: 1, failed: 0 };
   const refused: readonly Json[] = [null, 2, [worker], { waiting: 1 }, 'dispatcher', 'worker-0', 'worker-99999'];
-  for (const answer of refused) expect(CHOOSE_WORKER.refuse(answer)).toBe('one of the workers');
-  for (const answer of [worker, 'worker-2']) expect(CHOOSE_WORKER.refuse(answer)).toBeUndefined();
+  for (const answer of refused) expect(CHOOSE_WORKER.validate(answer)).toBe('one of the workers');
+  for (const answer of [worker, 'worker-2']) expect(CHOOSE_WORKER.validate(answer)).toBeUndefined();
 });
 
 it('the rule returns a worker, and the recorded run stores its name', () => {
   const { solution, situations } = chooseWorker;
   const place = { world: distribution, library: catalogue.presets };
-  const { scenario } = tryRule(chooseWorker, situations[0]!, decideWith(solution), place);
+  const { scenario } = gradeSituation(chooseWorker, situations[0]!, decideWith(solution), place);
   for (const decision of scenario.rule!.decisions) expect(decision).toMatch(/^worker-[1-4]$/);
 });

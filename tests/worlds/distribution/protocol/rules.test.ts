@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Json, Parameters } from '../../../../src/kernel/types.ts';
 import { recordRun } from '../../../../src/lab/record.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../../../src/scenarios/types.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
 import type { AdmitQuestion, ChooseWorkerQuestion } from '../../../../src/worlds/distribution/protocol/rules.ts';
@@ -20,7 +20,7 @@ function collectQuestions<Question>(
     return answer;
   };
   const scenario = { format: 1, world: 'distribution', seed: 1, untilMs: 30_000, title: '', speed: 1, script } as const;
-  const parameters = { ...defaultsOf(distribution), arrivalRatePerSecond: 0, ...overrides };
+  const parameters = { ...getDefaultParameters(distribution), arrivalRatePerSecond: 0, ...overrides };
   const run = recordRun({ ...scenario, parameters }, distribution, { rule, decide });
   return { run, questions };
 }

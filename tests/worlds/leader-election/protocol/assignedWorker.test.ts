@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { type AssignedWorker, assignedWorker } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { Bench } from './bench.ts';
+import { ProcessHarness } from './bench.ts';
 
-const assign = (worker: Bench, number: number) => worker.told('storage', 'assignment', { number, jobId: 10 + number });
-const stored = (worker: Bench, about: string) => worker.told('result-store', 'stored', { about });
+const assign = (worker: ProcessHarness, number: number) =>
+  worker.told('storage', 'assignment', { number, jobId: 10 + number });
+const stored = (worker: ProcessHarness, about: string) => worker.told('result-store', 'stored', { about });
 
 /** A worker that has finished assignment 1 and reported it. */
-function finished(): Bench {
-  const worker = assign(new Bench(assignedWorker, 'worker-1'), 1).timer('work');
+function finished(): ProcessHarness {
+  const worker = assign(new ProcessHarness(assignedWorker, 'worker-1'), 1).timer('work');
   return stored(worker, worker.sent('store')[0]!.key as string);
 }
 
@@ -20,11 +21,11 @@ test('a repeated assignment is reported again, but not done again', () => {
 });
 
 test('a duplicate of the running assignment is ignored', () => {
-  const worker = assign(assign(assign(new Bench(assignedWorker, 'worker-1'), 1), 2), 2);
+  const worker = assign(assign(assign(new ProcessHarness(assignedWorker, 'worker-1'), 1), 2), 2);
   expect(worker.data<AssignedWorker>().line).toEqual([{ number: 2, jobId: 12 }]);
 });
 
 test('an acknowledgement of a different result is ignored', () => {
-  const worker = assign(new Bench(assignedWorker, 'worker-1'), 1).timer('work');
+  const worker = assign(new ProcessHarness(assignedWorker, 'worker-1'), 1).timer('work');
   expect(stored(worker, '10.0.1').stateName).toBe('storing');
 });

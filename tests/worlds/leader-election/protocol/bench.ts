@@ -1,11 +1,11 @@
 import type { Address, Effect, Env, Json, Message, Process } from '../../../../src/kernel/types.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 
 type Fields = { readonly [field: string]: Json | undefined };
 
 /** A test harness for a single process: feed it events, and inspect its effects. */
-export class Bench {
+export class ProcessHarness {
   private state: unknown;
   private last: readonly Effect[];
   nowMicros = 0;
@@ -26,7 +26,7 @@ export class Bench {
   }
 
   private env(): Env {
-    const parameters = { ...defaultsOf(leaderElection), ...this.changed } as Env['parameters'];
+    const parameters = { ...getDefaultParameters(leaderElection), ...this.changed } as Env['parameters'];
     return {
       address: this.address,
       nowMicros: this.nowMicros,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { parseAddress } from '../../../../src/kernel/addresses.ts';
 import { createSimulation } from '../../../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../../../src/kernel/time.ts';
+import { msToMicros } from '../../../../src/kernel/time.ts';
 import type { KernelWorld, Process } from '../../../../src/kernel/types.ts';
 import type { MachineProcess } from '../../../../src/machines/machineProcess.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
@@ -30,11 +30,11 @@ const doubled: KernelWorld = {
 test.each(leaderElectionLibrary.map((scenario) => [scenario.preset!, scenario] as const))(
   '%s: the table interpreter matches XState',
   (_, scenario) => {
-    const parameters = { ...defaultsOf(leaderElection), ...scenario.parameters };
+    const parameters = { ...getDefaultParameters(leaderElection), ...scenario.parameters };
     const script = toKernelScript({ ...scenario, parameters }, leaderElection);
     const run = (world: KernelWorld) => {
       const simulation = createSimulation({ world, parameters, seed: scenario.seed, script, hash: true });
-      simulation.runUntil(microsOfMs(RUN_MS));
+      simulation.runUntil(msToMicros(RUN_MS));
       return simulation.hash();
     };
     expect(run(doubled)).toBe(run(leaderElection.kernel));

@@ -4,17 +4,17 @@ import {
   getCoordinatorProcess,
   type StrategyId,
 } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { Bench } from './bench.ts';
+import { ProcessHarness } from './bench.ts';
 
 const SERVICE = 'lock-service';
 const at = (strategy: StrategyId, changed = {}, disk?: unknown, address = 'coordinator-1') =>
-  new Bench(getCoordinatorProcess(strategy), address, { strategy, ...changed }, disk);
+  new ProcessHarness(getCoordinatorProcess(strategy), address, { strategy, ...changed }, disk);
 
 /** The number of the request that was just sent. */
-const asked = (bench: Bench, kind: string) => bench.sent(kind)[0]!.number as number;
+const asked = (bench: ProcessHarness, kind: string) => bench.sent(kind)[0]!.number;
 
 /** A coordinator that has found the lease free, requested it and been granted it. */
-function leader(changed = {}): Bench {
+function leader(changed = {}): ProcessHarness {
   const bench = at('lease', changed).timer('retry');
   bench.told(SERVICE, 'record', { number: asked(bench, 'observe'), holder: null, leaseToken: 32, revision: 4 });
   return bench.told(SERVICE, 'granted', { number: asked(bench, 'acquire'), token: 33, revision: 5 });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Env } from '../../../../src/kernel/types.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
 import {
@@ -56,7 +56,7 @@ describe('φ (Hayashibara et al. 2004, §4.2)', () => {
 });
 
 describe('the detector', () => {
-  const parameters: Params = { ...(defaultsOf(leaderElection) as Params), detector: 'phiAccrual' };
+  const parameters: Params = { ...(getDefaultParameters(leaderElection) as Params), detector: 'phiAccrual' };
   const at = (ms: number): Env<Params> => ({
     address: 'coordinator-2',
     nowMicros: ms * 1_000,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type LockService, lockService } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { Bench } from './bench.ts';
+import { ProcessHarness } from './bench.ts';
 
-const at = (changed = {}, disk?: unknown) => new Bench(lockService, 'lock-service', changed, disk);
+const at = (changed = {}, disk?: unknown) => new ProcessHarness(lockService, 'lock-service', changed, disk);
 const [one, two, three] = ['coordinator-1', 'coordinator-2', 'coordinator-3'] as const;
 
 describe('a lease whose expiry the standbys judge (client-go, leaderelection.go)', () => {

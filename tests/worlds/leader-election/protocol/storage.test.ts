@@ -5,10 +5,10 @@ import {
   type Storage,
   storage,
 } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { Bench } from './bench.ts';
+import { ProcessHarness } from './bench.ts';
 
-const at = (changed = {}, disk?: unknown) => new Bench(storage, 'storage', changed, disk);
-const write = (bench: Bench, jobId: number, token: number, from = 'coordinator-1', revision = 0) =>
+const at = (changed = {}, disk?: unknown) => new ProcessHarness(storage, 'storage', changed, disk);
+const write = (bench: ProcessHarness, jobId: number, token: number, from = 'coordinator-1', revision = 0) =>
   bench.told(from, 'write', { key: 'k', jobId, worker: 'worker-1', token, revision });
 
 describe('fencing (Kleppmann 2016: a write with 33 after one with 34)', () => {
@@ -106,8 +106,9 @@ describe('forwarding assignments', () => {
 });
 
 describe('the job board', () => {
-  const board = () => new Bench(jobBoard, 'broker');
-  const submit = (bench: Bench, id: number) => bench.told('producer-1', 'submit', { key: `${id}`, item: { id } });
+  const board = () => new ProcessHarness(jobBoard, 'broker');
+  const submit = (bench: ProcessHarness, id: number) =>
+    bench.told('producer-1', 'submit', { key: `${id}`, item: { id } });
 
   test('acknowledges and announces a job after the disk sync', () => {
     const bench = submit(board(), 1);

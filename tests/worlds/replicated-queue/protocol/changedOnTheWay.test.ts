@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../../../src/lab/run.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import type { Scenario, ScenarioEntry } from '../../../../src/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { staleReadLease } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
@@ -8,7 +8,7 @@ import { staleReadLease } from '../../../../src/worlds/replicated-queue/library/
 /* Changes that a user makes while the cluster is in the middle of an operation: sizes, clocks, clients. */
 
 function getViolations(parameters: Scenario['parameters'], script: readonly ScenarioEntry[], untilMs: number) {
-  const all = { ...defaultsOf(replicatedQueue), ...parameters };
+  const all = { ...getDefaultParameters(replicatedQueue), ...parameters };
   const base = { format: 1, world: replicatedQueue.id, title: '', seed: 3, speed: 1, panels: [] } as const;
   const { promises, measures } = runScenario({ ...base, untilMs, parameters: all, script }, replicatedQueue);
   return { broken: promises.filter(({ kept }) => kept === false), measures };

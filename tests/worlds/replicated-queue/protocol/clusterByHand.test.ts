@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SmallMap } from '../../../../src/kernel/smallMap.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { advanceCommit } from '../../../../src/worlds/replicated-queue/protocol/commitment.ts';
 import { createOutput } from '../../../../src/worlds/replicated-queue/protocol/output.ts';
@@ -41,7 +41,7 @@ describe('the commit index of a leader (paper 5.4.2)', () => {
       others.map((matchIndex) => ({ ...createProgress(0), matchIndex, nextIndex: matchIndex + 1 })),
     );
     const leader = raftServer().lead();
-    const parameters = { ...defaultsOf(replicatedQueue), servers: matched.length };
+    const parameters = { ...getDefaultParameters(replicatedQueue), servers: matched.length };
     const server = {
       ...leader.data,
       disk: { ...leader.data.disk, log: logOf(terms), currentTerm },

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { createStatechart } from '../../../../src/machines/statechart.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { world } from '../../../../src/worlds/replicated-queue/index.ts';
 import { serverMachine } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 
 function getArrows(preVote: boolean) {
-  const { arrows } = createStatechart(serverMachine, { ...defaultsOf(world), preVote });
+  const { arrows } = createStatechart(serverMachine, { ...getDefaultParameters(world), preVote });
   return Object.fromEntries(arrows.map(({ from, to, causes }) => [`${from} → ${to}`, causes.toSorted()]));
 }
 

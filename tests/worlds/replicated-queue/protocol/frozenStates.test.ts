@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createSimulation, microsOfMs } from '../../../../src/kernel/index.ts';
+import { createSimulation, msToMicros } from '../../../../src/kernel/index.ts';
 import type { Fold } from '../../../../src/kernel/types.ts';
 import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
@@ -15,7 +15,7 @@ function freeze(value: unknown): void {
 /** Freezes each process's state after every event, so that a later mutation throws, and counts the frozen states. */
 const FREEZER: Fold<number> = {
   id: 'freezer',
-  hears: 'everything',
+  entryKinds: 'everything',
   start: 0,
   step: (count, { address }, view) => {
     const data = view.process(address)?.data;
@@ -40,7 +40,7 @@ describe('a server’s state after its event', () => {
       start: scenario.start,
       folds: [FREEZER],
     });
-    simulation.runUntil(microsOfMs(Math.min(scenario.untilMs, 10_000)));
+    simulation.runUntil(msToMicros(Math.min(scenario.untilMs, 10_000)));
     expect(simulation.foldState(FREEZER.id)).toBeGreaterThan(0);
   });
 });

@@ -1,14 +1,14 @@
 import { createSimulation } from '../../../../src/kernel/simulation.ts';
-import { microsOfMs } from '../../../../src/kernel/time.ts';
+import { msToMicros } from '../../../../src/kernel/time.ts';
 import type { Command, Json, Micros, Parameters, TraceEntry } from '../../../../src/kernel/types.ts';
-import { defaultsOf } from '../../../../src/scenarios/parameters.ts';
+import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { type Discard, recentDiscards } from '../../../../src/worlds/replicated-queue/measures/discards.ts';
 import {
-  type OperationSeen,
-  type OperationsSeen,
+  type ClientOperation,
   operationsInOrder,
-  operationsSeen,
+  type RecentOperations,
+  recentOperations,
 } from '../../../../src/worlds/replicated-queue/measures/operations.ts';
 import type { RaftView } from '../../../../src/worlds/replicated-queue/types.ts';
 
@@ -24,17 +24,17 @@ export class RaftRun {
   ) {
     this.simulation = createSimulation({
       world: replicatedQueue.kernel,
-      parameters: { ...defaultsOf(replicatedQueue), ...parameters },
+      parameters: { ...getDefaultParameters(replicatedQueue), ...parameters },
       seed: more.seed ?? 7,
       start: more.start,
-      script: script.map(([at, command]) => ({ atMicros: microsOfMs(at), command })),
+      script: script.map(([at, command]) => ({ atMicros: msToMicros(at), command })),
       folds: replicatedQueue.measures,
       onEntry: (entry) => this.entries.push(entry),
     });
   }
 
   to(ms: number): this {
-    this.simulation.runUntil(microsOfMs(ms));
+    this.simulation.runUntil(msToMicros(ms));
     return this;
   }
 
@@ -62,8 +62,8 @@ export class RaftRun {
     return ledger.figures(state, this.micros).find((one) => one.id === id)?.value;
   }
 
-  get operations(): readonly OperationSeen[] {
-    return operationsInOrder(this.simulation.foldState(operationsSeen.id) as OperationsSeen);
+  get operations(): readonly ClientOperation[] {
+    return operationsInOrder(this.simulation.foldState(recentOperations.id) as RecentOperations);
   }
 
   get discards(): readonly Discard[] {

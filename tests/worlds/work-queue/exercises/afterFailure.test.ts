@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, test } from 'vitest';
-import { tryRule } from '../../../../src/exercises/grade.ts';
+import { gradeSituation } from '../../../../src/exercises/grade.ts';
 import { draw } from '../../../../src/kernel/random.ts';
 import type { Json, Parameters } from '../../../../src/kernel/types.ts';
 import { runScenario } from '../../../../src/lab/run.ts';
 import { scenarioOf } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
-import { ruleOf } from '../../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
+import { generateRule } from '../../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
 import { afterFailure } from '../../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { giveUp, retryAfter, retryNow } from '../../../../src/worlds/work-queue/exercises/afterFailure/versions.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/index.ts';
@@ -37,7 +37,7 @@ testExercise(
 async function failsWith(lines: string): Promise<readonly string[]> {
   const decide = await functionOf(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`, words);
   return afterFailure.situations.flatMap((situation) =>
-    tryRule(afterFailure, situation, decide, { world: workQueue, library: catalogue.presets }).checks.flatMap(
+    gradeSituation(afterFailure, situation, decide, { world: workQueue, library: catalogue.presets }).checks.flatMap(
       ({ check, fault }) => (fault ? [check.id] : []),
     ),
   );
@@ -56,7 +56,7 @@ it('passes more checks with each step', async () => {
 
 it('the starter matches the outage scenario’s settings', () => {
   const { parameters } = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
-  const { code, csharp } = ruleOf(parameters as Params);
+  const { code, csharp } = generateRule(parameters as Params);
   expect(code).toBe(afterFailure.starter.code);
   const program = readFileSync('docs/csharp/after-failure/Program.cs', 'utf8');
   expect(program).toContain(csharp.map((line) => `        ${line}\n`).join(''));
@@ -86,7 +86,7 @@ describe('the code generated from the settings', () => {
   test.each(named(SETTINGS))('makes the same decisions: %s', async (_, some) => {
     const parameters = { ...some, maxAttempts: 9 } as Params;
     const strategy = retryStrategyOf(parameters.retryStrategy);
-    const decide = await functionOf(ruleOf(parameters).code, words);
+    const decide = await functionOf(generateRule(parameters).code, words);
     for (let job = 1; job <= 50; job++) {
       let waited = 0;
       for (let attempt = 1; attempt <= 10; attempt++) {
@@ -106,7 +106,7 @@ describe('the code generated from the settings', () => {
   );
   test.each(named(deciding))('gives the same run: %s', async (_, some) => {
     const settings = { ...some, maxAttempts: 5 } as Params;
-    const decider = { rule: afterFailure.rule, decide: await functionOf(ruleOf(settings).code, words) };
+    const decider = { rule: afterFailure.rule, decide: await functionOf(generateRule(settings).code, words) };
     let givenUp = 0;
     for (const situation of afterFailure.situations) {
       for (let seed = 1; seed <= 5; seed++) {
@@ -130,6 +130,7 @@ function toRuleAnswer(after: AfterFailure): Json {
 
 it('an invalid return value is reported with the allowed values', () => {
   const refused: readonly Json[] = [null, 1_000, 'giveUp', {}, { do: 'retryAfter' }, { do: 'retryAfter', ms: -1 }];
-  for (const decision of refused) expect(AFTER_FAILURE.refuse(decision)).toContain('retryAfter(ms)');
-  for (const decision of [retryNow(), retryAfter(0), giveUp()]) expect(AFTER_FAILURE.refuse(decision)).toBeUndefined();
+  for (const decision of refused) expect(AFTER_FAILURE.validate(decision)).toContain('retryAfter(ms)');
+  for (const decision of [retryNow(), retryAfter(0), giveUp()])
+    expect(AFTER_FAILURE.validate(decision)).toBeUndefined();
 });

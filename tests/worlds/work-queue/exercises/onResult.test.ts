@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideWith, tryRule } from '../../../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../../../src/exercises/grade.ts';
 import { ON_RESULT } from '../../../../src/jobs/onResult.ts';
 import type { Json, TraceEntry } from '../../../../src/kernel/types.ts';
 import { explain } from '../../../../src/lab/explain.ts';
@@ -29,8 +29,8 @@ testExercise(
 
 it('an invalid return value is reported with the allowed values', () => {
   const refused: readonly Json[] = [null, 'ignore', {}, { do: 'save' }, { do: 'save', key: 7 }];
-  for (const answer of refused) expect(ON_RESULT.refuse(answer)).toContain('save(key)');
-  for (const answer of [save('7'), ignore()]) expect(ON_RESULT.refuse(answer)).toBeUndefined();
+  for (const answer of refused) expect(ON_RESULT.validate(answer)).toContain('save(key)');
+  for (const answer of [save('7'), ignore()]) expect(ON_RESULT.validate(answer)).toBeUndefined();
 });
 
 describe('a recorded run', () => {
@@ -40,7 +40,10 @@ describe('a recorded run', () => {
     wrong: (entry: TraceEntry) => boolean,
   ): { run: RecordedRun; answer: Answer } {
     const [world, [situation]] = [workQueue, onResult.situations];
-    const { scenario } = tryRule(onResult, situation!, decideWith(version), { world, library: catalogue.presets });
+    const { scenario } = gradeSituation(onResult, situation!, decideWith(version), {
+      world,
+      library: catalogue.presets,
+    });
     const run = recordRun(scenario, world);
     const about: Thing = { kind: 'job', id: run.entries.find(wrong)!.data.itemId as number };
     const knownMicros = scenario.untilMs * 1_000;

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import type { Parameters } from '../../../../src/scenarios/types.ts';
-import { addedWaits } from '../../../../src/worlds/work-queue/lesson/addedWaits.ts';
+import { describeTotalWait } from '../../../../src/worlds/work-queue/lesson/addedWaits.ts';
 import type { Params } from '../../../../src/worlds/work-queue/parameters.ts';
 import { waitsBetweenAttempts } from '../../../../src/worlds/work-queue/protocol/index.ts';
-import { presetNamed } from '../../../lessons/support/library.ts';
+import { getPreset } from '../../../lessons/support/library.ts';
 import { WorkQueueRun } from '../../../support/workQueue.ts';
 
-const outage = presetNamed('exponential');
+const outage = getPreset('exponential');
 const say = (changes: Parameters = {}) =>
-  addedWaits({ ...outage, parameters: { ...outage.parameters, ...changes } }).replaceAll('\u00a0', ' ');
+  describeTotalWait({ ...outage, parameters: { ...outage.parameters, ...changes } }).replaceAll('\u00a0', ' ');
 
 it('sums the waits, and compares them with the outage’s length', () => {
   expect(say()).toBe('Waits: 1 + 2 + 4 + 8 = 15 seconds. The outage lasts 6 seconds.');

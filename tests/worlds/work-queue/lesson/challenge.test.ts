@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameOfPhoto } from '../../../../src/jobs/workItem.ts';
+import { getPhotoName } from '../../../../src/jobs/workItem.ts';
 import { lesson as workQueues } from '../../../../src/worlds/work-queue/lesson/index.ts';
 import { readStage } from '../../../lessons/support/readStage.ts';
 
@@ -7,5 +7,5 @@ it('uses the same photo names as the run', async () => {
   const stages = await Promise.all(workQueues.stages.map(readStage));
   const named = stages.flatMap(({ everything }) => everything.match(/[a-z]+-\d+\.jpg/g) ?? []);
   expect(named.length).toBeGreaterThan(1);
-  for (const name of named) expect(name).toBe(nameOfPhoto(Number(/\d+/.exec(name))));
+  for (const name of named) expect(name).toBe(getPhotoName(Number(/\d+/.exec(name))));
 });

@@ -1,9 +1,9 @@
-import { jobOf } from '../../../../jobs/undone.ts';
-import { microsOfMs, msOfMicros } from '../../../../kernel/time.ts';
+import { getEntryJobId } from '../../../../jobs/undone.ts';
+import { microsToMs, msToMicros } from '../../../../kernel/time.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
-import { span } from '../../../../telling/wording.ts';
+import { formatSpan } from '../../../../telling/wording.ts';
 import { type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { ADMIT } from '../../protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry } from '../../types.ts';
@@ -14,9 +14,9 @@ const RUSH_FROM_MS = 20_000;
 const RUSH_UNTIL_MS = 50_000;
 const MIN_IN_TIME = 180;
 
-const isBeforeRush = ({ atMicros }: AnyEntry): boolean => atMicros < microsOfMs(RUSH_FROM_MS);
+const isBeforeRush = ({ atMicros }: AnyEntry): boolean => atMicros < msToMicros(RUSH_FROM_MS);
 
-function checkServedInTime(run: RecordedRun<Distribution>): Fault | undefined {
+function checkServedInTime(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const inTime = all(run, 'clientAnswered').length;
   if (inTime >= MIN_IN_TIME) return undefined;
   const [gaveUp, refused] = [all(run, 'clientGaveUp'), all(run, 'jobRefused')];
@@ -29,31 +29,34 @@ function checkServedInTime(run: RecordedRun<Distribution>): Fault | undefined {
   return { atMicros, because };
 }
 
-function checkNoWastedAdmission(run: RecordedRun<Distribution>): Fault | undefined {
+function checkNoWastedAdmission(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const [gaveUp] = all(run, 'clientGaveUp');
   if (gaveUp === undefined) return undefined;
   const isAnswer = ({ address, data: { message } }: Entry<'messageDelivered'>) =>
     address === gaveUp.address && 'itemId' in message && message.itemId === gaveUp.data.itemId;
   const answer = all(run, 'messageDelivered').find(isAnswer);
-  const timeout = span(run.scenario.parameters.clientTimeoutMs);
+  const timeout = formatSpan(run.scenario.parameters.clientTimeoutMs);
   const then = answer
-    ? `Its photo came ${span(msOfMicros(answer.atMicros - gaveUp.atMicros))} later`
+    ? `Its photo came ${formatSpan(microsToMs(answer.atMicros - gaveUp.atMicros))} later`
     : 'Its photo never came';
-  return { atMicros: gaveUp.atMicros, because: `The customer of job ${jobOf(gaveUp)} left after ${timeout}. ${then}.` };
+  return {
+    atMicros: gaveUp.atMicros,
+    because: `The customer of job ${getEntryJobId(gaveUp)} left after ${timeout}. ${then}.`,
+  };
 }
 
-function checkNoRefusalBeforeRush(run: RecordedRun<Distribution>): Fault | undefined {
+function checkNoRefusalBeforeRush(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const first = all(run, 'jobRefused').find(isBeforeRush);
   if (first === undefined) return undefined;
   const { workers } = run.scenario.parameters;
-  const because = `Job ${jobOf(first)} was turned away ${at(first)}. The ${workers} workers had only ${first.data.open} jobs.`;
+  const because = `Job ${getEntryJobId(first)} was turned away ${at(first)}. The ${workers} workers had only ${first.data.open} jobs.`;
   return { atMicros: first.atMicros, because };
 }
 
 /** A pause can't be predicted, so a few admitted customers may time out. */
 const MAX_WASTED_SHARE = 0.15;
 
-function checkWastedShare(run: RecordedRun<Distribution>): Fault | undefined {
+function checkWastedShare(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const gaveUp = all(run, 'clientGaveUp');
   const admitted = gaveUp.length + all(run, 'clientAnswered').length;
   const tooMany = gaveUp[Math.floor(admitted * MAX_WASTED_SHARE)];
@@ -77,7 +80,7 @@ export const admit: Exercise<Distribution> = {
   id: 'admit',
   workshop: 2,
   rule: ADMIT.name,
-  refuse: ADMIT.refuse,
+  refuse: ADMIT.validate,
   words: [
     { word: 'queue.waiting', means: 'jobs that no worker has started on' },
     { word: 'queue.workers', means: 'how many workers there are' },

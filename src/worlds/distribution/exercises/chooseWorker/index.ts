@@ -1,10 +1,10 @@
-import { jobOf } from '../../../../jobs/undone.ts';
-import { microsOfMs } from '../../../../kernel/time.ts';
-import { spoken, spokenFirst } from '../../../../scenarios/names.ts';
-import { Chronicle, type RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import { getEntryJobId } from '../../../../jobs/undone.ts';
+import { msToMicros } from '../../../../kernel/time.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../scenarios/names.ts';
+import { type RecordedRun, RunHistory } from '../../../../telling/chronicle.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
-import { capital, span } from '../../../../telling/wording.ts';
+import { capitalise, formatSpan } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';
 import type { Distribution } from '../../types.ts';
@@ -12,30 +12,30 @@ import { getWorkerLoads } from '../../workerLoads.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
-const LONG_WAIT_MICROS = microsOfMs(10_000);
+const LONG_WAIT_MICROS = msToMicros(10_000);
 const MAX_LONG_WAIT_SHARE = 0.05;
 const MAX_FAILURE_SHARE = 0.1;
 
 /** Fails when the share of long waits exceeds the limit, and reports the queue lengths at that time. */
-function checkLongWaits(run: RecordedRun<Distribution>): Fault | undefined {
+function checkLongWaits(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const uploads = all(run, 'itemCreated');
-  const started = new Map(all(run, 'workStarted').map((entry) => [jobOf(entry), entry.atMicros]));
-  const endMicros = microsOfMs(run.scenario.untilMs);
+  const started = new Map(all(run, 'workStarted').map((entry) => [getEntryJobId(entry), entry.atMicros]));
+  const endMicros = msToMicros(run.scenario.untilMs);
   const tooLate = uploads.filter(
-    (entry) => (started.get(jobOf(entry)) ?? endMicros) - entry.atMicros >= LONG_WAIT_MICROS,
+    (entry) => (started.get(getEntryJobId(entry)) ?? endMicros) - entry.atMicros >= LONG_WAIT_MICROS,
   )[Math.floor(uploads.length * MAX_LONG_WAIT_SHARE)];
   if (tooLate === undefined) return undefined;
   const atMicros = tooLate.atMicros + LONG_WAIT_MICROS;
-  const [longest, ...others] = getWorkerLoads(new Chronicle(run, atMicros), () => true).toSorted(
+  const [longest, ...others] = getWorkerLoads(new RunHistory(run, atMicros), () => true).toSorted(
     (a, b) => b.waiting.length - a.waiting.length,
   );
   const rest = others.reduce((sum, { waiting }) => sum + waiting.length, 0);
-  const because = `${capital(at({ atMicros }))} ${spoken(run.world, longest!.worker)} had ${longest!.waiting.length} jobs in its queue, and the others ${rest === 0 ? 'had none' : `had ${rest} together`}.`;
+  const because = `${capitalise(at({ atMicros }))} ${withDisplayNames(run.world, longest!.worker)} had ${longest!.waiting.length} jobs in its queue, and the others ${rest === 0 ? 'had none' : `had ${rest} together`}.`;
   return { atMicros, because };
 }
 
 /** Fails when the share of failed jobs exceeds the limit, and reports how many jobs the broken worker received. */
-function checkFailureShare(run: RecordedRun<Distribution>): Fault | undefined {
+function checkFailureShare(run: RecordedRun<Distribution>): CheckFailure | undefined {
   const uploads = all(run, 'itemCreated').length;
   const failure = all(run, 'workFailed')[Math.floor(uploads * MAX_FAILURE_SHARE)];
   if (failure === undefined) return undefined;
@@ -45,9 +45,9 @@ function checkFailureShare(run: RecordedRun<Distribution>): Fault | undefined {
   const received = dispatchCounts.get(address)!;
   const isFavourite = [...dispatchCounts].every(([worker, count]) => worker === address || count * 1.25 < received);
   const what = isFavourite
-    ? `fails each job in ${span(run.scenario.parameters.failAfterMs)}, so its queue is soon the shortest again`
+    ? `fails each job in ${formatSpan(run.scenario.parameters.failAfterMs)}, so its queue is soon the shortest again`
     : 'fails every job';
-  const because = `${spokenFirst(run.world, address)} ${what}. By the end it had got ${received} of ${uploads} jobs.`;
+  const because = `${withDisplayNamesCapitalised(run.world, address)} ${what}. By the end it had got ${received} of ${uploads} jobs.`;
   return { atMicros, because };
 }
 
@@ -55,7 +55,7 @@ export const chooseWorker: Exercise<Distribution> = {
   id: 'choose-worker',
   workshop: 2,
   rule: CHOOSE_WORKER.name,
-  refuse: CHOOSE_WORKER.refuse,
+  refuse: CHOOSE_WORKER.validate,
   written: toWorkerName,
   words: [
     { word: 'worker.waiting', means: 'jobs in its own queue, with the one that it works on' },

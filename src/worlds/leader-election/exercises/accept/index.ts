@@ -1,9 +1,9 @@
-import { spokenAddress } from '../../../../kernel/addresses.ts';
+import { formatAddress } from '../../../../kernel/addresses.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
-import { capital, moment, plainText } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
+import { capitalise, plainText, timeLink } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
-import { tokenOf } from '../../entries.ts';
+import { getToken } from '../../entries.ts';
 import { ACCEPT } from '../../protocol/rules.ts';
 import type { Entry, LeaderElection } from '../../types.ts';
 import * as versions from './versions.ts';
@@ -11,13 +11,13 @@ import text from './versions.ts?raw';
 
 /** "At 13.8 s you accepted job 3 from coordinator 1" */
 const describeWrite = (write: Entry<'writeAccepted' | 'writeRefused'>, verb: string): string =>
-  `${capital(plainText(moment(write)))} you ${verb} job ${write.data.jobId} from ${spokenAddress(write.data.from)}`;
+  `${capitalise(plainText(timeLink(write)))} you ${verb} job ${write.data.jobId} from ${formatAddress(write.data.from)}`;
 
-function findStaleWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
+function findStaleWrite({ entries }: RecordedRun<LeaderElection>): CheckFailure | undefined {
   let highest = 0;
   for (const write of entries) {
     if (write.kind !== 'writeAccepted') continue;
-    const token = tokenOf(write);
+    const token = getToken(write);
     if (token < highest) {
       const because = `${describeWrite(write, 'accepted')} with token ${token}. You had already accepted token ${highest}.`;
       return { atMicros: write.atMicros, because };
@@ -28,11 +28,11 @@ function findStaleWrite({ entries }: RecordedRun<LeaderElection>): Fault | undef
 }
 
 /** Finds a refused write that carries the latest granted token, and so comes from the current leader. */
-function findRefusedLeaderWrite({ entries }: RecordedRun<LeaderElection>): Fault | undefined {
+function findRefusedLeaderWrite({ entries }: RecordedRun<LeaderElection>): CheckFailure | undefined {
   let newest = 0;
   for (const entry of entries) {
-    if (entry.kind === 'leaseGranted') newest = tokenOf(entry);
-    if (entry.kind === 'writeRefused' && tokenOf(entry) === newest)
+    if (entry.kind === 'leaseGranted') newest = getToken(entry);
+    if (entry.kind === 'writeRefused' && getToken(entry) === newest)
       return { atMicros: entry.atMicros, because: `${describeWrite(entry, 'refused')}, which was the leader.` };
   }
   return undefined;
@@ -42,7 +42,7 @@ export const accept: Exercise<LeaderElection> = {
   id: 'accept',
   workshop: 3,
   rule: ACCEPT.name,
-  refuse: ACCEPT.refuse,
+  refuse: ACCEPT.validate,
   words: [
     { word: 'write.token', means: 'rises with every new leader' },
     { word: 'write.writer', means: "'coordinator-1'" },

@@ -1,10 +1,10 @@
-import { spokenAddress } from '../../../../kernel/addresses.ts';
-import { microsOfMs, msOfMicros } from '../../../../kernel/time.ts';
+import { formatAddress } from '../../../../kernel/addresses.ts';
+import { microsToMs, msToMicros } from '../../../../kernel/time.ts';
 import type { Address } from '../../../../kernel/types.ts';
 import type { ScenarioEntry } from '../../../../scenarios/types.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
-import { listed, plainText, span } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
+import { formatList, formatSpan, plainText } from '../../../../telling/wording.ts';
 import { type Check, type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { MAY_STILL_ACT } from '../../protocol/rules.ts';
 import type { LeaderElection } from '../../types.ts';
@@ -43,7 +43,7 @@ const createSituation = (
   rough: { linkJitterMs: 60 },
 });
 
-function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): Fault | undefined {
+function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): CheckFailure | undefined {
   const fault = broken.find(({ id }) => id === 'atMostOneLeader');
   if (fault === undefined) return undefined;
   const tokens = new Map<Address, number>();
@@ -52,8 +52,8 @@ function findSplitBrain({ broken, entries }: RecordedRun<LeaderElection>): Fault
     if (kind === 'leadershipBegan') tokens.set(address, data.token);
     if (kind === 'leadershipEnded' || kind === 'crashed') tokens.delete(address);
   }
-  const leaders = [...tokens].map(([address, token]) => `${spokenAddress(address)} (token ${token})`);
-  const because = plainText(`From {${fault.atMicros}} on, ${listed(leaders)} both acted as leader.`);
+  const leaders = [...tokens].map(([address, token]) => `${formatAddress(address)} (token ${token})`);
+  const because = plainText(`From {${fault.atMicros}} on, ${formatList(leaders)} both acted as leader.`);
   return { atMicros: fault.atMicros, because };
 }
 
@@ -64,11 +64,11 @@ const createSingleLeaderCheck = (id: string, what: string): Check<LeaderElection
   judge: findSplitBrain,
 });
 
-function findExcessiveDowntime({ bands, entries, scenario }: RecordedRun<LeaderElection>): Fault | undefined {
-  const maxMicros = microsOfMs(MAX_LEADERLESS_MS);
+function findExcessiveDowntime({ bands, entries, scenario }: RecordedRun<LeaderElection>): CheckFailure | undefined {
+  const maxMicros = msToMicros(MAX_LEADERLESS_MS);
   let sum = 0;
   let atMicros: number | undefined;
-  for (const { kind, fromMicros, toMicros = microsOfMs(scenario.untilMs) } of bands) {
+  for (const { kind, fromMicros, toMicros = msToMicros(scenario.untilMs) } of bands) {
     if (kind !== 'nobody') continue;
     const before = sum;
     sum += toMicros - fromMicros;
@@ -77,7 +77,7 @@ function findExcessiveDowntime({ bands, entries, scenario }: RecordedRun<LeaderE
   if (atMicros === undefined) return undefined;
   const stops = entries.filter(({ kind, data }) => kind === 'leadershipEnded' && data.because === 'rule').length;
   const needless = entries.some(({ kind }) => kind === 'leaseExpired') ? '' : ', although its lease never ran out';
-  const because = `Your rule stopped the leader ${stops} times in ${span(scenario.untilMs)}${needless}. Nobody led for ${span(msOfMicros(sum))} in all.`;
+  const because = `Your rule stopped the leader ${stops} times in ${formatSpan(scenario.untilMs)}${needless}. Nobody led for ${formatSpan(microsToMs(sum))} in all.`;
   return { atMicros, because };
 }
 
@@ -85,7 +85,7 @@ export const mayStillAct: Exercise<LeaderElection> = {
   id: 'may-still-act',
   workshop: 3,
   rule: MAY_STILL_ACT.name,
-  refuse: MAY_STILL_ACT.refuse,
+  refuse: MAY_STILL_ACT.validate,
   words: [
     { word: 'now', means: 'your clock, in ms' },
     { word: 'lease.askedAt', means: 'when you sent the last renewal that was answered' },

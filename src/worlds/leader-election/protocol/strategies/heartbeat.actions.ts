@@ -1,4 +1,4 @@
-import { microsOfMs } from '../../../../kernel/time.ts';
+import { msToMicros } from '../../../../kernel/time.ts';
 import type { Address, Micros } from '../../../../kernel/types.ts';
 import type { EventOf } from '../../../../machines/typedMachine.ts';
 import { getNumber } from '../addresses.ts';
@@ -26,7 +26,7 @@ export function outranksSender({ token = 0 }: Coordinator, { message, from, env 
 function getStaggerMicros(leader: Address | undefined, { address, parameters }: Env): Micros {
   const own = getNumber(address);
   const standbysBefore = own - 1 - (leader !== undefined && getNumber(leader) < own ? 1 : 0);
-  return standbysBefore * microsOfMs(parameters.heartbeatIntervalMs / 2);
+  return standbysBefore * msToMicros(parameters.heartbeatIntervalMs / 2);
 }
 
 export function watchFirstLeader(_: Coordinator, { disk, env }: BootEvent): Result {

@@ -1,5 +1,5 @@
-import { msOfMicros } from '../../../../kernel/time.ts';
-import { ruled } from '../../../../machines/ruled.ts';
+import { microsToMs } from '../../../../kernel/time.ts';
+import { askLearnerRule } from '../../../../machines/ruled.ts';
 import type { EventOf } from '../../../../machines/typedMachine.ts';
 import { getNumber, LOCK_SERVICE } from '../addresses.ts';
 import { cancelTimer, type Effect, type Env, type Event, note, type Result, send, startTimer } from '../coordinator.ts';
@@ -142,6 +142,10 @@ export function scheduleRule({ lease }: Coordinator): Result {
 /** An action, not a guard: guards may be evaluated twice, and recorded decisions are replayed in order. */
 export function askRule(coordinator: Coordinator, { env }: Event): Result {
   const lease = coordinator.lease!;
-  const mayAct = ruled(env, MAY_STILL_ACT, (): MayStillActQuestion => ({ now: msOfMicros(env.nowMicros), lease }));
+  const mayAct = askLearnerRule(
+    env,
+    MAY_STILL_ACT,
+    (): MayStillActQuestion => ({ now: microsToMs(env.nowMicros), lease }),
+  );
   return mayAct === false ? { data: { isStoppedByRule: true } } : scheduleRule(coordinator);
 }

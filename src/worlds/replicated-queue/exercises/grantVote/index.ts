@@ -1,12 +1,12 @@
-import { spokenAddress } from '../../../../kernel/addresses.ts';
+import { formatAddress } from '../../../../kernel/addresses.ts';
 import type { Address } from '../../../../kernel/types.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
-import { capital, span } from '../../../../telling/wording.ts';
+import { capitalise, formatSpan } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { GRANT_VOTE } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
-import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
+import { committedEntryLost, createRandomFaultsCheck } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
@@ -14,17 +14,17 @@ import text from './versions.ts?raw';
 const MAX_LEADERLESS_MICROS = 1_000_000;
 
 /** Finds two servers that were elected in the same term. */
-function findSecondLeader(run: RaftRun): Fault | undefined {
+function findSecondLeader(run: RaftRun): CheckFailure | undefined {
   const firstByTerm = new Map<number, RaftTraceEntry<'leaderElected'>>();
   for (const second of all(run, 'leaderElected')) {
     const { term } = second.data;
     const first = firstByTerm.get(term);
     if (first === undefined) firstByTerm.set(term, second);
     else if (first.address !== second.address) {
-      const [one, other] = [first, second].map(({ address }) => spokenAddress(address));
+      const [one, other] = [first, second].map(({ address }) => formatAddress(address));
       const voters = getVoters(run, first);
       const both = getVoters(run, second).filter((voter) => voters.includes(voter)).length;
-      const because = `${capital(one!)} was elected in term ${term} ${at(first)}, and so was ${other}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
+      const because = `${capitalise(one!)} was elected in term ${term} ${at(first)}, and so was ${other}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
       return { atMicros: second.atMicros, because };
     }
   }
@@ -42,12 +42,12 @@ const getVoters = (
     .map(({ address }) => address),
 ];
 
-function findLongLeaderlessGap({ bands, scenario }: RaftRun): Fault | undefined {
+function findLongLeaderlessGap({ bands, scenario }: RaftRun): CheckFailure | undefined {
   const endMicros = scenario.untilMs * 1_000;
   const getDuration = ({ fromMicros, toMicros = endMicros }: (typeof bands)[number]) => toMicros - fromMicros;
   const gap = bands.find((band) => band.kind === 'nobody' && getDuration(band) > MAX_LEADERLESS_MICROS);
   if (gap === undefined) return undefined;
-  const because = `Nobody led for ${span(getDuration(gap) / 1_000)}, because no candidate got a majority.`;
+  const because = `Nobody led for ${formatSpan(getDuration(gap) / 1_000)}, because no candidate got a majority.`;
   return { atMicros: gap.fromMicros + MAX_LEADERLESS_MICROS, because };
 }
 
@@ -55,7 +55,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
   id: 'grant-vote',
   workshop: 4,
   rule: GRANT_VOTE.name,
-  refuse: GRANT_VOTE.refuse,
+  refuse: GRANT_VOTE.validate,
   words: [
     { word: 'candidate.name', means: "'server-3'" },
     { word: 'candidate.lastIndex', means: 'the index of its last entry' },
@@ -147,7 +147,7 @@ export const grantVote: Exercise<ReplicatedQueue> = {
       judge: committedEntryLost,
     },
   ],
-  randomFaults: manyFaults((run) => findSecondLeader(run) ?? committedEntryLost(run)),
+  randomFaults: createRandomFaultsCheck((run) => findSecondLeader(run) ?? committedEntryLost(run)),
   hints: [
     { about: 'one-leader', says: 'Whom did server 2 vote for in term 1? And whom else?' },
     { about: 'survives-a-return', says: 'Server 5 was down for a while. Which entries does it not have?' },

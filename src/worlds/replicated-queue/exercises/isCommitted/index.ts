@@ -1,17 +1,17 @@
 import type { Address } from '../../../../kernel/types.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';
-import { committedEntryLost, manyFaults } from '../committedEntryLost.ts';
+import { committedEntryLost, createRandomFaultsCheck } from '../committedEntryLost.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
 const MIN_COMMITS = 5;
 
 /** Finds the first entry that was never committed, although every running server had it. */
-function findStalledWrite(run: RaftRun): Fault | undefined {
+function findStalledWrite(run: RaftRun): CheckFailure | undefined {
   const committed = Math.max(0, ...all(run, 'committed').map(({ data }) => data.to));
   if (committed >= MIN_COMMITS) return undefined;
   const index = committed + 1;
@@ -32,7 +32,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
   id: 'is-committed',
   workshop: 4,
   rule: IS_COMMITTED.name,
-  refuse: IS_COMMITTED.refuse,
+  refuse: IS_COMMITTED.validate,
   words: [
     { word: 'entry.copies', means: 'how many servers have it on disk, with yours' },
     { word: 'entry.term', means: 'the term in which it was written' },
@@ -79,7 +79,7 @@ export const isCommitted: Exercise<ReplicatedQueue> = {
       judge: findStalledWrite,
     },
   ],
-  randomFaults: manyFaults(committedEntryLost),
+  randomFaults: createRandomFaultsCheck(committedEntryLost),
   hints: [
     { about: 'committed-stays', says: 'Entry 2 is x = 1. On how many servers is it when it is overwritten?' },
     { about: 'committed-stays', says: 'Which server overwrites it, and why could that server win the election?' },

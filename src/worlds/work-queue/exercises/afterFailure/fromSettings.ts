@@ -3,7 +3,7 @@ import type { Params } from '../../parameters.ts';
 import type { Jitter } from '../../protocol/retries/exponential.ts';
 
 /** Generates the rule that is equivalent to these settings, so that learners can move from sliders to code. */
-export function ruleOf(settings: Params): GeneratedRule {
+export function generateRule(settings: Params): GeneratedRule {
   const lines = generateLines(settings);
   return {
     code: `export function afterFailure(failed: Failed): Decision {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`,

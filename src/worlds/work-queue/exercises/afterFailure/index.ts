@@ -1,14 +1,14 @@
-import { firstUndone, jobOf } from '../../../../jobs/undone.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/undone.ts';
 import type { EntryOf, ParamOverrides } from '../../../../kernel/types.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
-import { nth } from '../../../../telling/wording.ts';
+import { formatOrdinal } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { AFTER_FAILURE } from '../../protocol/rules.ts';
 import { REFUSED_REASON } from '../../protocol/worker.ts';
 import type { WorkQueue } from '../../types.ts';
-import { ruleOf } from './fromSettings.ts';
+import { generateRule } from './fromSettings.ts';
 import * as versions from './versions.ts';
 import text from './versions.ts?raw';
 
@@ -26,7 +26,7 @@ const HERD_WINDOW_MICROS = 200_000;
 const gaveUp = ({ data }: Failure): boolean => data.decision === 'giveUp';
 
 /** Fails at the first job that the rule gave up. */
-function firstGivenUp(run: RecordedRun<WorkQueue>): Fault | undefined {
+function firstGivenUp(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const last = all(run, 'workFailed').find(gaveUp);
   if (last === undefined) return undefined;
   const [down] = all(run, 'outageBegan');
@@ -41,36 +41,38 @@ function firstGivenUp(run: RecordedRun<WorkQueue>): Fault | undefined {
 }
 
 const describeGiveUp = (last: Failure): string =>
-  `Job ${jobOf(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${at(last)}.`;
+  `Job ${getEntryJobId(last)} was given up after ${last.data.attempt} ${last.data.attempt === 1 ? 'attempt' : 'attempts'}, ${at(last)}.`;
 
-function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): Fault | undefined {
+function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const broken = run.scenario.parameters.poisonItems;
   const failures = all(run, 'workFailed');
-  const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(jobOf(entry)));
+  const wrongOne = failures.find((entry) => gaveUp(entry) && !broken.includes(getEntryJobId(entry)));
   if (wrongOne !== undefined)
     return { atMicros: wrongOne.atMicros, because: `${describeGiveUp(wrongOne)} Nothing was wrong with its file.` };
-  const deadLettered = new Set(all(run, 'itemDeadLettered').map(jobOf));
-  const last = failures.findLast((entry) => broken.includes(jobOf(entry)) && !deadLettered.has(jobOf(entry)));
-  if (last === undefined) return firstUndone(run, broken);
-  const tooLate = failures.find((entry) => gaveUp(entry) && jobOf(entry) === jobOf(last));
+  const deadLettered = new Set(all(run, 'itemDeadLettered').map(getEntryJobId));
+  const last = failures.findLast(
+    (entry) => broken.includes(getEntryJobId(entry)) && !deadLettered.has(getEntryJobId(entry)),
+  );
+  if (last === undefined) return findFirstUnfinishedJob(run, broken);
+  const tooLate = failures.find((entry) => gaveUp(entry) && getEntryJobId(entry) === getEntryJobId(last));
   if (tooLate !== undefined) {
     const because = `${describeGiveUp(tooLate)} That was too late: its visibility timeout had run out, so it was delivered again.`;
     return { atMicros: tooLate.atMicros, because };
   }
-  const count = failures.filter((entry) => jobOf(entry) === jobOf(last)).length;
-  const because = `Job ${jobOf(last)} can never succeed. It failed for the ${nth(count)} time ${at(last)}, and ${run.scenario.untilMs / 1_000} s were not enough to give it up.`;
+  const count = failures.filter((entry) => getEntryJobId(entry) === getEntryJobId(last)).length;
+  const because = `Job ${getEntryJobId(last)} can never succeed. It failed for the ${formatOrdinal(count)} time ${at(last)}, and ${run.scenario.untilMs / 1_000} s were not enough to give it up.`;
   return { atMicros: last.atMicros, because };
 }
 
 /** Fails at the first burst of calls to the store after the outage. */
-function firstHerd(run: RecordedRun<WorkQueue>): Fault | undefined {
+function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const [back] = all(run, 'outageEnded');
   const calls = all(run, 'callArrived').filter(({ id }) => id > back!.id);
   const isInWindowOf = (first: Call) => (call: Call) =>
     call.id >= first.id && call.atMicros < first.atMicros + HERD_WINDOW_MICROS;
   const first = calls.find((call) => calls.filter(isInWindowOf(call)).length > MAX_CALLS_PER_WINDOW);
   if (first === undefined) return undefined;
-  const count = new Set(calls.filter(isInWindowOf(first)).map(jobOf)).size;
+  const count = new Set(calls.filter(isInWindowOf(first)).map(getEntryJobId)).size;
   const { itemCount } = run.scenario.parameters;
   const who = count === itemCount ? `All ${count} jobs` : `${count} of the ${itemCount} jobs`;
   return {
@@ -79,14 +81,14 @@ function firstHerd(run: RecordedRun<WorkQueue>): Fault | undefined {
   };
 }
 
-const earliest = (...faults: readonly (Fault | undefined)[]): Fault | undefined =>
+const earliest = (...faults: readonly (CheckFailure | undefined)[]): CheckFailure | undefined =>
   faults.filter((fault) => fault !== undefined).sort((a, b) => a.atMicros - b.atMicros)[0];
 
 export const afterFailure: Exercise<WorkQueue> = {
   id: 'after-failure',
   workshop: 1,
   rule: AFTER_FAILURE.name,
-  refuse: AFTER_FAILURE.refuse,
+  refuse: AFTER_FAILURE.validate,
   words: [
     { word: 'failed.attempt', means: '1 after the first failed attempt' },
     { word: 'failed.random', means: 'between 0 and 1, new for each failure' },
@@ -103,7 +105,7 @@ export const afterFailure: Exercise<WorkQueue> = {
   question: 'What happens after a failed attempt?',
   task: 'Your rule has three bad days: the photo store is down for six seconds, one file is broken for good, and twelve jobs fail together. It can’t tell them apart: all it sees is a failed attempt. Decide what happens next: `retryNow()`, `retryAfter(ms)` or `giveUp()`.',
   ...versionsIn(versions, text, AFTER_FAILURE.name, '\n'),
-  ruleOf,
+  ruleOf: generateRule,
   four: ['without-random', 'solution', 'starter', 'without-end'],
   situations: [
     {
@@ -144,7 +146,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'survives-the-outage',
       title: 'Every job survives the outage',
       situations: ['outage'],
-      judge: (run) => firstGivenUp(run) ?? firstUndone(run),
+      judge: (run) => firstGivenUp(run) ?? findFirstUnfinishedJob(run),
     },
     {
       id: 'sets-the-broken-file-aside',
@@ -156,7 +158,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'does-not-come-back-together',
       title: 'Twelve jobs don’t come back together',
       situations: ['together'],
-      judge: (run) => earliest(firstHerd(run), firstGivenUp(run)) ?? firstUndone(run),
+      judge: (run) => earliest(firstHerd(run), firstGivenUp(run)) ?? findFirstUnfinishedJob(run),
     },
   ],
   randomFaults: {
@@ -174,7 +176,7 @@ export const afterFailure: Exercise<WorkQueue> = {
       id: 'random-faults',
       title: 'Every job survives random faults',
       situations: ['random-faults'],
-      judge: (run) => firstGivenUp(run) ?? firstUndone(run),
+      judge: (run) => firstGivenUp(run) ?? findFirstUnfinishedJob(run),
     },
   },
   hints: [

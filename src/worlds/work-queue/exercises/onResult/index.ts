@@ -1,10 +1,10 @@
 import { ON_RESULT } from '../../../../jobs/onResult.ts';
-import { firstUndone, jobOf } from '../../../../jobs/undone.ts';
-import { customersNameOfPhoto } from '../../../../jobs/workItem.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/undone.ts';
+import { getCustomerPhotoName } from '../../../../jobs/workItem.ts';
 import type { Address, ParamOverrides } from '../../../../kernel/types.ts';
-import { spoken, spokenFirst } from '../../../../scenarios/names.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../scenarios/names.ts';
 import type { RecordedRun } from '../../../../telling/chronicle.ts';
-import type { Fault } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import type { WorkQueue } from '../../types.ts';
@@ -15,18 +15,18 @@ const manyJobs: ParamOverrides<WorkQueue> = { itemCount: 16 };
 const rough: ParamOverrides<WorkQueue> = { arrivals: 'poisson', linkJitterMs: 100 };
 
 /** Fails at the first job that is saved twice. */
-function firstSavedTwice(run: RecordedRun<WorkQueue>): Fault | undefined {
+function firstSavedTwice(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const saved = all(run, 'effectApplied');
   const again = saved.find(({ data }) => data.times > 1);
   if (again === undefined) return undefined;
-  const name = (address: Address) => spoken(run.world, address);
-  const job = jobOf(again);
+  const name = (address: Address) => withDisplayNames(run.world, address);
+  const job = getEntryJobId(again);
   const { by } = again.data;
   const resumed = all(run, 'resumed').findLast(({ address, id }) => address === by && id < again.id);
-  const { by: first } = saved.find((entry) => jobOf(entry) === job)!.data;
+  const { by: first } = saved.find((entry) => getEntryJobId(entry) === job)!.data;
   const because =
     resumed !== undefined
-      ? `${spokenFirst(run.world, by)} went on ${at(resumed)}, and saved job ${job} again.`
+      ? `${withDisplayNamesCapitalised(run.world, by)} went on ${at(resumed)}, and saved job ${job} again.`
       : first === by
         ? `Job ${job} was saved twice, both times by ${name(by)}.`
         : `Job ${job} was saved twice: by ${name(first)} and by ${name(by)}.`;
@@ -34,14 +34,14 @@ function firstSavedTwice(run: RecordedRun<WorkQueue>): Fault | undefined {
 }
 
 /** Fails at the first job that was done, but has no saved result. */
-function firstIgnored(run: RecordedRun<WorkQueue>): Fault | undefined {
-  const saved = new Set(all(run, 'effectApplied').map(jobOf));
-  const ignored = all(run, 'resultIgnored').find((entry) => !saved.has(jobOf(entry)));
-  if (ignored === undefined) return firstUndone(run);
-  const job = jobOf(ignored);
-  const photo = customersNameOfPhoto(job);
+function firstIgnored(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
+  const saved = new Set(all(run, 'effectApplied').map(getEntryJobId));
+  const ignored = all(run, 'resultIgnored').find((entry) => !saved.has(getEntryJobId(entry)));
+  if (ignored === undefined) return findFirstUnfinishedJob(run);
+  const job = getEntryJobId(ignored);
+  const photo = getCustomerPhotoName(job);
   const isNameTaken = all(run, 'effectApplied').some(
-    (entry) => entry.id < ignored.id && customersNameOfPhoto(jobOf(entry)) === photo,
+    (entry) => entry.id < ignored.id && getCustomerPhotoName(getEntryJobId(entry)) === photo,
   );
   const why = isNameTaken ? `another customer’s file is called ${photo}, too` : 'its customer gets nothing';
   return { atMicros: ignored.atMicros, because: `Job ${job} was ignored: ${why}.` };
@@ -51,7 +51,7 @@ export const onResult: Exercise<WorkQueue> = {
   id: 'on-result',
   workshop: 1,
   rule: ON_RESULT.name,
-  refuse: ON_RESULT.refuse,
+  refuse: ON_RESULT.validate,
   words: [
     { word: 'result.job', means: "'7', the same for every delivery" },
     { word: 'result.delivery', means: 'new each time the job is delivered' },

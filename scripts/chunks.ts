@@ -29,7 +29,7 @@ const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'measures/',
     'scenarios/',
     'words/',
-    'promises/chance.ts',
+    'promises/probability.ts',
     'stage/figures/',
     'telling/kernelSentences.ts',
   ],

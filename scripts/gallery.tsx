@@ -6,11 +6,11 @@ import { stillOf } from '../src/panels/Stage/still.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
 import type { Scenario } from '../src/scenarios/types.ts';
+import type { SceneLayout } from '../src/stage/buildScene.ts';
+import { MIN_FONT_PX, Painter } from '../src/stage/painter.ts';
 import type { Size } from '../src/stage/parts/box.ts';
-import { MIN_FONT_PX, Painter } from '../src/stage/pen.ts';
-import type { Mark } from '../src/stage/picture.ts';
-import type { SceneLayout } from '../src/stage/stage.ts';
-import type { SceneContext, Shape, ShapeSize } from '../src/stage/stageWorld.ts';
+import type { Mark } from '../src/stage/scene.ts';
+import type { SceneContext, Shape, ShapeSize } from '../src/stage/sceneDescription.ts';
 import { stageLoaders } from '../src/worlds/parts.ts';
 import { catalogue } from '../src/worlds/released.ts';
 

@@ -1,6 +1,6 @@
-import { accept, refuse } from '../scenarios/sentences.ts';
-import { normaliseLink } from '../scenarios/sentLink.ts';
+import { normaliseLink } from '../scenarios/normaliseLink.ts';
 import type { Checked } from '../scenarios/types.ts';
+import { accept, refuse } from '../scenarios/validation.ts';
 import { lessonOf, lessonProblemOf } from '../workshop/lessonOf.ts';
 import { linkTextOf } from '../workshop/queryLink.ts';
 

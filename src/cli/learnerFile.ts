@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RuleCodeError } from '../exercises/ruleMistake.ts';
+import { RuleCodeError } from '../exercises/ruleCodeError.ts';
 import type { Json } from '../kernel/types.ts';
 import { decodeText } from '../scenarios/encoding.ts';
 import type { Exercise } from '../worlds/exercise.ts';

@@ -1,5 +1,5 @@
-import { accept, describeValue, didYouMean, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from '../scenarios/validation.ts';
 
 /** `flag`: stands alone · `value`: one value follows · `pairs`: one or more `name=value` follow. */
 type OptionKind = 'flag' | 'value' | 'pairs';

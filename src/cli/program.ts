@@ -1,5 +1,5 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { RuleCodeError } from '../exercises/ruleMistake.ts';
+import { RuleCodeError } from '../exercises/ruleCodeError.ts';
 import type { Json } from '../kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 

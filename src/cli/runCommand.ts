@@ -1,7 +1,7 @@
 import { isBroken, runScenario } from '../lab/run.ts';
 import { getSideScenario, SIDES } from '../scenarios/compare.ts';
-import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Scenario, SideName } from '../scenarios/types.ts';
+import { accept, refuse } from '../scenarios/validation.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { LineFile, traceLine, write } from './output.ts';
 

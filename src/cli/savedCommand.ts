@@ -1,10 +1,15 @@
+import { createCostDescriber } from '../lab/hindsight/costs.ts';
+import {
+  describeFix,
+  describeFixPeriod,
+  describeLateChange,
+  describePartialFix,
+} from '../lab/hindsight/descriptions.ts';
+import { findFixes } from '../lab/hindsight/findFixes.ts';
 import { createPartialFixFinder } from '../lab/hindsight/lateChanges.ts';
-import { createCostDescriber } from '../lab/hindsight/price.ts';
-import { findFixes } from '../lab/hindsight/saved.ts';
-import { describeFix, describeFixPeriod, describeLateChange, describePartialFix } from '../lab/hindsight/words.ts';
 import { runScenario } from '../lab/run.ts';
 import { getSideScenario } from '../scenarios/compare.ts';
-import { accept, refuse } from '../scenarios/sentences.ts';
+import { accept, refuse } from '../scenarios/validation.ts';
 import { formatDuration } from '../words/format.ts';
 import { type Command, givenPromise, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';

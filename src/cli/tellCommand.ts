@@ -1,11 +1,11 @@
 import { msToMicros } from '../kernel/time.ts';
 import { narrate } from '../lab/narrate.ts';
 import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../lab/run.ts';
-import type { MetricValue } from '../measures/measure.ts';
+import type { MetricValue } from '../measures/metric.ts';
 import { getSideScenario } from '../scenarios/compare.ts';
 import { withDisplayNames } from '../scenarios/names.ts';
-import { accept } from '../scenarios/sentences.ts';
 import type { World } from '../scenarios/types.ts';
+import { accept } from '../scenarios/validation.ts';
 import { outageOf } from '../worlds/outages.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { timeColumn, write } from './output.ts';

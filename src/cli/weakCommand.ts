@@ -1,10 +1,10 @@
+import { findVulnerabilities, type VulnerabilityReport } from '../lab/hindsight/findVulnerabilities.ts';
 import { getFaultDurationMs, SINGLE_FAULTS, type SingleFault } from '../lab/hindsight/singleFault.ts';
 import type { VulnerabilityStrip } from '../lab/hindsight/strips.ts';
-import { findVulnerabilities, type VulnerabilityReport } from '../lab/hindsight/weak.ts';
 import { getSideScenario } from '../scenarios/compare.ts';
 import { withDisplayNamesCapitalised } from '../scenarios/names.ts';
-import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/validation.ts';
 import { formatCounted, formatDuration, formatShare } from '../words/format.ts';
 import { hindsightOf } from '../worlds/hindsight.ts';
 import { type Command, type Context, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';

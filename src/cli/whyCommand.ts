@@ -1,6 +1,6 @@
 import { msToMicros } from '../kernel/time.ts';
 import { explain } from '../lab/explain.ts';
-import { accept, describeValue, refuse } from '../scenarios/sentences.ts';
+import { accept, describeValue, refuse } from '../scenarios/validation.ts';
 import { answerInWords, type Thing } from '../telling/why.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { readWhole } from './options.ts';

@@ -1,7 +1,7 @@
 import { getCommands } from '../scenarios/commands.ts';
 import { ENGINE_VERSION } from '../scenarios/engine.ts';
-import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
+import { accept, refuse } from '../scenarios/validation.ts';
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 

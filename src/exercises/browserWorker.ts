@@ -1,4 +1,4 @@
-import { type GradedSituation, type GradeVersionRequest, gradeVersion } from './tries.ts';
+import { type GradedSituation, type GradeVersionRequest, gradeVersion } from './gradeVersion.ts';
 
 /* Web Worker that grades the built-in versions of a rule off the main thread. */
 

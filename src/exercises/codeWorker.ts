@@ -1,6 +1,6 @@
-import { handleCodeRequest } from './codeRuns.ts';
+import { handleCodeRequest } from './codeRunner.ts';
 import { fetchEngine } from './engine.ts';
-import type { CodeEvent, CodeRequest } from './news.ts';
+import type { CodeEvent, CodeRequest } from './messages.ts';
 
 /* Web Worker that runs a learner's code off the main thread. */
 

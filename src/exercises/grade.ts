@@ -1,6 +1,6 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Json } from '../kernel/types.ts';
-import { addRandomFaults } from '../lab/faults.ts';
+import { addRandomFaults } from '../lab/randomFaults.ts';
 import { recordRun } from '../lab/record.ts';
 import { startRun } from '../lab/run.ts';
 import { inlineRandomFaults } from '../lab/shrink.ts';
@@ -8,8 +8,8 @@ import { recordRule } from '../scenarios/recordedRule.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 import { at, type CheckFailure } from '../telling/entries.ts';
 import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type Version } from '../worlds/exercise.ts';
-import type { CodeError } from './ruleMistake.ts';
-import { RuleCodeError } from './ruleMistake.ts';
+import type { CodeError } from './ruleCodeError.ts';
+import { RuleCodeError } from './ruleCodeError.ts';
 
 /**
  * The result of one situation: a scenario that replays the run without the rule's code, and the outcome of each check.

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { STAGE_VIEWS } from '../scenarios/stageView.ts';
-import { LIVE_LIMITS } from './caps.ts';
+import { LIVE_LIMITS } from './limits.ts';
 
 /*
  * The messages between presenter, participants and server. All network input is validated here, and an invalid message

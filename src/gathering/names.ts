@@ -1,4 +1,4 @@
-import { LIVE_LIMITS } from './caps.ts';
+import { LIVE_LIMITS } from './limits.ts';
 
 /** Default names: short, distinct when read aloud, and not personal names. */
 const ANIMALS =

@@ -1,6 +1,6 @@
 import { getDataOrDisk, getProcess } from '../kernel/processLookup.ts';
 import type { WorldView } from '../kernel/types.ts';
-import { formatTimes, type JobLocation, type ListedJob } from '../measures/jobPlaces.ts';
+import { formatTimes, type JobLocation, type ListedJob } from '../measures/jobLocations.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 

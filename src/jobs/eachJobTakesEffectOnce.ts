@@ -1,6 +1,6 @@
 import { getProcess } from '../kernel/processLookup.ts';
 import type { Micros } from '../kernel/types.ts';
-import type { Checker } from '../promises/promise.ts';
+import type { Checker } from '../promises/checker.ts';
 import { RESULT_STORE } from './addresses.ts';
 import type { JobsWorld } from './world.ts';
 

@@ -1,6 +1,6 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Env, Micros } from '../kernel/types.ts';
-import { fitPoisonModel } from '../records/neverSucceed.ts';
+import { fitPoisonModel } from '../records/poisonModel.ts';
 
 /*
  * Jobs imported from the log of a real queue. Each job carries its own recorded outcomes, so no process needs the whole

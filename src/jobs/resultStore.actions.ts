@@ -1,4 +1,4 @@
-import { askLearnerRule } from '../machines/ruled.ts';
+import { askLearnerRule } from '../machines/ruleHook.ts';
 import type { EffectOf, EventOf, ResultOf } from '../machines/typedMachine.ts';
 import type { ResultStoreFact } from './messages.ts';
 import { getDeliveryId, ON_RESULT } from './onResult.ts';

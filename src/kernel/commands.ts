@@ -1,6 +1,6 @@
 import { crash, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
 import { isKernelCommand, type KernelCommand } from './kernelCommand.ts';
-import { delayMessage, dropMessage } from './mail.ts';
+import { delayMessage, dropMessage } from './messaging.ts';
 import { notifyProcess, setParameter } from './processes.ts';
 import type { Run } from './run.ts';
 import { msToMicros } from './time.ts';

@@ -1,5 +1,5 @@
-import type { PendingSync, ProcessSlot } from './body.ts';
 import { invariant } from './invariant.ts';
+import type { PendingSync, ProcessSlot } from './processSlot.ts';
 import type { Run } from './run.ts';
 import type { Address, Effect, Micros } from './types.ts';
 

@@ -1,9 +1,9 @@
-import { handleMailboxItem } from './arrivals.ts';
-import type { ProcessSlot } from './body.ts';
 import { skewClock, toLocalDuration, toTrueDuration } from './clock.ts';
 import { rescheduleWrites } from './disks.ts';
-import { dropInFlight } from './mail.ts';
+import { handleMailboxItem } from './dispatch.ts';
+import { dropInFlight } from './messaging.ts';
 import { boot, removeProcess } from './processes.ts';
+import type { ProcessSlot } from './processSlot.ts';
 import type { Run } from './run.ts';
 import { rescheduleTimers } from './timers.ts';
 import type { Address, Micros } from './types.ts';

@@ -1,9 +1,9 @@
 import { compareAddresses } from './addresses.ts';
-import { createProcessSlot, type ProcessSlot } from './body.ts';
 import { startDiskWrite } from './disks.ts';
 import { getProcessEnv } from './environments.ts';
 import { assertNever } from './invariant.ts';
-import { dropInFlight, send } from './mail.ts';
+import { dropInFlight, send } from './messaging.ts';
+import { createProcessSlot, type ProcessSlot } from './processSlot.ts';
 import type { Run } from './run.ts';
 import { startTimer } from './timers.ts';
 import type { KernelEntryData, KernelEntryKind } from './trace.ts';

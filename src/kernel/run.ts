@@ -1,11 +1,12 @@
 import { compareAddresses } from './addresses.ts';
-import { EventQueue } from './agenda.ts';
-import type { ScheduledEvent } from './body.ts';
-import { copyProcessSlot, type ProcessSlot, ProcessSlotView } from './body.ts';
-import { InFlightMessages, type InFlightSnapshot } from './flights.ts';
+import { EventQueue } from './eventQueue.ts';
 import { FoldRunner } from './fold.ts';
 import { type Digest, digestEntry, digestHex, startDigest } from './hash.ts';
+import { InFlightMessages, type InFlightSnapshot } from './inFlightMessages.ts';
 import { invariant } from './invariant.ts';
+import { LinkCache } from './links.ts';
+import type { ScheduledEvent } from './processSlot.ts';
+import { copyProcessSlot, type ProcessSlot, ProcessSlotView } from './processSlot.ts';
 import { draw, drawFromHash } from './random.ts';
 import { type Stream, type StreamCounts, Streams } from './streams.ts';
 import type { KernelEntryData, KernelEntryKind } from './trace.ts';
@@ -23,7 +24,6 @@ import type {
   TraceEntry,
   WorldView,
 } from './types.ts';
-import { LinkCache } from './ways.ts';
 
 /** The kind of a world's fact, which the kernel knows only as `string`. A literal doesn't fit, so it must be a kernel kind. */
 type FactKind<Kind extends string> = string extends Kind ? Kind : never;

@@ -1,8 +1,8 @@
-import type { ProcessSlot, Timer } from './body.ts';
 import { toTrueDuration } from './clock.ts';
-import { compactEventQueue } from './due.ts';
 import { invariant } from './invariant.ts';
+import type { ProcessSlot, Timer } from './processSlot.ts';
 import type { Run } from './run.ts';
+import { compactEventQueue } from './scheduledEvent.ts';
 import type { Effect, Micros } from './types.ts';
 
 /** Starts a timer on the process's own clock. Work timers are stretched by its slow factor. */

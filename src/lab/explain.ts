@@ -5,7 +5,7 @@ import { getSideScenario, mergeScripts } from '../scenarios/compare.ts';
 import type { Scenario, SideName, World } from '../scenarios/types.ts';
 import { type Answer, type Cure, type Question, why } from '../telling/why.ts';
 import { reasonsOf } from '../worlds/told.ts';
-import { recordRunCached } from './recordOnce.ts';
+import { recordRunCached } from './recordRunCached.ts';
 
 /**
  * Answers a "Why?" question. Yields the explanation first, then again with a remedy if a second run confirms one.

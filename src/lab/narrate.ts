@@ -2,11 +2,11 @@ import type { TraceEntry } from '../kernel/types.ts';
 import { getSideScenario, SIDES } from '../scenarios/compare.ts';
 import { withDisplayNames } from '../scenarios/names.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
-import type { RecordedRun } from '../telling/chronicle.ts';
 import { type Caption, captionsOf } from '../telling/commentator.ts';
 import { differencesAsCaptions, inOneVoice } from '../telling/oneVoice.ts';
+import type { RecordedRun } from '../telling/runHistory.ts';
 import { differenceOf, linesOf } from '../worlds/told.ts';
-import { recordRunCached } from './recordOnce.ts';
+import { recordRunCached } from './recordRunCached.ts';
 import { startRun } from './run.ts';
 
 /** Runs a scenario, or both sides of a comparison, and returns the captions shown at this playback speed. */

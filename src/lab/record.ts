@@ -1,7 +1,7 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Address, Decider, Micros, TraceEntry } from '../kernel/types.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
-import type { RecordedRun } from '../telling/chronicle.ts';
+import type { RecordedRun } from '../telling/runHistory.ts';
 import { startRun } from './run.ts';
 
 /** A lost job in the `noJobLost` checker's state. Worlds that use `jobId` don't record `by`. */

@@ -1,8 +1,8 @@
 import { createSimulation, type Simulation } from '../kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../kernel/time.ts';
 import type { Decider, Json, TraceEntry, WorldView } from '../kernel/types.ts';
-import type { MetricValue } from '../measures/measure.ts';
-import type { Verdict } from '../promises/promise.ts';
+import type { MetricValue } from '../measures/metric.ts';
+import type { Verdict } from '../promises/checker.ts';
 import { getRecordedDecider } from '../scenarios/recordedRule.ts';
 import { toKernelScript } from '../scenarios/scenario.ts';
 import type { Scenario, World } from '../scenarios/types.ts';

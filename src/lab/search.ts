@@ -1,9 +1,9 @@
 import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
-import { findViolation } from './breaking.ts';
-import { addRandomFaults } from './faults.ts';
+import { describeShrinkResult } from './descriptions.ts';
+import { addRandomFaults } from './randomFaults.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from './shrink.ts';
-import { describeShrinkResult } from './tookWords.ts';
+import { findViolation } from './violations.ts';
 
 /** The invariants to target, and the faults to inject. */
 export type FuzzTarget = {

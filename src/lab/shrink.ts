@@ -2,9 +2,9 @@ import type { Parameters } from '../kernel/types.ts';
 import { sortedJson } from '../scenarios/json.ts';
 import { getDefaultParameters } from '../scenarios/parameters.ts';
 import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
-import { findViolation, type InvariantViolation } from './breaking.ts';
-import { NO_CLOCK_SKEW } from './faults.ts';
-import { deltaDebug } from './leaveOut.ts';
+import { deltaDebug } from './deltaDebug.ts';
+import { NO_CLOCK_SKEW } from './randomFaults.ts';
+import { findViolation, type InvariantViolation } from './violations.ts';
 
 /** A minimised scenario that violates the same invariant. */
 export type ShrinkResult = {

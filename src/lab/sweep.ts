@@ -2,8 +2,8 @@ import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
 import type { Catalogue } from '../scenarios/catalogue.ts';
 import { checkScenario } from '../scenarios/schema.ts';
-import { accept, refuse } from '../scenarios/sentences.ts';
 import type { Checked, Scenario, World } from '../scenarios/types.ts';
+import { accept, refuse } from '../scenarios/validation.ts';
 import { getRunOutcome, type InvariantResult, type MetricResults, startRun } from './run.ts';
 
 const MAX_RUNS = 1_000_000;

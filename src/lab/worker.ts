@@ -3,23 +3,23 @@ import type { FaultMix } from '../scenarios/faultMix.ts';
 import type { Scenario, SideName, World } from '../scenarios/types.ts';
 import type { Caption } from '../telling/commentator.ts';
 import type { Answer, Question } from '../telling/why.ts';
+import { describeShrinkResult } from './descriptions.ts';
 import { explain } from './explain.ts';
-import type { FixDeadline } from './hindsight/lateChanges.ts';
-import { createSearchPartRunner, type SearchPart } from './hindsight/parts.ts';
+import { findVulnerabilities } from './hindsight/findVulnerabilities.ts';
 import {
   createFixViewBuilder,
   createPartialFixViewBuilder,
   type FixView,
   type PartialFixView,
-} from './hindsight/shownRow.ts';
-import { toStripViews, type VulnerabilityStripView } from './hindsight/shownStrips.ts';
+} from './hindsight/fixView.ts';
+import type { FixDeadline } from './hindsight/lateChanges.ts';
+import { createSearchPartRunner, type SearchPart } from './hindsight/searchParts.ts';
 import type { SingleFault } from './hindsight/singleFault.ts';
-import { findVulnerabilities } from './hindsight/weak.ts';
+import { toStripViews, type VulnerabilityStripView } from './hindsight/stripView.ts';
 import { narrate } from './narrate.ts';
 import { fuzzWithSeed } from './search.ts';
 import { shrink } from './shrink.ts';
 import { runSweepJob, type SweepJob, type SweepLine } from './sweep.ts';
-import { describeShrinkResult } from './tookWords.ts';
 
 /** A request to a worker. `job` needs an earlier `open`, and `part` an earlier `search`; the others stand alone. */
 export type AnalysisRequest =

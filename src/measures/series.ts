@@ -1,7 +1,7 @@
 import type { ChunkedVector } from '../kernel/chunkedVector.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../kernel/time.ts';
 import type { Micros } from '../kernel/types.ts';
-import type { ChartSeries, MetricUnit, Tone } from './measure.ts';
+import type { ChartSeries, MetricUnit, Tone } from './metric.ts';
 
 /** A chart of the values at the end of each bucket. */
 export type Chart<Bucket> = {

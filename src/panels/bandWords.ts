@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types.ts';
-import type { Band } from '../measures/measure.ts';
+import type { Band } from '../measures/metric.ts';
 import type { Frame } from '../playback/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../scenarios/names.ts';
 import type { World } from '../scenarios/types.ts';

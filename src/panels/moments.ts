@@ -1,5 +1,5 @@
 import type { Micros } from '../kernel/types.ts';
-import type { LeadershipTimeline } from '../measures/tape.ts';
+import type { LeadershipTimeline } from '../measures/leadershipTimeline.ts';
 import type { Session } from '../playback/session.ts';
 import type { Frame } from '../playback/types.ts';
 

@@ -1,6 +1,6 @@
 import type { Catalogue } from '../scenarios/catalogue.ts';
+import type { SceneDescription } from '../stage/sceneDescription.ts';
 import type { LaneWorld } from '../stage/spaceTime/laneWorld.ts';
-import type { SceneDescription } from '../stage/stageWorld.ts';
 import { type LazyModule, lazyModule } from '../ui/index.ts';
 import { catalogueLoaders, laneLoaders, stageLoaders } from '../worlds/parts.ts';
 import { worldIndex } from '../worlds/worldIndex.ts';

@@ -1,6 +1,6 @@
 import type { Micros, WorldView } from '../kernel/types.ts';
-import type { MetricValue, Series } from '../measures/measure.ts';
-import type { Verdict } from '../promises/promise.ts';
+import type { MetricValue, Series } from '../measures/metric.ts';
+import type { Verdict } from '../promises/checker.ts';
 import { withDisplayNames } from '../scenarios/names.ts';
 import type { World } from '../scenarios/types.ts';
 import type { RunView } from './history.ts';

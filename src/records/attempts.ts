@@ -1,9 +1,9 @@
 import { msToMicros } from '../kernel/time.ts';
 import { formatDuration } from '../words/format.ts';
 import type { CellReader } from './cells.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
-import type { ColumnMapping } from './meanings.ts';
-import { removeDuplicates } from './repeats.ts';
+import type { ColumnMapping } from './columnRoles.ts';
+import { removeDuplicates } from './duplicates.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 import { fillMissingEnds, keepLatestSnapshots } from './snapshots.ts';
 import type { Row, Table } from './table.ts';
 

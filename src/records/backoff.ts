@@ -1,5 +1,5 @@
 import type { Parameters } from '../kernel/types.ts';
-import type { TimelineAttempt } from './courses.ts';
+import type { TimelineAttempt } from './attemptTimeline.ts';
 import { median } from './median.ts';
 
 const MIN_SAMPLES = 3;

@@ -1,12 +1,12 @@
-import { describeValue } from '../scenarios/sentences.ts';
+import { describeValue } from '../scenarios/validation.ts';
+import { type ColumnMapping, type ColumnRole, TIMESTAMP_ROLES } from './columnRoles.ts';
 import { isErrorColumn } from './columns.ts';
 import { type DateOrder, detectDateOrder, diagnoseTimestamp, parseTimestampMs } from './dates.ts';
 import { type DurationUnit, detectUnitMs, parseDurationMs } from './durations.ts';
-import { type JobEventType, parseEventType } from './eventWords.ts';
-import { type ColumnMapping, type ColumnRole, TIMESTAMP_ROLES } from './meanings.ts';
+import { type JobEventType, parseEventType } from './eventTypes.ts';
+import { type ImportQuestion, LogParseError } from './logParseError.ts';
 import { createDayResolver } from './midnight.ts';
 import type { Row, Table } from './table.ts';
-import { type ImportQuestion, LogParseError } from './unreadable.ts';
 
 /** The user's overrides for what is otherwise inferred from the file. */
 export type ImportChoices = {

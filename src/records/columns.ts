@@ -1,12 +1,12 @@
-import { diagnoseTimestamp, isTimestamp } from './dates.ts';
-import { looksLikeEvents } from './eventWords.ts';
 import {
   type ColumnMapping,
   type ColumnRole,
   getRoleCandidates,
   type RoleCandidate,
   TIMESTAMP_ROLES,
-} from './meanings.ts';
+} from './columnRoles.ts';
+import { diagnoseTimestamp, isTimestamp } from './dates.ts';
+import { looksLikeEvents } from './eventTypes.ts';
 import type { Table } from './table.ts';
 
 /** A column, as shown to the user for confirmation. */

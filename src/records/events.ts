@@ -1,13 +1,13 @@
-import { describeValue } from '../scenarios/sentences.ts';
+import { describeValue } from '../scenarios/validation.ts';
 import { formatCounted } from '../words/format.ts';
 import type { CellReader } from './cells.ts';
-import type { JobEventType } from './eventWords.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
+import type { ColumnMapping } from './columnRoles.ts';
+import { removeDuplicates } from './duplicates.ts';
+import type { JobEventType } from './eventTypes.ts';
 import { LoggedJob } from './loggedJob.ts';
-import type { ColumnMapping } from './meanings.ts';
-import { removeDuplicates } from './repeats.ts';
+import { LogParseError } from './logParseError.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 import type { Row, Table } from './table.ts';
-import { LogParseError } from './unreadable.ts';
 
 type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly happening: JobEventType };
 

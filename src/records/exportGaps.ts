@@ -1,6 +1,6 @@
 import { msToMicros } from '../kernel/time.ts';
 import { formatCounted, formatDuration } from '../words/format.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 
 /** A silence this many times the mean interval is a gap: the export wasn't running. */
 const GAP_FACTOR = 50;

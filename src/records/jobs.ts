@@ -1,7 +1,7 @@
 import { formatCounted } from '../words/format.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
-import { checkTimes, countMissingAttempts } from './oddTimes.ts';
-import { fillMissingStarts } from './starts.ts';
+import { fillMissingStarts } from './missingStarts.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
+import { checkTimes, countMissingAttempts } from './timeChecks.ts';
 
 export type ParsedJob = {
   readonly name: string;

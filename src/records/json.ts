@@ -1,7 +1,7 @@
 import { formatCounted } from '../words/format.ts';
+import { LogParseError } from './logParseError.ts';
 import { isTrace } from './spans.ts';
 import type { Table } from './table.ts';
-import { LogParseError } from './unreadable.ts';
 
 type Entry = { readonly line: number; readonly value: unknown };
 export type Entries = {

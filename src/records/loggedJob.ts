@@ -1,4 +1,4 @@
-import type { ParsedAttempt } from './foundAttempt.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 
 type OpenAttempt = { readonly atMs: number; readonly worker: string | undefined };
 

@@ -1,7 +1,7 @@
 import { formatCounted } from '../words/format.ts';
 import type { LostWorker } from './log.ts';
 import { median } from './median.ts';
-import type { StartedAttempt } from './started.ts';
+import type { StartedAttempt } from './startedAttempt.ts';
 import type { WorkerAssignment } from './workers.ts';
 
 /** Beyond this, assume that the log omits end times, not that workers crashed. */

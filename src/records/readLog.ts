@@ -1,16 +1,16 @@
 import type { Problem } from '../scenarios/types.ts';
+import { buildLog } from './buildLog.ts';
 import type { ImportChoices } from './cells.ts';
+import type { ColumnMapping, ColumnRole } from './columnRoles.ts';
 import { type Column, describeColumns, detectColumns } from './columns.ts';
 import { entriesToTable, expandJsonColumns, isJson, parseJsonEntries } from './json.ts';
 import type { QueueLog } from './log.ts';
-import { buildLog } from './logOf.ts';
-import type { ColumnMapping, ColumnRole } from './meanings.ts';
+import { type ImportQuestion, LogParseError } from './logParseError.ts';
 import { isTrace } from './spans.ts';
 import { parseTable } from './table.ts';
 import { parseTableAttempts } from './tableAttempts.ts';
 import { decodeLogText } from './text.ts';
 import { parseTraceAttempts } from './traces.ts';
-import { type ImportQuestion, LogParseError } from './unreadable.ts';
 import { tableOfWorker } from './workerLines.ts';
 
 /** A successfully parsed file. The user confirms it before anything plays. */

@@ -1,10 +1,10 @@
 import type { Parameters } from '../kernel/types.ts';
 import { DAY_MS } from '../scenarios/commands.ts';
 import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
+import { encodeRecord } from './encodeRecord.ts';
 import type { LostWorker, QueueLog } from './log.ts';
 import { median } from './median.ts';
 import type { Outage } from './outages.ts';
-import { encodeRecord } from './recordText.ts';
 
 export type LogScenarioOptions = {
   readonly title?: string;

@@ -1,6 +1,6 @@
 import type { Parameters } from '../kernel/types.ts';
+import { buildAttemptTimeline, type TimelineAttempt } from './attemptTimeline.ts';
 import { inferBackoff } from './backoff.ts';
-import { buildAttemptTimeline, type TimelineAttempt } from './courses.ts';
 import type { QueueLog } from './log.ts';
 import { median } from './median.ts';
 

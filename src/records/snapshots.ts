@@ -1,7 +1,7 @@
 import { formatCounted } from '../words/format.ts';
 import { dropJobsLostInGaps } from './exportGaps.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
 import { median } from './median.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 
 /*
  * Many queues keep one row per job and overwrite it. Periodic exports then show a job running, and later finished or in

@@ -1,8 +1,8 @@
 import { dsvFormat } from 'd3-dsv';
 import { formatCounted } from '../words/format.ts';
+import { getRoleCandidates } from './columnRoles.ts';
 import { isTimestamp } from './dates.ts';
-import { getRoleCandidates } from './meanings.ts';
-import { LogParseError } from './unreadable.ts';
+import { LogParseError } from './logParseError.ts';
 
 /** `line` is where the row begins in the file. */
 export type Row = { readonly line: number; readonly cells: readonly string[] };

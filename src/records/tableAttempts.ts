@@ -1,11 +1,11 @@
-import { describeValue } from '../scenarios/sentences.ts';
+import { describeValue } from '../scenarios/validation.ts';
 import { parseAttemptRows } from './attempts.ts';
 import { createCellReader, type ImportChoices } from './cells.ts';
+import type { ColumnMapping } from './columnRoles.ts';
 import { parseEventRows } from './events.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
-import type { ColumnMapping } from './meanings.ts';
+import { LogParseError } from './logParseError.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 import type { Table } from './table.ts';
-import { LogParseError } from './unreadable.ts';
 
 /** Describes the required information that no column provides, if any. */
 function findMissingRole({ job, event, at, started, ended, lasted }: ColumnMapping): string | undefined {

@@ -1,4 +1,4 @@
-import { LogParseError } from './unreadable.ts';
+import { LogParseError } from './logParseError.ts';
 
 const startsWith = (bytes: Uint8Array, ...signature: readonly number[]): boolean =>
   signature.every((byte, index) => bytes[index] === byte);

@@ -1,7 +1,7 @@
-import { describeValue } from '../scenarios/sentences.ts';
-import type { ParsedAttempt } from './foundAttempt.ts';
+import { describeValue } from '../scenarios/validation.ts';
+import { LogParseError } from './logParseError.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
 import { parseSpans, type Span } from './spans.ts';
-import { LogParseError } from './unreadable.ts';
 
 function mostCommon(names: readonly string[]): string {
   const counts = new Map<string, number>();

@@ -1,5 +1,5 @@
-import { delayStart, getToleranceMs, type StartedAttempt } from './started.ts';
-import { LogParseError } from './unreadable.ts';
+import { LogParseError } from './logParseError.ts';
+import { delayStart, getToleranceMs, type StartedAttempt } from './startedAttempt.ts';
 
 type Worker = { readonly name: string; freeMs: number; last?: StartedAttempt };
 

@@ -2,9 +2,9 @@ import type { Json, Parameters } from '../kernel/types.ts';
 import { getCommands } from './commands.ts';
 import { findParameter } from './parameters.ts';
 import { numberOrText, readParameterText } from './parameterText.ts';
-import { accept, describeValue, refuse } from './sentences.ts';
 import { readTaps } from './taps.ts';
 import type { Checked, FieldDescription, RawEntry, World } from './types.ts';
+import { accept, describeValue, refuse } from './validation.ts';
 
 /*
  * Parses the readable link format for actions and parameters, which people can edit by hand:

@@ -1,6 +1,6 @@
 import type { Address, Json, Parameters } from '../kernel/types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
 import type { CastDescription, Checked, World } from './types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
 
 /** In a partition, stands for every process not named on another side. */
 export const REST = 'rest';

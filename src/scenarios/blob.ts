@@ -2,9 +2,9 @@ import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 import { decodeBase64url, encodeBase64url } from './base64url.ts';
 import { computeChecksum, parseBlobLength } from './checksum.ts';
 import { isObject, type JsonObject } from './json.ts';
-import { parseJson } from './jsonReading.ts';
-import { accept, describeValue, refuse } from './sentences.ts';
+import { parseJson } from './parseJson.ts';
 import type { Checked } from './types.ts';
+import { accept, describeValue, refuse } from './validation.ts';
 
 /**
  * Versions of the blob format (JSON, raw deflate, base64url). Version 2 marks fields that Lockstep 1.0.0 doesn't know,

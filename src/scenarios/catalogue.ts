@@ -1,6 +1,6 @@
 import { getDefaultParameters } from './parameters.ts';
-import { accept, describeValue, didYouMean, refuse } from './sentences.ts';
 import type { Checked, Scenario, World } from './types.ts';
+import { accept, describeValue, didYouMean, refuse } from './validation.ts';
 
 /**
  * The worlds and presets that a scenario can refer to. A preset is a scenario whose `preset` field holds its own id.

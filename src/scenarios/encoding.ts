@@ -1,5 +1,5 @@
-import { accept, refuse } from './sentences.ts';
 import type { Checked } from './types.ts';
+import { accept, refuse } from './validation.ts';
 
 /** Detects the encoding from a byte order mark, or from the zero byte of an ASCII first character in UTF-16. */
 function detectEncoding([first, second]: Uint8Array): string {

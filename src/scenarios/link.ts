@@ -1,9 +1,9 @@
 import type { Catalogue } from './catalogue.ts';
-import { isPacked, type OpenedLink, splitLink } from './linkForm.ts';
+import { isPacked, type OpenedLink, splitLink } from './linkFormat.ts';
 import { unpackLink } from './linkPacking.ts';
 import { openSplitLink } from './linkReading.ts';
-import { accept } from './sentences.ts';
 import type { Checked } from './types.ts';
+import { accept } from './validation.ts';
 
 export {
   type LinkClass,
@@ -13,7 +13,7 @@ export {
   type OpenedLink,
   parseAppearance,
   THEMES,
-} from './linkForm.ts';
+} from './linkFormat.ts';
 export { writeLink } from './linkPacking.ts';
 
 /**

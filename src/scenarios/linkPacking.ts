@@ -4,13 +4,13 @@ import { canonicalScenario } from './canonical.ts';
 import { type Catalogue, findWorld, getBasePreset } from './catalogue.ts';
 import { ENGINE_VERSION } from './engine.ts';
 import { type JsonObject, sortedJson } from './json.ts';
-import { type LinkView, readSeed, type SplitLink, splitLink } from './linkForm.ts';
+import { type LinkView, readSeed, type SplitLink, splitLink } from './linkFormat.ts';
 import { compareWithPreset, openSplitLink, withChanges } from './linkReading.ts';
 import { differingParameters, diffFromPreset, isSameScenario } from './scenario.ts';
 import { checkScenario } from './schema.ts';
-import { accept, refuse } from './sentences.ts';
 import { writeTaps } from './taps.ts';
 import type { Checked, Scenario, World } from './types.ts';
+import { accept, refuse } from './validation.ts';
 
 /** The most actions, and the most changed parameters, in a readable link. Beyond that, a blob is shorter and safer. */
 const MAX_READABLE_CHANGES = 3;

@@ -1,5 +1,4 @@
 import { readActions, readParameters } from './actions.ts';
-import { areComparable, sideBySide } from './beside.ts';
 import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
 import { mergeScripts, withParameter, withSeed } from './compare.ts';
 import type { JsonObject } from './json.ts';
@@ -12,11 +11,12 @@ import {
   readView,
   refuseMissingScenario,
   type SplitLink,
-} from './linkForm.ts';
+} from './linkFormat.ts';
 import { diffFromPreset } from './scenario.ts';
 import { checkScenario } from './schema.ts';
-import { accept, describeValue, refuse } from './sentences.ts';
+import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Parameters, Problem, Scenario } from './types.ts';
+import { accept, describeValue, refuse } from './validation.ts';
 
 /* Opens links that modify a preset or contain a whole scenario, and validates them against their world. */
 

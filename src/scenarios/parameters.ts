@@ -1,7 +1,7 @@
 import { invariant } from '../kernel/invariant.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
 import type { Checked, ParameterDescription, World } from './types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
 
 /** A world's default parameters, in the order of their descriptions. */
 export function getDefaultParameters(world: World): Parameters {

@@ -1,7 +1,7 @@
 import type { Json } from '../kernel/types.ts';
 import type { JsonObject } from './json.ts';
-import { accept, describeValue, didYouMean, refuse } from './sentences.ts';
 import type { Checked } from './types.ts';
+import { accept, describeValue, didYouMean, refuse } from './validation.ts';
 
 /** The maximum nesting of arrays and objects. */
 export const MAX_JSON_DEPTH = 32;

@@ -1,18 +1,18 @@
 import type { Json, Parameters } from '../kernel/types.ts';
 import { checkTarget } from './addresses.ts';
-import { areComparable, sideBySide } from './beside.ts';
 import { canonicalScenario } from './canonical.ts';
 import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
-import { checkChange, checkCommand, checkProcessCount, checkScript } from './change.ts';
 import { getCommands, HOUR_MS } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import { isObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import { fillParameters } from './parameters.ts';
 import { plainCopy } from './plainCopy.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from './sentences.ts';
+import { checkChange, checkCommand, checkProcessCount, checkScript } from './scriptValidation.ts';
 import { checkShape, type ParsedScenario } from './shape.ts';
+import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Comparison, RunCondition, Scenario, World } from './types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
 
 /**
  * Validates an unknown value as a format 1 scenario, and returns it in canonical form with all parameters. If it names

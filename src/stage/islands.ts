@@ -1,6 +1,6 @@
 import type { Address, WorldView } from '../kernel/types.ts';
 import { type Box, type Point, union } from './parts/box.ts';
-import type { LayoutBand, LayoutGroup, Placement } from './stageWorld.ts';
+import type { LayoutBand, LayoutGroup, Placement } from './sceneDescription.ts';
 
 /*
  * Partitions look the same in every world: each side is an island, with a divider ("shore") between islands and a label

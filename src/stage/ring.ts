@@ -2,7 +2,7 @@ import type { Address } from '../kernel/types.ts';
 import { getIslandInterior, ISLAND, type Island, withDividers } from './islands.ts';
 import { type Box, centredBox, contains, distance, getCentre, overlap, type Point, union } from './parts/box.ts';
 import { directionAt } from './parts/turns.ts';
-import type { LabelPlacement, LayoutGroup, Placement, ShapeSize } from './stageWorld.ts';
+import type { LabelPlacement, LayoutGroup, Placement, ShapeSize } from './sceneDescription.ts';
 
 /*
  * Ring layout for fully connected processes; during a partition, one ring per island. Labels are placed as on a map:

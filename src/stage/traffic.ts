@@ -1,11 +1,11 @@
 import type { Address, InFlight, KernelEntry, Message, Micros, WorldView } from '../kernel/types.ts';
+import { findClearFraction, getCutFraction, getEdge, getOccupiedBoxes, pointOnEdge } from './edges.ts';
+import type { Edge, SceneLayout } from './layout.ts';
+import { CARD } from './painter.ts';
 import { type Box, centredBox, contains, distance, getCentre, overlap, type Point } from './parts/box.ts';
-import { isDeepEqual } from './parts/looksAlike.ts';
-import { CARD } from './pen.ts';
-import type { EdgeFlow, MessageAppearance, SceneObject, Sprite } from './picture.ts';
-import type { Edge, SceneLayout } from './plan.ts';
-import { FALL_MICROS, type Fall, type SceneDescription } from './stageWorld.ts';
-import { findClearFraction, getCutFraction, getEdge, getOccupiedBoxes, pointOnEdge } from './ways.ts';
+import { isDeepEqual } from './parts/isDeepEqual.ts';
+import type { EdgeFlow, MessageAppearance, SceneObject, Sprite } from './scene.ts';
+import { FALL_MICROS, type Fall, type SceneDescription } from './sceneDescription.ts';
 
 /** Messages other than cards travel this far to the right of their edge, which separates the two directions. */
 const SIDE_OFFSET = 8;

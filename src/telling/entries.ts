@@ -1,5 +1,5 @@
 import type { EntryKind, EntryOf, Micros, TraceEntry, WorldTypes } from '../kernel/types.ts';
-import type { RecordedRun } from './chronicle.ts';
+import type { RecordedRun } from './runHistory.ts';
 import { plainText, timeLink } from './wording.ts';
 
 /** A failed check: its time, and an explanation with that run's numbers. */

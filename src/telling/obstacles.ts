@@ -1,7 +1,7 @@
 import type { KernelCommand } from '../kernel/kernelCommand.ts';
 import { findBlockingRule } from '../kernel/network.ts';
 import type { Address, KernelEntry, WorldTypes } from '../kernel/types.ts';
-import type { ExplanationSentence, RunHistory } from './chronicle.ts';
+import type { ExplanationSentence, RunHistory } from './runHistory.ts';
 import type { Remedy } from './why.ts';
 
 /** A fault that still blocks a process at the end of a run, with the command that removes it. */

@@ -15,7 +15,7 @@ import {
   type RecordedViolation,
   RunHistory,
   type Silence,
-} from './chronicle.ts';
+} from './runHistory.ts';
 import { plainText } from './wording.ts';
 
 /** What a person can ask about. */

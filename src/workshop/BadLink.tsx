@@ -1,6 +1,6 @@
-import type { LinkView } from '../scenarios/linkForm.ts';
-import { asSentence } from '../scenarios/sentences.ts';
+import type { LinkView } from '../scenarios/linkFormat.ts';
 import type { Problem, Scenario } from '../scenarios/types.ts';
+import { asSentence } from '../scenarios/validation.ts';
 import { LinkButton, Trouble } from '../ui/index.ts';
 import { lessons } from '../worlds/lessons.ts';
 import { library } from '../worlds/released.ts';

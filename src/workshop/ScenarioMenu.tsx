@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useSession, useTheSession } from '../panels/useSession.ts';
 import type { Session } from '../playback/session.ts';
-import { areComparable, sideBySide } from '../scenarios/beside.ts';
+import { areComparable, sideBySide } from '../scenarios/sideBySide.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { Menu, type MenuItem, type MenuProps } from '../ui/index.ts';
 import { isListed } from '../worlds/worldIndex.ts';

@@ -1,4 +1,4 @@
-import type { LinkView } from '../scenarios/linkForm.ts';
+import type { LinkView } from '../scenarios/linkFormat.ts';
 import { linkTo } from '../scenarios/linkPacking.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { catalogueOf } from './catalogues.ts';

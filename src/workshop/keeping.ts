@@ -1,7 +1,7 @@
 import { microsToMs } from '../kernel/time.ts';
 import type { Session } from '../playback/session.ts';
 import type { SessionState } from '../playback/types.ts';
-import { type LinkView, MAX_LINK_LENGTH } from '../scenarios/linkForm.ts';
+import { type LinkView, MAX_LINK_LENGTH } from '../scenarios/linkFormat.ts';
 import type { Scenario } from '../scenarios/types.ts';
 import { inLesson, linkOf } from './address.ts';
 import { keepDraft, newDraftKey } from './drafts.ts';

@@ -1,6 +1,6 @@
 import { type StageId, stageIds } from '../lessons/lesson.ts';
-import { describeValue, oneOf } from '../scenarios/sentences.ts';
 import type { Problem } from '../scenarios/types.ts';
+import { describeValue, oneOf } from '../scenarios/validation.ts';
 import { openings } from '../worlds/openings.prepared.ts';
 
 export type OpenLesson = {

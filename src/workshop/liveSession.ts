@@ -1,6 +1,6 @@
 import { type ComponentType, createContext, useContext } from 'react';
-import type { StressTestProgress } from '../exercises/news.ts';
-import type { GradedSituation } from '../exercises/tries.ts';
+import type { GradedSituation } from '../exercises/gradeVersion.ts';
+import type { StressTestProgress } from '../exercises/messages.ts';
 import type { Session } from '../playback/session.ts';
 import type { Answer, Scenario } from '../scenarios/types.ts';
 

@@ -1,10 +1,10 @@
 import { panelsOf } from '../panels/registry.tsx';
 import { getWorldModule, type WorldModule } from '../panels/worldModules.ts';
-import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../scenarios/linkForm.ts';
+import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../scenarios/linkFormat.ts';
 import { unpackLink } from '../scenarios/linkPacking.ts';
 import { openSplitLink } from '../scenarios/linkReading.ts';
-import { accept, describeValue, oneOf, refuse } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
+import { accept, describeValue, oneOf, refuse } from '../scenarios/validation.ts';
 import { worldOfLink } from '../worlds/worldOfLink.ts';
 import { worldOf } from './catalogues.ts';
 

@@ -1,6 +1,6 @@
 import type { Session, Steps } from '../playback/session.ts';
-import { checkChange } from '../scenarios/change.ts';
 import { isSameScenario } from '../scenarios/scenario.ts';
+import { checkChange } from '../scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../scenarios/types.ts';
 
 /* The undo history survives a reload, but only in this tab. It is in no link and in no draft. */

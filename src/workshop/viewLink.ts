@@ -1,6 +1,6 @@
 import type { SessionState } from '../playback/types.ts';
 import { isAddress } from '../scenarios/addresses.ts';
-import type { LinkView } from '../scenarios/linkForm.ts';
+import type { LinkView } from '../scenarios/linkFormat.ts';
 
 /**
  * The link keys that reproduce the stage's view. The selected process comes along, because it decides which chart is shown. Empty for

@@ -1,6 +1,6 @@
 import { refusePreset, refuseWorld } from '../scenarios/catalogue.ts';
-import { accept } from '../scenarios/sentences.ts';
 import type { Checked } from '../scenarios/types.ts';
+import { accept } from '../scenarios/validation.ts';
 import { worldIndex, worldOfPreset } from './worldIndex.ts';
 
 /**

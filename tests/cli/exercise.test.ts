@@ -10,7 +10,7 @@ import { startProgram } from '../../src/cli/program.ts';
 import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { readLink } from '../../src/scenarios/link.ts';
-import { readScenarioText } from '../../src/scenarios/text.ts';
+import { readScenarioText } from '../../src/scenarios/scenarioFile.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { accept } from '../../src/worlds/leader-election/exercises/accept/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';

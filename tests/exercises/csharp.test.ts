@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
-import { getGradingContext } from '../../src/exercises/tries.ts';
+import { getGradingContext } from '../../src/exercises/gradeVersion.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 

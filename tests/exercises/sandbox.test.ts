@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decideWith } from '../../src/exercises/grade.ts';
+import { getGradingContext } from '../../src/exercises/gradeVersion.ts';
 import { compileRule, loadEngine } from '../../src/exercises/sandbox/sandbox.ts';
-import { getGradingContext } from '../../src/exercises/tries.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { recordRule } from '../../src/scenarios/recordedRule.ts';

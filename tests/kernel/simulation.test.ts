@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EventQueue } from '../../src/kernel/agenda.ts';
+import { EventQueue } from '../../src/kernel/eventQueue.ts';
 import type { Fold, Process, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { ms, note, type PuppetState, persist, puppet, send, stage, telling, timer } from '../support/stage.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../src/lab/breaking.ts';
-import { addRandomFaults, getApplicableFaultKinds, getDefaultFaultMix } from '../../src/lab/faults.ts';
+import { addRandomFaults, getApplicableFaultKinds, getDefaultFaultMix } from '../../src/lab/randomFaults.ts';
 import { startRun } from '../../src/lab/run.ts';
 import { fuzzWithSeed } from '../../src/lab/search.ts';
+import { findViolation } from '../../src/lab/violations.ts';
 import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { FAULT_KINDS } from '../../src/scenarios/faultMix.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';

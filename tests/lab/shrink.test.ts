@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../src/lab/breaking.ts';
-import { deltaDebug } from '../../src/lab/leaveOut.ts';
+import { deltaDebug } from '../../src/lab/deltaDebug.ts';
+import { describeShrinkResult } from '../../src/lab/descriptions.ts';
 import { recordRun } from '../../src/lab/record.ts';
 import { groupWithRecoveries, shrink } from '../../src/lab/shrink.ts';
-import { describeShrinkResult } from '../../src/lab/tookWords.ts';
+import { findViolation } from '../../src/lab/violations.ts';
 import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
 import { worldOf } from '../../src/worlds/index.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSheetRow } from '../../src/lessons/lesson.ts';
+import { lessonData } from './support/lessonData.ts';
 import { getPreset } from './support/library.ts';
 import { readStage } from './support/readStage.ts';
-import { lessonData } from './support/words.ts';
 
 /** The speed of careful reading. */
 const WORDS_PER_MINUTE = 200;

@@ -10,8 +10,8 @@ import { lesson as consensus } from '../../src/worlds/replicated-queue/lesson/in
 import { challenge } from '../../src/worlds/work-queue/lesson/challenge.ts';
 import { context } from '../../src/worlds/work-queue/lesson/context.ts';
 import { createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
+import { lessonData } from './support/lessonData.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
-import { lessonData } from './support/words.ts';
 
 /** Validates and runs a scenario. */
 function run(scenario: Scenario) {

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../src/lab/run.ts';
 import { type StageId, stageIds } from '../../src/lessons/lesson.ts';
 import { concepts } from '../../src/lessons/reference/concepts.ts';
-import { formatScenarioValue } from '../../src/lessons/value.ts';
+import { formatScenarioValue } from '../../src/lessons/scenarioValue.ts';
 import { getSideScenario } from '../../src/scenarios/compare.ts';
 import { checkParameter, findParameter } from '../../src/scenarios/parameters.ts';
+import { lessonData } from './support/lessonData.ts';
 import { getPreset, getPresetWorld, presetIds } from './support/library.ts';
 import { readStage } from './support/readStage.ts';
-import { lessonData } from './support/words.ts';
 
 /** Terms with a concept entry. A stage that uses one must link to it. */
 const TERMS: { readonly [id: string]: RegExp } = {

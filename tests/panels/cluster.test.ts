@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LeadershipTimeline } from '../../src/measures/tape.ts';
+import type { LeadershipTimeline } from '../../src/measures/leadershipTimeline.ts';
 import { stepMoment } from '../../src/panels/moments.ts';
 import { nodeActions } from '../../src/panels/NodeMenu/nodeActions.ts';
 import type { Session } from '../../src/playback/session.ts';

@@ -1,8 +1,8 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { findFixes } from '../../src/lab/hindsight/saved.ts';
-import { createFixViewBuilder } from '../../src/lab/hindsight/shownRow.ts';
+import { findFixes } from '../../src/lab/hindsight/findFixes.ts';
+import { createFixViewBuilder } from '../../src/lab/hindsight/fixView.ts';
 import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import type { AnalysisResponse } from '../../src/lab/worker.ts';

@@ -3,7 +3,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import type { Parameters } from '../../src/kernel/index.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import type { Params as ElectionParams } from '../../src/worlds/leader-election/parameters.ts';
-import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/promises/bound.ts';
+import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/promises/timeLimit.ts';
 import { library } from '../../src/worlds/released.ts';
 import { missed } from '../support/watchedRun.ts';
 import {

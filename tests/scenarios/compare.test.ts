@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { areComparable, sideBySide } from '../../src/scenarios/beside.ts';
 import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import { readLink, writeLink } from '../../src/scenarios/link.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
+import { areComparable, sideBySide } from '../../src/scenarios/sideBySide.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

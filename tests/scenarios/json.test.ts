@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../src/kernel/types.ts';
 import { sortedJson } from '../../src/scenarios/json.ts';
-import { parseJson } from '../../src/scenarios/jsonReading.ts';
+import { parseJson } from '../../src/scenarios/parseJson.ts';
 import { MAX_JSON_DEPTH, plainCopy } from '../../src/scenarios/plainCopy.ts';
 
 const dangerous = ['__proto__', 'constructor', 'prototype'];

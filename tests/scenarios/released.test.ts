@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { linkClass, readLink, writeLink } from '../../src/scenarios/link.ts';
 import { exportScenario } from '../../src/scenarios/scenario.ts';
+import { readScenarioText } from '../../src/scenarios/scenarioFile.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
-import { readScenarioText } from '../../src/scenarios/text.ts';
 import { catalogue, library } from '../../src/worlds/released.ts';
 import { arbitraryScenario } from '../support/arbitraryScenario.ts';
 

@@ -11,8 +11,8 @@ import {
   isSameScenario,
   toKernelScript,
 } from '../../src/scenarios/scenario.ts';
+import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../src/scenarios/scenarioFile.ts';
 import { checkScenario } from '../../src/scenarios/schema.ts';
-import { MAX_SCENARIO_FILE_CHARACTERS, readScenarioText } from '../../src/scenarios/text.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { arbitraryScenario } from '../support/arbitraryScenario.ts';
 import { belfry, fakeCatalogue, heardCatalogue, plainInput } from '../support/fakeWorld.ts';

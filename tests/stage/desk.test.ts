@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { desk } from '../../src/stage/figures/desk.ts';
-import { Painter } from '../../src/stage/pen.ts';
+import { Painter } from '../../src/stage/painter.ts';
 
 test.each([
   ['large', [1, 2]],

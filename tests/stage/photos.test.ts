@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { getPhotoName } from '../../src/jobs/workItem.ts';
 import { disc } from '../../src/stage/figures/disc.ts';
 import { album } from '../../src/stage/figures/shelf.ts';
+import { Painter } from '../../src/stage/painter.ts';
 import { getPhotoSubject } from '../../src/stage/parts/photo.ts';
-import { Painter } from '../../src/stage/pen.ts';
-import type { Mark } from '../../src/stage/picture.ts';
+import type { Mark } from '../../src/stage/scene.ts';
 
 const flattenMarks = (marks: readonly Mark[]): readonly Mark[] =>
   marks.flatMap((mark) => [mark, ...flattenMarks(mark.marks ?? [])]);

@@ -12,11 +12,9 @@ import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import { overlap } from '../../src/stage/parts/box.ts';
 import { estimateTextWidth } from '../../src/stage/parts/text.ts';
+import type { SceneDescription } from '../../src/stage/sceneDescription.ts';
 import { getBandLabelBoxes, getLaneBands } from '../../src/stage/spaceTime/bands.ts';
-import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '../../src/stage/spaceTime/chain.ts';
-import { type DrawingOptions, layoutMessageLines, SYMBOL_SIZES } from '../../src/stage/spaceTime/crossing.ts';
-import { placeDiagramOverlay } from '../../src/stage/spaceTime/emptyPlace.ts';
-import { findOtherEnd, hitTestDiagram, nearestStop, nextStop } from '../../src/stage/spaceTime/finding.ts';
+import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '../../src/stage/spaceTime/causalChain.ts';
 import {
   createTimeScale,
   type LaneLayout,
@@ -25,6 +23,9 @@ import {
   toDiagramPoint,
 } from '../../src/stage/spaceTime/lanes.ts';
 import type { LaneDescription, LaneWorld } from '../../src/stage/spaceTime/laneWorld.ts';
+import { type DrawingOptions, layoutMessageLines, SYMBOL_SIZES } from '../../src/stage/spaceTime/messageLines.ts';
+import { findOtherEnd, hitTestDiagram, nearestStop, nextStop } from '../../src/stage/spaceTime/navigation.ts';
+import { placeDiagramOverlay } from '../../src/stage/spaceTime/placeDiagramOverlay.ts';
 import {
   createTimeWindow,
   getTimeTicks,
@@ -35,8 +36,7 @@ import {
   windowAround,
   zoomWindow,
 } from '../../src/stage/spaceTime/timeWindow.ts';
-import { getLastPartition, TraceSegment } from '../../src/stage/spaceTime/told.ts';
-import type { SceneDescription } from '../../src/stage/stageWorld.ts';
+import { getLastPartition, TraceSegment } from '../../src/stage/spaceTime/traceSegment.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { byWorld } from '../../src/worlds/order.ts';
 import { catalogue } from '../../src/worlds/released.ts';

@@ -1,5 +1,5 @@
 import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
-import { getGradingContext } from '../../src/exercises/tries.ts';
+import { getGradingContext } from '../../src/exercises/gradeVersion.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { FieldCollector } from './runOutputFields.ts';

@@ -1,6 +1,6 @@
 import type { Json, Outcome, Process, ProcessEvent } from '../../src/kernel/types.ts';
-import type { Metric } from '../../src/measures/measure.ts';
-import type { Checker } from '../../src/promises/promise.ts';
+import type { Metric } from '../../src/measures/metric.ts';
+import type { Checker } from '../../src/promises/checker.ts';
 import { makeCatalogue } from '../../src/scenarios/catalogue.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 

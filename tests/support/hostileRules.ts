@@ -1,4 +1,4 @@
-import type { RuleCodeError } from '../../src/exercises/ruleMistake.ts';
+import type { RuleCodeError } from '../../src/exercises/ruleCodeError.ts';
 import { compileRule, type Engine } from '../../src/exercises/sandbox/sandbox.ts';
 import type { Json } from '../../src/kernel/types.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';

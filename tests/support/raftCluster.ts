@@ -1,6 +1,6 @@
 import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '../../src/kernel/index.ts';
 import type { Command, Json } from '../../src/kernel/types.ts';
-import type { Verdict } from '../../src/promises/promise.ts';
+import type { Verdict } from '../../src/promises/checker.ts';
 import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { COMMANDS } from '../../src/cli/main.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
-import { getLessonSections } from '../../src/lessons/pieces.ts';
+import { getLessonSections } from '../../src/lessons/sections.ts';
 import { panelsOf } from '../../src/panels/registry.tsx';
 import { getCommands } from '../../src/scenarios/commands.ts';
 import { SCENARIO_KEYS } from '../../src/scenarios/keys.ts';

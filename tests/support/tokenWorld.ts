@@ -1,8 +1,8 @@
 import { type ChunkedVector, emptyVector } from '../../src/kernel/chunkedVector.ts';
 import { msToMicros } from '../../src/kernel/time.ts';
 import type { Effect, Env, KernelWorld, Outcome, Process, ProcessEvent, TraceEntry } from '../../src/kernel/types.ts';
-import type { Metric } from '../../src/measures/measure.ts';
-import type { Checker } from '../../src/promises/promise.ts';
+import type { Metric } from '../../src/measures/metric.ts';
+import type { Checker } from '../../src/promises/checker.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 
 /*

@@ -5,7 +5,7 @@ import {
   type Simulation,
   type TraceEntry,
 } from '../../src/kernel/index.ts';
-import type { MetricValue } from '../../src/measures/measure.ts';
+import type { MetricValue } from '../../src/measures/metric.ts';
 import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
 import { toKernelScript } from '../../src/scenarios/scenario.ts';

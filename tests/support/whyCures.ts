@@ -1,7 +1,7 @@
 import type { Address, Micros, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { startRun } from '../../src/lab/run.ts';
-import { sideBySide } from '../../src/scenarios/beside.ts';
 import { getSideScenario, mergeScripts } from '../../src/scenarios/compare.ts';
+import { sideBySide } from '../../src/scenarios/sideBySide.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import type { Answer, Thing } from '../../src/telling/why.ts';
 import { raftLeader } from './whyReadings.ts';

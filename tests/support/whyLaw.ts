@@ -1,5 +1,5 @@
 import { explain } from '../../src/lab/explain.ts';
-import { recordRunCached } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordRunCached.ts';
 import type { Scenario, World } from '../../src/scenarios/types.ts';
 import type { Thing } from '../../src/telling/why.ts';
 import { played, type Story } from './peopleAct.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceEntry } from '../../src/kernel/types.ts';
 import { narrate } from '../../src/lab/narrate.ts';
-import { recordRunCached } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordRunCached.ts';
 import type { Scenario } from '../../src/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';

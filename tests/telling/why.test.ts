@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { explain } from '../../src/lab/explain.ts';
-import { recordRunCached } from '../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../src/lab/recordRunCached.ts';
 import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
 import type { Answer, Thing } from '../../src/telling/why.ts';
 import { plainText, splitTimeLinks } from '../../src/telling/wording.ts';

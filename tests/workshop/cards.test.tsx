@@ -2,7 +2,7 @@ import { cleanup, render } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { type Card, type LessonContent, stageIds } from '../../src/lessons/lesson.ts';
 import { markupToPlainText, parseMarkup } from '../../src/lessons/markup.ts';
-import { formatScenarioValue, parseValueReference } from '../../src/lessons/value.ts';
+import { formatScenarioValue, parseValueReference } from '../../src/lessons/scenarioValue.ts';
 import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { CardBody, StageCards } from '../../src/workshop/lesson/parts/Cards.tsx';
 import { runAt } from '../../src/workshop/lesson/parts/cardRun.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CodeEvent } from '../../src/exercises/news.ts';
+import type { CodeEvent } from '../../src/exercises/messages.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { runCode } from '../../src/workshop/lesson/codeTries.ts';
 import { onResult } from '../../src/worlds/work-queue/exercises/onResult/index.ts';

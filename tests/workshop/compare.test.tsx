@@ -6,7 +6,7 @@ import { pressMainAction } from '../../src/panels/actions.ts';
 import { comparisonOf } from '../../src/playback/comparison.ts';
 import type { Session } from '../../src/playback/session.ts';
 import { withTargetsOf } from '../../src/playback/targets.ts';
-import { sideBySide } from '../../src/scenarios/beside.ts';
+import { sideBySide } from '../../src/scenarios/sideBySide.ts';
 import { loadCatalogue } from '../../src/workshop/catalogues.ts';
 import { SideMenu } from '../../src/workshop/compare/SideMenu.tsx';
 import Sides from '../../src/workshop/compare/Sides.tsx';

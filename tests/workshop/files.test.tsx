@@ -5,8 +5,8 @@ import { Readable } from 'node:stream';
 import { afterAll, expect, it } from 'vitest';
 import { readScenario } from '../../src/cli/input.ts';
 import { isLog } from '../../src/records/isLog.ts';
+import { readLesson } from '../../src/scenarios/customLesson.ts';
 import { readLink } from '../../src/scenarios/link.ts';
-import { readLesson } from '../../src/scenarios/ownLesson.ts';
 import { openFile } from '../../src/workshop/share/file.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

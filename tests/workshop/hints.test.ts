@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { GradedSituation } from '../../src/exercises/tries.ts';
+import type { GradedSituation } from '../../src/exercises/gradeVersion.ts';
 import { nextHint, type TriedCode } from '../../src/workshop/lesson/build/useTried.ts';
 import type { Hint } from '../../src/worlds/exercise.ts';
 import { exercises } from '../../src/worlds/exercises.ts';

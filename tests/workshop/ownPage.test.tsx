@@ -1,6 +1,6 @@
 import { render, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { linkToLesson, withoutPresenterNotes } from '../../src/scenarios/ownLesson.ts';
+import { linkToLesson, withoutPresenterNotes } from '../../src/scenarios/customLesson.ts';
 import { keepLesson, readLessons } from '../../src/workshop/lesson/own/kept.ts';
 import { getLessonPosition, setLessonPosition } from '../../src/workshop/lesson/own/lessonPosition.ts';
 import OwnPage from '../../src/workshop/lesson/own/OwnPage.tsx';

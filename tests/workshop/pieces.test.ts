@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getLessonSections } from '../../src/lessons/pieces.ts';
-import { checkLesson } from '../../src/scenarios/ownLesson.ts';
+import { getLessonSections } from '../../src/lessons/sections.ts';
+import { checkLesson } from '../../src/scenarios/customLesson.ts';
 import { asOwnCards } from '../../src/workshop/lesson/own/pieces.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { worldOfPreset } from '../../src/worlds/worldIndex.ts';

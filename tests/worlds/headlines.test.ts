@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MetricValue } from '../../src/measures/measure.ts';
+import type { MetricValue } from '../../src/measures/metric.ts';
 import { estimateTextWidth } from '../../src/stage/parts/text.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getInterventionCommands } from '../../src/lab/hindsight/change.ts';
-import { findFixes } from '../../src/lab/hindsight/saved.ts';
+import { findFixes } from '../../src/lab/hindsight/findFixes.ts';
+import { getInterventionCommands } from '../../src/lab/hindsight/intervention.ts';
 import { runScenario, startRun } from '../../src/lab/run.ts';
 import { actionsOf } from '../../src/panels/actions.ts';
 import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/scenarios/onCall.ts';

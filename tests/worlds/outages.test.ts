@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findFixes } from '../../src/lab/hindsight/saved.ts';
+import { findFixes } from '../../src/lab/hindsight/findFixes.ts';
 import { runScenario } from '../../src/lab/run.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { outageOf, outages } from '../../src/worlds/outages.ts';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { LIVE_LIMITS } from '../../gathering/caps.ts';
-import type { LiveSession, Role } from '../../gathering/gathering.ts';
-import { LiveSessionRegistry } from '../../gathering/gatherings.ts';
+import { LIVE_LIMITS } from '../../gathering/limits.ts';
+import type { LiveSession, Role } from '../../gathering/liveSession.ts';
+import { LiveSessionRegistry } from '../../gathering/liveSessionRegistry.ts';
 import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../gathering/messages.ts';
 import { FULL, filesForMany, filesForOne } from './files.ts';
 import { isOurHost, keyOf, nameOf, notesKeyOf, printOf, roleOf } from './guards.ts';

@@ -1,9 +1,9 @@
 import type { QuickJS } from 'quickjs-wasi';
 import type { Json } from '../../kernel/types.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
-import { RuleCodeError } from '../ruleMistake.ts';
-import { SANDBOX_PRELUDE } from './guest.ts';
-import { transpileRule } from './plainCode.ts';
+import { RuleCodeError } from '../ruleCodeError.ts';
+import { SANDBOX_PRELUDE } from './prelude.ts';
+import { transpileRule } from './transpile.ts';
 
 /** The file name of the learner's code in stack traces. Other code in the sandbox uses other names. */
 const RULE_FILE = 'rule.ts';

@@ -1,6 +1,6 @@
 import type { Micros } from '../../kernel/types.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
-import { applyInterventionAt, type Intervention } from './change.ts';
+import { applyInterventionAt, type Intervention } from './intervention.ts';
 import { recordSnapshots } from './snapshots.ts';
 import { evaluateTrial, type FailingRun, type FixQuery, startTrial, type TrialOutcome } from './trial.ts';
 

@@ -2,8 +2,8 @@ import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
-import { runUntilViolation } from '../breaking.ts';
 import { startRun } from '../run.ts';
+import { runUntilViolation } from '../violations.ts';
 import { type FaultInjection, trialEndMs, withFault } from './singleFault.ts';
 import { recordSnapshots } from './snapshots.ts';
 

@@ -1,15 +1,15 @@
 import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
-import type { MetricValue } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/metric.ts';
 import { toKernelScript } from '../../scenarios/scenario.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
 import { startRun } from '../run.ts';
-import { applyInterventionAt, type Intervention } from './change.ts';
-import { findLatestHelpfulTime } from './latest.ts';
-import { type ParameterReads, recordParameterReads } from './readings.ts';
-import type { Fix } from './row.ts';
-import { getCandidateTimes } from './settingRow.ts';
+import type { Fix } from './fix.ts';
+import { applyInterventionAt, type Intervention } from './intervention.ts';
+import { findLatestHelpfulTime } from './latestHelpfulTime.ts';
+import { type ParameterReads, recordParameterReads } from './parameterReads.ts';
+import { getCandidateTimes } from './settingFix.ts';
 import { recordSnapshots } from './snapshots.ts';
 
 /** A change, and the last time at which it prevents the violation. */

@@ -2,7 +2,7 @@ import type { Address, Command, ProcessView, Rule, WorldView } from '../../kerne
 import type { Hindsight } from '../../scenarios/hindsight.ts';
 import { withDisplayNames } from '../../scenarios/names.ts';
 import type { World } from '../../scenarios/types.ts';
-import { NO_CLOCK_SKEW } from '../faults.ts';
+import { NO_CLOCK_SKEW } from '../randomFaults.ts';
 
 /** An operator action against a fault. */
 export type FaultRemedy = { readonly words: string; readonly commands: readonly Command[] };

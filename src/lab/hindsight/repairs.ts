@@ -1,6 +1,6 @@
 import type { Command, Micros } from '../../kernel/types.ts';
 import { startRun } from '../run.ts';
-import type { OperatorAction } from './change.ts';
+import type { OperatorAction } from './intervention.ts';
 import { type FaultRemedy, getAvailableRemedies } from './remedies.ts';
 import type { FailingRun, FixQuery } from './trial.ts';
 

@@ -1,8 +1,8 @@
 import type { Micros } from '../../kernel/types.ts';
 import { type BranchEvaluator, createBranchEvaluator } from './branches.ts';
-import { createRobustnessTest } from './cure.ts';
-import { type ParameterReads, recordParameterReads } from './readings.ts';
-import type { Fix } from './row.ts';
+import type { Fix } from './fix.ts';
+import { type ParameterReads, recordParameterReads } from './parameterReads.ts';
+import { createRobustnessTest } from './robustness.ts';
 import type { FailingRun, FixQuery } from './trial.ts';
 
 /** The shared context for finding the fixes of one failing run. */

@@ -2,7 +2,7 @@ import type { Json, Parameters } from '../../kernel/types.ts';
 import type { Choice, Hindsight } from '../../scenarios/hindsight.ts';
 import { checkParameter, getNumberParameter } from '../../scenarios/parameters.ts';
 import type { ParameterDescription, World } from '../../scenarios/types.ts';
-import type { SettingChange } from './change.ts';
+import type { SettingChange } from './intervention.ts';
 
 /** The alternative values of one setting. */
 export type SettingAlternatives = {

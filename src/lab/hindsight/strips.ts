@@ -1,7 +1,7 @@
 import type { Address, Micros } from '../../kernel/types.ts';
+import { type FaultInterval, getIntervalMidpoint } from './faultIntervals.ts';
 import type { FaultViolation } from './faultTrial.ts';
-import type { TrialResults } from './findings.ts';
-import { type FaultInterval, getIntervalMidpoint } from './stations.ts';
+import type { TrialResults } from './trialResults.ts';
 
 /** A period in which a fault violates an invariant. `scenario` reproduces it, with the fault at `triedMicros`. */
 export type VulnerablePeriod = FaultViolation & {

@@ -1,5 +1,5 @@
 import type { Mark, OffMark } from '../../playback/types.ts';
-import { formatCommand } from '../../scenarios/commandWords.ts';
+import { formatCommand } from '../../scenarios/formatCommand.ts';
 import { Button, cx, formatTime, Panel, Tick } from '../../ui/index.ts';
 import { Moments } from '../parts/Moments.tsx';
 import shared from '../parts/shared.module.css';

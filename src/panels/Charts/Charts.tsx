@@ -1,5 +1,5 @@
 import { type MouseEvent, memo, useMemo, useState } from 'react';
-import type { ChartSeries, MetricUnit } from '../../measures/measure.ts';
+import type { ChartSeries, MetricUnit } from '../../measures/metric.ts';
 import { layoutChart, valueAt } from '../../stage/charts/charts.ts';
 import { formatDuration, formatNumber, formatShare, Panel, VisuallyHidden } from '../../ui/index.ts';
 import shared from '../parts/shared.module.css';

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react';
 import type { Json } from '../../kernel/types.ts';
-import { formatParameterValue, getUnitLabel } from '../../scenarios/parameterWords.ts';
+import { formatParameterValue, getUnitLabel } from '../../scenarios/formatParameter.ts';
 import type { ParameterDescription } from '../../scenarios/types.ts';
 import { NumberField, Select, Slider, Switch } from '../../ui/index.ts';
 import styles from './Controls.module.css';

@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
 import { msToMicros } from '../../kernel/time.ts';
 import type { Micros } from '../../kernel/types.ts';
-import { applyInterventionAt } from '../../lab/hindsight/change.ts';
-import type { FixView, PartialFixView } from '../../lab/hindsight/shownRow.ts';
+import type { FixView, PartialFixView } from '../../lab/hindsight/fixView.ts';
+import { applyInterventionAt } from '../../lab/hindsight/intervention.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import { besideIt } from './besideIt.ts';

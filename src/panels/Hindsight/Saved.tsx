@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { Micros } from '../../kernel/types.ts';
-import type { FixView } from '../../lab/hindsight/shownRow.ts';
+import type { FixView } from '../../lab/hindsight/fixView.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
 import { Button, formatDuration } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';

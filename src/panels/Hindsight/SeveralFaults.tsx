@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import { getDefaultFaultMix } from '../../lab/faults.ts';
-import { describeFruitlessSearch } from '../../lab/tookWords.ts';
+import { describeFruitlessSearch } from '../../lab/descriptions.ts';
+import { getDefaultFaultMix } from '../../lab/randomFaults.ts';
 import type { ShrunkRun } from '../../lab/worker.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { Button } from '../../ui/index.ts';

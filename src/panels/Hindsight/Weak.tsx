@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import type { VulnerabilityStripView, VulnerablePeriodView } from '../../lab/hindsight/shownStrips.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
+import type { VulnerabilityStripView, VulnerablePeriodView } from '../../lab/hindsight/stripView.ts';
 import { formatDuration, formatShare, Segmented } from '../../ui/index.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 import { askWeak } from './asking.ts';

@@ -1,4 +1,4 @@
-import { sideBySide } from '../../scenarios/beside.ts';
+import { sideBySide } from '../../scenarios/sideBySide.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 
 /** A run beside the one in which a change is made, which is named by it. */

@@ -1,8 +1,8 @@
 import { create } from 'zustand';
 import type { Micros } from '../../kernel/types.ts';
-import type { FixView } from '../../lab/hindsight/shownRow.ts';
-import type { VulnerabilityStripView } from '../../lab/hindsight/shownStrips.ts';
+import type { FixView } from '../../lab/hindsight/fixView.ts';
 import type { SingleFault } from '../../lab/hindsight/singleFault.ts';
+import type { VulnerabilityStripView } from '../../lab/hindsight/stripView.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { Scenario, ScenarioEntry } from '../../scenarios/types.ts';
 import { useSession } from '../useSession.ts';

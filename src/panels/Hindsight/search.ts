@@ -1,5 +1,5 @@
-import { countSearchParts, type SearchPart, selectFixes } from '../../lab/hindsight/parts.ts';
-import type { FixView } from '../../lab/hindsight/shownRow.ts';
+import type { FixView } from '../../lab/hindsight/fixView.ts';
+import { countSearchParts, type SearchPart, selectFixes } from '../../lab/hindsight/searchParts.ts';
 import { type AnalysisWorker, runInPool } from '../../lab/pool.ts';
 import type { Scenario, World } from '../../scenarios/types.ts';
 import { askOwnLab, newLabWorker, workerCount } from '../labWorker.ts';

@@ -1,7 +1,7 @@
 import type { Command, Micros } from '../../kernel/types.ts';
-import { getInterventionCommands } from '../../lab/hindsight/change.ts';
-import type { FixView } from '../../lab/hindsight/shownRow.ts';
-import { formatCommand } from '../../scenarios/commandWords.ts';
+import type { FixView } from '../../lab/hindsight/fixView.ts';
+import { getInterventionCommands } from '../../lab/hindsight/intervention.ts';
+import { formatCommand } from '../../scenarios/formatCommand.ts';
 import type { ScenarioEntry, World } from '../../scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 import type { RescueAttempt } from './hindsightStore.ts';

@@ -1,4 +1,4 @@
-import type { JobAction, JobLocation, ListedJob } from '../../measures/jobPlaces.ts';
+import type { JobAction, JobLocation, ListedJob } from '../../measures/jobLocations.ts';
 import { withDisplayNames } from '../../scenarios/names.ts';
 import { Button, formatDuration, Panel } from '../../ui/index.ts';
 import { AddressChip, ItemChip } from '../parts/ItemChip.tsx';

@@ -1,6 +1,6 @@
 import type { ReactNode, Ref } from 'react';
-import { getMessageColour, SYMBOL_SIZES } from '../../stage/spaceTime/crossing.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
+import { getMessageColour, SYMBOL_SIZES } from '../../stage/spaceTime/messageLines.ts';
 import { marksOf } from '../Stage/faces.ts';
 import { Marks } from '../Stage/Marks.tsx';
 import styles from './Messages.module.css';

@@ -1,5 +1,5 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { Viewport } from '../../stage/picture.ts';
+import type { Viewport } from '../../stage/scene.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
 import { cx, Lazy, VisuallyHidden } from '../../ui/index.ts';
 import type { Show } from '../Stage/index.ts';

@@ -1,10 +1,10 @@
 import type { Micros } from '../../kernel/types.ts';
 import { estimateNumberWidth } from '../../stage/parts/text.ts';
-import { findChainMessage } from '../../stage/spaceTime/chain.ts';
-import type { DiagramTarget, LaneStop } from '../../stage/spaceTime/finding.ts';
+import { findChainMessage } from '../../stage/spaceTime/causalChain.ts';
 import { createTimeScale, toDiagramPoint } from '../../stage/spaceTime/lanes.ts';
+import type { DiagramTarget, LaneStop } from '../../stage/spaceTime/navigation.ts';
 import type { TimeWindow } from '../../stage/spaceTime/timeWindow.ts';
-import type { TraceSegment } from '../../stage/spaceTime/told.ts';
+import type { TraceSegment } from '../../stage/spaceTime/traceSegment.ts';
 import { formatTime } from '../../ui/index.ts';
 import { type Brush, timesOn } from './paintPicture.ts';
 

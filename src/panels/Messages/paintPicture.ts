@@ -1,17 +1,17 @@
 import type { Micros } from '../../kernel/types.ts';
+import { getSoftColour, getStrokeColour, getTextColour } from '../../stage/painter.ts';
 import type { Point } from '../../stage/parts/box.ts';
 import { estimateTextWidth } from '../../stage/parts/text.ts';
-import { getSoftColour, getStrokeColour, getTextColour } from '../../stage/pen.ts';
 import { BAND_LABEL_PADDING, type LaneBand } from '../../stage/spaceTime/bands.ts';
-import type { CausalChain, ChainLabel, ChainMessage } from '../../stage/spaceTime/chain.ts';
+import type { CausalChain, ChainLabel, ChainMessage } from '../../stage/spaceTime/causalChain.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from '../../stage/spaceTime/lanes.ts';
+import type { LaneStatus } from '../../stage/spaceTime/laneWorld.ts';
 import {
   type Density,
   getMessageColour,
   type MessageLines,
   type MessageSymbol,
-} from '../../stage/spaceTime/crossing.ts';
-import { createTimeScale, type LaneLayout, toDiagramPoint } from '../../stage/spaceTime/lanes.ts';
-import type { LaneStatus } from '../../stage/spaceTime/laneWorld.ts';
+} from '../../stage/spaceTime/messageLines.ts';
 import { getTimeTicks, type TimeWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { marksOf } from '../Stage/faces.ts';
 import { paint, type Resolve } from '../Stage/paint.ts';

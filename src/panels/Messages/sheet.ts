@@ -5,7 +5,7 @@ import { Retelling } from '../../playback/retelling.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Sides } from '../../stage/islands.ts';
 import type { Box, Point, Size } from '../../stage/parts/box.ts';
-import type { MessageAppearance, Viewport } from '../../stage/picture.ts';
+import type { MessageAppearance, Viewport } from '../../stage/scene.ts';
 import { getBandLabelBoxes, getLaneBands, type LaneBand } from '../../stage/spaceTime/bands.ts';
 import {
   buildCausalChain,
@@ -14,10 +14,7 @@ import {
   getChainBoxes,
   getChainTimeSpan,
   placeChainLabels,
-} from '../../stage/spaceTime/chain.ts';
-import { layoutMessageLines, type MessageLineOptions, type MessageLines } from '../../stage/spaceTime/crossing.ts';
-import { placeDiagramOverlay } from '../../stage/spaceTime/emptyPlace.ts';
-import { type DiagramTarget, hitTestDiagram, type LaneStop } from '../../stage/spaceTime/finding.ts';
+} from '../../stage/spaceTime/causalChain.ts';
 import {
   createTimeScale,
   type LaneLayout,
@@ -26,6 +23,9 @@ import {
   toDiagramPoint,
 } from '../../stage/spaceTime/lanes.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
+import { layoutMessageLines, type MessageLineOptions, type MessageLines } from '../../stage/spaceTime/messageLines.ts';
+import { type DiagramTarget, hitTestDiagram, type LaneStop } from '../../stage/spaceTime/navigation.ts';
+import { placeDiagramOverlay } from '../../stage/spaceTime/placeDiagramOverlay.ts';
 import {
   createTimeWindow,
   getWindowWidth,
@@ -34,7 +34,7 @@ import {
   type TimeWindow,
   windowAround,
 } from '../../stage/spaceTime/timeWindow.ts';
-import { getLastPartition, TraceSegment } from '../../stage/spaceTime/told.ts';
+import { getLastPartition, TraceSegment } from '../../stage/spaceTime/traceSegment.ts';
 import type { Step } from '../../telling/why.ts';
 import { bandsOf } from '../bandWords.ts';
 import type { Resolve } from '../Stage/paint.ts';

@@ -1,8 +1,8 @@
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import type { Session } from '../../playback/session.ts';
 import type { Point } from '../../stage/parts/box.ts';
-import type { DiagramTarget } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
+import type { DiagramTarget } from '../../stage/spaceTime/navigation.ts';
 import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
-import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../stage/spaceTime/finding.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
+import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../stage/spaceTime/navigation.ts';
 import { zoomWindow } from '../../stage/spaceTime/timeWindow.ts';
 import { askWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';

@@ -2,9 +2,9 @@ import { isKind } from '../../kernel/trace.ts';
 import type { TraceEntry } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../scenarios/names.ts';
-import { findChainMessage } from '../../stage/spaceTime/chain.ts';
+import { findChainMessage } from '../../stage/spaceTime/causalChain.ts';
 import type { LaneWorld } from '../../stage/spaceTime/laneWorld.ts';
-import type { TraceSegment } from '../../stage/spaceTime/told.ts';
+import type { TraceSegment } from '../../stage/spaceTime/traceSegment.ts';
 import { formatDuration } from '../../ui/index.ts';
 
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */

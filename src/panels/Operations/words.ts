@@ -1,8 +1,8 @@
 import type { Micros } from '../../kernel/types.ts';
 import { formatDuration, formatTime } from '../../ui/index.ts';
+import { formatOperation, formatResult } from '../../worlds/replicated-queue/format.ts';
 import type { ClientOperation, OperationEnd } from '../../worlds/replicated-queue/measures/operations.ts';
 import type { OperationStatus } from '../../worlds/replicated-queue/operationBars.ts';
-import { formatOperation, formatResult } from '../../worlds/replicated-queue/words.ts';
 
 /** The mark of an end, beside its colour. */
 export const MARKS: { readonly [look in OperationStatus]: string } = { ok: '✓', refused: '✕', unknown: '?', open: '…' };

@@ -1,6 +1,6 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import type { Size } from '../../stage/parts/box.ts';
-import type { Scene, SceneNode } from '../../stage/picture.ts';
+import type { Scene, SceneNode } from '../../stage/scene.ts';
 import { cx, useMediaQuery } from '../../ui/index.ts';
 import { useTheSession } from '../useSession.ts';
 import { useWhyQuery } from '../whyStore.ts';

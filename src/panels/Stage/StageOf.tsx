@@ -1,7 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Viewport } from '../../stage/picture.ts';
-import type { SceneDescription } from '../../stage/stage.ts';
+import type { SceneDescription } from '../../stage/buildScene.ts';
+import type { Viewport } from '../../stage/scene.ts';
 import { cx, VisuallyHidden } from '../../ui/index.ts';
 import { useAfterPaint } from '../../ui/useAfterPaint.ts';
 import { useCutPreview } from '../cutPreviewStore.ts';

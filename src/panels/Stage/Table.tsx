@@ -1,5 +1,5 @@
 import { memo, useDeferredValue, useRef } from 'react';
-import type { SceneNode } from '../../stage/picture.ts';
+import type { SceneNode } from '../../stage/scene.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 

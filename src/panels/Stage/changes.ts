@@ -1,4 +1,4 @@
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 
 /**
  * A mark as it is told to somebody who knows the marks before it. One that is the same object as before goes by its name alone: its

@@ -1,4 +1,4 @@
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 import styles from './Stage.module.css';
 
 type Drawn = { readonly mark: Mark; readonly element: SVGElement };

@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types.ts';
+import { pointOnEdge } from '../../stage/edges.ts';
 import type { Point, Size } from '../../stage/parts/box.ts';
-import type { EdgeFlow, Gauge, Mark, Sprite } from '../../stage/picture.ts';
-import { pointOnEdge } from '../../stage/ways.ts';
+import type { EdgeFlow, Gauge, Mark, Sprite } from '../../stage/scene.ts';
 import { formatNumber } from '../../words/format.ts';
 import { type Change, changed } from './changes.ts';
 import { createFlows, type ShownFlow } from './flows.ts';

@@ -1,7 +1,7 @@
 import { drawTornPhoto } from '../../stage/figures/floor.ts';
+import { CARD, getStrokeColour, getTextColour, MIN_FONT_PX, Painter } from '../../stage/painter.ts';
 import { centredBox, type Point, type Size } from '../../stage/parts/box.ts';
-import { CARD, getStrokeColour, getTextColour, MIN_FONT_PX, Painter } from '../../stage/pen.ts';
-import type { JobAppearance, Mark, MessageAppearance } from '../../stage/picture.ts';
+import type { JobAppearance, Mark, MessageAppearance } from '../../stage/scene.ts';
 
 /** The colour of a message, and of the way that it has come. */
 export function colourOf({ hue, isRefused }: MessageAppearance): string {

@@ -1,4 +1,4 @@
-import type { EdgeFlow } from '../../stage/picture.ts';
+import type { EdgeFlow } from '../../stage/scene.ts';
 
 /** A way as it is drawn: how many are on it, and how many a second, where that can be said. */
 export type ShownFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {

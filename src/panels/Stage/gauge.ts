@@ -1,5 +1,5 @@
 import type { Micros } from '../../kernel/types.ts';
-import type { Gauge, Mark } from '../../stage/picture.ts';
+import type { Gauge, Mark } from '../../stage/scene.ts';
 
 /** With reduced motion a ring runs down in so many steps. */
 const STEPS = 12;

@@ -1,6 +1,6 @@
 import { easeBackOut, easeBounceOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
 import { interpolateTransform } from '../../stage/parts/transform.ts';
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 import { MOVE_MS, startOfMove } from './moves.ts';
 
 /** What is seen to move when it changes: nothing, nodes that go to a new place, or cards and crowns, too. */

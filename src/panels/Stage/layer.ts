@@ -1,6 +1,6 @@
-import { getMarkBounds } from '../../stage/extent.ts';
+import { getMarkBounds } from '../../stage/markBounds.ts';
 import { type Box, overlap, type Size } from '../../stage/parts/box.ts';
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 import { paint, type Resolve } from './paint.ts';
 
 /** Marks on a canvas of their own, which keeps them from frame to frame. Only what lies where something changed is painted again. */

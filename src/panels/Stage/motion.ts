@@ -1,7 +1,7 @@
 import type { Micros } from '../../kernel/types.ts';
+import { pointOnEdge } from '../../stage/edges.ts';
 import type { Point } from '../../stage/parts/box.ts';
-import type { Sprite } from '../../stage/picture.ts';
-import { pointOnEdge } from '../../stage/ways.ts';
+import type { Sprite } from '../../stage/scene.ts';
 
 /** Where a traveller is at an instant. */
 export type Stand = Point & {

@@ -1,5 +1,5 @@
 import { type Box, getCentre, type Point } from '../../stage/parts/box.ts';
-import type { SceneNode } from '../../stage/picture.ts';
+import type { SceneNode } from '../../stage/scene.ts';
 
 export const MOVE_MS = 320;
 /** Less than that is no move, in pixels. */

@@ -1,5 +1,5 @@
 import { parseTransform } from '../../stage/parts/transform.ts';
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 
 /** What a colour or a font of the page's style is at present, as a canvas understands it. */
 export type Resolve = (css: string) => string;

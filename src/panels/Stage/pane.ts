@@ -1,7 +1,7 @@
 import type { Session } from '../../playback/session.ts';
+import type { SceneDescription } from '../../stage/buildScene.ts';
 import type { Size } from '../../stage/parts/box.ts';
-import type { SceneNode } from '../../stage/picture.ts';
-import type { SceneDescription } from '../../stage/stage.ts';
+import type { SceneNode } from '../../stage/scene.ts';
 import { createCanvas } from './canvas.ts';
 import { createDrawing } from './drawing.ts';
 import { paint, type Resolve } from './paint.ts';

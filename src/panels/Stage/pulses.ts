@@ -1,6 +1,6 @@
 import { easeQuadOut } from 'd3-ease';
 import { type Box, getCentre } from '../../stage/parts/box.ts';
-import type { SceneNode } from '../../stage/picture.ts';
+import type { SceneNode } from '../../stage/scene.ts';
 import type { Resolve } from './paint.ts';
 
 export const PULSE_MS = 600;

@@ -3,9 +3,6 @@ import type { Address, InFlight } from '../../kernel/types.ts';
 import { recentDropsOf } from '../../playback/folds.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import type { Box, Size } from '../../stage/parts/box.ts';
-import type { Scene, SceneNode, SceneObject, Viewport } from '../../stage/picture.ts';
-import { placeOverlay } from '../../stage/quietPlace.ts';
 import {
   buildScene,
   getLayoutKey,
@@ -13,7 +10,10 @@ import {
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../stage/stage.ts';
+} from '../../stage/buildScene.ts';
+import type { Box, Size } from '../../stage/parts/box.ts';
+import { placeOverlay } from '../../stage/placeOverlay.ts';
+import type { Scene, SceneNode, SceneObject, Viewport } from '../../stage/scene.ts';
 
 /** What React draws of a picture: only events change it, and never all of it. */
 export type Elements = Pick<Scene, 'size' | 'unit' | 'ground' | 'furniture' | 'nodes'>;

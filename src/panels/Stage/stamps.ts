@@ -1,4 +1,4 @@
-import type { Mark } from '../../stage/picture.ts';
+import type { Mark } from '../../stage/scene.ts';
 import { paint, type Resolve } from './paint.ts';
 
 /** The number under which a look was told. */

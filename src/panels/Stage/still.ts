@@ -1,14 +1,14 @@
 import { recentDropsOf } from '../../playback/folds.ts';
 import type { Frame } from '../../playback/types.ts';
-import type { Size } from '../../stage/parts/box.ts';
-import type { Mark, Sprite } from '../../stage/picture.ts';
 import {
   buildScene,
   layoutScene,
   type SceneDescription,
   type SceneLayout,
   type SceneOptions,
-} from '../../stage/stage.ts';
+} from '../../stage/buildScene.ts';
+import type { Size } from '../../stage/parts/box.ts';
+import type { Mark, Sprite } from '../../stage/scene.ts';
 import { brokenMarksOf, marksOf } from './faces.ts';
 import { gaugeAt } from './gauge.ts';
 import { standOf } from './motion.ts';

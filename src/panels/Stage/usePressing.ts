@@ -1,7 +1,7 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useCallback, useRef, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
 import type { Session } from '../../playback/session.ts';
-import { type HitTarget, hitTest, nodeAt } from '../../stage/picking.ts';
+import { type HitTarget, hitTest, nodeAt } from '../../stage/hitTest.ts';
 import { getSpritePosition } from '../../stage/traffic.ts';
 import type { Rect } from '../../ui/index.ts';
 import { canTap, tap } from '../actions.ts';

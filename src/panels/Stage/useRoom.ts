@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
-import type { Viewport } from '../../stage/picture.ts';
+import type { Viewport } from '../../stage/scene.ts';
 
 /** The measure is so many units wide, so that parts of a pixel count. */
 const MEASURE_UNITS = 100;

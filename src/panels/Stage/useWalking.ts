@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
 import type { Address } from '../../kernel/types.ts';
-import { type Direction, findNeighbour } from '../../stage/picking.ts';
+import { type Direction, findNeighbour } from '../../stage/hitTest.ts';
 import type { Show } from './show.ts';
 
 const ARROWS: { readonly [key: string]: Direction } = {

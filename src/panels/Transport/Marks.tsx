@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { msToMicros } from '../../kernel/time.ts';
 import { partedAt } from '../../playback/parting.ts';
 import type { Mark } from '../../playback/types.ts';
-import { formatCommand } from '../../scenarios/commandWords.ts';
+import { formatCommand } from '../../scenarios/formatCommand.ts';
 import { cx, formatTime, Menu } from '../../ui/index.ts';
 import { useSecondSide } from '../useSecondSide.ts';
 import { isShallowSame, useSession, useTheSession } from '../useSession.ts';

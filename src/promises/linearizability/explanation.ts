@@ -8,8 +8,8 @@ import { vectorOf } from '../../kernel/chunkedVector.ts';
 import { mapOf } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
 import type { KeyEvents, Return, StepBudget } from './configuration.ts';
-import { type Checkpoint, getLastCheckpoint, type KeyCheck } from './course.ts';
 import { advanceFrontier } from './frontier.ts';
+import { type Checkpoint, getLastCheckpoint, type KeyCheck } from './keyCheck.ts';
 import { createOpenOperation, type Operation } from './model.ts';
 
 /** Budgets for a whole explanation and for each check in it. If they run out, the explanation may not be minimal. */

@@ -6,8 +6,8 @@ import { invariant } from '../../kernel/invariant.ts';
 import { emptyMap, type PersistentMap } from '../../kernel/persistentMap.ts';
 import type { Micros } from '../../kernel/types.ts';
 import type { Call, Return } from './configuration.ts';
-import { createKeyCheck, type KeyCheck, recordAbandoned, recordCall, recordReturns } from './course.ts';
 import { type Explanation, explainViolation } from './explanation.ts';
+import { createKeyCheck, type KeyCheck, recordAbandoned, recordCall, recordReturns } from './keyCheck.ts';
 import { createOpenOperation, type Invocation, type Model, type Operation } from './model.ts';
 
 export type HistoryOptions = {

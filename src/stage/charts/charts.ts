@@ -2,7 +2,7 @@ import { extent } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
 import type { Micros } from '../../kernel/types.ts';
-import type { MetricUnit, Series } from '../../measures/measure.ts';
+import type { MetricUnit, Series } from '../../measures/metric.ts';
 
 /** A chart line as SVG path data, in pixels. `ghost` is the same series in the twin run, if there is one. */
 export type ChartLine = {

@@ -1,5 +1,5 @@
 import type { Micros } from '../../kernel/types.ts';
-import type { Band } from '../../measures/measure.ts';
+import type { Band } from '../../measures/metric.ts';
 
 /** A band positioned on the timeline. Positions are fractions of the whole run, from 0 to 1. */
 export type PlacedBand = {

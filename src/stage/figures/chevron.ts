@@ -1,4 +1,4 @@
-import type { Shape } from '../stageWorld.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type ChevronProps = { readonly name: string; readonly isDead: boolean };
 

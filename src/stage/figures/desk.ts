@@ -1,7 +1,7 @@
+import { CARD, type GaugeSpan } from '../painter.ts';
 import { centredBox } from '../parts/box.ts';
-import { CARD, type GaugeSpan } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type DeskProps = {
   /** The job that the player must assign next, if any. */

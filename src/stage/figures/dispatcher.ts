@@ -1,5 +1,5 @@
-import { round1 } from '../pen.ts';
-import type { Shape } from '../stageWorld.ts';
+import { round1 } from '../painter.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type DispatcherProps = {
   readonly says: readonly string[];

@@ -1,8 +1,8 @@
+import { CARD, type Painter, round1 } from '../painter.ts';
 import { centredBox, type Point } from '../parts/box.ts';
-import { CARD, type Painter, round1 } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import { drawPhotoCard } from '../print.ts';
-import type { Shape } from '../stageWorld.ts';
+import { drawPhotoCard } from '../photoCard.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type FloorProps = {
   /** The lost jobs to show. */

@@ -1,7 +1,7 @@
+import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox } from '../parts/box.ts';
-import { CARD, type GaugeSpan, type Painter } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type QueueLaneProps = {
   readonly title: string;

@@ -1,8 +1,8 @@
+import { CARD, type GaugeSpan, type Painter, round1, type Tone } from '../painter.ts';
 import { type Box, centredBox } from '../parts/box.ts';
-import { roundedRectPath } from '../parts/outline.ts';
-import { CARD, type GaugeSpan, type Painter, round1, type Tone } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
+import { roundedRectPath } from '../parts/roundedRect.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type LaneWorkerProps = {
   readonly name: string;

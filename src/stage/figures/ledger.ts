@@ -1,8 +1,8 @@
+import type { Painter } from '../painter.ts';
 import type { Box } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';
-import type { Painter } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type LedgerRow = {
   readonly job: JobAppearance;

@@ -1,5 +1,5 @@
-import { type GaugeSpan, getStrokeColour, round1 } from '../pen.ts';
-import type { Shape } from '../stageWorld.ts';
+import { type GaugeSpan, getStrokeColour, round1 } from '../painter.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type LockProps = {
   readonly title: string;

@@ -1,7 +1,7 @@
+import { getFillColour, getStrokeColour, type Painter, round1 } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { getTermHue } from '../parts/hue.ts';
-import { getFillColour, getStrokeColour, type Painter, round1 } from '../pen.ts';
-import type { Shape } from '../stageWorld.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type LogRow = {
   readonly name: string;

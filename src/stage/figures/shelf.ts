@@ -1,7 +1,7 @@
-import type { Tone } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
-import { countPhotoSlots, drawEmptySlots } from './mounts.ts';
+import type { Tone } from '../painter.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
+import { countPhotoSlots, drawEmptySlots } from './albumSlots.ts';
 
 export type ShelfProps = {
   readonly title: string;

@@ -1,8 +1,8 @@
+import { CARD, type GaugeSpan, type Tone } from '../painter.ts';
 import { centredBox } from '../parts/box.ts';
-import { roundedRectPath } from '../parts/outline.ts';
-import { CARD, type GaugeSpan, type Tone } from '../pen.ts';
-import type { JobAppearance } from '../picture.ts';
-import type { Shape } from '../stageWorld.ts';
+import { roundedRectPath } from '../parts/roundedRect.ts';
+import type { JobAppearance } from '../scene.ts';
+import type { Shape } from '../sceneDescription.ts';
 
 export type WorkerProps = {
   readonly name: string;

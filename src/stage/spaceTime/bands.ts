@@ -4,7 +4,7 @@ import { estimateTextWidth, fitText } from '../parts/text.ts';
 import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
 import type { LaneStatus } from './laneWorld.ts';
 import type { TimeWindow } from './timeWindow.ts';
-import type { TraceSegment } from './told.ts';
+import type { TraceSegment } from './traceSegment.ts';
 
 /** A status interval on a process's lane, clipped to the diagram. */
 export type LaneBand = {

@@ -1,7 +1,7 @@
 import type { Address, ProcessView, WorldTypes } from '../../kernel/types.ts';
-import type { Tone } from '../pen.ts';
-import type { MessageAppearance } from '../picture.ts';
-import type { SceneDescription } from '../stageWorld.ts';
+import type { Tone } from '../painter.ts';
+import type { MessageAppearance } from '../scene.ts';
+import type { SceneDescription } from '../sceneDescription.ts';
 
 /** A process's status, shown as a band on its lane: "leads term 2", "job 3". */
 export type LaneStatus = {

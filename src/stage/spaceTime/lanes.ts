@@ -4,7 +4,7 @@ import type { CastDescription } from '../../scenarios/types.ts';
 import type { Sides } from '../islands.ts';
 import type { Point } from '../parts/box.ts';
 import { estimateTextWidth, fitText } from '../parts/text.ts';
-import type { Viewport } from '../picture.ts';
+import type { Viewport } from '../scene.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
 /** One process's lane. `at` is its centre line, across the time axis. */

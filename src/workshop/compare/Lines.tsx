@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ChartSeries, MetricValue } from '../../measures/measure.ts';
+import type { ChartSeries, MetricValue } from '../../measures/metric.ts';
 import { useRoom } from '../../panels/parts/useRoom.ts';
 import { SessionContext, useSession } from '../../panels/useSession.ts';
 import type { Session } from '../../playback/session.ts';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { findViolation } from '../../lab/breaking.ts';
 import { evaluateTrial, runFailingScenario, startTrial } from '../../lab/hindsight/trial.ts';
-import { formatTimes } from '../../measures/jobPlaces.ts';
+import { findViolation } from '../../lab/violations.ts';
+import { formatTimes } from '../../measures/jobLocations.ts';
 import { closeAsked, searchRows } from '../../panels/Hindsight/asking.ts';
 import type { RescueAttempt } from '../../panels/Hindsight/hindsightStore.ts';
 import { useSession, useTheSession } from '../../panels/useSession.ts';

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../lessons/lesson.ts';
-import { linkClass } from '../../scenarios/linkForm.ts';
+import { linkClass } from '../../scenarios/linkFormat.ts';
 import { Dialog } from '../../ui/index.ts';
 import { useLiveSession } from '../liveSession.ts';
 import { Code } from '../share/Code.tsx';

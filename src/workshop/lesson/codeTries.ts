@@ -1,5 +1,5 @@
 import type { FromCodeWorker, ToCodeWorker } from '../../exercises/codeWorker.ts';
-import type { CodeEvent, CodeRequest } from '../../exercises/news.ts';
+import type { CodeEvent, CodeRequest } from '../../exercises/messages.ts';
 
 type Hearer = (news: CodeEvent) => void;
 
@@ -87,7 +87,7 @@ function runHere(wish: CodeRequest, onNews: Hearer): () => void {
   let isGone = false;
   const run = async () => {
     const [{ handleCodeRequest }, { fetchEngine }] = await Promise.all([
-      import('../../exercises/codeRuns.ts'),
+      import('../../exercises/codeRunner.ts'),
       import('../../exercises/engine.ts'),
     ]);
     for await (const news of handleCodeRequest(wish, await fetchEngine())) {

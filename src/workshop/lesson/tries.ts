@@ -1,5 +1,5 @@
 import type { VersionWorkerResponse } from '../../exercises/browserWorker.ts';
-import type { GradedSituation, GradeVersionRequest } from '../../exercises/tries.ts';
+import type { GradedSituation, GradeVersionRequest } from '../../exercises/gradeVersion.ts';
 
 /** Gets the result of each situation, and then undefined. `failed` means that no more results will come. */
 type Hearer = (tried: GradedSituation | undefined | 'failed') => void;
@@ -37,7 +37,7 @@ function fail(): void {
 
 function tryHere(wish: GradeVersionRequest, onTried: Hearer): () => void {
   let isGone = false;
-  import('../../exercises/tries.ts').then(({ gradeVersion }) => {
+  import('../../exercises/gradeVersion.ts').then(({ gradeVersion }) => {
     for (const tried of gradeVersion(wish)) if (!isGone) onTried(tried);
     if (!isGone) onTried(undefined);
   });

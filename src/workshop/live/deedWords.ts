@@ -1,7 +1,7 @@
 import { isKernelCommand } from '../../kernel/kernelCommand.ts';
 import type { Command } from '../../kernel/types.ts';
-import { formatTarget } from '../../scenarios/commandWords.ts';
-import { formatParameterValue } from '../../scenarios/parameterWords.ts';
+import { formatTarget } from '../../scenarios/formatCommand.ts';
+import { formatParameterValue } from '../../scenarios/formatParameter.ts';
 import type { World } from '../../scenarios/types.ts';
 
 /** What somebody did, by the verb. Only a live workshop says that, so the worlds don't carry it. */

@@ -1,6 +1,6 @@
 import { createContext, useContext, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { LIVE_LIMITS } from '../../gathering/caps.ts';
+import { LIVE_LIMITS } from '../../gathering/limits.ts';
 import { formatAddress } from '../../kernel/addresses.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { useSession } from '../../panels/useSession.ts';

@@ -15,7 +15,7 @@ import { comparisonOf } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkFormat.ts';
 import { linkOf } from '../address.ts';
 import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../lesson/own/lessonPosition.ts';
 import type { Command, Told as ToldNotes } from '../lesson/projected/notes.ts';

@@ -8,9 +8,9 @@ import {
   type QueueLog,
   readLog,
 } from '../../records/index.ts';
-import { countFailedJobs, summarizeLog } from '../../records/inShort.ts';
-import { asSentence } from '../../scenarios/sentences.ts';
+import { countFailedJobs, summarizeLog } from '../../records/summary.ts';
 import type { Checked, Scenario } from '../../scenarios/types.ts';
+import { asSentence } from '../../scenarios/validation.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
 import { keepTrying } from '../../ui/keepTrying.ts';
 import { formatDuration } from '../../words/format.ts';

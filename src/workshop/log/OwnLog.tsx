@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { asSentence } from '../../scenarios/sentences.ts';
+import { asSentence } from '../../scenarios/validation.ts';
 import { logIn, openFile } from '../share/file.ts';
 import type { GivenLog } from '../share/givenLog.ts';
 import LogCard from './LogCard.tsx';

@@ -3,7 +3,7 @@ import { stopEditingRemark, useRemarkTargets } from '../../panels/remarkStore.ts
 import type { Show } from '../../panels/Stage/index.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
-import type { OpenedLink } from '../../scenarios/linkForm.ts';
+import type { OpenedLink } from '../../scenarios/linkFormat.ts';
 import { cx } from '../../ui/index.ts';
 import { useFollowing, usePresenter } from '../liveSession.ts';
 import { AddRemark } from '../write/AddRemark.tsx';

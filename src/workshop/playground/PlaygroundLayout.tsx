@@ -19,7 +19,7 @@ import { comparisonOf } from '../../playback/comparison.ts';
 import { createPlayer } from '../../playback/player.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import type { OpenedLink } from '../../scenarios/linkForm.ts';
+import type { OpenedLink } from '../../scenarios/linkFormat.ts';
 import { isOnCall } from '../../scenarios/onCall.ts';
 import { isSameScenario } from '../../scenarios/scenario.ts';
 import type { StageView } from '../../scenarios/stageView.ts';

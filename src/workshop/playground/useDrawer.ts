@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import { setOpenDrawer, useOpenDrawer } from '../../panels/drawerStore.ts';
 import { drawerWith } from '../../panels/drawers.ts';
 import { useHindsightQuery } from '../../panels/Hindsight/hindsightStore.ts';
-import type { OpenedLink } from '../../scenarios/linkForm.ts';
+import type { OpenedLink } from '../../scenarios/linkFormat.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import type { OpenLesson } from '../lessonOf.ts';
 import { useFollowing } from '../liveSession.ts';

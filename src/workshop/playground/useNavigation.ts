@@ -2,7 +2,7 @@ import { type RefObject, useCallback } from 'react';
 import type { Micros } from '../../kernel/types.ts';
 import type { StageId } from '../../lessons/lesson.ts';
 import type { Session } from '../../playback/session.ts';
-import type { OpenedLink } from '../../scenarios/linkForm.ts';
+import type { OpenedLink } from '../../scenarios/linkFormat.ts';
 import type { StageView } from '../../scenarios/stageView.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { inLesson, linkOf } from '../address.ts';

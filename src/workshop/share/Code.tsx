@@ -1,4 +1,4 @@
-import type { LinkClass } from '../../scenarios/linkForm.ts';
+import type { LinkClass } from '../../scenarios/linkFormat.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './ShareDialog.module.css';
 

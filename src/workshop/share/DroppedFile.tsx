@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTheSession } from '../../panels/useSession.ts';
-import { asSentence } from '../../scenarios/sentences.ts';
+import { asSentence } from '../../scenarios/validation.ts';
 import { isTyping, lazyComponent } from '../../ui/index.ts';
 import type { LogCardProps } from '../log/LogCard.tsx';
 import { savedQuestion } from '../log/savedQuestion.ts';

@@ -1,4 +1,4 @@
-import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkFormat.ts';
 import { Button } from '../../ui/index.ts';
 import { linkOf } from '../address.ts';
 import { useLiveSession } from '../liveSession.ts';

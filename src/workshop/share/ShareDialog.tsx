@@ -3,7 +3,7 @@ import { msToMicros } from '../../kernel/time.ts';
 import { clockWords } from '../../panels/clockWords.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { linkClass } from '../../scenarios/linkForm.ts';
+import { linkClass } from '../../scenarios/linkFormat.ts';
 import {
   Button,
   Dialog,

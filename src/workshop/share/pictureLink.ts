@@ -1,4 +1,4 @@
-import { MAX_LINK_LENGTH } from '../../scenarios/linkForm.ts';
+import { MAX_LINK_LENGTH } from '../../scenarios/linkFormat.ts';
 
 /*
  * A picture of a run has the run's link in it, as a text that nobody sees (https://www.w3.org/TR/png-3/#11tEXt). A PNG is a signature and

@@ -1,4 +1,4 @@
-import type { LinkView } from '../../scenarios/linkForm.ts';
+import type { LinkView } from '../../scenarios/linkFormat.ts';
 import type { Scenario } from '../../scenarios/types.ts';
 import { isListed } from '../../worlds/worldIndex.ts';
 import { linkOf } from '../address.ts';

@@ -1,4 +1,4 @@
-import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { faultPeriodsMetric } from '../../measures/faultPeriods.ts';
 import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../scenarios/types.ts';
 import { distributionActions } from './actions.ts';

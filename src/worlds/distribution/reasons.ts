@@ -1,8 +1,8 @@
 import { getProcess } from '../../kernel/processLookup.ts';
 import { microsToMs } from '../../kernel/time.ts';
 import type { Address, Micros, ParamOverrides } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
 import { findObstacle, findProcessObstacle } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
 import { msOf } from '../../telling/story.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
 import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';

@@ -5,7 +5,7 @@ import {
   getDisplayName,
   getTimerProgress,
   MAX_SHOWN_JOBS,
-} from '../../jobs/readings.ts';
+} from '../../jobs/sceneHelpers.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import type { Address } from '../../kernel/types.ts';
 import { chevron } from '../../stage/figures/chevron.ts';
@@ -13,8 +13,8 @@ import { type DeskProps, desk } from '../../stage/figures/desk.ts';
 import { dispatcher } from '../../stage/figures/dispatcher.ts';
 import { type LaneWorkerProps, laneWorker, largeLaneWorker } from '../../stage/figures/laneWorker.ts';
 import { slimAlbum } from '../../stage/figures/shelf.ts';
-import type { JobAppearance } from '../../stage/picture.ts';
-import { group, type SceneContext, type SceneDescription } from '../../stage/stageWorld.ts';
+import type { JobAppearance } from '../../stage/scene.ts';
+import { group, type SceneContext, type SceneDescription } from '../../stage/sceneDescription.ts';
 import { formatCounted } from '../../words/format.ts';
 import {
   CLIENTS,

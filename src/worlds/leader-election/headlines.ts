@@ -1,4 +1,4 @@
-import type { MetricValue } from '../../measures/measure.ts';
+import type { MetricValue } from '../../measures/metric.ts';
 import { formatCounted } from '../../words/format.ts';
 
 /** Formats the headline above the stage from the current metric values. */

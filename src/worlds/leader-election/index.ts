@@ -1,4 +1,4 @@
-import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { faultPeriodsMetric } from '../../measures/faultPeriods.ts';
 import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { World } from '../../scenarios/types.ts';
 import { leaderElectionActions } from './actions.ts';
@@ -9,7 +9,7 @@ import { leaderElectionKernelWorld } from './kernelWorld.ts';
 import { MAY_BREAK } from './mayBreak.ts';
 import { leaderElectionMetric } from './measures/index.ts';
 import { leadershipLanes } from './measures/lanes.ts';
-import { electionTimelineMarkers } from './measures/tape.ts';
+import { electionTimelineMarkers } from './measures/timelineMarkers.ts';
 import { notModelled } from './notModelled.ts';
 import { leaderElectionParameters } from './parameters.ts';
 import { leaderElectionCheckers } from './promises/index.ts';

@@ -1,13 +1,18 @@
-import { explainNotQueued, getObstacleRemedies } from '../../jobs/submission.ts';
+import { explainNotQueued, getObstacleRemedies } from '../../jobs/jobExplanations.ts';
 import type { Address } from '../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
 import { findObstacle, findProcessObstacle } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
 import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
 import { capitalise, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
 import type { JobEntry } from './entries.ts';
 import { getJobId, getToken } from './entries.ts';
+import {
+  findLeadershipStart,
+  getLeaderlessGaps,
+  getLeadershipStarts,
+  type LeaderlessGap,
+} from './leadershipHistory.ts';
 import { STORAGE } from './protocol/index.ts';
-import { findLeadershipStart, getLeaderlessGaps, getLeadershipStarts, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { whyItStands } from './whyItStands.ts';
 import { noLeader, whyNobodyLed } from './whyNobodyLeads.ts';

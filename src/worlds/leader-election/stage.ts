@@ -8,7 +8,7 @@ import {
   getStoredReplyFace,
   getTimerProgress,
   MAX_SHOWN_JOBS,
-} from '../../jobs/readings.ts';
+} from '../../jobs/sceneHelpers.ts';
 import { parseAddress } from '../../kernel/addresses.ts';
 import { toTrueTime } from '../../kernel/clock.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
@@ -19,8 +19,8 @@ import { type LockProps, lock } from '../../stage/figures/lock.ts';
 import { album, board, type ShelfProps } from '../../stage/figures/shelf.ts';
 import { type WorkerProps, worker } from '../../stage/figures/worker.ts';
 import { getTermHue } from '../../stage/parts/hue.ts';
-import type { MessageAppearance } from '../../stage/picture.ts';
-import { group, type NodeDescription, type SceneDescription } from '../../stage/stageWorld.ts';
+import type { MessageAppearance } from '../../stage/scene.ts';
+import { group, type NodeDescription, type SceneDescription } from '../../stage/sceneDescription.ts';
 import { type ClassifiedLedgerLine, classifyLedgerLines } from './ledgerLines.ts';
 import { getLeaderData } from './protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';

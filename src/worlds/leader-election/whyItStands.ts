@@ -1,12 +1,12 @@
-import { explainProducer, explainResultStore } from '../../jobs/submission.ts';
+import { explainProducer, explainResultStore } from '../../jobs/jobExplanations.ts';
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
 import { findObstacle, findProcessObstacle, type Obstacle } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
 import type { Reason } from '../../telling/why.ts';
 import { formatJobs, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findGapAt, findLeadershipStart, getLeadershipStarts, type LeaderlessGap } from './leadershipHistory.ts';
 import { getLeaseTiming, isJudgedByService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
-import { findGapAt, findLeadershipStart, getLeadershipStarts, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { howItEnded, nobodyCan, whyNobodyLed } from './whyNobodyLeads.ts';
 import { between, clockOf, holding, isElectedByService, whyTwoLead } from './whyTwoLead.ts';

@@ -1,12 +1,12 @@
 import type { Micros } from '../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../telling/chronicle.ts';
 import { findProcessObstacle, toRemedy } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capitalise, formatDelay, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findGapAt, getGapMs, getLeaderlessGaps, type LeaderlessGap } from './leadershipHistory.ts';
 import { getCoordinators, LOCK_SERVICE } from './protocol/index.ts';
 import type { StrategyId } from './protocol/types.ts';
-import { findGapAt, getGapMs, getLeaderlessGaps, type LeaderlessGap } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 import { between, type Change, holding, isElectedByService, quietMs, silenceBefore, withA } from './whyTwoLead.ts';
 

@@ -1,12 +1,12 @@
 import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
 import type { Address, Micros } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type Silence } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type Silence } from '../../telling/runHistory.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capitalise, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findLeadershipStart, getLeadershipStarts } from './leadershipHistory.ts';
 import type { Params } from './parameters.ts';
 import { getNumber, hasLockService, isJudgedByService, LOCK_SERVICE } from './protocol/index.ts';
 import { MAY_STILL_ACT } from './protocol/rules.ts';
-import { findLeadershipStart, getLeadershipStarts } from './reigns.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';
 
 /** The entry with which another coordinator took over. The `address` of a grant is replaced by its holder. */

@@ -1,6 +1,6 @@
 import { getProcesses } from '../../kernel/processLookup.ts';
 import type { Address } from '../../kernel/types.ts';
-import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffInTurn.ts';
+import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffOrder.ts';
 import { messagesLost } from '../../scenarios/messagesLost.ts';
 import { pressToSet } from '../../scenarios/pressToSet.ts';
 import type { StageAction } from '../../scenarios/types.ts';

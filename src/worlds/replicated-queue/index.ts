@@ -1,4 +1,4 @@
-import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { faultPeriodsMetric } from '../../measures/faultPeriods.ts';
 import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { World } from '../../scenarios/types.ts';
 import { replicatedQueueActions } from './actions.ts';
@@ -10,7 +10,7 @@ import { MAY_BREAK } from './mayBreak.ts';
 import { recentDiscards } from './measures/discards.ts';
 import { replicatedQueueMetric } from './measures/index.ts';
 import { recentOperations } from './measures/operations.ts';
-import { termTimeline } from './measures/tape.ts';
+import { termTimeline } from './measures/termTimeline.ts';
 import { notModelled } from './notModelled.ts';
 import { replicatedQueueParameters } from './parameters.ts';
 import { raftCheckers } from './promises/index.ts';

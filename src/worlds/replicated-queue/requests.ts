@@ -1,6 +1,6 @@
+import { formatOperation } from './format.ts';
 import type { Operation } from './protocol/index.ts';
 import type { RaftStory, RaftTraceEntry, RequestTraceEntry } from './types.ts';
-import { formatOperation } from './words.ts';
 
 /** A short description of an operation: "x = 1", "job 3". */
 export const summarizeOperation = (operation: Operation): string => {

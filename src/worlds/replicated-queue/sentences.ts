@@ -3,10 +3,10 @@ import { withDisplayNames } from '../../scenarios/names.ts';
 import type { Sentence } from '../../scenarios/types.ts';
 import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../telling/kernelSentences.ts';
 import { cast } from './cast.ts';
+import { formatOperation, formatResult, RAFT_MESSAGE_NAMES } from './format.ts';
 import { replicatedQueueParameters } from './parameters.ts';
 import type { RaftMessage } from './protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, ReplicatedQueue } from './types.ts';
-import { formatOperation, formatResult, RAFT_MESSAGE_NAMES } from './words.ts';
 
 type Data<Kind extends RaftEntryKind> = RaftTraceEntry<Kind>['data'];
 type Range = Data<'committed' | 'entriesDiscarded'>;

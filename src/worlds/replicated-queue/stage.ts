@@ -3,7 +3,7 @@ import {
   describeProcessStatus,
   getAddressesOfKind,
   getDisplayName,
-} from '../../jobs/readings.ts';
+} from '../../jobs/sceneHelpers.ts';
 import { formatAddress, parseAddress } from '../../kernel/addresses.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import { msToMicros } from '../../kernel/time.ts';
@@ -12,10 +12,10 @@ import { type ChevronProps, client } from '../../stage/figures/chevron.ts';
 import { type DiscProps, disc } from '../../stage/figures/disc.ts';
 import { type LogRow, type LogsProps, logs } from '../../stage/figures/logs.ts';
 import { getTermHue } from '../../stage/parts/hue.ts';
-import type { MessageAppearance } from '../../stage/picture.ts';
-import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../stage/stageWorld.ts';
+import type { MessageAppearance } from '../../stage/scene.ts';
+import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../stage/sceneDescription.ts';
 import { formatCounted } from '../../words/format.ts';
-import { formatRaftMessage } from './messageWords.ts';
+import { formatRaftMessage } from './formatRaftMessage.ts';
 import { type Configuration, canDecide, majorityOf, type RaftDisk, type Server } from './protocol/index.ts';
 import { EMPTY_LOG, entriesFrom } from './protocol/log.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from './types.ts';

@@ -1,8 +1,8 @@
 import type { DefineWorld, EntryKind, EntryOf, ProcessKind, ProcessOf, WorldView } from '../../kernel/types.ts';
 import type { Preset } from '../../scenarios/preset.ts';
 import type { ScenarioEntry } from '../../scenarios/types.ts';
-import type { RecordedRun, RunHistory } from '../../telling/chronicle.ts';
 import type { OpenedFact } from '../../telling/commentator.ts';
+import type { RecordedRun, RunHistory } from '../../telling/runHistory.ts';
 import type { LiveStory, Story } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import type { Params } from './parameters.ts';

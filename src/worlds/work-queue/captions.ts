@@ -5,8 +5,8 @@ import { createLineBuilder, type Line } from '../../telling/commentator.ts';
 import { faultLines } from '../../telling/faults.ts';
 import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
 import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../telling/wording.ts';
-import { getItemId, isAboutItem, type JobEntry } from './here.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE } from './protocol/index.ts';
+import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 
 const line = createLineBuilder<WorkQueue>();

@@ -1,5 +1,5 @@
 import type { CommandOf } from '../../kernel/types.ts';
-import { faultPeriodsMetric } from '../../measures/troubles.ts';
+import { faultPeriodsMetric } from '../../measures/faultPeriods.ts';
 import { withMayBreak } from '../../scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../scenarios/types.ts';
 import { workQueueActions } from './actions.ts';

@@ -1,5 +1,5 @@
 import type { Reasons } from '../../telling/why.ts';
-import { isAboutItem } from './here.ts';
+import { isAboutItem } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { deadLettered, jobLost, workFailed } from './whyItEnded.ts';
 import { whyItStands } from './whyItStands.ts';

@@ -3,7 +3,7 @@ import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '..
 import { addressOf } from '../../kernel/addresses.ts';
 import type { Address, Json } from '../../kernel/types.ts';
 import { isObject } from '../../scenarios/json.ts';
-import { describeValue } from '../../scenarios/sentences.ts';
+import { describeValue } from '../../scenarios/validation.ts';
 import type { Params } from './parameters.ts';
 
 /*

@@ -3,7 +3,7 @@ import type { ProducerSpec } from '../../jobs/producer.ts';
 import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
 import type { JobFact } from '../../jobs/world.ts';
 import type { DefineWorld } from '../../kernel/types.ts';
-import type { JobLostFact } from '../../telling/chronicle.ts';
+import type { JobLostFact } from '../../telling/runHistory.ts';
 import type { Params } from './parameters.ts';
 import type { BrokerSpec } from './protocol/broker.ts';
 import type { DeadLetterQueueSpec } from './protocol/deadLetterQueue.ts';

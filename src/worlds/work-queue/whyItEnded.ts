@@ -1,11 +1,11 @@
 import { VISIBILITY_TIMEOUT_REASON } from '../../jobs/workItem.ts';
 import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capitalise, formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
-import { getItemId, isAboutItem, type JobEntry } from './here.ts';
 import { REFUSED_REASON } from './protocol/worker.ts';
+import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 
 type Failure = EntryOf<WorkQueue, 'workFailed'>;

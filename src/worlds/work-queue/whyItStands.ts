@@ -1,13 +1,13 @@
 import { BROKER } from '../../jobs/addresses.ts';
-import { explainProducer, explainResultStore } from '../../jobs/submission.ts';
+import { explainProducer, explainResultStore } from '../../jobs/jobExplanations.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import type { Address, ProcessOf } from '../../kernel/types.ts';
-import { because, type RunHistory } from '../../telling/chronicle.ts';
 import { findObstacle } from '../../telling/obstacles.ts';
+import { because, type RunHistory } from '../../telling/runHistory.ts';
 import type { Reason } from '../../telling/why.ts';
 import { formatJobs, timeLink } from '../../telling/wording.ts';
-import { getHeldJob, getItemId, getQueue, getReadyMessages, getWorkers, type WorkerProcess } from './here.ts';
 import type { DeadLetterQueue } from './protocol/index.ts';
+import { getHeldJob, getItemId, getQueue, getReadyMessages, getWorkers, type WorkerProcess } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { nobodyFree, whereIs, withWorker } from './whyItWaits.ts';
 

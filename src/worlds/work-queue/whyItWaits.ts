@@ -1,11 +1,13 @@
 import { BROKER, DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
-import { explainNotQueued, getObstacleRemedies } from '../../jobs/submission.ts';
+import { explainNotQueued, getObstacleRemedies } from '../../jobs/jobExplanations.ts';
 import { getProcess } from '../../kernel/processLookup.ts';
 import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
 import { findNetworkObstacle, findObstacle, findProcessObstacle, type Obstacle } from '../../telling/obstacles.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
+import type { QueueMessage } from './protocol/index.ts';
+import type { WorkQueueMessage } from './protocol/messages.ts';
 import {
   findAttemptStart,
   findBlocker,
@@ -17,9 +19,7 @@ import {
   isAboutItem,
   isBroken,
   type WorkerProcess,
-} from './here.ts';
-import type { QueueMessage } from './protocol/index.ts';
-import type { WorkQueueMessage } from './protocol/messages.ts';
+} from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { lostTo } from './whyItEnded.ts';
 

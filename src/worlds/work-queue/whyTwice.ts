@@ -1,10 +1,10 @@
 import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
 import type { EntryOf, ParamOverrides } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
 import { msOf } from '../../telling/story.ts';
 import type { Reason, Remedy } from '../../telling/why.ts';
 import { formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
-import { getItemId, isAboutItem, type JobEntry } from './here.ts';
+import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { lostTo, whyItRanOut } from './whyItEnded.ts';
 

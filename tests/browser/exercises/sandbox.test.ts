@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fetchEngine } from '../../../src/exercises/engine.ts';
-import type { CodeEvent } from '../../../src/exercises/news.ts';
+import type { CodeEvent } from '../../../src/exercises/messages.ts';
 import { runCode } from '../../../src/workshop/lesson/codeTries.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { decisionOf, HOSTILE } from '../../support/hostileRules.ts';

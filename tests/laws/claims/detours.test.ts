@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Fold, Micros } from '../../../src/kernel/types.ts';
 import { startRun } from '../../../src/lab/run.ts';
-import type { Metric } from '../../../src/measures/measure.ts';
+import type { Metric } from '../../../src/measures/metric.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import { getSideScenario } from '../../../src/scenarios/compare.ts';
 import type { Scenario, World } from '../../../src/scenarios/types.ts';

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../src/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../../../src/kernel/time.ts';
 import type { WorldView } from '../../../src/kernel/types.ts';
-import { recordRunCached } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
 import { startRun } from '../../../src/lab/run.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';

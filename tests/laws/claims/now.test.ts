@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getMetricValues } from '../../../src/lab/run.ts';
-import type { MetricValue } from '../../../src/measures/measure.ts';
+import type { MetricValue } from '../../../src/measures/metric.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../src/kernel/simulation.ts';
 import type { Address } from '../../../src/kernel/types.ts';
-import type { Band } from '../../../src/measures/measure.ts';
+import type { Band } from '../../../src/measures/metric.ts';
 import type { World } from '../../../src/scenarios/types.ts';
 import { entriesFrom } from '../../../src/worlds/replicated-queue/protocol/log.ts';
 import { stages } from '../../support/stages.ts';

@@ -2,8 +2,8 @@ import { cloudFacts, cloudTable } from '../../../src/lessons/reference/cloud.ts'
 import { concepts } from '../../../src/lessons/reference/concepts.ts';
 import { reading } from '../../../src/lessons/reference/reading.ts';
 import { ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
+import { lessonData } from './lessonData.ts';
 import { readStage } from './readStage.ts';
-import { lessonData } from './words.ts';
 
 /**
  * All user-facing lesson text, with its location. Questions and misconceptions are excluded, because they are wrong on

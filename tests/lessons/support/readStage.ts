@@ -1,6 +1,6 @@
 import type { Card, CardAnalysis, CardRun, DiscussionQuestion, Stage } from '../../../src/lessons/lesson.ts';
 import { type InlineNode, markupToPlainText, parseMarkup } from '../../../src/lessons/markup.ts';
-import { parseValueReference, type ValueReference } from '../../../src/lessons/value.ts';
+import { parseValueReference, type ValueReference } from '../../../src/lessons/scenarioValue.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 
 /** The text and references of one lesson stage. */

@@ -4,7 +4,7 @@ import { changed } from '../../../src/panels/Stage/changes.ts';
 import type { Moving, ToDrawing } from '../../../src/panels/Stage/drawing.ts';
 import { createShow } from '../../../src/panels/Stage/show.ts';
 import { startDrawing } from '../../../src/panels/Stage/startDrawing.ts';
-import type { Gauge, Mark } from '../../../src/stage/picture.ts';
+import type { Gauge, Mark } from '../../../src/stage/scene.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
 import { sessionOf } from '../withSession.tsx';
 

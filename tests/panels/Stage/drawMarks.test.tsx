@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { drawMarks } from '../../../src/panels/Stage/drawMarks.ts';
 import { createShow } from '../../../src/panels/Stage/show.ts';
-import type { Mark } from '../../../src/stage/picture.ts';
+import type { Mark } from '../../../src/stage/scene.ts';
 import { stageLoaders } from '../../../src/worlds/parts.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { sessionOf } from '../withSession.tsx';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { brokenMarksOf, halfOf, marksOf } from '../../../src/panels/Stage/faces.ts';
-import type { Mark, MessageAppearance } from '../../../src/stage/picture.ts';
+import type { Mark, MessageAppearance } from '../../../src/stage/scene.ts';
 
 const FACES: readonly MessageAppearance[] = [
   ...[1, 2, 3].map(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createFlows } from '../../../src/panels/Stage/flows.ts';
-import type { EdgeFlow } from '../../../src/stage/picture.ts';
+import type { EdgeFlow } from '../../../src/stage/scene.ts';
 
 /** Messages that need 60 ms for their way. */
 const flow = (count: number): EdgeFlow => ({ key: 'a>b', d: 'M0 0', count, latencyMicros: 60_000 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createGlides, type Motion } from '../../../src/panels/Stage/glides.ts';
-import { getMarkBounds } from '../../../src/stage/extent.ts';
+import { getMarkBounds } from '../../../src/stage/markBounds.ts';
 import { getCentre } from '../../../src/stage/parts/box.ts';
-import type { Mark } from '../../../src/stage/picture.ts';
+import type { Mark } from '../../../src/stage/scene.ts';
 
 const DOT: Mark = { tag: 'circle', attributes: { r: 1 } };
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { shareOf } from '../../../src/panels/Stage/gauge.ts';
 import { standOf } from '../../../src/panels/Stage/motion.ts';
-import type { Gauge, Sprite } from '../../../src/stage/picture.ts';
+import type { Gauge, Sprite } from '../../../src/stage/scene.ts';
 
 const traveller: Sprite = {
   key: 'm1',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LeadershipTimeline } from '../../../src/measures/tape.ts';
-import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/troubles.ts';
+import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/faultPeriods.ts';
+import type { LeadershipTimeline } from '../../../src/measures/leadershipTimeline.ts';
 import { leaderElectionMetric } from '../../../src/worlds/leader-election/measures/index.ts';
 import {
   type LeadershipLanes,

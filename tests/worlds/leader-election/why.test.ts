@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Micros } from '../../../src/kernel/types.ts';
 import { explain } from '../../../src/lab/explain.ts';
-import { recordRunCached } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
-import type { RecordedRun } from '../../../src/telling/chronicle.ts';
+import type { RecordedRun } from '../../../src/telling/runHistory.ts';
 import { answerInWords, type Thing } from '../../../src/telling/why.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { msToMicros } from '../../../src/kernel/time.ts';
 import type { Parameters, TraceEntry } from '../../../src/kernel/types.ts';
 import { explain } from '../../../src/lab/explain.ts';
-import { recordRunCached } from '../../../src/lab/recordOnce.ts';
+import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
 import type { RecordedRule } from '../../../src/scenarios/types.ts';
 import { type Answer, answerInWords, type Thing } from '../../../src/telling/why.ts';
 import { formatSpan } from '../../../src/telling/wording.ts';

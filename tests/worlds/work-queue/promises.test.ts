@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEntry, WorldView } from '../../../src/kernel/types.ts';
-import type { Checker } from '../../../src/promises/promise.ts';
+import type { Checker } from '../../../src/promises/checker.ts';
 import { conservation, describeImbalance } from '../../../src/worlds/work-queue/promises/conservation.ts';
 import { deadLetterKeepsReason } from '../../../src/worlds/work-queue/promises/deadLetterKeepsReason.ts';
 import { queueBounded } from '../../../src/worlds/work-queue/promises/queueBounded.ts';

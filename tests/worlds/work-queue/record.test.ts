@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { parseRecordedJobs } from '../../../src/jobs/recordedJobs.ts';
 import { microsToMs } from '../../../src/kernel/time.ts';
-import { findFixes } from '../../../src/lab/hindsight/saved.ts';
-import { describeFix } from '../../../src/lab/hindsight/words.ts';
+import { describeFix } from '../../../src/lab/hindsight/descriptions.ts';
+import { findFixes } from '../../../src/lab/hindsight/findFixes.ts';
 import { startRun } from '../../../src/lab/run.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import { checkScenario } from '../../../src/scenarios/schema.ts';
 import type { Scenario } from '../../../src/scenarios/types.ts';
+import { buildScene, layoutScene } from '../../../src/stage/buildScene.ts';
 import { getPhotoLayers } from '../../../src/stage/parts/photo.ts';
-import { buildScene, layoutScene } from '../../../src/stage/stage.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import type { BrokenRun, StressTestProgress } from '../../../exercises/news.ts';
-import type { CodeError } from '../../../exercises/ruleMistake.ts';
-import { FAULT_KIND_LABELS } from '../../../lab/faults.ts';
+import type { BrokenRun, StressTestProgress } from '../../../exercises/messages.ts';
+import type { CodeError } from '../../../exercises/ruleCodeError.ts';
+import { FAULT_KIND_LABELS } from '../../../lab/randomFaults.ts';
 import { Button, NumberField, PlayIcon, Slider } from '../../../ui/index.ts';
 import { type Exercise, toWatch } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';

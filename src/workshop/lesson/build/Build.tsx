@@ -1,5 +1,5 @@
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
-import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/gradeVersion.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import type { CheckFailure } from '../../../telling/entries.ts';

@@ -1,4 +1,4 @@
-import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/gradeVersion.ts';
 import type { CheckFailure } from '../../../telling/entries.ts';
 import { Button, LampGlyph, VisuallyHidden } from '../../../ui/index.ts';
 import type { Exercise } from '../../../worlds/exercise.ts';

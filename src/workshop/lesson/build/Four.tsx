@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/gradeVersion.ts';
 import { Button, cx, LampGlyph, useIsPhone } from '../../../ui/index.ts';
 import { type Exercise, toWatch, type Version, versionsOf } from '../../../worlds/exercise.ts';
 import { allowCode } from '../../allowedCodeStore.ts';

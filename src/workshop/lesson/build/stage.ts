@@ -1,4 +1,4 @@
-import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/gradeVersion.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import type { Exercise } from '../../../worlds/exercise.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { CodeError } from '../../../exercises/ruleMistake.ts';
-import type { GradedSituation } from '../../../exercises/tries.ts';
+import type { GradedSituation } from '../../../exercises/gradeVersion.ts';
+import type { CodeError } from '../../../exercises/ruleCodeError.ts';
 import type { Exercise, Hint } from '../../../worlds/exercise.ts';
 import { runCode } from '../codeTries.ts';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { linkToLesson, MAX_LESSON_TEXT_LENGTHS, withoutPresenterNotes } from '../../../scenarios/ownLesson.ts';
+import { linkToLesson, MAX_LESSON_TEXT_LENGTHS, withoutPresenterNotes } from '../../../scenarios/customLesson.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
 import { useLiveSession } from '../../liveSession.ts';
 import { saveFile } from '../../share/saveFile.ts';

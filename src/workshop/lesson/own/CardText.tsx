@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { CardRun, LessonContent } from '../../../lessons/lesson.ts';
-import type { CustomCard } from '../../../scenarios/ownLesson.ts';
+import type { CustomCard } from '../../../scenarios/customLesson.ts';
 import { keepTrying } from '../../../ui/keepTrying.ts';
 import { lessonParts } from '../lessonParts.ts';
 import { Cards } from '../parts/Cards.tsx';

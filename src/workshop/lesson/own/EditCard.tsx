@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { type CustomCard, type CustomLesson, MAX_LESSON_TEXT_LENGTHS } from '../../../scenarios/ownLesson.ts';
+import { type CustomCard, type CustomLesson, MAX_LESSON_TEXT_LENGTHS } from '../../../scenarios/customLesson.ts';
 import { Button } from '../../../ui/index.ts';
 import { visible } from '../../write/plain.ts';
 import { usePiece } from './CardText.tsx';

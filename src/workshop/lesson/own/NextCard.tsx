@@ -1,6 +1,6 @@
 import { setOpenDrawer } from '../../../panels/drawerStore.ts';
 import { useTheSession } from '../../../panels/useSession.ts';
-import { asSentence } from '../../../scenarios/sentences.ts';
+import { asSentence } from '../../../scenarios/validation.ts';
 import { Button, ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
 import { useStored } from '../../storage.ts';
 import { openCard } from './cards.ts';

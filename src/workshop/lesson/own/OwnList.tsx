@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { CustomCard, CustomLesson } from '../../../scenarios/ownLesson.ts';
+import type { CustomCard, CustomLesson } from '../../../scenarios/customLesson.ts';
 import { cx } from '../../../ui/index.ts';
 import { keepTrying } from '../../../ui/keepTrying.ts';
 import { Author } from '../../write/Author.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { asSentence } from '../../../scenarios/sentences.ts';
+import { asSentence } from '../../../scenarios/validation.ts';
 import { Button, PlayIcon, Trouble } from '../../../ui/index.ts';
 import { useAskedLesson } from './asked.ts';
 import { openCard } from './cards.ts';

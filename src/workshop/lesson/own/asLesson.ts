@@ -4,7 +4,7 @@ import {
   type CustomLesson,
   linkToLesson,
   withoutPresenterNotes,
-} from '../../../scenarios/ownLesson.ts';
+} from '../../../scenarios/customLesson.ts';
 import { headOf, ownRun } from './cards.ts';
 import type { KeptLesson } from './kept.ts';
 import { toOwnLessonId } from './lessonPosition.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
+import { type CustomLesson, checkLesson, readLesson, withoutPresenterNotes } from '../../../scenarios/customLesson.ts';
 import { sortedJson } from '../../../scenarios/json.ts';
-import { type CustomLesson, checkLesson, readLesson, withoutPresenterNotes } from '../../../scenarios/ownLesson.ts';
-import { accept, describeValue, refuse } from '../../../scenarios/sentences.ts';
-import { parseScenarioText } from '../../../scenarios/text.ts';
+import { parseScenarioText } from '../../../scenarios/scenarioFile.ts';
 import type { Checked, Json } from '../../../scenarios/types.ts';
+import { accept, describeValue, refuse } from '../../../scenarios/validation.ts';
 import { keyOfLink, keyOfSite, readLessons } from './kept.ts';
 
 /** A lesson that an address names, and under which key it is kept here. */

@@ -1,7 +1,7 @@
 import type { CardRun } from '../../../lessons/lesson.ts';
 import { markupToPlainText, parseMarkup } from '../../../lessons/markup.ts';
+import type { CustomCard, CustomLesson } from '../../../scenarios/customLesson.ts';
 import type { JsonObject } from '../../../scenarios/json.ts';
-import type { CustomCard, CustomLesson } from '../../../scenarios/ownLesson.ts';
 import { diffFromPreset } from '../../../scenarios/scenario.ts';
 import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';

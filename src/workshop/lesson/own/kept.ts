@@ -1,4 +1,4 @@
-import { type CustomLesson, checkLesson } from '../../../scenarios/ownLesson.ts';
+import { type CustomLesson, checkLesson } from '../../../scenarios/customLesson.ts';
 import { readStored, writeStored } from '../../storage.ts';
 
 /** A lesson that somebody here wrote or opened. */

@@ -1,6 +1,6 @@
 import type { PresenterLocation } from '../../../gathering/messages.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { readLesson } from '../../../scenarios/ownLesson.ts';
+import { readLesson } from '../../../scenarios/customLesson.ts';
 import { asLesson } from './asLesson.ts';
 import { isFromWall, type KeptLesson, keepLesson, keyOfLink, keyOfWall } from './kept.ts';
 import { getLessonPosition, type LessonPosition, setLessonPosition } from './lessonPosition.ts';

@@ -1,8 +1,8 @@
 import type { Card, CardRun, Lesson, LessonContent } from '../../../lessons/lesson.ts';
-import { getLessonSections, type LessonSection } from '../../../lessons/pieces.ts';
-import { formatScenarioValue, parseValueReference } from '../../../lessons/value.ts';
+import { formatScenarioValue, parseValueReference } from '../../../lessons/scenarioValue.ts';
+import { getLessonSections, type LessonSection } from '../../../lessons/sections.ts';
+import type { CustomCard } from '../../../scenarios/customLesson.ts';
 import type { JsonObject } from '../../../scenarios/json.ts';
-import type { CustomCard } from '../../../scenarios/ownLesson.ts';
 import { lessons } from '../../../worlds/lessons.ts';
 import { presetHere } from '../../catalogues.ts';
 import { getLessonText } from '../words.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { type CustomLesson, checkLesson } from '../../../scenarios/ownLesson.ts';
-import { asSentence } from '../../../scenarios/sentences.ts';
+import { type CustomLesson, checkLesson } from '../../../scenarios/customLesson.ts';
+import { asSentence } from '../../../scenarios/validation.ts';
 import { useStored } from '../../storage.ts';
 import { signed } from '../../write/own.ts';
 import { openCard } from './cards.ts';

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react';
 import { type InlineNode, parseMarkup } from '../../../lessons/markup.ts';
-import { formatScenarioValue, parseValueReference } from '../../../lessons/value.ts';
+import { formatScenarioValue, parseValueReference } from '../../../lessons/scenarioValue.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { usePreset } from '../../useCatalogue.ts';
 import { Concept } from './Concept.tsx';

@@ -2,9 +2,9 @@ import { type RefObject, useContext, useEffect, useEffectEvent, useLayoutEffect,
 import type { Card, CardRun, Lesson, Stage, StageId } from '../../../lessons/lesson.ts';
 import { useSession, useTheSession } from '../../../panels/useSession.ts';
 import { isSameScenario } from '../../../scenarios/scenario.ts';
-import { asSentence } from '../../../scenarios/sentences.ts';
 import type { StageView } from '../../../scenarios/stageView.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
+import { asSentence } from '../../../scenarios/validation.ts';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, MenuButton } from '../../../ui/index.ts';
 import { LOAD_FAILED_NOTICE } from '../../catalogues.ts';
 import { Author } from '../../write/Author.tsx';

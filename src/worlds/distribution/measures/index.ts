@@ -1,7 +1,7 @@
 import { compareAddresses, formatAddress } from '../../../kernel/addresses.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/metric.ts';
 import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../measures/series.ts';
 import type { Distribution } from '../types.ts';
 import { getDistributionJobPlaces } from './jobPlaces.ts';

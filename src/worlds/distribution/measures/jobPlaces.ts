@@ -6,7 +6,7 @@ import {
   type ListedJob,
   lostJobs,
   MAX_LISTED_JOBS,
-} from '../../../measures/jobPlaces.ts';
+} from '../../../measures/jobLocations.ts';
 import { CLIENTS, RESULTS, toJobId } from '../protocol/index.ts';
 import type { View } from '../types.ts';
 import type { DistributionLedger } from './ledger.ts';

@@ -2,7 +2,7 @@ import { parseAddress } from '../../../kernel/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import { getCopyId, type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { AnyEntry, Distribution } from '../types.ts';
 

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../kernel/types.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import type { Distribution } from '../types.ts';
 
 type State = { readonly first?: { readonly atMicros: Micros; readonly entryId: number; readonly because: string } };

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { answeredInTime } from './answeredInTime.ts';
 import { noIdleBesideQueue } from './noIdleBesideQueue.ts';
 import { noJobLost } from './noJobLost.ts';

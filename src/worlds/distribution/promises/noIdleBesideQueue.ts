@@ -3,7 +3,7 @@ import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { DISPATCHER, getWorkerNumber, isEjected } from '../protocol/index.ts';
 import type { Distribution, View } from '../types.ts';
 

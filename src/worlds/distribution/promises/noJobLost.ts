@@ -1,4 +1,4 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 

@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { DISPATCHER } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 

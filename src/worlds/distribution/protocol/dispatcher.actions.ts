@@ -1,6 +1,6 @@
 import { addressOf } from '../../../kernel/addresses.ts';
 import { msToMicros } from '../../../kernel/time.ts';
-import { askLearnerRule } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruleHook.ts';
 import type { EventOf } from '../../../machines/typedMachine.ts';
 import { CLIENTS, getWorkerNumber } from './addresses.ts';
 import { getDesiredWorkers, needsWarmUp, stabilize, usesAutoscaler } from './autoscaler.ts';

@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import type { ActingLeader } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind } from '../types.ts';
 

@@ -1,12 +1,12 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
-import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { Metric, MetricUnit, MetricValue } from '../../../measures/metric.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/slidingWindow.ts';
 import type { LeaderElection } from '../types.ts';
 import { getLeaderElectionJobPlaces } from './jobPlaces.ts';
+import { getCurrentPeriodMicros, type PeriodStats } from './leadership.ts';
 import { BUCKET_MICROS, getTotals, type LeaderElectionLedger, leaderElectionLedger, type Totals } from './ledger.ts';
-import { getCurrentPeriodMicros, type PeriodStats } from './reign.ts';
 import { getLeaderElectionSeries } from './series.ts';
 import { markLateJobs } from './work.ts';
 

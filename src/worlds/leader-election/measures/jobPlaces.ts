@@ -1,7 +1,7 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { doneJobs, hasResult } from '../../../jobs/doneJobs.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
-import { assignJobLocations, type JobLocation, type ListedJob, lostJobs } from '../../../measures/jobPlaces.ts';
+import { assignJobLocations, type JobLocation, type ListedJob, lostJobs } from '../../../measures/jobLocations.ts';
 import { STORAGE } from '../protocol/addresses.ts';
 import type { View } from '../types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';

@@ -1,7 +1,7 @@
 import { parseAddress } from '../../../kernel/addresses.ts';
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band, Metric } from '../../../measures/measure.ts';
+import type { Band, Metric } from '../../../measures/metric.ts';
 import {
   ACTING_KINDS,
   type ActingLeader,

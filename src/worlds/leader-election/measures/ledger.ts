@@ -1,13 +1,13 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { slideWindow } from '../../../measures/window.ts';
+import { slideWindow } from '../../../measures/slidingWindow.ts';
 import type { Params } from '../parameters.ts';
 import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { createDetection, DETECTION_KINDS, type Detection, updateDetection } from './detection.ts';
+import { INITIAL_LEADERSHIP_STATS, type LeadershipStats, updateLeadershipStats } from './leadership.ts';
 import { countMessage, EMPTY_MESSAGE_COUNTS, type MessageCounts } from './messages.ts';
 import { getPhiByObserver, OBSERVER_KINDS, type Observers, type PhiByObserver, updateObservers } from './phi.ts';
-import { INITIAL_LEADERSHIP_STATS, type LeadershipStats, updateLeadershipStats } from './reign.ts';
 import { createJobStats, type JobStats, markLateJobs, updateJobStats, WORK_KINDS } from './work.ts';
 import { countWrite, EMPTY_WRITE_COUNTS, WRITE_KINDS, type WriteCounts } from './writes.ts';
 

@@ -3,7 +3,7 @@ import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDequ
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import type { Params } from '../parameters.ts';
 import { JOB_KINDS, type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { Entry, Kind, View } from '../types.ts';

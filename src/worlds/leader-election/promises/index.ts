@@ -1,10 +1,10 @@
 import { eachJobTakesEffectOnce } from '../../../jobs/eachJobTakesEffectOnce.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import type { LeaderElection } from '../types.ts';
+import { checkElection, ELECTION_ENTRY_KINDS } from './checkElection.ts';
 import { confirmPendingViolations, type ElectionHistory, EMPTY_ELECTION_HISTORY } from './history.ts';
 import { noJobLost } from './noJobLost.ts';
 import { someoneLeadsEventually } from './someoneLeads.ts';
-import { checkElection, ELECTION_ENTRY_KINDS } from './watch.ts';
 
 export type { ElectionHistory } from './history.ts';
 

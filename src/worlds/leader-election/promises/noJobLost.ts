@@ -1,4 +1,4 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { type JobTracker, jobTrackerFold } from '../protocol/jobTracker.ts';
 import type { LeaderElection } from '../types.ts';
 

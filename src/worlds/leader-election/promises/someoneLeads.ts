@@ -2,12 +2,12 @@ import { TRUE_RATE_PPM } from '../../../kernel/clock.ts';
 import { findBlockingRule } from '../../../kernel/network.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Checker, Verdict, VerdictContext } from '../../../promises/promise.ts';
+import type { Checker, Verdict, VerdictContext } from '../../../promises/checker.ts';
 import { ACTING_KINDS, type ActingLeader, isCoordinator, updateActingLeaders } from '../protocol/actingLeaders.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE } from '../protocol/addresses.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
-import { getElectionTimeLimitMs } from './bound.ts';
 import type { ElectionViolation } from './history.ts';
+import { getElectionTimeLimitMs } from './timeLimit.ts';
 
 /*
  * No protocol can guarantee a leader under all circumstances (Fischer, Lynch and Paterson, 1985). So this invariant has

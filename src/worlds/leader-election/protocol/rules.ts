@@ -1,4 +1,4 @@
-import { booleanRuleHook } from '../../../machines/ruled.ts';
+import { booleanRuleHook } from '../../../machines/ruleHook.ts';
 
 /*
  * The decisions that a learner's rule can take over in this world. A `…Question` type holds the arguments of the

@@ -1,7 +1,7 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { addressOf } from '../../../kernel/addresses.ts';
 import type { Address } from '../../../kernel/types.ts';
-import { askLearnerRule } from '../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../machines/ruleHook.ts';
 import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import { getNumber } from './addresses.ts';

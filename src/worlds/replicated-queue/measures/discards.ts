@@ -1,6 +1,6 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Metric } from '../../../measures/measure.ts';
+import type { Metric } from '../../../measures/metric.ts';
 import { type Entry, entriesFrom, type LogIndex } from '../protocol/index.ts';
 import type { RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 

@@ -1,8 +1,8 @@
 import { compareAddresses, parseAddress } from '../../../kernel/addresses.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
-import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
+import type { Metric, MetricUnit, MetricValue } from '../../../measures/metric.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/slidingWindow.ts';
 import type { ReplicatedQueue } from '../types.ts';
 import { getReplicatedQueueJobPlaces } from './jobPlaces.ts';
 import {

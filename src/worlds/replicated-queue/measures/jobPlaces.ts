@@ -1,5 +1,5 @@
 import { getProcesses } from '../../../kernel/processLookup.ts';
-import { assignJobLocations, formatTimes, type JobLocation, MAX_LISTED_JOBS } from '../../../measures/jobPlaces.ts';
+import { assignJobLocations, formatTimes, type JobLocation, MAX_LISTED_JOBS } from '../../../measures/jobLocations.ts';
 import type { Server } from '../protocol/index.ts';
 import type { RaftView } from '../types.ts';
 

@@ -2,11 +2,10 @@ import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.t
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Fold, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import type { LogIndex, Term } from '../protocol/index.ts';
 import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
 import { EMPTY_QUEUE_JOB_STATS, type QueueJobStats, updateQueueJobStats } from './jobs.ts';
-import { countMessage, EMPTY_MESSAGE_COUNTS, MESSAGE_KINDS, type RaftMessageCounts } from './messages.ts';
 import {
   countDifferingLogs,
   getLeaderStatus,
@@ -14,7 +13,8 @@ import {
   type LeaderStatus,
   mayChangeLeader,
   NO_LEADER_STATUS,
-} from './reign.ts';
+} from './leaderStatus.ts';
+import { countMessage, EMPTY_MESSAGE_COUNTS, MESSAGE_KINDS, type RaftMessageCounts } from './messages.ts';
 import {
   EMPTY_REQUEST_STATS,
   getUnavailability,

@@ -1,6 +1,6 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Metric } from '../../../measures/measure.ts';
+import type { Metric } from '../../../measures/metric.ts';
 import type { Operation, RequestFact, Result, UnknownReason } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 

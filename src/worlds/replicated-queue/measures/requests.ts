@@ -1,6 +1,6 @@
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftEntryKind, RequestTraceEntry } from '../types.ts';
 

@@ -1,7 +1,7 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import type { ReplicatedQueue } from '../types.ts';
+import { CHECKED_KINDS, checkRaftEvent } from './checkRaftEvent.ts';
 import { EMPTY_RAFT_HISTORY, type RaftHistory } from './history.ts';
-import { CHECKED_KINDS, checkRaftEvent } from './watch.ts';
 
 /** Creates a checker for a cluster invariant. They all share one fold, so each entry is processed once. */
 function createChecker(id: string, title: string, sentence: string): Checker<RaftHistory, ReplicatedQueue> {

@@ -1,5 +1,5 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { emptySmallMap, type SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';

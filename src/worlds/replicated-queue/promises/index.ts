@@ -1,4 +1,4 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { clusterCheckers } from './cluster.ts';
 import { linearizable } from './linearizable.ts';
 import { leaderUndisturbed, leaderWithin } from './liveness.ts';

@@ -1,3 +1,4 @@
+import type { Checker } from '../../../promises/checker.ts';
 import {
   abandon,
   complete,
@@ -10,7 +11,6 @@ import {
   openOperations,
   startHistory,
 } from '../../../promises/linearizability/index.ts';
-import type { Checker } from '../../../promises/promise.ts';
 import type { Operation, Result } from '../protocol/index.ts';
 import type { RaftTraceEntry, ReplicatedQueue } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import type { Address, Json } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';

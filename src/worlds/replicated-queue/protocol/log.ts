@@ -1,6 +1,6 @@
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { invariant } from '../../../kernel/invariant.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../kernel/types.ts';

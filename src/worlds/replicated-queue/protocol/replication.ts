@@ -1,4 +1,4 @@
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import type { Address } from '../../../kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { commitTo } from './apply.ts';

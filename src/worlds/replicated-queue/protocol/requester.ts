@@ -1,6 +1,6 @@
 import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
 import { assertNever } from '../../../kernel/invariant.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { Address, Effect } from '../../../kernel/types.ts';
 import type { Params, RaftEnv } from '../parameters.ts';

@@ -1,4 +1,4 @@
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import type { SmallMap } from '../../../kernel/smallMap.ts';
 import type { Address, Effect, Micros } from '../../../kernel/types.ts';
 import type { Params } from '../parameters.ts';

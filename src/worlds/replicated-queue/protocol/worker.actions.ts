@@ -1,5 +1,5 @@
 import { attemptFails, TRANSIENT_REASON } from '../../../jobs/workItem.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { msToMicros } from '../../../kernel/time.ts';
 import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
 import type { RaftEnv } from '../parameters.ts';

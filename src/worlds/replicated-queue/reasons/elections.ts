@@ -1,6 +1,6 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band } from '../../../measures/measure.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import type { Band } from '../../../measures/metric.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftChronicle, RaftEntryKind, RaftReason, RaftRemedy, RaftTraceEntry } from '../types.ts';

@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { capitalise, formatProcesses, timeLink } from '../../../telling/wording.ts';
 import type { Entry, LogIndex, RaftMessage, Term } from '../protocol/index.ts';
 import type { RaftChronicle, RaftTraceEntry } from '../types.ts';

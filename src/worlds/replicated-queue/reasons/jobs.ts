@@ -1,4 +1,4 @@
-import { because } from '../../../telling/chronicle.ts';
+import { because } from '../../../telling/runHistory.ts';
 import { formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { WorkFact } from '../protocol/index.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../types.ts';

@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import { ruleParameters } from '../parameters.ts';
 import { CAST_VOTE, GRANT_VOTE, IS_COMMITTED } from '../protocol/rules.ts';

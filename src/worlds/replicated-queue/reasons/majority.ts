@@ -1,7 +1,7 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band } from '../../../measures/measure.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import type { Band } from '../../../measures/metric.ts';
 import { createObstacle, toRemedy } from '../../../telling/obstacles.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { capitalise, formatDelay, formatProcesses, timeLink } from '../../../telling/wording.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, ReplicatedQueue } from '../types.ts';

@@ -1,5 +1,5 @@
 import type { Address } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence, type RecordedViolation } from '../../../telling/chronicle.ts';
+import { because, type ExplanationSentence, type RecordedViolation } from '../../../telling/runHistory.ts';
 import { formatProcesses, timeLink } from '../../../telling/wording.ts';
 import { MAY_BREAK } from '../mayBreak.ts';
 import type { Params } from '../parameters.ts';

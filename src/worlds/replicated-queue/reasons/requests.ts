@@ -1,6 +1,7 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { formatSpan, timeLink } from '../../../telling/wording.ts';
+import { formatOperation } from '../format.ts';
 import type { Params } from '../parameters.ts';
 import type { Operation } from '../protocol/index.ts';
 import { IS_COMMITTED } from '../protocol/rules.ts';
@@ -14,7 +15,6 @@ import {
   summarizeOperation,
 } from '../requests.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
-import { formatOperation } from '../words.ts';
 import {
   commitOf,
   getCause,

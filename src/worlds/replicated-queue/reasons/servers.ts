@@ -1,5 +1,5 @@
 import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/chronicle.ts';
+import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
 import { formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import { electionStarted, leaderElected } from './elections.ts';

@@ -1,4 +1,4 @@
-import { formatScenarioValue } from '../../../lessons/value.ts';
+import { formatScenarioValue } from '../../../lessons/scenarioValue.ts';
 import type { Scenario } from '../../../scenarios/types.ts';
 import { formatNumber } from '../../../words/format.ts';
 import type { Params } from '../parameters.ts';

@@ -1,9 +1,9 @@
 import { compareAddresses, formatAddress } from '../../../kernel/addresses.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../../../kernel/time.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/measure.ts';
+import type { Band, Metric, MetricUnit, MetricValue } from '../../../measures/metric.ts';
 import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../measures/series.ts';
-import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/window.ts';
+import { type Durations, slideWindow, WINDOW_MICROS } from '../../../measures/slidingWindow.ts';
 import type { Loss } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 import { getWorkQueueJobPlaces } from './jobPlaces.ts';

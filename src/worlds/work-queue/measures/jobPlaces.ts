@@ -9,7 +9,7 @@ import {
   type ListedJob,
   type LocationCandidates,
   lostJobs,
-} from '../../../measures/jobPlaces.ts';
+} from '../../../measures/jobLocations.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
 import type { RedriveCommand } from '../protocol/messages.ts';
 import type { WorkQueue } from '../types.ts';

@@ -1,10 +1,10 @@
 import { BROKER } from '../../../jobs/addresses.ts';
 import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { Address, EntryOf, Fold, Micros, WorldView } from '../../../kernel/types.ts';
-import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/window.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../measures/slidingWindow.ts';
 import {
   DEAD_LETTER_QUEUE,
   getDeadLetters,

@@ -1,6 +1,6 @@
 import { getProcess } from '../../../kernel/processLookup.ts';
 import type { Micros } from '../../../kernel/types.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { DEAD_LETTER_QUEUE } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 

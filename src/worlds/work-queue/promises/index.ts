@@ -1,5 +1,5 @@
 import { eachJobTakesEffectOnce } from '../../../jobs/eachJobTakesEffectOnce.ts';
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { conservation } from './conservation.ts';
 import { deadLetterKeepsReason } from './deadLetterKeepsReason.ts';
 import { noJobLost } from './noJobLost.ts';

@@ -1,4 +1,4 @@
-import type { Checker } from '../../../promises/promise.ts';
+import type { Checker } from '../../../promises/checker.ts';
 import { type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 

@@ -1,7 +1,7 @@
 import type { RecordedAttempt } from '../../../jobs/recordedJobs.ts';
 import { type ImageWorkItem, VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
 import { addressOf } from '../../../kernel/addresses.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import type { PersistentDeque } from '../../../kernel/persistentDeque.ts';
 import { emptyMap } from '../../../kernel/persistentMap.ts';
 import { msToMicros } from '../../../kernel/time.ts';

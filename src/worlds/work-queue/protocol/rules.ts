@@ -1,4 +1,4 @@
-import type { RuleHook } from '../../../machines/ruled.ts';
+import type { RuleHook } from '../../../machines/ruleHook.ts';
 import { isObject, type JsonObject } from '../../../scenarios/json.ts';
 
 /*

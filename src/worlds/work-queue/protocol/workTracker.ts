@@ -1,6 +1,6 @@
 import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
 import type { ResultStoreData } from '../../../jobs/resultStore.ts';
-import type { MutableCopy } from '../../../kernel/fresh.ts';
+import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
 import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
 import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
 import type { DropReason } from '../../../kernel/trace.ts';

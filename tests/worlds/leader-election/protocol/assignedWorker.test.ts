@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type AssignedWorker, assignedWorker } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { ProcessHarness } from './bench.ts';
+import { ProcessHarness } from './processHarness.ts';
 
 const assign = (worker: ProcessHarness, number: number) =>
   worker.told('storage', 'assignment', { number, jobId: 10 + number });

@@ -4,7 +4,7 @@ import {
   getCoordinatorProcess,
   type StrategyId,
 } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { ProcessHarness } from './bench.ts';
+import { ProcessHarness } from './processHarness.ts';
 
 const SERVICE = 'lock-service';
 const at = (strategy: StrategyId, changed = {}, disk?: unknown, address = 'coordinator-1') =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type LockService, lockService } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { ProcessHarness } from './bench.ts';
+import { ProcessHarness } from './processHarness.ts';
 
 const at = (changed = {}, disk?: unknown) => new ProcessHarness(lockService, 'lock-service', changed, disk);
 const [one, two, three] = ['coordinator-1', 'coordinator-2', 'coordinator-3'] as const;

@@ -5,7 +5,7 @@ import {
   type Storage,
   storage,
 } from '../../../../src/worlds/leader-election/protocol/index.ts';
-import { ProcessHarness } from './bench.ts';
+import { ProcessHarness } from './processHarness.ts';
 
 const at = (changed = {}, disk?: unknown) => new ProcessHarness(storage, 'storage', changed, disk);
 const write = (bench: ProcessHarness, jobId: number, token: number, from = 'coordinator-1', revision = 0) =>

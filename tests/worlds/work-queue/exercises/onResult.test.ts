@@ -4,7 +4,7 @@ import { ON_RESULT } from '../../../../src/jobs/onResult.ts';
 import type { Json, TraceEntry } from '../../../../src/kernel/types.ts';
 import { explain } from '../../../../src/lab/explain.ts';
 import { recordRun } from '../../../../src/lab/record.ts';
-import type { RecordedRun } from '../../../../src/telling/chronicle.ts';
+import type { RecordedRun } from '../../../../src/telling/runHistory.ts';
 import type { Answer, Thing } from '../../../../src/telling/why.ts';
 import type { Version } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';

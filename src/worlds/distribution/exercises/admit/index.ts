@@ -1,8 +1,8 @@
-import { getEntryJobId } from '../../../../jobs/undone.ts';
+import { getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
 import { microsToMs, msToMicros } from '../../../../kernel/time.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
+import type { RecordedRun } from '../../../../telling/runHistory.ts';
 import { formatSpan } from '../../../../telling/wording.ts';
 import { type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { ADMIT } from '../../protocol/rules.ts';

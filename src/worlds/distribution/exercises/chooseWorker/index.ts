@@ -1,9 +1,9 @@
-import { getEntryJobId } from '../../../../jobs/undone.ts';
+import { getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
 import { msToMicros } from '../../../../kernel/time.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../scenarios/names.ts';
-import { type RecordedRun, RunHistory } from '../../../../telling/chronicle.ts';
 import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
+import { type RecordedRun, RunHistory } from '../../../../telling/runHistory.ts';
 import { capitalise, formatSpan } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';

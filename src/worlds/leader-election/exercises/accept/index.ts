@@ -1,6 +1,6 @@
 import { formatAddress } from '../../../../kernel/addresses.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { CheckFailure } from '../../../../telling/entries.ts';
+import type { RecordedRun } from '../../../../telling/runHistory.ts';
 import { capitalise, plainText, timeLink } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { getToken } from '../../entries.ts';

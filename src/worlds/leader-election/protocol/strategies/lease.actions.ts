@@ -1,5 +1,5 @@
 import { microsToMs } from '../../../../kernel/time.ts';
-import { askLearnerRule } from '../../../../machines/ruled.ts';
+import { askLearnerRule } from '../../../../machines/ruleHook.ts';
 import type { EventOf } from '../../../../machines/typedMachine.ts';
 import { getNumber, LOCK_SERVICE } from '../addresses.ts';
 import { cancelTimer, type Effect, type Env, type Event, note, type Result, send, startTimer } from '../coordinator.ts';

@@ -1,8 +1,8 @@
-import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/undone.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
 import type { EntryOf, ParamOverrides } from '../../../../kernel/types.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
+import type { RecordedRun } from '../../../../telling/runHistory.ts';
 import { formatOrdinal } from '../../../../telling/wording.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { AFTER_FAILURE } from '../../protocol/rules.ts';

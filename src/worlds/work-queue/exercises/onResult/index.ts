@@ -1,11 +1,11 @@
 import { ON_RESULT } from '../../../../jobs/onResult.ts';
-import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/undone.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
 import { getCustomerPhotoName } from '../../../../jobs/workItem.ts';
 import type { Address, ParamOverrides } from '../../../../kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../scenarios/names.ts';
-import type { RecordedRun } from '../../../../telling/chronicle.ts';
 import type { CheckFailure } from '../../../../telling/entries.ts';
 import { all, at } from '../../../../telling/entries.ts';
+import type { RecordedRun } from '../../../../telling/runHistory.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import type { WorkQueue } from '../../types.ts';
 import * as versions from './versions.ts';

@@ -1,0 +1,354 @@
+import { LIVE_LIMITS } from './limits.ts';
+import type {
+  BetCounts,
+  ParticipantReply,
+  ParticipantUpdate,
+  PresenterUpdate,
+  PresenterVotes,
+  QueuedAction,
+  RemoteAction,
+  ScoreboardEntry,
+  SessionUpdate,
+  TextAnswers,
+} from './messages.ts';
+import { pickUniqueName } from './names.ts';
+
+/** A participant, identified by a hash of a key that only their own page knows. */
+type Participant = {
+  /**
+   * Empty until their first message, so that a generated name can't take one that someone re-sends after a server
+   * restart.
+   */
+  name: string;
+  bet: ParticipantUpdate['bet'];
+  sentences: NonNullable<ParticipantUpdate['sentences']>;
+  tried: ScoreboardEntry | undefined;
+  /** Number of open connections. */
+  connections: number;
+  /** Tokens left in their rate limit bucket. */
+  tokens: number;
+  refilledAtMs: number;
+  /** When their cooldown ends. */
+  cooldownEndsAtMs: number;
+};
+
+/** The presenter's page, the presenter's own phone, and a participant's device. */
+export type Role = 'wall' | 'notes' | 'phone';
+
+/** A subscriber to session updates. */
+export type Listener = {
+  readonly role: Role;
+  /** The last version that it has received. */
+  lastVersion: number;
+  /** Returns false under backpressure; the subscriber then gets only the latest values, later. */
+  send(line: string): boolean;
+};
+
+type Topic = Exclude<keyof SessionUpdate, 'heard'>;
+
+/** Topics restricted to certain roles. */
+const TOPIC_ROLES: { readonly [topic in Topic]?: readonly Role[] } = {
+  counts: ['wall', 'notes'],
+  sentences: ['wall', 'notes'],
+  board: ['wall', 'notes'],
+  people: ['wall'],
+  ways: ['wall'],
+  presses: ['wall'],
+  notes: ['notes'],
+};
+
+/**
+ * A presenter and their participants. Stores the latest value of each topic instead of a queue: a client that joins
+ * late or reconnects receives the topics that changed since its last version. The clock and the network are injected.
+ */
+export class LiveSession {
+  private version = 0;
+  private readonly topics = new Map<Topic, { readonly version: number; readonly value: unknown }>();
+  private readonly people = new Map<string, Participant>();
+  private readonly listeners = new Set<Listener>();
+  private leadSinceMs = 0;
+  private ask = '';
+  private isOpen = false;
+  private votes: PresenterVotes = { servers: {} };
+  private areAggregatesCurrent = true;
+  private actionCount = 0;
+  private pendingActions: readonly (QueuedAction & { readonly atMs: number })[] = [];
+
+  /** `boot` differs on every server start, because version numbers restart then. */
+  constructor(
+    private readonly boot: string,
+    private usedAtMs: number,
+  ) {}
+
+  /** Applies the presenter's state. Returns false if a more recently opened presenter page has taken over. */
+  updateFromPresenter({
+    sinceMs,
+    ask,
+    run,
+    place,
+    view,
+    clock,
+    isOpen,
+    deed,
+    votes,
+    notes,
+    done,
+  }: PresenterUpdate): boolean {
+    if (sinceMs < this.leadSinceMs) return false;
+    this.leadSinceMs = sinceMs;
+    if (ask !== undefined && ask !== this.ask) {
+      this.ask = ask;
+      this.areAggregatesCurrent = false;
+    }
+    if (run !== undefined) this.set('run', run);
+    if (place !== undefined) this.set('place', place);
+    if (view !== undefined) this.set('view', view);
+    if (clock !== undefined) this.set('clock', clock);
+    if (isOpen !== undefined && isOpen !== this.isOpen) {
+      this.isOpen = isOpen;
+      this.set('isOpen', isOpen);
+    }
+    if (deed !== undefined) this.set('deed', deed);
+    if (votes !== undefined) {
+      this.votes = votes;
+      this.set('votes', votes);
+    }
+    if (notes !== undefined) this.set('notes', notes);
+    if (done !== undefined) this.setPendingActions(this.pendingActions.filter(({ number }) => number > done));
+    this.broadcast();
+    return true;
+  }
+
+  /** Publishes the join addresses (best first) and the key for the presenter's phone. */
+  setJoinAddresses(ways: NonNullable<SessionUpdate['ways']>): void {
+    this.set('ways', ways);
+    this.broadcast();
+  }
+
+  /** Applies a participant's update. Returns undefined if they are rate-limited or the session is full. */
+  updateParticipant(
+    id: string,
+    { name, bet, sentences, tried }: ParticipantUpdate,
+    nowMs: number,
+  ): ParticipantReply | undefined {
+    const person = this.takeToken(id, nowMs);
+    if (person === undefined) return undefined;
+    if (name && name !== person.name) person.name = this.pickName(person, name);
+    this.ensureName(person);
+    if (bet !== undefined) person.bet = bet;
+    if (sentences !== undefined) person.sentences = sentences;
+    if (tried !== undefined) person.tried = { ...tried, name: person.name, atMs: nowMs };
+    this.areAggregatesCurrent = false;
+    return toReply(person, nowMs);
+  }
+
+  /**
+   * Queues a participant's action on the presenter's run. Returns undefined if actions are disabled or the sender is
+   * rate-limited. `isTaken` is false during their cooldown.
+   */
+  act(id: string, press: RemoteAction, nowMs: number): (ParticipantReply & { readonly isTaken: boolean }) | undefined {
+    const person = this.takeToken(id, nowMs);
+    if (person === undefined || !this.isOpen) return undefined;
+    const isTaken = nowMs >= person.cooldownEndsAtMs || person.cooldownEndsAtMs - nowMs > this.cooldownMs();
+    if (isTaken) {
+      person.cooldownEndsAtMs = nowMs + this.cooldownMs();
+      this.enqueueAction({ press, by: this.ensureName(person) }, nowMs);
+    }
+    return { ...toReply(person, nowMs), isTaken };
+  }
+
+  /** Queues a vote for the server being asked. Returns undefined if that server isn't assigned to this participant. */
+  vote(id: string, press: RemoteAction, nowMs: number): ParticipantReply | undefined {
+    const person = this.takeToken(id, nowMs);
+    const { asked, servers } = this.votes;
+    if (person === undefined || asked === undefined || !servers[asked.voter]?.includes(person.name)) return undefined;
+    this.enqueueAction({ press, by: person.name }, nowMs);
+    return toReply(person, nowMs);
+  }
+
+  /** Queues a remote-control action from the presenter's phone. */
+  remoteControl(press: RemoteAction, nowMs: number): void {
+    this.enqueueAction({ press }, nowMs);
+  }
+
+  /** Subscribes a listener. Returns an unsubscribe function, or undefined if the session is full. */
+  subscribe(listener: Listener, id: string, nowMs: number): ((nowMs: number) => void) | undefined {
+    const isPhone = listener.role === 'phone';
+    const person = isPhone ? this.getOrAddParticipant(id, nowMs) : undefined;
+    if (isPhone && person === undefined) return undefined;
+    if (person !== undefined) person.connections += 1;
+    this.areAggregatesCurrent = false;
+    this.usedAtMs = nowMs;
+    this.listeners.add(listener);
+    this.notify(listener);
+    return (leftAtMs) => {
+      if (!this.listeners.delete(listener)) return;
+      if (person !== undefined) person.connections -= 1;
+      this.areAggregatesCurrent = false;
+      this.usedAtMs = leftAtMs;
+    };
+  }
+
+  /** Sends a listener the topics that it has not received yet. */
+  notify(listener: Listener): void {
+    this.sendLine(listener, this.serializeUpdate(listener));
+  }
+
+  private sendLine(listener: Listener, line: string | undefined): void {
+    if (line !== undefined && listener.send(line)) listener.lastVersion = this.version;
+  }
+
+  /**
+   * Expires old actions and recomputes the aggregates if needed. Called a few times a second, which batches
+   * simultaneous bets.
+   */
+  tick(nowMs: number): void {
+    if (this.pendingActions.some(({ atMs }) => nowMs - atMs > LIVE_LIMITS.pressMs))
+      this.setPendingActions(this.pendingActions.filter(({ atMs }) => nowMs - atMs <= LIVE_LIMITS.pressMs));
+    if (this.areAggregatesCurrent) return;
+    this.areAggregatesCurrent = true;
+    const here = [...this.people.values()].filter((person) => person.connections > 0);
+    const places = here.flatMap(({ bet }) => (bet?.ask === this.ask && this.ask !== '' ? [bet.place] : []));
+    const bets = Array.from(
+      { length: Math.max(-1, ...places) + 1 },
+      (_, at) => places.filter((one) => one === at).length,
+    );
+    this.setIfChanged('counts', { here: here.length, ask: this.ask, bets } satisfies BetCounts);
+    this.setIfChanged(
+      'people',
+      here.map(({ name }) => name).filter((name) => name !== ''),
+    );
+    // Answers are kept after their authors leave.
+    const all = [...this.people.values()];
+    const fields = new Set(all.flatMap(({ sentences }) => Object.keys(sentences)));
+    const sentences = [...fields].map((field) => [
+      field,
+      all.flatMap((person) => (person.sentences[field] ? [person.sentences[field]] : [])),
+    ]);
+    this.setIfChanged('sentences', Object.fromEntries(sentences) satisfies TextAnswers);
+    this.setIfChanged(
+      'board',
+      all.flatMap(({ name, tried }) => (tried ? [{ ...tried, name }] : [])) satisfies readonly ScoreboardEntry[],
+    );
+    this.broadcast();
+  }
+
+  /** The number of connected participants, excluding the presenter. */
+  get participantCount(): number {
+    return [...this.people.values()].filter((person) => person.connections > 0).length;
+  }
+
+  /** Whether the session has been empty long enough to be deleted. */
+  isExpired(nowMs: number): boolean {
+    return this.listeners.size === 0 && nowMs - this.usedAtMs > LIVE_LIMITS.emptyMs;
+  }
+
+  /** Converts a client's resume cursor to a version; 0 if it predates this server start. */
+  parseCursor(heard: string): number {
+    const [boot, version] = heard.split('.');
+    return boot === this.boot ? Math.min(this.version, Number(version) || 0) : 0;
+  }
+
+  /** Returns the participant if their token bucket allows another message. */
+  private takeToken(id: string, nowMs: number): Participant | undefined {
+    const person = this.getOrAddParticipant(id, nowMs);
+    if (person === undefined) return undefined;
+    const passedMs = Math.max(0, nowMs - person.refilledAtMs);
+    person.tokens = Math.min(LIVE_LIMITS.burst, person.tokens + (passedMs / 1000) * LIVE_LIMITS.perSecond);
+    person.refilledAtMs = nowMs;
+    if (person.tokens < 1) return undefined;
+    person.tokens -= 1;
+    return person;
+  }
+
+  private cooldownMs(): number {
+    return Math.max(LIVE_LIMITS.againMs, this.participantCount * LIVE_LIMITS.againMsForEach);
+  }
+
+  private enqueueAction(pressed: Pick<QueuedAction, 'press' | 'by'>, atMs: number): void {
+    this.actionCount += 1;
+    this.setPendingActions(
+      [...this.pendingActions, { ...pressed, number: this.actionCount, atMs }].slice(-LIVE_LIMITS.presses),
+    );
+    this.broadcast();
+  }
+
+  private setPendingActions(presses: typeof this.pendingActions): void {
+    if (presses.length === 0 && this.pendingActions.length === 0) return;
+    this.pendingActions = presses;
+    this.set(
+      'presses',
+      presses.map(({ atMs: _, ...pressed }) => pressed),
+    );
+  }
+
+  private ensureName(person: Participant): string {
+    person.name ||= this.pickName(person, '');
+    return person.name;
+  }
+
+  private pickName(person: Participant, preferred: string): string {
+    const others = [...this.people.values()].filter((one) => one !== person);
+    return pickUniqueName(preferred, new Set(others.map(({ name }) => name)));
+  }
+
+  private getOrAddParticipant(id: string, nowMs: number): Participant | undefined {
+    const known = this.people.get(id);
+    if (known !== undefined) return known;
+    if (this.people.size >= LIVE_LIMITS.people && !this.evictParticipant()) return undefined;
+    const person: Participant = {
+      name: '',
+      bet: undefined,
+      sentences: {},
+      tried: undefined,
+      connections: 0,
+      tokens: LIVE_LIMITS.burst,
+      refilledAtMs: nowMs,
+      cooldownEndsAtMs: 0,
+    };
+    this.people.set(id, person);
+    return person;
+  }
+
+  /** Evicts the earliest-joined participant who is disconnected. */
+  private evictParticipant(): boolean {
+    for (const [id, { connections: here }] of this.people) if (here === 0) return this.people.delete(id);
+    return false;
+  }
+
+  private set(topic: Topic, value: unknown): void {
+    this.version += 1;
+    this.topics.set(topic, { version: this.version, value });
+  }
+
+  /** Skips unchanged values, and empty initial values other than the counts. */
+  private setIfChanged(topic: Topic, value: object): void {
+    const before = JSON.stringify(this.topics.get(topic)?.value);
+    const text = JSON.stringify(value);
+    if (text !== before && (before !== undefined || topic === 'counts' || text.length > 2)) this.set(topic, value);
+  }
+
+  private broadcast(): void {
+    // Most listeners share a role and version, so serialise each update once.
+    const lines = new Map<string, string | undefined>();
+    for (const listener of this.listeners) {
+      const key = `${listener.role} ${listener.lastVersion}`;
+      if (!lines.has(key)) lines.set(key, this.serializeUpdate(listener));
+      this.sendLine(listener, lines.get(key));
+    }
+  }
+
+  private serializeUpdate({ role, lastVersion: heard }: Listener): string | undefined {
+    const news = [...this.topics].filter(
+      ([topic, { version }]) => version > heard && TOPIC_ROLES[topic]?.includes(role) !== false,
+    );
+    if (news.length === 0) return undefined;
+    const values = Object.fromEntries(news.map(([topic, { value }]) => [topic, value]));
+    return JSON.stringify({ heard: `${this.boot}.${this.version}`, ...values });
+  }
+}
+
+const toReply = ({ name, cooldownEndsAtMs: actsAtMs }: Participant, nowMs: number): ParticipantReply => ({
+  name,
+  waitMs: Math.max(0, actsAtMs - nowMs),
+});

@@ -1,0 +1,203 @@
+import { parseAddress } from './addresses.ts';
+import { TRUE_CLOCK } from './clock.ts';
+import type { Link } from './links.ts';
+import type { KernelEntryData, KernelEntryKind } from './trace.ts';
+import type {
+  Address,
+  CastMember,
+  Clock,
+  Effect,
+  Env,
+  InFlight,
+  Json,
+  Micros,
+  Process,
+  ProcessEvent,
+  ProcessStatus,
+  ProcessView,
+  RunningTimer,
+} from './types.ts';
+
+/** An entry in the event queue. */
+export type ScheduledEvent = { readonly at: Micros; readonly seq: number } & (
+  | { readonly what: 'delivery'; readonly flight: InFlight }
+  | Timer
+  | { readonly what: 'sync'; readonly address: Address }
+  | { readonly what: 'resume'; readonly address: Address; readonly causeId: number }
+  | { readonly what: 'hasten'; readonly address: Address; readonly causeId: number }
+);
+
+/**
+ * A running timer is either in the event queue itself or represented there by its `standIn`. Any other timer entry in
+ * the queue was cancelled.
+ */
+export type Timer = RunningTimer & {
+  readonly at: Micros;
+  readonly seq: number;
+  readonly what: 'timer';
+  readonly address: Address;
+  readonly causeId: number;
+  /**
+   * Avoids a queue insertion each time a timer is restarted (an election timer, say). The replaced timer stays in the
+   * queue as a placeholder, provided that it is due no later.
+   */
+  readonly standIn: Timer | undefined;
+};
+
+/**
+ * An event that waits while the process is paused. Items are added when due, so a mailbox is ordered by (at, lane,
+ * seq).
+ */
+export type MailboxItem =
+  | { readonly what: 'message'; readonly flightSeq: number; readonly flight: InFlight }
+  | { readonly what: 'timer'; readonly timer: Timer }
+  | { readonly what: 'synced'; readonly syncedId: number; readonly then: readonly Effect[] }
+  | {
+      readonly what: 'event';
+      readonly event: ProcessEvent;
+      readonly entryKind: KernelEntryKind;
+      readonly causeId: number;
+      readonly data: KernelEntryData[KernelEntryKind];
+    };
+
+/** A disk write in progress. */
+export type PendingSync = {
+  readonly seq: number;
+  readonly due: Micros;
+  readonly disk: unknown;
+  readonly then: readonly Effect[];
+  readonly causeId: number;
+};
+
+/** A process with its runtime state: disk, clock, timers and mailbox. Only the kernel mutates it; snapshots copy it. */
+export type ProcessSlot = {
+  readonly address: Address;
+  /** Parsed from the address. */
+  readonly kind: string;
+  readonly program: string;
+  readonly process: Process;
+  state: unknown;
+  disk: unknown;
+  status: ProcessStatus;
+  statusSinceMicros: Micros;
+  /** The name of the latest state. It survives a crash, for display. */
+  stateName: string;
+  clock: Clock;
+  slowFactor: number;
+  slowUntilSeq: number;
+  pausedUntilMicros: Micros | undefined;
+  resumeSeq: number;
+  /** The process is no longer in the cast, and leaves once it has finished its work. */
+  leaving: boolean;
+  timers: Map<string, Timer>;
+  mailbox: MailboxItem[];
+  syncs: PendingSync[];
+  /** `env`, `links` and `drawForDisk` are caches, and are not copied. */
+  env: Env | undefined;
+  links: Map<Address, Link> | undefined;
+  drawForDisk: (() => number) | undefined;
+};
+
+export function createProcessSlot(
+  { address, process, program }: CastMember,
+  nowMicros: Micros,
+  disk?: unknown,
+): ProcessSlot {
+  const { kind } = parseAddress(address);
+  return {
+    address,
+    kind,
+    program: program ?? kind,
+    process,
+    state: undefined,
+    disk,
+    status: 'up',
+    statusSinceMicros: nowMicros,
+    stateName: '',
+    clock: TRUE_CLOCK,
+    slowFactor: 1,
+    slowUntilSeq: 0,
+    pausedUntilMicros: undefined,
+    resumeSeq: 0,
+    leaving: false,
+    timers: new Map(),
+    mailbox: [],
+    syncs: [],
+    env: undefined,
+    links: undefined,
+    drawForDisk: undefined,
+  };
+}
+
+/** A copy that shares all immutable parts. */
+export function copyProcessSlot(body: ProcessSlot): ProcessSlot {
+  const { timers, mailbox, syncs } = body;
+  return {
+    ...body,
+    timers: new Map(timers),
+    mailbox: mailbox.slice(),
+    syncs: syncs.slice(),
+    env: undefined,
+    links: undefined,
+    drawForDisk: undefined,
+  };
+}
+
+/** A live, read-only view of a process slot. */
+export class ProcessSlotView implements ProcessView {
+  constructor(private readonly body: ProcessSlot) {}
+  get address(): Address {
+    return this.body.address;
+  }
+  get kind(): string {
+    return this.body.kind;
+  }
+  get implementation(): object {
+    return this.body.process;
+  }
+  get status(): ProcessStatus {
+    return this.body.status;
+  }
+  get state(): string {
+    return this.body.stateName;
+  }
+  get data(): unknown {
+    // Processes that join at the same instant boot in turn, so the later ones exist but have no state yet.
+    const isDown = this.body.status === 'crashed' || this.body.state === undefined;
+    return isDown ? undefined : this.body.process.dataOf(this.body.state);
+  }
+  get lastTransitions(): ProcessView['lastTransitions'] {
+    return this.body.state === undefined ? undefined : this.body.process.lastTransitions?.(this.body.state);
+  }
+  get disk(): unknown {
+    return this.body.disk;
+  }
+  get clock(): Clock {
+    return this.body.clock;
+  }
+  get timers(): readonly RunningTimer[] {
+    return [...this.body.timers.values()].map(({ name, startedMicros, dueMicros, work }) => ({
+      name,
+      startedMicros,
+      dueMicros,
+      work,
+    }));
+  }
+  get heldCount(): number {
+    return this.body.mailbox.length;
+  }
+  get pausedUntilMicros(): Micros | undefined {
+    return this.body.pausedUntilMicros;
+  }
+  get statusSinceMicros(): Micros {
+    return this.body.statusSinceMicros;
+  }
+  get slowFactor(): number {
+    return this.body.slowFactor;
+  }
+  inspect(): Json {
+    return this.body.status === 'crashed' || this.body.state === undefined
+      ? null
+      : this.body.process.inspect(this.body.state);
+  }
+}

@@ -1,0 +1,61 @@
+import { assertNever } from './invariant.ts';
+import type { ProcessSlot, ScheduledEvent, Timer } from './processSlot.ts';
+import type { Run } from './run.ts';
+
+/** Peeks at the next live event. Discards cancelled entries on the way, and replaces stand-ins with their timers. */
+export function peekNextEvent(run: Run): ScheduledEvent | undefined {
+  for (;;) {
+    const event = run.eventQueue.peek();
+    if (event === undefined) return undefined;
+    if (event.what === 'timer') {
+      const timers = run.slots.get(event.address)?.timers;
+      const running = timers?.get(event.name);
+      if (running === event) return event;
+      run.eventQueue.pop();
+      if (running?.standIn === event) replaceStandIn(run, timers!, running);
+    } else if (isLive(run, event)) return event;
+    else run.eventQueue.pop();
+  }
+}
+
+/** Enqueues a timer in place of its stand-in. */
+function replaceStandIn(run: Run, timers: ProcessSlot['timers'], running: Timer): void {
+  const { at, seq, what, address, name, startedMicros, dueMicros, work, causeId } = running;
+  const timer: Timer = { at, seq, what, address, name, startedMicros, dueMicros, work, causeId, standIn: undefined };
+  timers.set(name, timer);
+  run.eventQueue.add(timer);
+}
+
+/** Removes cancelled entries if the queue has grown enough. */
+export function compactEventQueue(run: Run): void {
+  if (run.eventQueue.needsCompaction) run.eventQueue.retain((event) => isLive(run, event));
+}
+
+/**
+ * Deliveries are removed eagerly when a command drops or delays the message, so every delivery in the queue is live.
+ */
+export function cancelDelivery(run: Run, seq: number): void {
+  run.eventQueue.retain((event) => event.seq !== seq);
+}
+
+function isLive({ slots: bodies }: Run, event: ScheduledEvent): boolean {
+  switch (event.what) {
+    case 'delivery':
+      return true;
+    case 'timer': {
+      const running = bodies.get(event.address)?.timers.get(event.name);
+      return running === event || running?.standIn === event;
+    }
+    case 'sync':
+      return hasPendingSync(bodies.get(event.address), event.seq);
+    case 'resume':
+      return bodies.get(event.address)?.resumeSeq === event.seq;
+    case 'hasten':
+      return bodies.get(event.address)?.slowUntilSeq === event.seq;
+    default:
+      return assertNever(event);
+  }
+}
+
+const hasPendingSync = (slot: ProcessSlot | undefined, seq: number) =>
+  slot?.syncs.some((sync) => sync.seq === seq) === true;

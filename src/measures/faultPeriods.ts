@@ -1,0 +1,91 @@
+import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
+import type { EntryOf, Micros, WorldWith } from '../kernel/types.ts';
+import type { Band, Metric } from './metric.ts';
+
+/** A fault that lasts for a while: a network partition, a cut link, a process that has crashed or is paused. */
+type FaultPeriod = Band & { readonly kind: 'split' | 'cut' | 'paused' | 'down' };
+
+export type FaultPeriods = {
+  /** Faults that have ended, in the order in which they ended. */
+  readonly over: ChunkedVector<FaultPeriod>;
+  /** Active faults, by key. */
+  readonly lasting: ReadonlyMap<string, FaultPeriod>;
+};
+
+/** Besides the kernel's faults, a world may report outages and hung disks. */
+type FaultWorld = WorldWith<{ kind: 'outageBegan' | 'outageEnded' | 'diskHung' | 'diskFreed' }>;
+
+const KINDS = [
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'crashed',
+  'paused',
+  'resumed',
+  'restarted',
+  'left',
+  'outageBegan',
+  'outageEnded',
+  'diskHung',
+  'diskFreed',
+] as const;
+
+type Kind = (typeof KINDS)[number];
+
+/** Tracks all fault periods as timeline bands, with the same labels in every world. */
+export const faultPeriodsMetric: Metric<FaultPeriods, FaultWorld, Kind> = {
+  id: 'troubles',
+  entryKinds: KINDS,
+  start: { over: emptyVector(), lasting: new Map() },
+  step,
+  figures: () => [],
+  bands: ({ over, lasting }) => [...over, ...lasting.values()].sort((a, b) => a.fromMicros - b.fromMicros),
+};
+
+function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<FaultWorld, Kind>): FaultPeriods {
+  const disk = `disk ${address}`;
+  const begin = (key: string, what: FaultPeriod['kind'], words: string, ...short: readonly string[]): FaultPeriods => {
+    // A process that crashes is no longer paused, and its disk no longer hangs.
+    const { over, lasting } = end(kind === 'crashed' ? end(state, disk, atMicros) : state, key, atMicros);
+    const period: FaultPeriod = {
+      kind: what,
+      fromMicros: atMicros,
+      toMicros: undefined,
+      words,
+      short: [words, ...short],
+    };
+    return { over, lasting: new Map(lasting).set(key, period) };
+  };
+  switch (kind) {
+    case 'partitioned':
+      return begin(`rule ${data.id}`, 'split', 'the network is split', 'split');
+    case 'linkCut':
+      return begin(`rule ${data.id}`, 'cut', `the link between ${data.from} and ${data.to} is cut`, 'cut');
+    case 'crashed':
+      return begin(address, 'down', `${address} is down`, 'down');
+    case 'paused':
+      return begin(address, 'paused', `${address} is paused`, 'paused');
+    case 'outageBegan':
+      return begin(`outage ${address}`, 'down', `${address} refuses every call`, 'outage');
+    case 'diskHung':
+      return begin(disk, 'paused', `the disk of ${address} hangs`, 'disk hangs');
+    case 'diskFreed':
+      return end(state, disk, atMicros);
+    case 'healed':
+    case 'linkMended':
+      return end(state, `rule ${data.id}`, atMicros);
+    case 'outageEnded':
+      return end(state, `outage ${address}`, atMicros);
+    default:
+      return end(state, address, atMicros);
+  }
+}
+
+function end(state: FaultPeriods, key: string, toMicros: Micros): FaultPeriods {
+  const period = state.lasting.get(key);
+  if (period === undefined) return state;
+  const lasting = new Map(state.lasting);
+  lasting.delete(key);
+  return { lasting, over: state.over.append({ ...period, toMicros }) };
+}

@@ -1,0 +1,62 @@
+import type { EntryKind, Fold, Micros, WorldTypes, WorldView } from '../kernel/types.ts';
+import type { JobLocation } from './jobLocations.ts';
+
+export type MetricUnit = 'count' | 'perSecond' | 'ms' | 'ratio' | 'share';
+
+/** One number with its label. `value` is undefined if nothing was measured yet (an average over no jobs). */
+export type MetricValue = {
+  /** The name in the CLI: `completions`, `timeInSystemP95Ms`. */
+  readonly id: string;
+  /** The name in the UI: "Completed". */
+  readonly label: string;
+  readonly unit: MetricUnit;
+  readonly value: number | undefined;
+  /** The time that it covers: the whole run so far, the sliding window, or this instant. */
+  readonly window: 'run' | 'sliding' | 'now';
+};
+
+/** The state that a line shows. It decides the colour. */
+export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting';
+
+/** One line of a chart: samples at equal steps of simulated time; undefined if there was nothing to measure. */
+export type Series = {
+  readonly id: string;
+  readonly label: string;
+  readonly unit: MetricUnit;
+  readonly tone: Tone;
+  /** Sample k stands for the bucket that ends at (k + 1) × stepMicros. */
+  readonly stepMicros: Micros;
+  readonly values: readonly (number | undefined)[];
+};
+
+/** A line and its chart. The chart's title is the question that it answers. Lines of one chart share their axes. */
+export type ChartSeries = Series & { readonly chart: string };
+
+/** A period of the run with one leader or one fault. A period without length is drawn as a mark. */
+export type Band = {
+  readonly kind: 'leader' | 'nobody' | 'two' | 'split' | 'cut' | 'paused' | 'down' | 'lost';
+  readonly fromMicros: Micros;
+  /** Undefined while it continues. */
+  readonly toMicros: Micros | undefined;
+  /** What happens, without the time: "server-2 leads term 3". */
+  readonly words: string;
+  /** Why it began or ended. */
+  readonly because?: string | undefined;
+  /** Shorter texts for the timeline, the longest first. */
+  readonly short: readonly string[];
+  /** The term or the token of a leader. It decides the colour. */
+  readonly term?: number;
+  /** The job that was lost. */
+  readonly jobId?: number;
+};
+
+/** A fold that computes metric values and time series from the trace. */
+export interface Metric<S = unknown, W extends WorldTypes = WorldTypes, Kind extends EntryKind<W> = EntryKind<W>>
+  extends Fold<S, W, Kind> {
+  figures(state: S, nowMicros: Micros): readonly MetricValue[];
+  series?(state: S): readonly ChartSeries[];
+  /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
+  bands?(state: S): readonly Band[];
+  /** Where the jobs are at an instant, in the order in which jobs pass through the locations. */
+  jobPlaces?(view: WorldView<W>, state: S): readonly JobLocation[];
+}

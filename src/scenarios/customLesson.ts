@@ -1,0 +1,138 @@
+import type { Json } from '../kernel/types.ts';
+import { decodeBlob, encodeBlob } from './blob.ts';
+import { ENGINE_VERSION } from './engine.ts';
+import { isObject, type JsonObject } from './json.ts';
+import { plainCopy } from './plainCopy.ts';
+import type { Checked } from './types.ts';
+import { accept, describeValue, refuse } from './validation.ts';
+
+/** A card of a user-written lesson: a run with commentary, or text alone, which keeps the previous card's run. */
+export type CustomCard = {
+  /** The scenario, as a diff from a preset. It is validated when the card is opened. */
+  readonly run?: JsonObject;
+  readonly say?: string;
+  /** Shown once the run has revealed its answer. */
+  readonly after?: string;
+  /** Presenter notes, which `withoutPresenterNotes` removes for readers. */
+  readonly notes?: string;
+};
+
+/**
+ * A user-written lesson. A card is either custom, or the id of a built-in lesson's section, such as
+ * `04-consensus/partition-3-2`.
+ */
+export type CustomLesson = {
+  readonly format: 1;
+  readonly title: string;
+  /** The author's name. */
+  readonly by?: string;
+  /** The language of the text. */
+  readonly lang?: string;
+  readonly cards: readonly (CustomCard | string)[];
+};
+
+const MAX_CARDS = 40;
+export const MAX_LESSON_TEXT_LENGTHS = {
+  title: 200,
+  by: 60,
+  lang: 20,
+  say: 1_000,
+  after: 1_000,
+  notes: 1_000,
+} as const;
+
+// The same rule as for scenario text (`shape.ts`).
+const FORBIDDEN_CHARACTERS = /[\p{Surrogate}]|(?![\n\t])\p{Cc}/u;
+const CARD_ID = /^[\w-]{1,80}\/[\w.-]{1,80}$/;
+
+function checkText(object: JsonObject, key: keyof typeof MAX_LESSON_TEXT_LENGTHS, where: string): Checked<true> {
+  const value = object[key];
+  if (value === undefined && key !== 'title') return accept(true);
+  const isValid =
+    typeof value === 'string' &&
+    value.length >= 1 &&
+    value.length <= MAX_LESSON_TEXT_LENGTHS[key] &&
+    !FORBIDDEN_CHARACTERS.test(value);
+  return isValid
+    ? accept(true)
+    : refuse(
+        where,
+        `${where} is ${describeValue(value)}: expected plain text of 1 to ${MAX_LESSON_TEXT_LENGTHS[key]} characters`,
+      );
+}
+
+function checkKeys(object: JsonObject, known: readonly string[], where: string): Checked<true> {
+  const unknown = Object.keys(object).find((key) => !known.includes(key));
+  return unknown === undefined
+    ? accept(true)
+    : refuse(where, `${where} has the unknown key ${describeValue(unknown)}: expected ${known.join(', ')}`);
+}
+
+function checkCard(card: Json, where: string): Checked<true> {
+  if (typeof card === 'string')
+    return CARD_ID.test(card)
+      ? accept(true)
+      : refuse(
+          where,
+          `${where} is ${describeValue(card)}: expected a workshop and a piece of it, as 04-consensus/partition-3-2`,
+        );
+  const own = isObject(card) ? card : {};
+  const { run, say } = own;
+  if (run === undefined ? say === undefined : !isObject(run))
+    return refuse(where, `${where} is ${describeValue(card)}: expected an object with run, say or both`);
+  const checks = [
+    checkKeys(own, ['run', 'say', 'after', 'notes'], where),
+    checkText(own, 'say', `${where}.say`),
+    checkText(own, 'after', `${where}.after`),
+    checkText(own, 'notes', `${where}.notes`),
+  ];
+  return checks.find(({ ok }) => !ok) ?? accept(true);
+}
+
+/** Validates an unknown value as a lesson. Never throws. */
+export function checkLesson(input: unknown): Checked<CustomLesson> {
+  const copy = plainCopy(input);
+  const lesson = copy.ok ? copy.value : undefined;
+  if (lesson === undefined || !isObject(lesson) || lesson.format !== 1 || !Array.isArray(lesson.cards))
+    return refuse(
+      '',
+      `the lesson is ${describeValue(lesson ?? input)}: expected an object with format 1, title and cards`,
+    );
+  const { cards } = lesson;
+  if (cards.length === 0 || cards.length > MAX_CARDS)
+    return refuse('cards', `the lesson has ${cards.length} cards: expected 1 to ${MAX_CARDS}`);
+  const checks = [
+    () => checkKeys(lesson, ['format', 'title', 'by', 'lang', 'cards'], 'the lesson'),
+    ...(['title', 'by', 'lang'] as const).map((key) => () => checkText(lesson, key, key)),
+    ...cards.map((card, index) => () => checkCard(card, `cards[${index}]`)),
+  ];
+  for (const check of checks) {
+    const checked = check();
+    if (!checked.ok) return checked;
+  }
+  return accept(lesson as unknown as CustomLesson);
+}
+
+/** The lesson as shared with readers. */
+export const withoutPresenterNotes = (lesson: CustomLesson): CustomLesson => ({
+  ...lesson,
+  cards: lesson.cards.map((card) => {
+    if (typeof card === 'string') return card;
+    const { notes: _, ...rest } = card;
+    return rest;
+  }),
+});
+
+/** The link to a lesson, starting at `#/`. Undefined if the link could not be opened again. */
+export function linkToLesson(lesson: CustomLesson): string | undefined {
+  const link = `#/lesson?e=${ENGINE_VERSION}&d=${encodeBlob(lesson, `${ENGINE_VERSION}|lesson|`)}`;
+  return readLesson(new URLSearchParams(link.slice('#/lesson?'.length))).ok ? link : undefined;
+}
+
+/** Parses and validates the lesson in a URL's query. */
+export function readLesson(query: URLSearchParams): Checked<CustomLesson> {
+  const blob = query.get('d');
+  if (blob === null) return refuse('d', 'the link names no lesson: its d is missing');
+  const content = decodeBlob(blob, `${query.get('e') ?? ''}|lesson|`);
+  return content.ok ? checkLesson(content.value) : content;
+}

@@ -1,0 +1,247 @@
+import { isAddress } from './addresses.ts';
+import { type Catalogue, findPreset, findWorld } from './catalogue.ts';
+import { withSeed } from './compare.ts';
+import { ENGINE_VERSION, isCorrected } from './engine.ts';
+import { isTracker, normaliseLink } from './normaliseLink.ts';
+import { MAX_SEED } from './scriptValidation.ts';
+import { STAGE_VIEWS, type StageView } from './stageView.ts';
+import type { Checked, Scenario, World } from './types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from './validation.ts';
+
+/** Longer links are rejected unread. */
+export const MAX_LINK_LENGTH = 20_000;
+
+export const THEMES = ['light', 'dark', 'projector'] as const;
+
+/** A link's view state: playhead, selection, stage view, open panel and theme. */
+export type LinkView = {
+  readonly viewMs?: number;
+  readonly selection?:
+    | { readonly kind: 'address'; readonly id: string }
+    | { readonly kind: 'item'; readonly id: number };
+  readonly stageView?: StageView;
+  readonly panel?: string;
+  readonly theme?: (typeof THEMES)[number];
+  readonly ui?: string;
+};
+
+/** A parsed link. `notice` explains why the run may differ from what the sender saw. */
+export type OpenedLink = {
+  readonly scenario: Scenario;
+  readonly view: LinkView;
+  readonly engine: number;
+  readonly notice?: string;
+};
+
+/** What a link is suitable for, given the length of its full URL. */
+export type LinkClass = 'qr' | 'chat' | 'long' | 'file';
+
+/**
+ * `qr`: fits a projected QR code. `chat`: survives chat apps. `long`: may be truncated. `file`: better shared as a
+ * file.
+ */
+export function linkClass(characters: number): LinkClass {
+  if (characters <= 150) return 'qr';
+  if (characters <= 1_800) return 'chat';
+  if (characters <= 4_000) return 'long';
+  return 'file';
+}
+
+const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
+const VIEW_KEYS = ['t', 'sel', 'view', 'p', 'theme', 'ui'] as const;
+const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
+
+/** The keys that the home page's URL (`#/?…`) also accepts. */
+const APPEARANCE_KEYS: readonly string[] = ['theme', 'ui'];
+
+/** A link split into its keys, before its blob is unpacked or its world is loaded. */
+export type SplitLink = {
+  readonly keys: ReadonlyMap<string, string>;
+  readonly engine: number;
+  /** Unknown query parts after the end of the link, which are ignored. */
+  readonly ignored: readonly string[];
+};
+
+/** Splits a link into its keys, after undoing changes made in transit (`normaliseLink.ts`). */
+export function splitLink(text: unknown): Checked<SplitLink> {
+  if (typeof text !== 'string') return refuse('link', `the link is ${describeValue(text)}: expected text`);
+  if (text.length > MAX_LINK_LENGTH) {
+    return refuse('link', `the link is ${text.length} characters long: expected at most ${MAX_LINK_LENGTH}`);
+  }
+  const query = extractQuery(text);
+  if (!query.ok) return query;
+  const split = splitQuery(query.value, KEYS);
+  if (!split.ok) return split;
+  const engine = readEngine(split.value.keys);
+  return engine.ok ? accept({ ...split.value, engine: engine.value }) : engine;
+}
+
+/** Whether a link has a blob to unpack. */
+export const isPacked = ({ keys }: SplitLink): boolean => keys.has('d');
+
+/** Whether a link opens an unmodified preset, with at most a seed and view state. */
+export const isPlain = ({ keys }: SplitLink): boolean =>
+  keys.has('s') && RUN_KEYS.every((key) => key === 's' || key === 'r' || !keys.has(key)) && !keys.has('d');
+
+/** Opens a plain link, which needs no scenario validation. */
+export function openPlainLink(link: SplitLink, catalogue: Catalogue): Checked<OpenedLink> {
+  const { keys, engine } = link;
+  const preset = findPreset(catalogue, keys.get('s'));
+  if (!preset.ok) return refuse('s', `the link's s: ${preset.problem.sentence}`);
+  const world = findWorld(catalogue, preset.value.world);
+  if (!world.ok) return world;
+  const seed = readSeed(keys);
+  if (!seed.ok) return seed;
+  const scenario = seed.value === undefined ? preset.value : withSeed(preset.value, seed.value);
+  const view = readView(keys, { world: world.value, untilMs: scenario.untilMs });
+  if (!view.ok) return view;
+  const notice = getLinkNotice(link, scenario);
+  return accept({ scenario, view: view.value, engine, ...(notice && { notice }) });
+}
+
+/** Parses the appearance settings in the home page's query, as in `#/?theme=projector`. */
+export function parseAppearance(query: string): Checked<LinkView> {
+  if (query === '') return accept({});
+  const split = splitQuery(query.slice(0, MAX_LINK_LENGTH), APPEARANCE_KEYS);
+  return split.ok ? readView(split.value.keys) : split;
+}
+
+function extractQuery(text: string): Checked<string> {
+  const match = /#\/play(?:\?(.*))?$/.exec(normaliseLink(text));
+  if (match === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
+  const query = match[1] ?? '';
+  if (query === '') return refuse('link', `the link does not name a scenario: expected ${EXAMPLE}`);
+  // A tracker that finds no question mark before the # appends its own.
+  return accept(query.replaceAll('?', '&'));
+}
+
+const EXAMPLE = '#/play?s=<scenario>&r=<seed> …';
+
+function splitQuery(query: string, known: readonly string[]): Checked<Omit<SplitLink, 'engine'>> {
+  const keys = new Map<string, string>();
+  const leftOut: string[] = [];
+  for (const part of query.split('&')) {
+    const equals = part.indexOf('=');
+    const key = equals < 0 ? part : part.slice(0, equals);
+    if (isTracker(key)) continue;
+    if (!known.includes(key)) {
+      const suggestion = key.length > 1 ? didYouMean(key, known) : '';
+      // Our links end with `e` or `d`, so later keys were added by others. A shorter key may be a damaged `d`.
+      if (keys.has('e') && equals >= MIN_FOREIGN_KEY_LENGTH && suggestion === '') {
+        leftOut.push(part);
+        continue;
+      }
+      if (key === '') return refuse('link', 'the link has an & with nothing behind it: it was cut off. Copy it again');
+      return refuse(
+        'link',
+        `the link has the unknown key ${describeValue(key)}: expected ${oneOf(known, 20)}${suggestion}`,
+      );
+    }
+    const value = part.slice(equals + 1);
+    if (equals < 0 || value === '') {
+      return refuse(key, `the link's ${key} has no value: the link may have been cut off. Copy it again`);
+    }
+    if (value.includes('%')) {
+      return refuse(key, 'the link was damaged on the way: it contains a % that encodes nothing. Copy it again');
+    }
+    if (keys.has(key)) return refuse(key, `the link names ${key} twice: expected it once`);
+    if (keys.has('d')) return refuse(key, `the link has ${key} after d: expected d to come last. Copy it again`);
+    keys.set(key, value);
+  }
+  return accept({ keys, ignored: leftOut });
+}
+
+const MIN_FOREIGN_KEY_LENGTH = 3;
+
+function readEngine(keys: ReadonlyMap<string, string>): Checked<number> {
+  const text = keys.get('e');
+  if (text === undefined) return accept(ENGINE_VERSION);
+  if (/^[1-9][0-9]{0,5}$/.test(text)) return accept(Number(text));
+  return refuse('e', `the link's e (engine) is ${describeValue(text)}: expected a whole number from 1`);
+}
+
+/** Whether a link changes a run but lacks the closing `e` key, so that it was truncated or written by hand. */
+export const lacksEndMarker = ({ keys }: SplitLink): boolean =>
+  !keys.has('e') && RUN_KEYS.some((key) => key !== 's' && keys.has(key));
+
+/** A notice with one sentence for each reason why the run may differ from the sender's, or undefined. */
+export function getLinkNotice(link: SplitLink, scenario: Scenario): string | undefined {
+  const { engine, ignored: leftOut } = link;
+  const sentences: string[] = [];
+  if (lacksEndMarker(link))
+    sentences.push(
+      'This link was cut off on the way or written by hand, so this may not be the run that you were meant to see.',
+    );
+  if (leftOut.length > 0)
+    sentences.push(`The end of this link says nothing to this version: ${describeValue(leftOut.join('&'))}.`);
+  if (engine > ENGINE_VERSION)
+    sentences.push(
+      'This link was made with a newer version of Lockstep, so the run may turn out differently than what the sender saw.',
+    );
+  if (isCorrected(scenario, engine))
+    sentences.push('This version corrected something, so the run may turn out differently than what the sender saw.');
+  return sentences.length === 0 ? undefined : sentences.join(' ');
+}
+
+/** The link's seed, or undefined if it has none. */
+export function readSeed(keys: ReadonlyMap<string, string>): Checked<number | undefined> {
+  const text = keys.get('r');
+  if (text === undefined) return accept(undefined);
+  if (/^(?:0|[1-9][0-9]{0,9})$/.test(text) && Number(text) <= MAX_SEED) return accept(Number(text));
+  return refuse('r', `the link's r (seed) is ${describeValue(text)}: expected a whole number from 0 to ${MAX_SEED}`);
+}
+
+/** The error for a link that names no scenario. */
+export const refuseMissingScenario = () => refuse('s', `the link does not name a scenario: expected ${EXAMPLE}`);
+
+/** A time in milliseconds, with at most three decimals. */
+export const MS_PATTERN = /^[0-9]{1,10}(?:\.[0-9]{1,3})?$/;
+const ID_PATTERN = /^[A-Za-z][A-Za-z0-9-]{0,39}$/;
+
+export function readView(
+  keys: ReadonlyMap<string, string>,
+  run?: { world: World; untilMs: number },
+): Checked<LinkView> {
+  const view: { -readonly [K in keyof LinkView]: LinkView[K] } = {};
+  for (const key of VIEW_KEYS) {
+    const text = keys.get(key);
+    if (text === undefined) continue;
+    const refused = (expected: string) =>
+      refuse(key, `the link's ${key} is ${describeValue(text)}: expected ${expected}`);
+    switch (key) {
+      case 't': {
+        const untilMs = run?.untilMs ?? 0;
+        if (!MS_PATTERN.test(text) || Number(text) > untilMs)
+          return refused(`milliseconds from 0 to ${untilMs}, the end of the run`);
+        view.viewMs = Number(text);
+        break;
+      }
+      case 'sel':
+        if (/^[1-9][0-9]{0,8}$/.test(text)) view.selection = { kind: 'item', id: Number(text) };
+        else if (run !== undefined && isAddress(run.world, text)) view.selection = { kind: 'address', id: text };
+        else return refused('an address such as worker-2, or the number of an item');
+        break;
+      case 'view': {
+        const stageView = STAGE_VIEWS.find((candidate) => candidate === text);
+        if (stageView === undefined) return refused(oneOf(STAGE_VIEWS));
+        view.stageView = stageView;
+        break;
+      }
+      case 'p':
+        if (!ID_PATTERN.test(text)) return refused('the name of a panel');
+        view.panel = text;
+        break;
+      case 'theme': {
+        const theme = THEMES.find((candidate) => candidate === text);
+        if (theme === undefined) return refused(oneOf(THEMES));
+        view.theme = theme;
+        break;
+      }
+      case 'ui':
+        if (!ID_PATTERN.test(text)) return refused('a short name');
+        view.ui = text;
+        break;
+    }
+  }
+  return accept(view);
+}

@@ -1,0 +1,37 @@
+import type { Shape } from '../sceneDescription.ts';
+
+export type ServiceProps = {
+  readonly title: string;
+  readonly says: readonly string[];
+  readonly busy: number;
+  readonly most: number;
+  readonly isOut: boolean;
+};
+
+/** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
+export const serviceShape: Shape<ServiceProps> = {
+  sizes: [
+    { name: 'wide', width: [196, 312], height: [76, 76] },
+    { name: 'small', width: [140, 340], height: [70, 76] },
+    { name: 'slim', width: [132, 140], height: [70, 76] },
+  ],
+  draw({ title, says, busy, most, isOut }, { box }, pen) {
+    const u = pen.unit;
+    const x = box.x + 12 * u;
+    const widthPx = box.width - 24 * u;
+    const tone = isOut ? 'failed' : busy >= most ? 'suspect' : undefined;
+    pen.box(box, {
+      fill: tone === undefined ? 'var(--ground)' : `var(--state-${tone}-soft)`,
+      stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
+      strokeWidth: 1.8 * u,
+    });
+    pen.text({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    pen.text({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
+    const step = Math.min(16 * u, widthPx / most);
+    for (let i = 0; i < most; i++) {
+      const slot = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };
+      const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
+      pen.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
+    }
+  },
+};

@@ -1,0 +1,273 @@
+import { type Box, centredBox, type Point } from './parts/box.ts';
+import { getItemHue, themedColour } from './parts/hue.ts';
+import { roundedRectPath } from './parts/roundedRect.ts';
+import { estimateNumberWidth, estimateTextWidth, fitText } from './parts/text.ts';
+import { drawPhotoCard } from './photoCard.ts';
+import type { CardBounds, Gauge, JobAppearance, Mark } from './scene.ts';
+
+export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'soft';
+
+/** The time span of a gauge. The scene stays the same while its progress is animated. */
+export type GaugeSpan = Pick<Gauge, 'startMicros' | 'endMicros' | 'frozenMicros'>;
+
+export type Style = { readonly [name: string]: string | number };
+
+type TextOptions = {
+  readonly px?: number;
+  readonly tone?: Tone | undefined;
+  readonly hue?: number | undefined;
+  /** An explicit text colour, for coloured backgrounds. */
+  readonly ink?: string;
+  readonly anchor?: 'start' | 'middle' | 'end';
+  readonly isStrong?: boolean;
+  readonly isNumber?: boolean;
+  /** Wider text is truncated. */
+  readonly widthPx?: number;
+};
+
+/** Minimum font size in pixels at unit 1, by layout axis. The vertical layout (`y`) is for phones. */
+export const MIN_FONT_PX = { x: 14, y: 12 } as const;
+
+export const CARD = { width: 50, height: 34 } as const;
+
+const MAX_CACHED_CARDS = 500;
+
+export const round1 = (value: number): number => Math.round(value * 10) / 10;
+export const getTextColour = (tone: Tone): string =>
+  tone === 'soft' ? 'var(--ink-soft)' : `var(--state-${tone}-text)`;
+export const getSoftColour = (hue: number): string => themedColour('0.92 0.05', '0.33 0.06', hue);
+export const getFillColour = (hue: number): string => themedColour('0.84 0.085', '0.42 0.08', hue);
+export const getStrokeColour = (hue: number): string => themedColour('0.52 0.13', '0.76 0.12', hue);
+
+/** Collects marks, gauges and card positions at one scene's scale. Positions and boxes are in pixels. */
+export class Painter {
+  #marks: Mark[] = [];
+  readonly gauges: Gauge[] = [];
+  readonly cardPlaces: CardBounds[] = [];
+
+  constructor(
+    readonly unit: number,
+    /** Minimum font size in pixels. */
+    readonly leastPx: number,
+    readonly followedJob?: number,
+    /** Draw jobs as coloured cards instead of photos. */
+    readonly isPlain = false,
+    /** Cached card marks, valid for one unit and minimum font size. A card that only moves is not redrawn. */
+    private readonly known = new Map<string, readonly Mark[]>(),
+  ) {}
+
+  get marks(): readonly Mark[] {
+    return this.#marks;
+  }
+
+  text(at: Point, texts: string | readonly string[], options: TextOptions = {}): void {
+    const { tone, hue, anchor = 'start', isStrong = false, isNumber = false } = options;
+    const { widthPx = Number.POSITIVE_INFINITY } = options;
+    const px = this.fontSize(options.px);
+    const candidates = typeof texts === 'string' ? [texts] : texts;
+    const text = isNumber
+      ? candidates.find((one) => estimateNumberWidth(one, px) <= widthPx)
+      : fitText(candidates, widthPx, px, isStrong);
+    if (text === undefined || text === '') return;
+    const attributes = {
+      className: isNumber ? 'number' : 'words',
+      x: round1(at.x),
+      y: round1(at.y + px * 0.36),
+      fontSize: round1(px),
+      fontWeight: isStrong ? 650 : isNumber ? 500 : 450,
+      textAnchor: anchor,
+      fill:
+        options.ink ??
+        (hue === undefined ? (tone === undefined ? 'var(--ink)' : getTextColour(tone)) : getStrokeColour(hue)),
+    };
+    this.#marks.push({ tag: 'text', attributes, text });
+  }
+
+  /** The actual font size: scaled down on phones, but never below the minimum. */
+  fontSize(px = 0): number {
+    return Math.max(this.leastPx, px * Math.min(1, this.leastPx / (MIN_FONT_PX.x * this.unit)));
+  }
+
+  measureText(text: string, px: number, isStrong = false): number {
+    return estimateTextWidth(text, this.fontSize(px), isStrong);
+  }
+
+  box({ x, y, width, height }: Box, style: Style, corner = 8): void {
+    const attributes = {
+      x: round1(x),
+      y: round1(y),
+      width: round1(width),
+      height: round1(height),
+      rx: round1(corner * this.unit),
+      ...style,
+    };
+    this.#marks.push({ tag: 'rect', attributes });
+  }
+
+  path(d: string, style: Style): void {
+    this.#marks.push({ tag: 'path', attributes: { d, ...style } });
+  }
+
+  circle({ x, y }: Point, radius: number, style: Style): void {
+    this.#marks.push({ tag: 'circle', attributes: { cx: round1(x), cy: round1(y), r: round1(radius), ...style } });
+  }
+
+  /** Groups the marks added by `draw`, so that they transform together. `name` is the key; duplicates get a suffix. */
+  group(name: string, attributes: Style, draw: () => void): void {
+    this.#groupOf(name, attributes, this.#drawnBy(draw));
+  }
+
+  #drawnBy(draw: () => void): readonly Mark[] {
+    const outside = this.#marks;
+    this.#marks = [];
+    draw();
+    const marks = this.#marks;
+    this.#marks = outside;
+    return marks;
+  }
+
+  #groupOf(name: string, attributes: Style, marks: readonly Mark[]): void {
+    let key = name;
+    while (this.#marks.some((mark) => mark.key === key)) key += ' again';
+    this.#marks.push({ tag: 'g', key, attributes, marks });
+  }
+
+  /** Adds a border that fills or drains over time, clockwise from the top centre. */
+  gauge(box: Box, corner: number, span: GaugeSpan, look: Pick<Gauge, 'widthPx' | 'colour' | 'shows'>): void {
+    const radius = Math.min(corner, box.width / 2, box.height / 2);
+    const lengthPx = 2 * (box.width + box.height) - (8 - 2 * Math.PI) * radius;
+    const { startMicros, endMicros, frozenMicros } = span;
+    const frozen = frozenMicros === undefined ? undefined : { frozenMicros };
+    this.gauges.push({
+      d: roundedRectPath(box, radius),
+      lengthPx: round1(lengthPx),
+      startMicros,
+      endMicros,
+      ...frozen,
+      ...look,
+    });
+  }
+
+  /** Draws a job's card centred on a point. */
+  card(job: JobAppearance, at: Point, { isGhost = job.isComing === true, scale = 1 } = {}): void {
+    const u = this.unit * scale;
+    const box = centredBox({ x: 0, y: 0 }, CARD.width * (job.width ?? 1) * u, CARD.height * u);
+    this.cardPlaces.push({ jobId: job.id, box: centredBox(at, box.width, box.height) });
+    if (job.hidden !== undefined) {
+      const edge = centredBox(at, box.width + 3 * this.unit, box.height + 3 * this.unit);
+      this.gauge(edge, 6 * u, job.hidden, { widthPx: 3 * this.unit, colour: 'var(--state-delayed)', shows: 'left' });
+    }
+    const { id, isPoison, isForNobody, deliveries, width } = job;
+    const cacheKey = `${id} ${isPoison} ${isForNobody} ${deliveries} ${width} ${isGhost} ${scale} ${id === this.followedJob} ${this.isPlain}`;
+    let marks = this.known.get(cacheKey);
+    if (marks === undefined) {
+      if (this.known.size >= MAX_CACHED_CARDS) this.known.clear();
+      marks = this.#drawnBy(() => this.#face(job, box, u, isGhost));
+      this.known.set(cacheKey, marks);
+    }
+    this.#groupOf(`job ${id}`, { className: 'card', transform: `translate(${round1(at.x)} ${round1(at.y)})` }, marks);
+  }
+
+  /** Draws a card's contents, centred on the origin. */
+  #face(job: JobAppearance, box: Box, u: number, isGhost: boolean): void {
+    const hue = getItemHue(job.id);
+    const edge = job.isPoison
+      ? 'var(--state-failed)'
+      : isGhost || job.isForNobody
+        ? 'var(--line-strong)'
+        : themedColour('0.5 0.07', '0.66 0.08', hue);
+    const style = {
+      fill: isGhost ? 'var(--surface)' : job.isForNobody ? 'var(--state-waiting-fill)' : getFillColour(hue),
+      stroke: edge,
+      strokeWidth: round1((job.isPoison ? 2.5 : 1.5) * this.unit),
+      ...(isGhost && { strokeDasharray: '4 3' }),
+    };
+    if (job.id === this.followedJob) {
+      const halo = { fill: 'none', stroke: 'var(--accent)', strokeWidth: round1(3 * this.unit) };
+      this.box(centredBox({ x: 0, y: 0 }, box.width + 8 * u, box.height + 8 * u), halo, 8);
+    }
+    const isRedelivered = (job.deliveries ?? 1) > 1;
+    if (isGhost || job.isForNobody) {
+      if (isRedelivered) this.box({ ...box, x: box.x + 4 * u, y: box.y - 4 * u }, style, 5);
+      this.box(box, style, 5);
+      this.text({ x: 0, y: 0 }, String(job.id), { px: 19 * u, anchor: 'middle', isNumber: true, tone: 'soft' });
+    } else {
+      if (isRedelivered) drawPhotoCard(job, { x: 5 * u, y: -5 * u }, this, { unit: u, edge: style });
+      drawPhotoCard(job, { x: 0, y: 0 }, this, { unit: u, edge: style, number: {} });
+    }
+    if (job.isPoison) this.cross({ x: box.x + box.width - u, y: box.y + u }, 5, true);
+  }
+
+  /** Draws a failure cross. Use `isOnDot` when it overlaps something else. */
+  cross({ x, y }: Point, half: number, isOnDot = false): void {
+    const h = half * this.unit * (isOnDot ? 0.62 : 1);
+    if (isOnDot) this.circle({ x, y }, half * this.unit * 1.35, { fill: 'var(--state-failed)' });
+    this.path(
+      `M${round1(x - h)} ${round1(y - h)}l${round1(2 * h)} ${round1(2 * h)}m0 ${round1(-2 * h)}l${round1(-2 * h)} ${round1(2 * h)}`,
+      {
+        fill: 'none',
+        stroke: isOnDot ? 'var(--surface)' : 'var(--state-failed)',
+        strokeWidth: round1((isOnDot ? 1.8 : 2.6) * this.unit),
+        strokeLinecap: 'round',
+      },
+    );
+  }
+
+  /**
+   * Draws as many cards as fit in a box, in rows, and counts the overflow: "+12". `fromRight` puts the first card at
+   * the right, as in a queue. `count` is the total, if it exceeds `jobs.length`.
+   */
+  cards(
+    jobs: readonly JobAppearance[],
+    box: Box,
+    { fromRight = false, gap = 8, count = jobs.length, scale = 1 } = {},
+  ): void {
+    const u = this.unit * scale;
+    const [stepX, stepY] = [(CARD.width + gap) * u, (CARD.height + gap) * u];
+    const columns = Math.max(1, Math.floor((box.width + gap * u) / stepX));
+    const rows = Math.max(1, Math.floor((box.height + gap * u) / stepY));
+    if (jobs.some(({ width = 1 }) => width !== 1)) return this.#rowOfCards(jobs, box, { fromRight, gap, count, scale });
+    const slots = columns * rows;
+    const shown = count <= slots ? count : slots - 1;
+    const at = (i: number): Point => {
+      const x = (CARD.width / 2) * u + (i % columns) * stepX;
+      return {
+        x: fromRight ? box.x + box.width - x : box.x + x,
+        y: box.y + (CARD.height / 2) * u + Math.floor(i / columns) * stepY,
+      };
+    };
+    for (const [i, job] of jobs.slice(0, shown).entries()) this.card(job, at(i), { scale });
+    if (count > shown)
+      this.text(at(shown), `+${count - shown}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
+  }
+
+  /** Draws cards of varying widths in a single row. */
+  #rowOfCards(
+    jobs: readonly JobAppearance[],
+    box: Box,
+    {
+      fromRight,
+      gap,
+      count,
+      scale,
+    }: { readonly fromRight: boolean; readonly gap: number; readonly count: number; readonly scale: number },
+  ): void {
+    const u = this.unit * scale;
+    const y = box.y + (CARD.height / 2) * u;
+    let usedWidth = 0;
+    for (const [i, job] of jobs.entries()) {
+      const width = CARD.width * (job.width ?? 1) * u;
+      const at = (wide: number) => ({
+        x: fromRight ? box.x + box.width - usedWidth - wide / 2 : box.x + usedWidth + wide / 2,
+        y,
+      });
+      // Every card but the last must leave space for the overflow count.
+      if (usedWidth + width + (i + 1 < count ? (CARD.width + gap) * u : 0) > box.width + 0.5) {
+        this.text(at(CARD.width * u), `+${count - i}`, { px: 16 * u, anchor: 'middle', isStrong: true, tone: 'soft' });
+        return;
+      }
+      this.card(job, at(width), { scale });
+      usedWidth += width + gap * u;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import type { Painter, Style, Tone } from './painter.ts';
+import type { Point } from './parts/box.ts';
+import { getItemHue, themedColour } from './parts/hue.ts';
+import { getPhotoLayers, PHOTO, type PhotoTone } from './parts/photo.ts';
+import type { JobAppearance } from './scene.ts';
+
+const PAPER = 'light-dark(#fff, #1d232d)';
+
+/** OKLCH lightness and chroma of each tone, in the light and dark themes. The subject is always darker than the sky. */
+const TONES: { readonly [tone in PhotoTone | 'sky']: readonly [day: string, night: string] } = {
+  sky: ['0.86 0.085', '0.56 0.1'],
+  mid: ['0.72 0.11', '0.42 0.09'],
+  dark: ['0.42 0.11', '0.24 0.06'],
+  light: ['0.985 0.02', '0.93 0.045'],
+};
+
+/** The paper's size and border, in layout units. */
+const [WIDTH, HEIGHT, EDGE] = [50, 34, 2.5];
+
+type PhotoCardOptions = {
+  /** The size of a unit in pixels. */
+  readonly unit: number;
+  /** The paper's outline. */
+  readonly edge: Style;
+  /** Omit for the lower photo of a stack, whose number is hidden. */
+  readonly number?: { readonly tone?: Tone };
+};
+
+/** Draws a job as a printed photo of its file name's subject, with the job number at the bottom left. */
+export function drawPhotoCard(
+  job: JobAppearance,
+  { x, y }: Point,
+  pen: Painter,
+  { unit, edge, number }: PhotoCardOptions,
+): void {
+  const hue = getItemHue(job.id);
+  const fill = (tone: keyof typeof TONES) => themedColour(...TONES[tone], hue);
+  const width = WIDTH * (job.width ?? 1);
+  const text = String(job.id);
+  const px = (text.length > 2 ? 14 : 16) * unit;
+  const digits = pen.fontSize(px);
+  const drawSubject = (): void => {
+    if (pen.isPlain) return;
+    for (const [tone, d] of getPhotoLayers(job.id)) pen.path(d, { fill: fill(tone) });
+  };
+  pen.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
+    const strokeWidth = Number(edge.strokeWidth) / unit;
+    pen.box(
+      { x: -width / 2, y: -HEIGHT / 2, width, height: HEIGHT },
+      { ...edge, fill: PAPER, strokeWidth },
+      4 / pen.unit,
+    );
+    const sky = { x: EDGE - width / 2, y: PHOTO.top, width: width - 2 * EDGE, height: PHOTO.height };
+    pen.box(sky, { fill: fill('sky') }, 0);
+    // A larger job is a panorama that repeats its subject.
+    const maxOffset = (width - WIDTH) / 2;
+    if (maxOffset === 0) drawSubject();
+    else
+      for (let offset = maxOffset; offset >= -maxOffset - 0.1; offset -= WIDTH)
+        pen.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
+    if (number === undefined) return;
+    const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
+    const top = Math.round((HEIGHT / 2 - 1 - tabHeight) * 10) / 10;
+    const d = `M${2 - width / 2} ${top}h${Math.round(tabWidth * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
+    pen.path(d, { fill: PAPER });
+  });
+  if (number === undefined) return;
+  const at = { x: x - (width / 2 - 3.2) * unit, y: y + 15 * unit - digits * 0.37 };
+  pen.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
+}

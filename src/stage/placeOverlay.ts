@@ -1,0 +1,45 @@
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Size, union } from './parts/box.ts';
+import type { Scene } from './scene.ts';
+
+/** Clearance between the overlay and its neighbours, in layout units. */
+const GAP = 4;
+
+/**
+ * Finds a position within `free` for an overlay that hides no node and cuts no text. It uses the first size that fits,
+ * as close to the top right as possible. Records may be covered, but only completely: the overlay grows to contain
+ * them. Returns undefined if there is no such position.
+ */
+export function placeOverlay(
+  { nodes, furniture, islands, unit }: Pick<Scene, 'nodes' | 'furniture' | 'islands' | 'unit'>,
+  free: Box,
+  sizes: readonly Size[],
+): Box | undefined {
+  const gap = GAP * unit;
+  const all = [...nodes, ...furniture];
+  // Include their outlines.
+  const records = all.filter(({ isRecord }) => isRecord).map(({ box }) => inflate(box, unit));
+  const others = [...all.filter(({ isRecord }) => !isRecord).map(({ box }) => box), ...islands];
+  const corner = { x: free.x + free.width, y: free.y };
+  const edges = [...records, ...others.map((box) => inflate(box, gap))];
+  for (const { width, height } of sizes) {
+    const xs = [corner.x - width, free.x, ...edges.flatMap((box) => [box.x - width, box.x, box.x + box.width])];
+    const ys = [free.y, free.y + free.height - height, ...edges.flatMap((box) => [box.y - height, box.y + box.height])];
+    const candidates = xs.flatMap((x) =>
+      ys.flatMap((y) => {
+        const minimal = { x, y, width, height };
+        const box = records.filter((record) => overlap(record, minimal)).reduce(union, minimal);
+        const isClear =
+          contains(free, box) &&
+          !others.some((other) => overlap(other, box, 2 * unit)) &&
+          records.every((record) => !overlap(record, box) || contains(box, record));
+        return isClear ? [box] : [];
+      }),
+    );
+    const distanceToCorner = (box: Box) => distance(corner, { x: box.x + box.width, y: box.y });
+    if (candidates.length > 0)
+      return candidates.reduce((best, box) => (distanceToCorner(box) < distanceToCorner(best) ? box : best));
+  }
+  return undefined;
+}
+
+const inflate = (box: Box, by: number): Box => centredBox(getCentre(box), box.width + 2 * by, box.height + 2 * by);

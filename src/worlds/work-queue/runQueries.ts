@@ -1,0 +1,60 @@
+import { BROKER } from '../../jobs/addresses.ts';
+import type { ImageWorkItem } from '../../jobs/workItem.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
+import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../kernel/types.ts';
+import type { RunHistory } from '../../telling/runHistory.ts';
+import { emptyQueue } from './protocol/broker.ts';
+import type { BrokerDisk, ImageWorker, QueueMessage } from './protocol/index.ts';
+import type { WorkQueue } from './types.ts';
+
+/* Queries for the "Why?" explanations, over trace entries and the final process states. */
+
+/** A trace entry about one job. */
+export type JobEntry = Extract<TraceEntry<WorkQueue>, { data: { itemId: number } }>;
+
+export type WorkerProcess = ProcessOf<WorkQueue, 'worker'>;
+
+export const getItemId = ({ data }: JobEntry): number => data.itemId;
+export const isAboutItem = (itemId: number) => (entry: JobEntry) => getItemId(entry) === itemId;
+
+/** The queue, from the broker's disk while it is crashed. */
+export const getQueue = ({ run }: RunHistory<WorkQueue>): BrokerDisk =>
+  getDataOrDisk(getProcess(run.end, BROKER)) ?? emptyQueue();
+
+export const getWorkers = ({ run }: RunHistory<WorkQueue>): readonly WorkerProcess[] => getProcesses(run.end, 'worker');
+
+/** The delivery that a worker works on; undefined if it has none, or is down. */
+export function getHeldJob(worker: WorkerProcess | undefined): ImageWorker['holding'] {
+  if (worker === undefined || worker.status === 'crashed' || !worker.state.startsWith('working')) return undefined;
+  return worker.data?.holding;
+}
+
+/** The jobs that can be delivered, the next one first. */
+export const getReadyMessages = (queue: BrokerDisk): readonly QueueMessage[] =>
+  [...queue.line].map((messageId) => queue.messages.get(messageId)!);
+
+export const getFifoGroup = ({ item }: QueueMessage, { run }: RunHistory<WorkQueue>): number | undefined => {
+  const groups = run.end.parameters.fifoGroups;
+  return groups === 0 ? undefined : item.id % groups;
+};
+
+/** The hidden job of the same FIFO group that blocks this one. */
+export function findBlocker(message: QueueMessage, run: RunHistory<WorkQueue>): QueueMessage | undefined {
+  const group = getFifoGroup(message, run);
+  if (group === undefined) return undefined;
+  return [...getQueue(run).messages.values()]
+    .filter((other) => other.state !== 'ready' && getFifoGroup(other, run) === group)
+    .sort((one, other) => one.messageId - other.messageId)[0];
+}
+
+/** The start of a worker's current attempt. */
+export const findAttemptStart = (
+  worker: Address,
+  itemId: number,
+  run: RunHistory<WorkQueue>,
+): EntryOf<WorkQueue, 'workStarted'> | undefined =>
+  run.last('workStarted', (one) => one.address === worker && getItemId(one) === itemId);
+
+/** Whether its file is broken, and the workers can't handle that. */
+export const isBroken = ({ poison }: ImageWorkItem, { run }: RunHistory<WorkQueue>): boolean =>
+  poison && !run.end.parameters.poisonMended;

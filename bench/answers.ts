@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import process from 'node:process';
-import { runScenario } from '../src/lab/run.ts';
+import { runScenario } from '../src/analysis/run.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 /*

@@ -1,10 +1,10 @@
 import process from 'node:process';
-import { createSimulation, secondsToMicros } from '../src/kernel/index.ts';
-import { draw } from '../src/kernel/random.ts';
-import type { Fold, Parameters, ScriptEntry } from '../src/kernel/types.ts';
-import { createWorkerHandler } from '../src/lab/worker.ts';
+import { createWorkerHandler } from '../src/analysis/worker.ts';
 import { History } from '../src/playback/history.ts';
-import { getDefaultParameters } from '../src/scenarios/parameters.ts';
+import { createSimulation, secondsToMicros } from '../src/simulation/kernel/index.ts';
+import { draw } from '../src/simulation/kernel/random.ts';
+import type { Fold, Parameters, ScriptEntry } from '../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 /*

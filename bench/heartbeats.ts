@@ -1,5 +1,5 @@
-import { createSimulation, type KernelWorld, type Process, secondsToMicros } from '../src/kernel/index.ts';
-import type { Effect, Env, Fold } from '../src/kernel/types.ts';
+import { createSimulation, type KernelWorld, type Process, secondsToMicros } from '../src/simulation/kernel/index.ts';
+import type { Effect, Env, Fold } from '../src/simulation/kernel/types.ts';
 
 /*
  * Five servers as Raft has them in quiet times: a leader's heartbeats every 50 ms, an answer to each, and an election

@@ -1,6 +1,6 @@
-import { secondsToMicros } from '../src/kernel/index.ts';
-import { draw } from '../src/kernel/random.ts';
 import { History } from '../src/playback/history.ts';
+import { secondsToMicros } from '../src/simulation/kernel/index.ts';
+import { draw } from '../src/simulation/kernel/random.ts';
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';
 import { BUSY } from './kernel.ts';
 

@@ -1,6 +1,6 @@
-import { createSimulation, secondsToMicros } from '../src/kernel/index.ts';
-import type { Fold } from '../src/kernel/types.ts';
-import { getDefaultParameters } from '../src/scenarios/parameters.ts';
+import { createSimulation, secondsToMicros } from '../src/simulation/kernel/index.ts';
+import type { Fold } from '../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
 import { world as leaderElection } from '../src/worlds/leader-election/index.ts';
 import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.ts';
 import { world as workQueue } from '../src/worlds/work-queue/index.ts';

@@ -8,9 +8,9 @@ import {
   type ProcessEvent,
   type ScriptEntry,
   secondsToMicros,
-} from '../src/kernel/index.ts';
-import type { MachineProcess } from '../src/machines/machineProcess.ts';
-import { getDefaultParameters } from '../src/scenarios/parameters.ts';
+} from '../src/simulation/kernel/index.ts';
+import type { MachineProcess } from '../src/simulation/machines/machineProcess.ts';
+import { getDefaultParameters } from '../src/simulation/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../src/worlds/replicated-queue/index.ts';
 import { xstateProcess } from '../tests/support/xstateProcess.ts';
 

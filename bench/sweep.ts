@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
+import { runSweep } from '../src/analysis/pool.ts';
+import { planSweep } from '../src/analysis/sweep.ts';
 import { createNodeWorker, nodeWorkers } from '../src/cli/nodeWorkers.ts';
-import { runSweep } from '../src/lab/pool.ts';
-import { planSweep } from '../src/lab/sweep.ts';
-import type { Scenario } from '../src/scenarios/types.ts';
+import type { Scenario } from '../src/simulation/scenarios/types.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
 const ROUNDS = 3;

@@ -1,16 +1,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { msToMicros } from '../src/kernel/time.ts';
-import { gaugeAt } from '../src/panels/Stage/gauge.ts';
-import { stillOf } from '../src/panels/Stage/still.ts';
+import { gaugeAt } from '../src/features/panels/Stage/gauge.ts';
+import { stillOf } from '../src/features/panels/Stage/still.ts';
 import { createSession } from '../src/playback/session.ts';
 import type { Frame } from '../src/playback/types.ts';
-import type { Scenario } from '../src/scenarios/types.ts';
-import type { SceneLayout } from '../src/stage/buildScene.ts';
-import { MIN_FONT_PX, Painter } from '../src/stage/painter.ts';
-import type { Size } from '../src/stage/parts/box.ts';
-import type { Mark } from '../src/stage/scene.ts';
-import type { SceneContext, Shape, ShapeSize } from '../src/stage/sceneDescription.ts';
+import type { SceneLayout } from '../src/scene/buildScene.ts';
+import { MIN_FONT_PX, Painter } from '../src/scene/painter.ts';
+import type { Size } from '../src/scene/parts/box.ts';
+import type { Mark } from '../src/scene/scene.ts';
+import type { SceneContext, Shape, ShapeSize } from '../src/scene/sceneDescription.ts';
+import { msToMicros } from '../src/simulation/kernel/time.ts';
+import type { Scenario } from '../src/simulation/scenarios/types.ts';
 import { stageLoaders } from '../src/worlds/parts.ts';
 import { catalogue } from '../src/worlds/released.ts';
 
@@ -111,7 +111,7 @@ async function scenarios(selected: readonly Scenario[]) {
 }
 
 function figures() {
-  const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../src/stage/figures/*.ts', {
+  const files = import.meta.glob<{ readonly [name: string]: Shape<unknown> }>('../src/scene/shapes/*.ts', {
     eager: true,
   });
   return Object.values(files).flatMap((file) =>

@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib';
  * gives them. Workers have no import map, so there all that is loaded stands in the code as `data:`.
  */
 
-/** Beside the page on its host: the share dialog offers it (`workshop/share/SaveForOffline.tsx`). */
+/** Beside the page on its host: the share dialog offers it (`features/share/SaveForOffline.tsx`). */
 export const ONE_FILE = 'lockstep.html';
 
 /** Fonts for other writings than ours are left out: the device has its own. */

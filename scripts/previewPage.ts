@@ -1,9 +1,9 @@
 import '@fontsource-variable/inter';
 import '@fontsource-variable/jetbrains-mono';
 import '../src/ui/tokens.css';
-import { msToMicros } from '../src/kernel/time.ts';
-import { createFilm } from '../src/panels/Stage/film.ts';
-import type { Size } from '../src/stage/parts/box.ts';
+import { createFilm } from '../src/features/panels/Stage/film.ts';
+import type { Size } from '../src/scene/parts/box.ts';
+import { msToMicros } from '../src/simulation/kernel/time.ts';
 import { catalogue } from '../src/worlds/released.ts';
 import type { Preview } from './previews.ts';
 

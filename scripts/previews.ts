@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { msToMicros } from '../src/kernel/time.ts';
-import { narrate } from '../src/lab/narrate.ts';
+import { narrate } from '../src/analysis/narrate.ts';
 import { createSession } from '../src/playback/session.ts';
-import type { Scenario, World } from '../src/scenarios/types.ts';
-import { isShown } from '../src/workshop/onStage/isShown.ts';
+import { msToMicros } from '../src/simulation/kernel/time.ts';
+import type { Scenario, World } from '../src/simulation/scenarios/types.ts';
+import { isShown } from '../src/state/isShown.ts';
 import { catalogue } from '../src/worlds/released.ts';
 import { isListed } from '../src/worlds/worldIndex.ts';
 
@@ -129,7 +129,7 @@ function tagsOf({ title, text, url, picture, alt }: Tags): string {
 
 /**
  * The site's own page, with a picture for whoever shares it, and with the mark by which the page knows that scenarios have
- * pages of their own (`workshop/share/scenarioPage.ts`).
+ * pages of their own (`features/share/scenarioPage.ts`).
  */
 export function withPreviews(indexHtml: string, siteUrl: string): string {
   const [, text = ''] = /name="description" content="([^"]*)"/.exec(indexHtml) ?? [];

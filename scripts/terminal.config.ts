@@ -30,7 +30,7 @@ export default defineConfig({
     rolldownOptions: {
       input: {
         lockstep: 'scripts/lockstep.mjs',
-        nodeWorker: 'src/lab/nodeWorker.ts',
+        nodeWorker: 'src/analysis/nodeWorker.ts',
         programThread: 'scripts/programThread.mjs',
       },
       // A terminal needs the lessons' names, not their words.

@@ -23,7 +23,7 @@ test('names the same versions of .NET in the docs and on the page', () => {
       .match(/\.NET\s+\d+(?: or \d+)?/)?.[0]
       .replace(/\s+/, ' ');
   expect(named('docs/csharp/README.md')).toBeDefined();
-  expect(named('src/workshop/pages/CSharpPage.tsx')).toBe(named('docs/csharp/README.md'));
+  expect(named('src/app/pages/CSharpPage.tsx')).toBe(named('docs/csharp/README.md'));
 });
 
 /** The major versions of December 2026. */

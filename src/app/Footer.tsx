@@ -1,5 +1,5 @@
+import { getRepositoryLinks } from '../state/repository.ts';
 import { Button, StatusLine } from '../ui/index.ts';
-import { getRepositoryLinks } from '../workshop/repository.ts';
 import styles from './Footer.module.css';
 import { usePreloadStatus } from './preload.ts';
 

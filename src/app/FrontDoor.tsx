@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { starting } from '../state/starting.ts';
 import { Button, ChevronRightIcon, LinkButton, lazyComponent, PlayIcon, QrIcon } from '../ui/index.ts';
-import { starting } from '../workshop/starting.ts';
 import { workshops } from '../worlds/workshops.prepared.ts';
 import styles from './FrontDoor.module.css';
 import { MiniStage } from './MiniStage.tsx';
@@ -11,7 +11,7 @@ import { StartQr } from './StartQr.tsx';
 
 const AllScenarios = lazyComponent('the list of scenarios', () => import('./AllScenarios.tsx'));
 
-const YourLessons = lazyComponent('your lessons', () => import('../workshop/lesson/own/YourLessons.tsx'), {
+const YourLessons = lazyComponent('your lessons', () => import('../features/authoring/lessons/YourLessons.tsx'), {
   silent: true,
 });
 

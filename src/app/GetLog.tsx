@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { logSources } from '../records/logSources.ts';
+import { logSources } from '../log-parser/logSources.ts';
 import { Button, Dialog, Select, StatusLine } from '../ui/index.ts';
 import styles from './GetLog.module.css';
 

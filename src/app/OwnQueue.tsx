@@ -4,7 +4,7 @@ import { GetLog } from './GetLog.tsx';
 
 const OwnLog = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
   'what reads a log',
-  () => import('../workshop/log/OwnLog.tsx'),
+  () => import('./OwnLog.tsx'),
 );
 
 /** The door for whoever runs a queue at work: its log plays on the stage. It can also be dropped anywhere on the page. */

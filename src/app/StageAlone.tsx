@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
-import { StageRoom } from '../workshop/embed/StageRoom.tsx';
-import Playground from '../workshop/Playground.tsx';
+import { StageRoom } from './embed/StageRoom.tsx';
+import Playground from './playground/Playground.tsx';
 import styles from './StageAlone.module.css';
 import { useRoute } from './useRoute.ts';
 import { useTheme } from './useTheme.ts';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { useLiveSession } from '../state/liveSession.ts';
+import { addressForNow } from '../state/wholeAddress.ts';
 import { Button, Dialog, LinkIcon, StatusLine } from '../ui/index.ts';
 import { QrCode } from '../ui/QrCode.tsx';
-import { useLiveSession } from '../workshop/liveSession.ts';
-import { addressForNow } from '../workshop/wholeAddress.ts';
 import styles from './StartQr.module.css';
 
 /** The address of the start page as a QR code, for everyone in the room. */

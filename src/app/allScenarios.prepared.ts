@@ -1,5 +1,5 @@
-import { concepts } from '../lessons/reference/concepts.ts';
-import type { Scenario } from '../scenarios/types.ts';
+import { concepts } from '../curriculum/reference/concepts.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { library } from '../worlds/released.ts';
 import { isListed, worldIndex } from '../worlds/worldIndex.ts';
 

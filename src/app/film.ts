@@ -1,4 +1,4 @@
-import type { Gauge, Mark } from '../stage/scene.ts';
+import type { Gauge, Mark } from '../scene/scene.ts';
 
 /** A short scene of a run as plain data: what changes at an event stands in shots, and what moves between them beside it. */
 export type Film = {

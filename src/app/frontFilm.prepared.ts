@@ -1,8 +1,8 @@
-import { marksOf } from '../panels/Stage/faces.ts';
+import { marksOf } from '../features/panels/Stage/faces.ts';
 import { createSession } from '../playback/session.ts';
-import { buildScene, layoutScene, type SceneOptions } from '../stage/buildScene.ts';
-import { Painter, round1 } from '../stage/painter.ts';
-import type { Gauge, Mark, Sprite } from '../stage/scene.ts';
+import { buildScene, layoutScene, type SceneOptions } from '../scene/buildScene.ts';
+import { Painter, round1 } from '../scene/painter.ts';
+import type { Gauge, Mark, Sprite } from '../scene/scene.ts';
 import { catalogue } from '../worlds/work-queue/catalogue.ts';
 import { stage } from '../worlds/work-queue/stage.ts';
 import type { Film, MarkId, StoredMark } from './film.ts';

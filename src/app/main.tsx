@@ -25,7 +25,7 @@ else {
   const hash: string = location.hash || (history.state?.secret ?? '');
   const isSecret = /^#(lead|notes)=/.test(hash);
   if (isSecret) history.replaceState({ secret: hash }, '', location.pathname);
-  import('../workshop/live/join.tsx')
+  import('../features/live/join.tsx')
     .then(({ join }) => {
       if (isSecret) history.replaceState(null, '');
       return join(live, hash, <App />);

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { entryHere } from '../workshop/entries.ts';
+import { entryHere } from '../state/entries.ts';
 import { parseRoute, type Route } from './route.ts';
 
 let entry = '';

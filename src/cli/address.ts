@@ -1,8 +1,8 @@
-import { normaliseLink } from '../scenarios/normaliseLink.ts';
-import type { Checked } from '../scenarios/types.ts';
-import { accept, refuse } from '../scenarios/validation.ts';
-import { lessonOf, lessonProblemOf } from '../workshop/lessonOf.ts';
-import { linkTextOf } from '../workshop/queryLink.ts';
+import { normaliseLink } from '../simulation/scenarios/normaliseLink.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
+import { lessonOf, lessonProblemOf } from '../state/lessonOf.ts';
+import { linkTextOf } from '../state/queryLink.ts';
 
 /** The page of a library scenario that shows a preview (`scripts/previews.ts`). */
 const PREVIEW = /\/s\/([\w-]+)\/?(?:index\.html)?(?:\?[^#]*)?(?:#([^/].*)?)?$/;

@@ -1,9 +1,9 @@
-import { msToMicros } from '../kernel/time.ts';
-import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../lab/run.ts';
-import type { MetricValue } from '../measures/metric.ts';
-import { getSideScenario, SIDES } from '../scenarios/compare.ts';
-import type { Checked, Scenario, World } from '../scenarios/types.ts';
-import { accept, refuse } from '../scenarios/validation.ts';
+import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../analysis/run.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { MetricValue } from '../simulation/metrics/metric.ts';
+import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
+import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, type Context, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 

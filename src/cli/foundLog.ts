@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { readLog } from '../records/index.ts';
-import { isLog, MAX_LOG_BYTES } from '../records/isLog.ts';
-import { summarizeLog } from '../records/summary.ts';
+import { readLog } from '../log-parser/index.ts';
+import { isLog, MAX_LOG_BYTES } from '../log-parser/isLog.ts';
+import { summarizeLog } from '../log-parser/summary.ts';
 
 /** A file in a folder of logs, and one sentence about it. */
 export type FoundLog = {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RuleCodeError } from '../exercises/ruleCodeError.ts';
-import type { Json } from '../kernel/types.ts';
-import { decodeText } from '../scenarios/encoding.ts';
+import { RuleCodeError } from '../grader/ruleCodeError.ts';
+import type { Json } from '../simulation/kernel/types.ts';
+import { decodeText } from '../simulation/scenarios/encoding.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
 /** The rule in a learner's own TypeScript file, which runs in the sandbox. `decideAgain` remembers nothing of what `decide` was asked. */
@@ -19,7 +19,7 @@ export async function openFile(
   engineUrl: URL,
   onPrint: (line: string) => void,
 ): Promise<LearnerFile> {
-  const { loadEngine, compileRule } = await import('../exercises/sandbox/sandbox.ts');
+  const { loadEngine, compileRule } = await import('../grader/sandbox/sandbox.ts');
   const text = decodeText(readFileSync(path), 'it');
   if (!text.ok) throw new RuleCodeError(text.problem.sentence);
   const code = text.value;

@@ -1,7 +1,7 @@
-import { linkClass, writeLink } from '../scenarios/link.ts';
-import { exportScenario } from '../scenarios/scenario.ts';
-import type { Checked } from '../scenarios/types.ts';
-import { accept, describeValue, refuse } from '../scenarios/validation.ts';
+import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
+import { exportScenario } from '../simulation/scenarios/scenario.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 

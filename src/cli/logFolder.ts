@@ -1,6 +1,6 @@
 import { closeSync, type Dirent, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasLogExtension } from '../records/isLog.ts';
+import { hasLogExtension } from '../log-parser/isLog.ts';
 
 /** A program may pause while it writes. After this time without a change, its file counts as written. */
 export const QUIET_MS = 3_000;

@@ -1,5 +1,5 @@
-import { logSources } from '../records/logSources.ts';
-import { accept, describeValue, oneOf, refuse } from '../scenarios/validation.ts';
+import { logSources } from '../log-parser/logSources.ts';
+import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 

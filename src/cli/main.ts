@@ -1,10 +1,10 @@
 import process from 'node:process';
 import type { Readable } from 'node:stream';
-import type { AnalysisWorker } from '../lab/pool.ts';
-import type { Catalogue } from '../scenarios/catalogue.ts';
-import type { UnansweredQuestionError } from '../scenarios/recordedRule.ts';
-import type { Checked } from '../scenarios/types.ts';
-import { describeValue, didYouMean, oneOf, refuse } from '../scenarios/validation.ts';
+import type { AnalysisWorker } from '../analysis/pool.ts';
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import type { UnansweredQuestionError } from '../simulation/scenarios/recordedRule.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
 import { catalogue as released } from '../worlds/released.ts';
 import { compareCommand } from './compareCommand.ts';
 import { type Command, type Context, RULE_IS_OPEN, type RuleHost } from './context.ts';
@@ -26,7 +26,7 @@ import { worldsCommand } from './worldsCommand.ts';
 
 /** What the command line stands on; all but the worker's address falls back to this process's own. */
 export type Surroundings = {
-  /** The bundled `lab/nodeWorker.ts`. */
+  /** The bundled `analysis/nodeWorker.ts`. */
   readonly workerUrl?: URL;
   readonly createWorker?: () => AnalysisWorker;
   readonly ruleHost?: RuleHost;

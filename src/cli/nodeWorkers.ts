@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
-import { createLocalWorker } from '../lab/localWorker.ts';
-import type { AnalysisWorker } from '../lab/pool.ts';
-import type { AnalysisResponse } from '../lab/worker.ts';
+import { createLocalWorker } from '../analysis/localWorker.ts';
+import type { AnalysisWorker } from '../analysis/pool.ts';
+import type { AnalysisResponse } from '../analysis/worker.ts';
 import { worldOf } from '../worlds/index.ts';
 
 /**

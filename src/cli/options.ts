@@ -1,5 +1,5 @@
-import type { Checked } from '../scenarios/types.ts';
-import { accept, describeValue, didYouMean, oneOf, refuse } from '../scenarios/validation.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
 
 /** `flag`: stands alone · `value`: one value follows · `pairs`: one or more `name=value` follow. */
 type OptionKind = 'flag' | 'value' | 'pairs';

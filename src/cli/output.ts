@@ -1,9 +1,9 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
-import { microsToMs, msToMicros } from '../kernel/time.ts';
-import type { TraceEntry } from '../kernel/types.ts';
-import { HOUR_MS } from '../scenarios/commands.ts';
-import type { SideName } from '../scenarios/types.ts';
-import { formatTime } from '../words/format.ts';
+import { formatTime } from '../format/format.ts';
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { TraceEntry } from '../simulation/kernel/types.ts';
+import { HOUR_MS } from '../simulation/scenarios/commands.ts';
+import type { SideName } from '../simulation/scenarios/types.ts';
 
 /** Where lines go. `isTTY` tells a terminal from a pipe. */
 export type Sink = {

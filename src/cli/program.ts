@@ -1,6 +1,6 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { RuleCodeError } from '../exercises/ruleCodeError.ts';
-import type { Json } from '../kernel/types.ts';
+import { RuleCodeError } from '../grader/ruleCodeError.ts';
+import type { Json } from '../simulation/kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
 /** How long a program may take for an answer. Before the first one it is compiled. */

@@ -1,7 +1,7 @@
-import { isBroken, runScenario } from '../lab/run.ts';
-import { getSideScenario, SIDES } from '../scenarios/compare.ts';
-import type { Scenario, SideName } from '../scenarios/types.ts';
-import { accept, refuse } from '../scenarios/validation.ts';
+import { isBroken, runScenario } from '../analysis/run.ts';
+import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
+import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { LineFile, traceLine, write } from './output.ts';
 

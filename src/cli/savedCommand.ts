@@ -1,16 +1,16 @@
-import { createCostDescriber } from '../lab/hindsight/costs.ts';
+import { createCostDescriber } from '../analysis/hindsight/costs.ts';
 import {
   describeFix,
   describeFixPeriod,
   describeLateChange,
   describePartialFix,
-} from '../lab/hindsight/descriptions.ts';
-import { findFixes } from '../lab/hindsight/findFixes.ts';
-import { createPartialFixFinder } from '../lab/hindsight/lateChanges.ts';
-import { runScenario } from '../lab/run.ts';
-import { getSideScenario } from '../scenarios/compare.ts';
-import { accept, refuse } from '../scenarios/validation.ts';
-import { formatDuration } from '../words/format.ts';
+} from '../analysis/hindsight/descriptions.ts';
+import { findFixes } from '../analysis/hindsight/findFixes.ts';
+import { createPartialFixFinder } from '../analysis/hindsight/lateChanges.ts';
+import { runScenario } from '../analysis/run.ts';
+import { formatDuration } from '../format/format.ts';
+import { getSideScenario } from '../simulation/scenarios/compare.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, givenPromise, givenScenario, RULE_CANNOT_ANSWER, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 

@@ -1,9 +1,9 @@
-import { describeShrinkResult } from '../lab/descriptions.ts';
-import { runScenario } from '../lab/run.ts';
-import { shrink } from '../lab/shrink.ts';
-import { getSideScenario } from '../scenarios/compare.ts';
-import { exportScenario } from '../scenarios/scenario.ts';
-import { accept } from '../scenarios/validation.ts';
+import { describeShrinkResult } from '../analysis/descriptions.ts';
+import { runScenario } from '../analysis/run.ts';
+import { shrink } from '../analysis/shrink.ts';
+import { getSideScenario } from '../simulation/scenarios/compare.ts';
+import { exportScenario } from '../simulation/scenarios/scenario.ts';
+import { accept } from '../simulation/scenarios/validation.ts';
 import { type Command, givenPromise, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { readWhole } from './options.ts';
 import { write } from './output.ts';

@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
-import { runSweep } from '../lab/pool.ts';
-import { isBroken } from '../lab/run.ts';
-import { planSweep, type Variation } from '../lab/sweep.ts';
-import { MAX_SEED } from '../scenarios/scriptValidation.ts';
-import type { Checked, World } from '../scenarios/types.ts';
-import { accept, describeValue, refuse } from '../scenarios/validation.ts';
+import { runSweep } from '../analysis/pool.ts';
+import { isBroken } from '../analysis/run.ts';
+import { planSweep, type Variation } from '../analysis/sweep.ts';
+import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
+import type { Checked, World } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, type Context, givenScenario, parameterValue, SCENARIO_OPTIONS } from './context.ts';
 import { readRange, readShard } from './options.ts';
 import { showProgress, write } from './output.ts';

@@ -1,7 +1,7 @@
-import { msToMicros } from '../kernel/time.ts';
-import { explain } from '../lab/explain.ts';
-import { accept, describeValue, refuse } from '../scenarios/validation.ts';
-import { answerInWords, type Thing } from '../telling/why.ts';
+import { explain } from '../analysis/explain.ts';
+import { answerInWords, type Thing } from '../narration/why.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { readWhole } from './options.ts';
 import { write } from './output.ts';

@@ -1,7 +1,7 @@
-import { getCommands } from '../scenarios/commands.ts';
-import { ENGINE_VERSION } from '../scenarios/engine.ts';
-import type { Scenario, World } from '../scenarios/types.ts';
-import { accept, refuse } from '../scenarios/validation.ts';
+import { getCommands } from '../simulation/scenarios/commands.ts';
+import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 

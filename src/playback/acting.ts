@@ -1,10 +1,10 @@
-import { microsToMs, msToMicros } from '../kernel/time.ts';
-import type { Micros, Parameters } from '../kernel/types.ts';
-import { getMaxRunMs } from '../scenarios/commands.ts';
-import { getSideScenario, withParameter, withSeed } from '../scenarios/compare.ts';
-import { checkChange } from '../scenarios/scriptValidation.ts';
-import type { Scenario, ScenarioEntry, World } from '../scenarios/types.ts';
-import { asSentence } from '../scenarios/validation.ts';
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros, Parameters } from '../simulation/kernel/types.ts';
+import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
+import { getSideScenario, withParameter, withSeed } from '../simulation/scenarios/compare.ts';
+import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
+import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import { asSentence } from '../simulation/scenarios/validation.ts';
 import { aftermathMs, roundedUpMs } from './aftermath.ts';
 import { type Deck, RULE_MS } from './deck.ts';
 import { isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';

@@ -1,5 +1,5 @@
-import { microsToMs } from '../kernel/time.ts';
-import type { Micros, WorldView } from '../kernel/types.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
+import type { Micros, WorldView } from '../simulation/kernel/types.ts';
 
 /**
  * How long a run has to go on after an action, in milliseconds of its time, so that its result can be seen: until every timer

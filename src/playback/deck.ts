@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { msToMicros } from '../kernel/time.ts';
-import type { Micros } from '../kernel/types.ts';
-import type { Scenario, Stop } from '../scenarios/types.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
 import { type Journey, Playhead } from './playhead.ts';
 import { Recording, type RecordingOptions } from './recording.ts';
 import type { OwnedScenario } from './scripts.ts';

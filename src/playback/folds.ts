@@ -1,9 +1,9 @@
-import { msToMicros } from '../kernel/time.ts';
-import type { KernelEntryKind } from '../kernel/trace.ts';
-import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../kernel/types.ts';
-import { sortedJson } from '../scenarios/json.ts';
-import { withDisplayNames } from '../scenarios/names.ts';
-import type { ScenarioEntry, SideName } from '../scenarios/types.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { KernelEntryKind } from '../simulation/kernel/trace.ts';
+import type { Address, Command, Fold, KernelEntry, Micros, WorldTypes } from '../simulation/kernel/types.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import type { ScenarioEntry, SideName } from '../simulation/scenarios/types.ts';
 import type { Frame, SessionState } from './types.ts';
 
 /** A command as it was given. A run has more of them than its script where its settings ask for random faults. */

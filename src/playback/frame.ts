@@ -1,8 +1,8 @@
-import type { Micros, WorldView } from '../kernel/types.ts';
-import type { MetricValue, Series } from '../measures/metric.ts';
-import type { Verdict } from '../promises/checker.ts';
-import { withDisplayNames } from '../scenarios/names.ts';
-import type { World } from '../scenarios/types.ts';
+import type { Verdict } from '../simulation/invariants/checker.ts';
+import type { Micros, WorldView } from '../simulation/kernel/types.ts';
+import type { MetricValue, Series } from '../simulation/metrics/metric.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import type { World } from '../simulation/scenarios/types.ts';
 import type { RunView } from './history.ts';
 import type { Frame, PromiseLamp } from './types.ts';
 

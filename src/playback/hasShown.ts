@@ -1,4 +1,4 @@
-import type { RunCondition } from '../scenarios/types.ts';
+import type { RunCondition } from '../simulation/scenarios/types.ts';
 import type { Mark, SessionState } from './types.ts';
 
 type Run = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;

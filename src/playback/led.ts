@@ -1,4 +1,4 @@
-import type { Micros } from '../kernel/types.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
 import type { Comparison } from './comparison.ts';
 import { FRAME_MS, PRESS_MS } from './deck.ts';
 import { PAUSED_WHILE_AWAY, type Playable } from './player.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../kernel/types.ts';
+import type { Json } from '../simulation/kernel/types.ts';
 import type { Session } from './session.ts';
 
 /** What the run's rule is asked, where the run stands before a question that nobody has answered. */

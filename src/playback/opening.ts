@@ -1,5 +1,5 @@
-import { isSameScenario } from '../scenarios/scenario.ts';
-import type { Scenario } from '../scenarios/types.ts';
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { type Deck, GOES_ON } from './deck.ts';
 import { asOpened, type OwnedScenario } from './scripts.ts';
 import { boundedSpeed } from './speed.ts';

@@ -1,5 +1,5 @@
-import { type ChunkedVector, emptyVector } from '../kernel/chunkedVector.ts';
-import type { Fold, Micros } from '../kernel/types.ts';
+import { type ChunkedVector, emptyVector } from '../simulation/kernel/chunkedVector.ts';
+import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import type { Frame } from './types.ts';
 
 /** How exactly it is known when two runs part: less than a pixel of the timeline. */

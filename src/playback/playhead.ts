@@ -1,5 +1,5 @@
-import type { Micros } from '../kernel/types.ts';
-import { asSentence } from '../scenarios/validation.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { asSentence } from '../simulation/scenarios/validation.ts';
 import type { RunView } from './history.ts';
 import type { Recording } from './recording.ts';
 import { Shown, type ShownState } from './shown.ts';

@@ -1,10 +1,10 @@
-import { invariant } from '../kernel/invariant.ts';
-import { msToMicros } from '../kernel/time.ts';
-import type { Fold, Micros } from '../kernel/types.ts';
-import { getSideScenario } from '../scenarios/compare.ts';
-import { getRecordedDecider } from '../scenarios/recordedRule.ts';
-import { toKernelScript } from '../scenarios/scenario.ts';
-import type { Scenario, SideName, World } from '../scenarios/types.ts';
+import { invariant } from '../simulation/kernel/invariant.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Fold, Micros } from '../simulation/kernel/types.ts';
+import { getSideScenario } from '../simulation/scenarios/compare.ts';
+import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '../simulation/scenarios/scenario.ts';
+import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
 import { playbackFolds } from './folds.ts';
 import { History } from './history.ts';
 import { course } from './parting.ts';

@@ -1,4 +1,4 @@
-import type { Command, Json } from '../kernel/types.ts';
+import type { Command, Json } from '../simulation/kernel/types.ts';
 import type { SessionActions } from './types.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { TraceEntry } from '../kernel/types.ts';
+import type { TraceEntry } from '../simulation/kernel/types.ts';
 import type { SessionActions, Told } from './types.ts';
 
 /** What is told of a run up to its frontier, in order. */

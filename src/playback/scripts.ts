@@ -1,6 +1,6 @@
-import { microsToMs, msToMicros } from '../kernel/time.ts';
-import type { Command, Micros } from '../kernel/types.ts';
-import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Command, Micros } from '../simulation/kernel/types.ts';
+import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /** An entry that was switched off. `place` is where it stands among all entries, on and off. */
 export type OffEntry = { readonly place: number; readonly entry: ScenarioEntry; readonly own: boolean };

@@ -1,6 +1,6 @@
-import type { Micros } from '../kernel/types.ts';
-import { isSameScenario } from '../scenarios/scenario.ts';
-import type { ScenarioEntry } from '../scenarios/types.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { isGivenBy, type MissedCommand, missedCommandsOf } from './folds.ts';
 import { MomentFrame } from './frame.ts';
 import type { RunView } from './history.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../kernel/time.ts';
-import type { Micros } from '../kernel/types.ts';
-import type { Stop } from '../scenarios/types.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import type { Stop } from '../simulation/scenarios/types.ts';
 import { hasShown } from './hasShown.ts';
 import type { SessionState } from './types.ts';
 

@@ -1,6 +1,6 @@
-import { msToMicros } from '../kernel/time.ts';
-import { sortedJson } from '../scenarios/json.ts';
-import type { Scenario, Stop } from '../scenarios/types.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
+import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
 import { firstDifference } from './scripts.ts';
 
 // Another code is another run. What a rule decided grows while the run goes on.

@@ -1,5 +1,5 @@
-import { withDisplayNames } from '../scenarios/names.ts';
-import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { hitCommandsOf, isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
 

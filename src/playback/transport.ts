@@ -1,5 +1,5 @@
-import { MICROS_PER_MS, microsToMs } from '../kernel/time.ts';
-import { getMaxRunMs } from '../scenarios/commands.ts';
+import { MICROS_PER_MS, microsToMs } from '../simulation/kernel/time.ts';
+import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
 import { type Deck, FRAME_MS, GOES_ON } from './deck.ts';
 import { boundedSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';

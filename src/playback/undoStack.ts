@@ -1,6 +1,6 @@
-import type { Micros } from '../kernel/types.ts';
-import { isSameScenario } from '../scenarios/scenario.ts';
-import type { Scenario } from '../scenarios/types.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { OwnedScenario } from './scripts.ts';
 import type { Run } from './types.ts';
 

@@ -6,7 +6,7 @@ export {
   formatRate,
   formatShare,
   formatTime,
-} from '../words/format.ts';
+} from '../format/format.ts';
 export { Boundary } from './Boundary.tsx';
 export { Button, type ButtonLook, LinkButton } from './Button.tsx';
 export { cx } from './cx.ts';

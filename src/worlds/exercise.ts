@@ -1,8 +1,8 @@
-import type { Json, ParamOverrides, WorldTypes } from '../kernel/types.ts';
-import type { FaultMix } from '../scenarios/faultMix.ts';
-import type { Scenario, ScenarioEntry } from '../scenarios/types.ts';
-import type { CheckFailure } from '../telling/entries.ts';
-import type { RecordedRun } from '../telling/runHistory.ts';
+import type { CheckFailure } from '../narration/entries.ts';
+import type { RecordedRun } from '../narration/runHistory.ts';
+import type { Json, ParamOverrides, WorldTypes } from '../simulation/kernel/types.ts';
+import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
+import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /** A way to write the rule: as code to read, and as the same function, which runs here. */
 export type Version = {

@@ -1,4 +1,4 @@
-import type { Hindsight } from '../scenarios/hindsight.ts';
+import type { Hindsight } from '../simulation/scenarios/hindsight.ts';
 import { byWorld } from './order.ts';
 
 /** What could have saved a run of each world, by its id. */

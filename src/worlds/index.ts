@@ -1,4 +1,4 @@
-import type { World } from '../scenarios/types.ts';
+import type { World } from '../simulation/scenarios/types.ts';
 import { byWorld } from './order.ts';
 
 const byId = byWorld(import.meta.glob<World>('./*/index.ts', { eager: true, import: 'world' }));

@@ -1,7 +1,7 @@
-import type { Catalogue } from '../scenarios/catalogue.ts';
-import { isObject } from '../scenarios/json.ts';
-import { checkScenario } from '../scenarios/schema.ts';
-import type { Checked, Json } from '../scenarios/types.ts';
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import { isObject } from '../simulation/scenarios/json.ts';
+import { checkScenario } from '../simulation/scenarios/schema.ts';
+import type { Checked, Json } from '../simulation/scenarios/types.ts';
 import { worldNamedBy } from './namedWorld.ts';
 
 const NOTHING: Catalogue = { worlds: [], presets: [] };

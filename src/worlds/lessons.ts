@@ -1,4 +1,4 @@
-import type { Lesson } from '../lessons/lesson.ts';
+import type { Lesson } from '../curriculum/lesson.ts';
 import { byWorld } from './order.ts';
 
 /** The lessons that are open, in their order. */

@@ -1,6 +1,6 @@
-import { refusePreset, refuseWorld } from '../scenarios/catalogue.ts';
-import type { Checked } from '../scenarios/types.ts';
-import { accept } from '../scenarios/validation.ts';
+import { refusePreset, refuseWorld } from '../simulation/scenarios/catalogue.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept } from '../simulation/scenarios/validation.ts';
 import { worldIndex, worldOfPreset } from './worldIndex.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { StageId } from '../lessons/lesson.ts';
+import type { StageId } from '../curriculum/lesson.ts';
 import { lessons } from './lessons.ts';
 
 /*

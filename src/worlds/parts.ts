@@ -1,6 +1,6 @@
-import type { Catalogue } from '../scenarios/catalogue.ts';
-import type { SceneDescription } from '../stage/sceneDescription.ts';
-import type { LaneDescription } from '../stage/spaceTime/laneWorld.ts';
+import type { SceneDescription } from '../scene/sceneDescription.ts';
+import type { LaneDescription } from '../scene/spaceTime/laneWorld.ts';
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { byWorld } from './order.ts';
 
 /*

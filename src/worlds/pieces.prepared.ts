@@ -1,5 +1,5 @@
-import type { LessonContent } from '../lessons/lesson.ts';
-import { getLessonSections } from '../lessons/sections.ts';
+import type { LessonContent } from '../curriculum/lesson.ts';
+import { getLessonSections } from '../curriculum/sections.ts';
 import { lessons } from './lessons.ts';
 import { library } from './released.ts';
 

@@ -1,5 +1,5 @@
-import { makeCatalogue } from '../scenarios/catalogue.ts';
-import type { Scenario } from '../scenarios/types.ts';
+import { makeCatalogue } from '../simulation/scenarios/catalogue.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { worlds } from './index.ts';
 import { byWorld } from './order.ts';
 

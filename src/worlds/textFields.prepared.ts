@@ -1,4 +1,4 @@
-import type { Card, LessonContent } from '../lessons/lesson.ts';
+import type { Card, LessonContent } from '../curriculum/lesson.ts';
 
 /*
  * What the text fields of all lessons ask, by their ids: the wall and a phone keep what was written, also where no lesson is open. The build

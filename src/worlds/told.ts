@@ -1,6 +1,6 @@
-import type { Line } from '../telling/commentator.ts';
-import type { Difference } from '../telling/oneVoice.ts';
-import type { Reasons } from '../telling/why.ts';
+import type { Line } from '../narration/commentator.ts';
+import type { Difference } from '../narration/oneVoice.ts';
+import type { Reasons } from '../narration/why.ts';
 import { byWorld } from './order.ts';
 
 /** What may be said of each world, by its id. */

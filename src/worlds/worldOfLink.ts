@@ -1,7 +1,7 @@
-import type { JsonObject } from '../scenarios/json.ts';
-import { refuseMissingScenario, type SplitLink } from '../scenarios/linkFormat.ts';
-import type { Checked } from '../scenarios/types.ts';
-import { refuse } from '../scenarios/validation.ts';
+import type { JsonObject } from '../simulation/scenarios/json.ts';
+import { refuseMissingScenario, type SplitLink } from '../simulation/scenarios/linkFormat.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { refuse } from '../simulation/scenarios/validation.ts';
 import { worldOfInput } from './inputWorld.ts';
 import { worldNamedBy } from './namedWorld.ts';
 

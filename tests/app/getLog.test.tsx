@@ -1,7 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { GetLog } from '../../src/app/GetLog.tsx';
-import { logSources } from '../../src/records/logSources.ts';
+import { logSources } from '../../src/log-parser/logSources.ts';
 
 it('copies the lines for the chosen system', async () => {
   const writeText = vi.fn(async () => {});

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
-import { concepts } from '../../src/lessons/reference/concepts.ts';
-import { readLink } from '../../src/scenarios/link.ts';
-import { lessonProblemOf } from '../../src/workshop/lessonOf.ts';
+import { concepts } from '../../src/curriculum/reference/concepts.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { lessonProblemOf } from '../../src/state/lessonOf.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { missingIn, type Names, namesOfToday, readReleases } from '../support/releasedNames.ts';
 

@@ -1,21 +1,21 @@
 import { render, renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Challenge } from '../../src/lessons/challenge.ts';
-import { readLink } from '../../src/scenarios/link.ts';
+import { hasSingleKeys } from '../../src/app/playground/useKeys.ts';
+import type { Challenge } from '../../src/curriculum/challenge.ts';
+import { ownName } from '../../src/features/authoring/own.ts';
+import { useWritten } from '../../src/features/exercises/written.ts';
+import { useChosen } from '../../src/features/lessons/chosen.ts';
+import { GuessAgain } from '../../src/features/lessons/parts/Guess.tsx';
+import { openChronicle } from '../../src/features/live/chronicle.ts';
+import { join } from '../../src/features/live/join.tsx';
+import { createParticipantClient } from '../../src/features/live/participantClient.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { readBet } from '../../src/state/bets.ts';
+import { loadCatalogue, presetHere } from '../../src/state/catalogues.ts';
+import { readDrafts } from '../../src/state/drafts.ts';
+import { readLessons } from '../../src/state/kept.ts';
+import { keptSteps } from '../../src/state/steps.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
-import { readBet } from '../../src/workshop/bets.ts';
-import { loadCatalogue, presetHere } from '../../src/workshop/catalogues.ts';
-import { readDrafts } from '../../src/workshop/drafts.ts';
-import { useWritten } from '../../src/workshop/lesson/build/written.ts';
-import { useChosen } from '../../src/workshop/lesson/chosen.ts';
-import { readLessons } from '../../src/workshop/lesson/own/kept.ts';
-import { GuessAgain } from '../../src/workshop/lesson/parts/Guess.tsx';
-import { openChronicle } from '../../src/workshop/live/chronicle.ts';
-import { join } from '../../src/workshop/live/join.tsx';
-import { createParticipantClient } from '../../src/workshop/live/participantClient.ts';
-import { keptSteps } from '../../src/workshop/steps.ts';
-import { hasSingleKeys } from '../../src/workshop/useKeys.ts';
-import { ownName } from '../../src/workshop/write/own.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
@@ -74,7 +74,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string) => void | Promise
   'lockstep.projected': async (text) => {
     // The module reads the storage when it loads.
     vi.resetModules();
-    const { getTabId, getCardPosition } = await import('../../src/workshop/lesson/projected/projectorStore.ts');
+    const { getTabId, getCardPosition } = await import('../../src/features/presenter/projectorStore.ts');
     expect({ tab: getTabId(), place: getCardPosition() }).toMatchObject(JSON.parse(text));
   },
   'lockstep.played': (text) => {

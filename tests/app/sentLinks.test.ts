@@ -4,16 +4,16 @@ import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { parseRoute } from '../../src/app/route.ts';
 import { linkAt } from '../../src/cli/address.ts';
-import { readLink } from '../../src/scenarios/link.ts';
-import { lessonOf, lessonProblemOf } from '../../src/workshop/lessonOf.ts';
-import { linkTextOf } from '../../src/workshop/queryLink.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { lessonOf, lessonProblemOf } from '../../src/state/lessonOf.ts';
+import { linkTextOf } from '../../src/state/queryLink.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /* Links as mail, chats and trackers leave them: they open the run that was sent, on the page and in the terminal. */
 
 const SITE = 'https://example.org/lockstep/';
 
-const released = readFileSync(join(import.meta.dirname, '../scenarios/links/1.0.0.jsonl'), 'utf8')
+const released = readFileSync(join(import.meta.dirname, '../simulation/scenarios/links/1.0.0.jsonl'), 'utf8')
   .trim()
   .split('\n')
   .map((line): string => JSON.parse(line).link);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { allScenarios } from '../../src/app/allScenarios.prepared.ts';
-import { panels, panelsOf } from '../../src/panels/registry.tsx';
-import { getWorldModule } from '../../src/panels/worldModules.ts';
+import { panels, panelsOf } from '../../src/features/panels/registry.tsx';
+import { getWorldModule } from '../../src/state/worldModules.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { isListed } from '../../src/worlds/worldIndex.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readScenarioText } from '../../src/scenarios/scenarioFile.ts';
+import { readScenarioText } from '../../src/simulation/scenarios/scenarioFile.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { missed, WatchedRun } from '../support/watchedRun.ts';
 

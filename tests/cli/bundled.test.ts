@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../src/lab/run.ts';
-import { planSweep, runSweepJob } from '../../src/lab/sweep.ts';
-import { findPreset } from '../../src/scenarios/catalogue.ts';
+import { runScenario } from '../../src/analysis/run.ts';
+import { planSweep, runSweepJob } from '../../src/analysis/sweep.ts';
+import { findPreset } from '../../src/simulation/scenarios/catalogue.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 

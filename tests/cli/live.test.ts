@@ -3,7 +3,7 @@ import { test as base, describe, expect } from 'vitest';
 import { rankAddresses } from '../../src/cli/live/addresses.ts';
 import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
 import { siteAt } from '../../src/cli/live/site.ts';
-import type { SessionUpdate } from '../../src/gathering/messages.ts';
+import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
 import { askAt, barePage, kill, PHONE, SECRET, startLive } from '../support/liveServer.ts';
 
 const NAME = nameOf(SECRET);

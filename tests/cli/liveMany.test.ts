@@ -1,8 +1,8 @@
 import { test as base, expect, vi } from 'vitest';
 import { nameOf, notesKeyOf } from '../../src/cli/live/guards.ts';
 import { main } from '../../src/cli/live/main.ts';
-import { LIVE_LIMITS } from '../../src/gathering/limits.ts';
-import type { SessionUpdate } from '../../src/gathering/messages.ts';
+import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
+import type { SessionUpdate } from '../../src/live-protocol/messages.ts';
 import { askAt, barePage, kill, PHONE, startLive } from '../support/liveServer.ts';
 
 const SITE = 'https://workshop.example/';

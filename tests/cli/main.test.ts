@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, describe, expect, test } from 'vitest';
+import { createLocalWorker } from '../../src/analysis/localWorker.ts';
+import { runScenario } from '../../src/analysis/run.ts';
 import { main } from '../../src/cli/main.ts';
-import { createLocalWorker } from '../../src/lab/localWorker.ts';
-import { runScenario } from '../../src/lab/run.ts';
-import { exportScenario } from '../../src/scenarios/scenario.ts';
-import { checkScenario } from '../../src/scenarios/schema.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { belfry, fakeCatalogue, plainInput } from '../support/fakeWorld.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-cli-'));

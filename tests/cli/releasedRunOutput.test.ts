@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RunResult } from '../../src/lab/run.ts';
+import type { RunResult } from '../../src/analysis/run.ts';
 import { missingIn, readReleases } from '../support/releasedNames.ts';
 import { collectProcessFields, FieldCollector, type FieldsByGroup, runWithTrace } from '../support/runOutputFields.ts';
 

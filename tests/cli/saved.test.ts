@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exportScenario } from '../../src/scenarios/scenario.ts';
+import { exportScenario } from '../../src/simulation/scenarios/scenario.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { terminal } from '../support/terminal.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Address, Command } from '../../src/kernel/types.ts';
+import type { Address, Command } from '../../src/simulation/kernel/types.ts';
 import { begin, fractions, type Generated, lawOptions, play } from '../support/generated.ts';
 import { type ExtraDraw, GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { gossipScenarios } from '../support/gossipScenarios.ts';

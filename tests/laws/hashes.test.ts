@@ -3,7 +3,7 @@ import { hashesOfFixedRuns } from '../support/fixedRuns.ts';
 
 /**
  * What a link means must not change in silence. Where this fails, some scenario's trace has changed since the last release:
- * name it in src/scenarios/engine.ts, so that its older links open with a notice, and write the table anew with
+ * name it in src/simulation/scenarios/engine.ts, so that its older links open with a notice, and write the table anew with
  * `npx vitest run --project unit tests/laws/hashes.test.ts --update`.
  */
 it('every preset runs as it ran when its links were made', async () => {

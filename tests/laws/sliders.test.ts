@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { draw } from '../../src/kernel/random.ts';
-import type { Json } from '../../src/kernel/types.ts';
-import { runScenario } from '../../src/lab/run.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/scenarios/types.ts';
+import { runScenario } from '../../src/analysis/run.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /*

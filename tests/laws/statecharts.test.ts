@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateNode } from 'xstate';
-import { getArrowId, listStates, OFF } from '../../src/machines/statechart.ts';
-import { fitChart } from '../../src/panels/States/fitChart.ts';
-import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { fitChart } from '../../src/features/panels/States/fitChart.ts';
+import { getArrowId, listStates, OFF } from '../../src/simulation/machines/statechart.ts';
+import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { played, storiesOf } from '../support/peopleAct.ts';

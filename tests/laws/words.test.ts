@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { glossary } from '../../src/lessons/glossary.ts';
+import { glossary } from '../../src/curriculum/glossary.ts';
 import { everySentence, type Text } from '../support/sentences.ts';
 
 /** Ways of saying it that sound translated, each with what one says instead. */
@@ -17,7 +17,7 @@ const PLAIN: readonly (readonly [instead: string, phrase: RegExp])[] = [
 
 // Comments are for developers, and use the industry's terms.
 const texts = everySentence('src').filter(
-  ({ where, isComment }) => !isComment && !where.startsWith('src/lessons/glossary.ts'),
+  ({ where, isComment }) => !isComment && !where.startsWith('src/curriculum/glossary.ts'),
 );
 const found = (phrase: RegExp, among: readonly Text[]) =>
   among.flatMap(({ where, text }) => {

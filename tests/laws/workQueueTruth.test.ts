@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ProducerData } from '../../src/jobs/producer.ts';
-import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { WorldView } from '../../src/kernel/types.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { WorldView } from '../../src/simulation/kernel/types.ts';
+import type { ProducerData } from '../../src/worlds/shared/producer.ts';
+import type { ResultStoreData } from '../../src/worlds/shared/resultStore.ts';
 import type {
   BrokerDisk,
   DeadLetterQueue,

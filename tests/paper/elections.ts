@@ -1,10 +1,10 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
-import { draw } from '../../src/kernel/random.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../src/scenarios/types.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { world as leaderElection } from '../../src/worlds/leader-election/index.ts';
-import { leaderElectionCheckers } from '../../src/worlds/leader-election/promises/index.ts';
+import { leaderElectionCheckers } from '../../src/worlds/leader-election/invariants/index.ts';
 import { strategies } from '../../src/worlds/leader-election/protocol/index.ts';
 
 /*

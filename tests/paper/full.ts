@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import type { Parameters } from '../../src/kernel/index.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import type { Parameters } from '../../src/simulation/kernel/index.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/invariants/timeLimit.ts';
 import type { Params as ElectionParams } from '../../src/worlds/leader-election/parameters.ts';
-import { getElectionTimeLimitMs } from '../../src/worlds/leader-election/promises/timeLimit.ts';
 import { library } from '../../src/worlds/released.ts';
 import { missed } from '../support/watchedRun.ts';
 import {

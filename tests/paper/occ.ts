@@ -5,7 +5,7 @@ import {
   msToMicros,
   type Parameters,
   type Process,
-} from '../../src/kernel/index.ts';
+} from '../../src/simulation/kernel/index.ts';
 import { backoffDelayMs, type Jitter } from '../../src/worlds/work-queue/protocol/retries/exponential.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 
 /**

@@ -1,8 +1,8 @@
-import { createSimulation, msToMicros } from '../../src/kernel/index.ts';
-import { draw } from '../../src/kernel/random.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
+import { createSimulation, msToMicros } from '../../src/simulation/kernel/index.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
-import { leaderWithin } from '../../src/worlds/replicated-queue/promises/liveness.ts';
+import { leaderWithin } from '../../src/worlds/replicated-queue/invariants/liveness.ts';
 import type { RaftMessage } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/types.ts';
 

@@ -1,5 +1,5 @@
-import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/kernel/index.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
+import { createSimulation, msToMicros, type Parameters, type TraceEntry } from '../../src/simulation/kernel/index.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import { SERVICE_MS } from './queueModels.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { createComparison } from '../../src/playback/comparison.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
-import { fillParameters } from '../../src/scenarios/parameters.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { fillParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import { oneSlowWorker } from '../../src/worlds/distribution/library/oneSlowWorker.ts';
 

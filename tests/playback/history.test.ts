@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createSimulation } from '../../src/kernel/simulation.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { TraceEntry } from '../../src/kernel/types.ts';
 import { BEFORE_BOOT, History } from '../../src/playback/history.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
+import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { allFolds, freshRun, portrait } from '../support/freshRun.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from '../support/gossip.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { emptyVector } from '../../src/kernel/chunkedVector.ts';
 import { bytesOf, countAdded } from '../../src/playback/keyframeSize.ts';
+import { emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
 
 describe('the size of a keyframe', () => {
   it('counts what is shared once, within one and between two', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSession, type Session } from '../../src/playback/session.ts';
-import type { Scenario, Stop } from '../../src/scenarios/types.ts';
+import type { Scenario, Stop } from '../../src/simulation/scenarios/types.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceEntry } from '../../src/kernel/types.ts';
 import { BEFORE_BOOT } from '../../src/playback/history.ts';
 import { Retelling } from '../../src/playback/retelling.ts';
 import type { Session } from '../../src/playback/session.ts';
-import { sessionOf } from '../panels/withSession.tsx';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { sessionOf } from '../features/panels/withSession.tsx';
 
 const listen = () => {
   const entries: TraceEntry[] = [];

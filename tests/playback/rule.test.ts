@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
+import { decideWith, gradeSituation } from '../../src/grader/grade.ts';
 import { History } from '../../src/playback/history.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
-import { getRecordedDecider } from '../../src/scenarios/recordedRule.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import type { Version } from '../../src/worlds/exercise.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';

@@ -1,8 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { invariant } from '../../src/kernel/invariant.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Command, TraceEntry, WorldView } from '../../src/kernel/types.ts';
 import { recentDropsOf } from '../../src/playback/folds.ts';
 import {
   createSession,
@@ -12,8 +9,11 @@ import {
   type Session,
 } from '../../src/playback/session.ts';
 import type { Told } from '../../src/playback/types.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { invariant } from '../../src/simulation/kernel/invariant.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Command, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import { naive } from '../../src/worlds/work-queue/library/naive.ts';
 import { freshRun } from '../support/freshRun.ts';

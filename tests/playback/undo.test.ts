@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createSession, type Session } from '../../src/playback/session.ts';
-import { sideBySide } from '../../src/scenarios/sideBySide.ts';
+import { sideBySide } from '../../src/simulation/scenarios/sideBySide.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
 
 const CRASH = { do: 'crash', target: 'node-1' };

@@ -1,7 +1,7 @@
-import { msToMicros } from '../../src/kernel/time.ts';
 import type { Mark, SessionState } from '../../src/playback/types.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
-import { isShown } from '../../src/workshop/onStage/isShown.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { isShown } from '../../src/state/isShown.ts';
 import type { Look, WatchedRun } from './watchedRun.ts';
 
 /** At how many moments the run is asked. */

@@ -1,7 +1,12 @@
 import fc from 'fast-check';
-import type { Json } from '../../src/kernel/types.ts';
-import { getCommands } from '../../src/scenarios/commands.ts';
-import type { CastDescription, FieldDescription, ParameterDescription, World } from '../../src/scenarios/types.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import { getCommands } from '../../src/simulation/scenarios/commands.ts';
+import type {
+  CastDescription,
+  FieldDescription,
+  ParameterDescription,
+  World,
+} from '../../src/simulation/scenarios/types.ts';
 
 /** What a file may hold: a scenario before it is checked. */
 export type ScenarioInput = { readonly [key: string]: Json };

@@ -58,7 +58,7 @@ const EXACT_MATH = [
   'trunc',
 ].concat(['E', 'LN10', 'LN2', 'LOG10E', 'LOG2E', 'PI', 'SQRT1_2', 'SQRT2']);
 
-/** `../kernel/time.ts` → `src/kernel/time.ts`, as seen from the importing file. */
+/** `../kernel/time.ts` → `src/simulation/kernel/time.ts`, as seen from the importing file. */
 const resolved = (file: string, name: string): string => posix.join(posix.dirname(file), name.replace(/[?#].*$/, ''));
 
 /** `d3-scale/src/x.js` → `d3-scale`; `@scope/name/sub` → `@scope/name`. */

@@ -1,13 +1,13 @@
 import { expect } from 'vitest';
-import { microsToMs } from '../../src/kernel/time.ts';
-import { startRun } from '../../src/lab/run.ts';
+import { startRun } from '../../src/analysis/run.ts';
 import {
   createScenarioFromLog,
   inferSettings,
   type LogScenarioOptions,
   type QueueLog,
-} from '../../src/records/index.ts';
-import { checkScenario } from '../../src/scenarios/schema.ts';
+} from '../../src/log-parser/index.ts';
+import { microsToMs } from '../../src/simulation/kernel/time.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

@@ -1,5 +1,5 @@
-import type { Json } from '../../src/kernel/types.ts';
-import type { ScenarioEntry } from '../../src/scenarios/types.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { world as distribution } from '../../src/worlds/distribution/index.ts';
 import type { ClientsData, DispatcherData, WorkerData } from '../../src/worlds/distribution/protocol/index.ts';
 import { WorldRun } from './worldRun.ts';

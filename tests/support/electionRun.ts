@@ -1,5 +1,5 @@
-import type { Json } from '../../src/kernel/types.ts';
-import type { ScenarioEntry } from '../../src/scenarios/types.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { WatchedRun } from './watchedRun.ts';
 
 /** The leader-election world with some parameters changed, and a script. */

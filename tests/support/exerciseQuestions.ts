@@ -1,6 +1,6 @@
-import { decideWith, gradeSituation } from '../../src/exercises/grade.ts';
-import { getGradingContext } from '../../src/exercises/gradeVersion.ts';
-import type { Json } from '../../src/kernel/types.ts';
+import { decideWith, gradeSituation } from '../../src/grader/grade.ts';
+import { getGradingContext } from '../../src/grader/gradeVersion.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { FieldCollector } from './runOutputFields.ts';
 

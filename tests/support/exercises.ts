@@ -1,13 +1,13 @@
 import { transformWithOxc } from 'vite';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { decideWith, gradeSituation, type SituationResult } from '../../src/exercises/grade.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Decider, Json } from '../../src/kernel/types.ts';
-import { runScenario, startRun } from '../../src/lab/run.ts';
+import { runScenario, startRun } from '../../src/analysis/run.ts';
+import { decideWith, gradeSituation, type SituationResult } from '../../src/grader/grade.ts';
 import { History } from '../../src/playback/history.ts';
-import { getRecordedDecider } from '../../src/scenarios/recordedRule.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Decider, Json } from '../../src/simulation/kernel/types.ts';
+import { getRecordedDecider } from '../../src/simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { type Exercise, type Version, versionsOf } from '../../src/worlds/exercise.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, k) => k + 1);

@@ -5,8 +5,8 @@ import {
   type Process,
   type Simulation,
   type TraceEntry,
-} from '../../src/kernel/index.ts';
-import type { Command } from '../../src/kernel/types.ts';
+} from '../../src/simulation/kernel/index.ts';
+import type { Command } from '../../src/simulation/kernel/types.ts';
 import { client } from '../../src/worlds/replicated-queue/protocol/client.machine.ts';
 import type { Client } from '../../src/worlds/replicated-queue/protocol/client.ts';
 import type { ClientReply, ClientRequest } from '../../src/worlds/replicated-queue/protocol/index.ts';

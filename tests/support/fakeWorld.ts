@@ -1,8 +1,8 @@
-import type { Json, Outcome, Process, ProcessEvent } from '../../src/kernel/types.ts';
-import type { Metric } from '../../src/measures/metric.ts';
-import type { Checker } from '../../src/promises/checker.ts';
-import { makeCatalogue } from '../../src/scenarios/catalogue.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import type { Checker } from '../../src/simulation/invariants/checker.ts';
+import type { Json, Outcome, Process, ProcessEvent } from '../../src/simulation/kernel/types.ts';
+import type { Metric } from '../../src/simulation/metrics/metric.ts';
+import { makeCatalogue } from '../../src/simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /*
  * A world as small as one can be and still run: bells ring at their own pace and tell the tower, which counts. A bell

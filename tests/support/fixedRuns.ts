@@ -1,7 +1,7 @@
-import { createSimulation } from '../../src/kernel/simulation.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { KernelWorld, Parameters, ScriptEntry } from '../../src/kernel/types.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
+import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { KernelWorld, Parameters, ScriptEntry } from '../../src/simulation/kernel/types.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';

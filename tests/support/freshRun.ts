@@ -1,9 +1,9 @@
-import { createSimulation, type Simulation } from '../../src/kernel/simulation.ts';
-import type { Fold, Micros, TraceEntry } from '../../src/kernel/types.ts';
 import { playbackFolds } from '../../src/playback/folds.ts';
 import type { RunView } from '../../src/playback/history.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { createSimulation, type Simulation } from '../../src/simulation/kernel/simulation.ts';
+import type { Fold, Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 export function allFolds(world: World): readonly Fold[] {
   return [...world.watchers, ...world.measures, ...playbackFolds] as readonly Fold[];

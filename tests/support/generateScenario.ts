@@ -1,9 +1,9 @@
 import fc from 'fast-check';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Command, Json } from '../../src/kernel/types.ts';
-import { getCommands } from '../../src/scenarios/commands.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { ParameterDescription, World } from '../../src/scenarios/types.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Command, Json } from '../../src/simulation/kernel/types.ts';
+import { getCommands } from '../../src/simulation/scenarios/commands.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { ParameterDescription, World } from '../../src/simulation/scenarios/types.ts';
 import { arbitraryEntry, arbitraryValue } from './arbitraryScenario.ts';
 import { type Draft, planOf } from './generated.ts';
 

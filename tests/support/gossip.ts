@@ -1,5 +1,5 @@
-import { addressOf } from '../../src/kernel/addresses.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
+import { addressOf } from '../../src/simulation/kernel/addresses.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type {
   Address,
   Distribution,
@@ -11,7 +11,7 @@ import type {
   Process,
   ProcessEvent,
   WorldView,
-} from '../../src/kernel/types.ts';
+} from '../../src/simulation/kernel/types.ts';
 
 /**
  * A small world that uses everything the kernel offers, for laws over generated scenarios: nodes that spread rumours at

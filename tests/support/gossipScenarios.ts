@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Command } from '../../src/kernel/types.ts';
+import type { Command } from '../../src/simulation/kernel/types.ts';
 import { type Draft, type Generated, planOf, playLive } from './generated.ts';
 import { GOSSIP_PARAMETERS, gossipWorld } from './gossip.ts';
 

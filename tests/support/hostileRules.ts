@@ -1,6 +1,6 @@
-import type { RuleCodeError } from '../../src/exercises/ruleCodeError.ts';
-import { compileRule, type Engine } from '../../src/exercises/sandbox/sandbox.ts';
-import type { Json } from '../../src/kernel/types.ts';
+import type { RuleCodeError } from '../../src/grader/ruleCodeError.ts';
+import { compileRule, type Engine } from '../../src/grader/sandbox/sandbox.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../src/scenarios/types.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { WatchedRun } from './watchedRun.ts';
 
 const KILLS = 100;

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Simulation, Snapshot } from '../../src/kernel/simulation.ts';
-import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/kernel/types.ts';
+import type { Simulation, Snapshot } from '../../src/simulation/kernel/simulation.ts';
+import type { Address, Fold, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
 import { begin, type Generated, play } from './generated.ts';
 
 /** A law holds for any scenario of any world; `choices` are numbers in [0, 1) for what the law itself may choose. */

@@ -1,4 +1,4 @@
-import { OFF, type Statechart } from '../../src/machines/statechart.ts';
+import { OFF, type Statechart } from '../../src/simulation/machines/statechart.ts';
 
 const toName = (id: string) => (id === OFF ? '[*]' : id.replaceAll('.', '_'));
 

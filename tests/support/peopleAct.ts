@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { Command, Json, Micros, WorldView } from '../../src/kernel/types.ts';
-import { startRun } from '../../src/lab/run.ts';
-import { getSideScenario, mergeScripts } from '../../src/scenarios/compare.ts';
-import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/scenarios/types.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import type { Command, Json, Micros, WorldView } from '../../src/simulation/kernel/types.ts';
+import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
+import type { ParameterDescription, Scenario, ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 
 /** What somebody does on the page: when, as a share of what is seen of the run, and numbers that choose whom and how much. */
 export type Deed = { readonly verb: string; readonly at: number; readonly pick: number; readonly much: number };

@@ -1,8 +1,8 @@
-import { msToMicros } from '../../src/kernel/index.ts';
-import { draw } from '../../src/kernel/random.ts';
-import { startRun } from '../../src/lab/run.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import { msToMicros } from '../../src/simulation/kernel/index.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../src/worlds/replicated-queue/library/chaosRaft.ts';
 

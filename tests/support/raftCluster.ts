@@ -1,9 +1,9 @@
-import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '../../src/kernel/index.ts';
-import type { Command, Json } from '../../src/kernel/types.ts';
-import type { Verdict } from '../../src/promises/checker.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Scenario, ScenarioEntry } from '../../src/scenarios/types.ts';
+import type { Verdict } from '../../src/simulation/invariants/checker.ts';
+import { createSimulation, msToMicros, type Simulation, type TraceEntry } from '../../src/simulation/kernel/index.ts';
+import type { Command, Json } from '../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import type { RaftMessage, Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { termsOf } from './raftServer.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Address, Effect, Env, Fact, ProcessEvent } from '../../src/kernel/types.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Address, Effect, Env, Fact, ProcessEvent } from '../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../src/worlds/replicated-queue/index.ts';
 import {
   append,

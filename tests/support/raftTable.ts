@@ -1,4 +1,4 @@
-import type { Address } from '../../src/kernel/types.ts';
+import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { RaftMessage, RaftMessageOf } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { ELECTIONS_BY_HAND, type RaftServer, type RaftServerOptions, raftServer } from './raftServer.ts';
 

@@ -1,7 +1,7 @@
-import type { ProcessView, TraceEntry } from '../../src/kernel/types.ts';
-import { checkRaftEvent } from '../../src/worlds/replicated-queue/promises/checkRaftEvent.ts';
-import { clusterCheckers } from '../../src/worlds/replicated-queue/promises/cluster.ts';
-import { EMPTY_RAFT_HISTORY, type RaftHistory } from '../../src/worlds/replicated-queue/promises/history.ts';
+import type { ProcessView, TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { checkRaftEvent } from '../../src/worlds/replicated-queue/invariants/checkRaftEvent.ts';
+import { clusterCheckers } from '../../src/worlds/replicated-queue/invariants/cluster.ts';
+import { EMPTY_RAFT_HISTORY, type RaftHistory } from '../../src/worlds/replicated-queue/invariants/history.ts';
 import type { RaftDisk, RaftMessage, Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import type { RaftProcess, RaftTraceEntry, RaftView } from '../../src/worlds/replicated-queue/types.ts';
 import { raftServer } from './raftServer.ts';

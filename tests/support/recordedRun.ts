@@ -1,5 +1,5 @@
-import { microsToMs } from '../../src/kernel/time.ts';
-import { type QueueLog, readLog } from '../../src/records/index.ts';
+import { type QueueLog, readLog } from '../../src/log-parser/index.ts';
+import { microsToMs } from '../../src/simulation/kernel/time.ts';
 import { world } from '../../src/worlds/work-queue/index.ts';
 import { WorldRun } from './worldRun.ts';
 

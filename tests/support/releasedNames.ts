@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { COMMANDS } from '../../src/cli/main.ts';
-import type { Lesson } from '../../src/lessons/lesson.ts';
-import { getLessonSections } from '../../src/lessons/sections.ts';
-import { panelsOf } from '../../src/panels/registry.tsx';
-import { getCommands } from '../../src/scenarios/commands.ts';
-import { SCENARIO_KEYS } from '../../src/scenarios/keys.ts';
-import type { World } from '../../src/scenarios/types.ts';
+import type { Lesson } from '../../src/curriculum/lesson.ts';
+import { getLessonSections } from '../../src/curriculum/sections.ts';
+import { panelsOf } from '../../src/features/panels/registry.tsx';
+import { getCommands } from '../../src/simulation/scenarios/commands.ts';
+import { SCENARIO_KEYS } from '../../src/simulation/scenarios/keys.ts';
+import type { World } from '../../src/simulation/scenarios/types.ts';
 import { exercises } from '../../src/worlds/exercises.ts';
 import { lessons } from '../../src/worlds/lessons.ts';
 import { catalogue } from '../../src/worlds/released.ts';

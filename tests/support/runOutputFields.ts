@@ -1,10 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { TraceEntry } from '../../src/kernel/types.ts';
-import { type RunResult, startRun } from '../../src/lab/run.ts';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import { type RunResult, startRun } from '../../src/analysis/run.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { terminal } from './terminal.ts';
 

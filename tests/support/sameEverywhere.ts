@@ -1,4 +1,4 @@
-import type { Distribution, ProcessEvent } from '../../src/kernel/types.ts';
+import type { Distribution, ProcessEvent } from '../../src/simulation/kernel/types.ts';
 import { puppet, stage } from './stage.ts';
 
 const LATENCIES: readonly Distribution[] = [

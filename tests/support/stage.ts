@@ -1,6 +1,6 @@
-import { compareAddresses } from '../../src/kernel/addresses.ts';
-import { createSimulation, type Simulation, type Snapshot } from '../../src/kernel/simulation.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
+import { compareAddresses } from '../../src/simulation/kernel/addresses.ts';
+import { createSimulation, type Simulation, type Snapshot } from '../../src/simulation/kernel/simulation.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type {
   Address,
   Command,
@@ -21,7 +21,7 @@ import type {
   Rule,
   ScriptEntry,
   TraceEntry,
-} from '../../src/kernel/types.ts';
+} from '../../src/simulation/kernel/types.ts';
 
 /** All that a puppet remembers: what reached it, each with the time on its own clock. */
 export type PuppetState = { readonly heard: readonly string[]; readonly ownMs: readonly number[] };

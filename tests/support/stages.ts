@@ -1,4 +1,4 @@
-import type { SceneDescription } from '../../src/stage/sceneDescription.ts';
+import type { SceneDescription } from '../../src/scene/sceneDescription.ts';
 import { byWorld } from '../../src/worlds/order.ts';
 
 /** How each world is drawn, by its id. The page loads one at a time. */

@@ -1,11 +1,11 @@
 import type { AnyStateMachine } from 'xstate';
-import { parseAddress } from '../../src/kernel/addresses.ts';
-import type { Parameters } from '../../src/kernel/types.ts';
-import { startRun } from '../../src/lab/run.ts';
-import { getMachineProcess, type MachineProcess } from '../../src/machines/machineProcess.ts';
-import { createStatechart } from '../../src/machines/statechart.ts';
-import { TransitionLog, TransitionRecorder } from '../../src/panels/States/transitionLog.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import { TransitionLog, TransitionRecorder } from '../../src/features/panels/States/transitionLog.ts';
+import { parseAddress } from '../../src/simulation/kernel/addresses.ts';
+import type { Parameters } from '../../src/simulation/kernel/types.ts';
+import { getMachineProcess, type MachineProcess } from '../../src/simulation/machines/machineProcess.ts';
+import { createStatechart } from '../../src/simulation/machines/statechart.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /** Runs a scenario, and returns for each kind of process the chart that the States view draws at its end. */
 export function recordCharts(scenario: Scenario, world: World) {

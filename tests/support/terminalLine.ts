@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { createLocalWorker } from '../../src/analysis/localWorker.ts';
 import { main } from '../../src/cli/main.ts';
-import { createLocalWorker } from '../../src/lab/localWorker.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 

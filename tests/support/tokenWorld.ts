@@ -1,9 +1,17 @@
-import { type ChunkedVector, emptyVector } from '../../src/kernel/chunkedVector.ts';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Effect, Env, KernelWorld, Outcome, Process, ProcessEvent, TraceEntry } from '../../src/kernel/types.ts';
-import type { Metric } from '../../src/measures/metric.ts';
-import type { Checker } from '../../src/promises/checker.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import type { Checker } from '../../src/simulation/invariants/checker.ts';
+import { type ChunkedVector, emptyVector } from '../../src/simulation/kernel/chunkedVector.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type {
+  Effect,
+  Env,
+  KernelWorld,
+  Outcome,
+  Process,
+  ProcessEvent,
+  TraceEntry,
+} from '../../src/simulation/kernel/types.ts';
+import type { Metric } from '../../src/simulation/metrics/metric.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /*
  * A small world for tests of playback: nodes that pass tokens to one another. It has what the real ones have: timers at

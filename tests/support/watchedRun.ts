@@ -4,12 +4,12 @@ import {
   msToMicros,
   type Simulation,
   type TraceEntry,
-} from '../../src/kernel/index.ts';
-import type { MetricValue } from '../../src/measures/metric.ts';
-import { getSideScenario, SIDES } from '../../src/scenarios/compare.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import { toKernelScript } from '../../src/scenarios/scenario.ts';
-import type { Expectation, Scenario } from '../../src/scenarios/types.ts';
+} from '../../src/simulation/kernel/index.ts';
+import type { MetricValue } from '../../src/simulation/metrics/metric.ts';
+import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
+import type { Expectation, Scenario } from '../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 
 /** A scenario of any world on a seed, with all promises and measures of its world. Times are milliseconds. */

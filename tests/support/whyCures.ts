@@ -1,9 +1,9 @@
-import type { Address, Micros, TraceEntry, WorldView } from '../../src/kernel/types.ts';
-import { startRun } from '../../src/lab/run.ts';
-import { getSideScenario, mergeScripts } from '../../src/scenarios/compare.ts';
-import { sideBySide } from '../../src/scenarios/sideBySide.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
-import type { Answer, Thing } from '../../src/telling/why.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import type { Answer, Thing } from '../../src/narration/why.ts';
+import type { Address, Micros, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
+import { getSideScenario, mergeScripts } from '../../src/simulation/scenarios/compare.ts';
+import { sideBySide } from '../../src/simulation/scenarios/sideBySide.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { raftLeader } from './whyReadings.ts';
 
 /** The run as the page shows it when somebody takes the offer. */

@@ -1,4 +1,4 @@
-import type { Address, Message, Micros, TraceEntry } from '../../src/kernel/types.ts';
+import type { Address, Message, Micros, TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { ClientsData, ResultsData, WorkerData } from '../../src/worlds/distribution/protocol/index.ts';
 import { submission } from './whyInWorkQueue.ts';
 import {

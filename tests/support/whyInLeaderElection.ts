@@ -1,4 +1,4 @@
-import type { Address } from '../../src/kernel/types.ts';
+import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { Coordinator, JobBoard, LockService, Storage } from '../../src/worlds/leader-election/protocol/index.ts';
 import { submission } from './whyInWorkQueue.ts';
 import { lasts, mindOf, noted, says, type Told, type Vocabulary, whoIn } from './whyWords.ts';

@@ -1,4 +1,4 @@
-import type { Address, TraceEntry } from '../../src/kernel/types.ts';
+import type { Address, TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { canTalk, lasts, mindOf, noted, says, type Told, type Vocabulary, whoIn } from './whyWords.ts';
 

@@ -1,7 +1,7 @@
-import { explain } from '../../src/lab/explain.ts';
-import { recordRunCached } from '../../src/lab/recordRunCached.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
-import type { Thing } from '../../src/telling/why.ts';
+import { explain } from '../../src/analysis/explain.ts';
+import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
+import type { Thing } from '../../src/narration/why.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 import { played, type Story } from './peopleAct.ts';
 import { helps } from './whyCures.ts';
 import { falseIn, leftOut } from './whyReadings.ts';

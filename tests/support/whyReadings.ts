@@ -1,5 +1,5 @@
-import type { Address } from '../../src/kernel/types.ts';
-import type { Answer, Thing } from '../../src/telling/why.ts';
+import type { Answer, Thing } from '../../src/narration/why.ts';
+import type { Address } from '../../src/simulation/kernel/types.ts';
 import type { Server } from '../../src/worlds/replicated-queue/protocol/index.ts';
 import { distribution } from './whyInDistribution.ts';
 import { leaderElection } from './whyInLeaderElection.ts';

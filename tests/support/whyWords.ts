@@ -1,8 +1,16 @@
-import type { Simulation } from '../../src/kernel/simulation.ts';
-import type { Address, Json, Micros, ProcessView, Rule, TraceEntry, WorldView } from '../../src/kernel/types.ts';
-import { startRun } from '../../src/lab/run.ts';
-import { withDisplayNames } from '../../src/scenarios/names.ts';
-import type { Scenario, World } from '../../src/scenarios/types.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import type { Simulation } from '../../src/simulation/kernel/simulation.ts';
+import type {
+  Address,
+  Json,
+  Micros,
+  ProcessView,
+  Rule,
+  TraceEntry,
+  WorldView,
+} from '../../src/simulation/kernel/types.ts';
+import { withDisplayNames } from '../../src/simulation/scenarios/names.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
 
 /* The words of an answer to "why?", and how they are held against the processes and the trace. */
 

@@ -1,6 +1,6 @@
-import type { ResultStoreData } from '../../src/jobs/resultStore.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../src/scenarios/types.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
+import type { ResultStoreData } from '../../src/worlds/shared/resultStore.ts';
 import { world as workQueue } from '../../src/worlds/work-queue/index.ts';
 import type { BrokerData, DeadLetterQueue, ImageWorker } from '../../src/worlds/work-queue/protocol/index.ts';
 import { WorldRun } from './worldRun.ts';

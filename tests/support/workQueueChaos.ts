@@ -1,5 +1,5 @@
-import { draw } from '../../src/kernel/random.ts';
-import type { ScenarioEntry } from '../../src/scenarios/types.ts';
+import { draw } from '../../src/simulation/kernel/random.ts';
+import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 
 /** A run with everything going wrong at once, made from its number alone. */
 export type Chaos = {

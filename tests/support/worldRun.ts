@@ -4,9 +4,9 @@ import {
   type ProcessView,
   type Simulation,
   type TraceEntry,
-} from '../../src/kernel/index.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
-import type { ScenarioEntry, World } from '../../src/scenarios/types.ts';
+} from '../../src/simulation/kernel/index.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 
 /** A watched run of a world, with a director's words. Times are milliseconds of simulated time. */
 export class WorldRun {

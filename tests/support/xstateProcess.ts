@@ -1,8 +1,8 @@
 import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor } from 'xstate';
-import { msToMicros } from '../../src/kernel/time.ts';
-import type { Effect, Outcome, Process } from '../../src/kernel/types.ts';
-import { AFTER_PREFIX, toMachineEvent } from '../../src/machines/machineEvent.ts';
-import type { MachineContext, MachineEvent } from '../../src/machines/types.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Effect, Outcome, Process } from '../../src/simulation/kernel/types.ts';
+import { AFTER_PREFIX, toMachineEvent } from '../../src/simulation/machines/machineEvent.ts';
+import type { MachineContext, MachineEvent } from '../../src/simulation/machines/types.ts';
 
 /*
  * The reference: the same machine, run by XState itself. Several times as slow as the flat table, so tests and the bench

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { msToMicros } from '../../src/kernel/index.ts';
-import type { TraceEntry } from '../../src/kernel/types.ts';
-import { startRun } from '../../src/lab/run.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import { msToMicros } from '../../src/simulation/kernel/index.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

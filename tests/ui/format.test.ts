@@ -6,7 +6,7 @@ import {
   formatRate,
   formatShare,
   formatTime,
-} from '../../src/words/format.ts';
+} from '../../src/format/format.ts';
 
 const MS = 1_000;
 const S = 1_000_000;

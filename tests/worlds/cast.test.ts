@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startRun } from '../../src/lab/run.ts';
-import { describeState } from '../../src/panels/Inspector/describe.ts';
+import { startRun } from '../../src/analysis/run.ts';
+import { describeState } from '../../src/features/panels/Inspector/describe.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(

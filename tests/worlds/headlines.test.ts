@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { MetricValue } from '../../src/measures/metric.ts';
-import { estimateTextWidth } from '../../src/stage/parts/text.ts';
+import { estimateTextWidth } from '../../src/scene/parts/text.ts';
+import type { MetricValue } from '../../src/simulation/metrics/metric.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 
 /** The width available for 16 px text on a 320 px phone. The text width estimate is about a seventh too high. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { getFaultDurationMs } from '../../src/lab/hindsight/singleFault.ts';
-import { getMetricValues, startRun } from '../../src/lab/run.ts';
-import { getSideScenario } from '../../src/scenarios/compare.ts';
-import { checkParameter } from '../../src/scenarios/parameters.ts';
+import { getFaultDurationMs } from '../../src/analysis/hindsight/singleFault.ts';
+import { getMetricValues, startRun } from '../../src/analysis/run.ts';
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import { checkParameter } from '../../src/simulation/scenarios/parameters.ts';
 import { hindsightOf } from '../../src/worlds/hindsight.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../src/scenarios/types.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { library } from '../../src/worlds/released.ts';
 import { library as workQueueLibrary } from '../../src/worlds/work-queue/library/index.ts';
 import { testLibrary } from '../support/testLibrary.ts';

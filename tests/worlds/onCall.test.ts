@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { findFixes } from '../../src/lab/hindsight/findFixes.ts';
-import { getInterventionCommands } from '../../src/lab/hindsight/intervention.ts';
-import { runScenario, startRun } from '../../src/lab/run.ts';
-import { actionsOf } from '../../src/panels/actions.ts';
-import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/scenarios/onCall.ts';
-import type { StageAction } from '../../src/scenarios/types.ts';
+import { findFixes } from '../../src/analysis/hindsight/findFixes.ts';
+import { getInterventionCommands } from '../../src/analysis/hindsight/intervention.ts';
+import { runScenario, startRun } from '../../src/analysis/run.ts';
+import { actionsOf } from '../../src/features/panels/actions.ts';
+import { isOnCall, MAX_ON_CALL_ACTIONS } from '../../src/simulation/scenarios/onCall.ts';
+import type { StageAction } from '../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { catalogue } from '../../src/worlds/released.ts';
 

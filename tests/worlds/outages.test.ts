@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findFixes } from '../../src/lab/hindsight/findFixes.ts';
-import { runScenario } from '../../src/lab/run.ts';
+import { findFixes } from '../../src/analysis/hindsight/findFixes.ts';
+import { runScenario } from '../../src/analysis/run.ts';
 import { worldOf } from '../../src/worlds/index.ts';
 import { outageOf, outages } from '../../src/worlds/outages.ts';
 import { catalogue } from '../../src/worlds/released.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { getSideScenario } from '../../src/scenarios/compare.ts';
-import type { ScenarioEntry, SideName } from '../../src/scenarios/types.ts';
+import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
+import type { ScenarioEntry, SideName } from '../../src/simulation/scenarios/types.ts';
 import { failoverRangesSeconds } from '../../src/worlds/leader-election/library/defaults.ts';
 import { library } from '../../src/worlds/released.ts';
 import { DistributionRun, set } from '../support/distribution.ts';

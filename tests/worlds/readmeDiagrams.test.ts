@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { createStatechart } from '../../src/machines/statechart.ts';
-import { getDefaultParameters } from '../../src/scenarios/parameters.ts';
+import { createStatechart } from '../../src/simulation/machines/statechart.ts';
+import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
 import { worlds } from '../../src/worlds/index.ts';
 import { toMermaid } from '../support/mermaid.ts';
 import { getMachines } from '../support/statecharts.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findPreset, findWorld } from '../../src/scenarios/catalogue.ts';
-import { checkScenario } from '../../src/scenarios/schema.ts';
+import { findPreset, findWorld } from '../../src/simulation/scenarios/catalogue.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { worldOfInput } from '../../src/worlds/inputWorld.ts';
 import { worldNamedBy } from '../../src/worlds/namedWorld.ts';
 import { catalogueLoaders } from '../../src/worlds/parts.ts';

@@ -1,7 +1,7 @@
 import { createHash, createHmac } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
-import type { Role } from '../../gathering/liveSession.ts';
+import type { Role } from '../../live-protocol/liveSession.ts';
 
 /** People type the name of a gathering, so no two of these look alike. */
 const LETTERS = '0123456789abcdefghjkmnpqrstvwxyz';

@@ -1,7 +1,7 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Checked } from '../../scenarios/types.ts';
-import { accept, refuse } from '../../scenarios/validation.ts';
+import type { Checked } from '../../simulation/scenarios/types.ts';
+import { accept, refuse } from '../../simulation/scenarios/validation.ts';
 
 /** Waits until a server listens, and answers at which port. What goes wrong with it later doesn't end it. */
 export function listen(server: Server, port: number, host: string): Promise<Checked<number>> {

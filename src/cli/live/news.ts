@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Listener, LiveSession, Role } from '../../gathering/liveSession.ts';
+import type { Listener, LiveSession, Role } from '../../live-protocol/liveSession.ts';
 
 /** An answer goes on for about so long, then the page asks again: so a line that died in silence is found out. */
 const ANSWER_MS = 60_000;

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { LIVE_LIMITS } from '../../gathering/limits.ts';
-import type { LiveSession, Role } from '../../gathering/liveSession.ts';
-import { LiveSessionRegistry } from '../../gathering/liveSessionRegistry.ts';
-import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../gathering/messages.ts';
+import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
+import type { LiveSession, Role } from '../../live-protocol/liveSession.ts';
+import { LiveSessionRegistry } from '../../live-protocol/liveSessionRegistry.ts';
+import { parseParticipantUpdate, parsePresenterUpdate, parseRemoteAction } from '../../live-protocol/messages.ts';
 import { FULL, filesForMany, filesForOne } from './files.ts';
 import { isOurHost, keyOf, nameOf, notesKeyOf, printOf, roleOf } from './guards.ts';
 import { answerNews } from './news.ts';

@@ -1,5 +1,5 @@
-import { getProcesses } from '../../kernel/processLookup.ts';
-import type { StageAction } from '../../scenarios/types.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { distributionKernelWorld } from './kernelWorld.ts';
 import { getParameter } from './parameters.ts';
 import { getWorkerNumber } from './protocol/index.ts';

@@ -1,11 +1,11 @@
-import { parseAddress } from '../../kernel/addresses.ts';
-import { areConnected } from '../../kernel/network.ts';
-import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { createLineBuilder, type Line } from '../../telling/commentator.ts';
-import { faultLines } from '../../telling/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capitalise, formatJobs, formatProcesses, formatSpan } from '../../telling/wording.ts';
+import { createLineBuilder, type Line } from '../../narration/commentator.ts';
+import { faultLines } from '../../narration/faults.ts';
+import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { capitalise, formatJobs, formatProcesses, formatSpan } from '../../narration/wording.ts';
+import { parseAddress } from '../../simulation/kernel/addresses.ts';
+import { areConnected } from '../../simulation/kernel/network.ts';
+import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import { CLIENTS, DISPATCHER, getCopyId } from './protocol/index.ts';
 import type { AnyEntry, Distribution, Entry, JobEntry } from './types.ts';
 

@@ -1,4 +1,4 @@
-import type { CastDescription } from '../../scenarios/types.ts';
+import type { CastDescription } from '../../simulation/scenarios/types.ts';
 import { clients, dispatcher, results, worker } from './protocol/index.ts';
 import type { Distribution } from './types.ts';
 

@@ -1,5 +1,5 @@
-import type { Difference } from '../../telling/oneVoice.ts';
-import { capitalise } from '../../telling/wording.ts';
+import type { Difference } from '../../narration/oneVoice.ts';
+import { capitalise } from '../../narration/wording.ts';
 import type { AnyEntry, Distribution, JobEntry } from './types.ts';
 
 const getJobId = ({ data }: JobEntry): number => data.itemId;

@@ -1,4 +1,4 @@
-import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
 import type { Distribution } from './types.ts';
 
 /** Fault duration for runs without health checks, which have no timeout to derive it from. */

@@ -1,7 +1,14 @@
-import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import { msToMicros } from '../../kernel/time.ts';
-import type { Address, CommandOf, CommandOutcome, KernelWorld, LinkConditions, ProcessOf } from '../../kernel/types.ts';
-import { createCastResolver } from '../../scenarios/cast.ts';
+import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type {
+  Address,
+  CommandOf,
+  CommandOutcome,
+  KernelWorld,
+  LinkConditions,
+  ProcessOf,
+} from '../../simulation/kernel/types.ts';
+import { createCastResolver } from '../../simulation/scenarios/cast.ts';
 import { cast } from './cast.ts';
 import { distributionParameters, type Params } from './parameters.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber } from './protocol/index.ts';

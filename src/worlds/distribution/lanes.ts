@@ -1,5 +1,5 @@
-import { ANSWER_LEGEND_ENTRY, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../../jobs/lanes.ts';
-import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
+import type { LaneDescription } from '../../scene/spaceTime/laneWorld.ts';
+import { ANSWER_LEGEND_ENTRY, getWorkingStatus, JOB_LEGEND_ENTRY, shortName } from '../shared/laneHelpers.ts';
 import type { Distribution } from './types.ts';
 
 /** The lanes of the Messages view. */

@@ -1,4 +1,4 @@
-import type { MayBreak } from '../../scenarios/mayBreak.ts';
+import type { MayBreak } from '../../simulation/scenarios/mayBreak.ts';
 import { distributionParameters, getParameter } from './parameters.ts';
 import type { Distribution } from './types.ts';
 

@@ -1,4 +1,4 @@
-import type { World } from '../../scenarios/types.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
 
 /** What the distribution world leaves out, and what real services do instead. */
 export const notModelled: World['notModelled'] = [

@@ -1,4 +1,3 @@
-import { arrivalParameters } from '../../jobs/arrivalParameters.ts';
 import {
   choice,
   choicesOf,
@@ -10,8 +9,9 @@ import {
   on,
   type ParamsOf,
   probability,
-} from '../../scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../scenarios/types.ts';
+} from '../../simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
+import { arrivalParameters } from '../shared/arrivalParameters.ts';
 import { policies } from './protocol/policies/index.ts';
 
 const definitions = [

@@ -1,12 +1,12 @@
-import type { Address } from '../../kernel/types.ts';
-import { withDisplayNames } from '../../scenarios/names.ts';
-import type { Sentence } from '../../scenarios/types.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
   type DroppedMessage,
   formatMsOrSeconds,
-} from '../../telling/kernelSentences.ts';
+} from '../../narration/kernelSentences.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import type { Sentence } from '../../simulation/scenarios/types.ts';
 import { cast } from './cast.ts';
 import { distributionParameters } from './parameters.ts';
 import type { AttemptOutcome } from './protocol/facts.ts';

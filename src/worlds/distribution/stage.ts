@@ -1,3 +1,13 @@
+import { formatCounted } from '../../format/format.ts';
+import type { JobAppearance } from '../../scene/scene.ts';
+import { group, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
+import { chevron } from '../../scene/shapes/chevron.ts';
+import { type DeskProps, desk } from '../../scene/shapes/desk.ts';
+import { dispatcher } from '../../scene/shapes/dispatcher.ts';
+import { type LaneWorkerProps, laneWorker, largeLaneWorker } from '../../scene/shapes/laneWorker.ts';
+import { slimAlbum } from '../../scene/shapes/shelf.ts';
+import { getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import {
   describeProcessStatus,
   describeReachability,
@@ -5,17 +15,7 @@ import {
   getDisplayName,
   getTimerProgress,
   MAX_SHOWN_JOBS,
-} from '../../jobs/sceneHelpers.ts';
-import { getProcess } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { chevron } from '../../stage/figures/chevron.ts';
-import { type DeskProps, desk } from '../../stage/figures/desk.ts';
-import { dispatcher } from '../../stage/figures/dispatcher.ts';
-import { type LaneWorkerProps, laneWorker, largeLaneWorker } from '../../stage/figures/laneWorker.ts';
-import { slimAlbum } from '../../stage/figures/shelf.ts';
-import type { JobAppearance } from '../../stage/scene.ts';
-import { group, type SceneContext, type SceneDescription } from '../../stage/sceneDescription.ts';
-import { formatCounted } from '../../words/format.ts';
+} from '../shared/sceneHelpers.ts';
 import {
   CLIENTS,
   DISPATCHER,

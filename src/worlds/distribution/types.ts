@@ -1,5 +1,5 @@
-import type { DefineWorld, EntryKind, EntryOf, TraceEntry, WorldView } from '../../kernel/types.ts';
-import type { JobLostFact } from '../../telling/runHistory.ts';
+import type { JobLostFact } from '../../narration/runHistory.ts';
+import type { DefineWorld, EntryKind, EntryOf, TraceEntry, WorldView } from '../../simulation/kernel/types.ts';
 import type { Params } from './parameters.ts';
 import type { ClientsSpec } from './protocol/clients.ts';
 import type { DispatcherSpec } from './protocol/dispatcher.ts';

@@ -1,6 +1,6 @@
-import { addressOf } from '../../kernel/addresses.ts';
-import type { Address } from '../../kernel/types.ts';
-import type { RunHistory } from '../../telling/runHistory.ts';
+import type { RunHistory } from '../../narration/runHistory.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import { DISPATCHER, getCopyId, toJobId } from './protocol/index.ts';
 import type { AnyEntry, Distribution, Entry } from './types.ts';
 

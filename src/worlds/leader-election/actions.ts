@@ -1,8 +1,8 @@
-import { getProcesses } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffOrder.ts';
-import { messagesLost } from '../../scenarios/messagesLost.ts';
-import type { StageAction } from '../../scenarios/types.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { cutOffRange, getCutOffOrder } from '../../simulation/scenarios/cutOffOrder.ts';
+import { messagesLost } from '../../simulation/scenarios/messagesLost.ts';
+import type { StageAction } from '../../simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getLeaseTiming } from './protocol/index.ts';
 import { resolveLeaderElectionRole } from './roles.ts';

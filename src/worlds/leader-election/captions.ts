@@ -1,10 +1,10 @@
-import { BROKER } from '../../jobs/addresses.ts';
-import { getDataOrDisk, getProcess } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { createLineBuilder, type Line } from '../../telling/commentator.ts';
-import { faultLines } from '../../telling/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capitalise, formatOrdinal, formatProcesses, formatSpan } from '../../telling/wording.ts';
+import { createLineBuilder, type Line } from '../../narration/commentator.ts';
+import { faultLines } from '../../narration/faults.ts';
+import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { capitalise, formatOrdinal, formatProcesses, formatSpan } from '../../narration/wording.ts';
+import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { BROKER } from '../shared/addresses.ts';
 import { getJobId, getToken } from './entries.ts';
 import type { Entry, LeaderElection } from './types.ts';
 

@@ -1,5 +1,5 @@
-import { resultStore } from '../../jobs/resultStore.machine.ts';
-import type { CastDescription } from '../../scenarios/types.ts';
+import type { CastDescription } from '../../simulation/scenarios/types.ts';
+import { resultStore } from '../shared/resultStore.machine.ts';
 import {
   assignedWorker,
   getCoordinatorProcess,

@@ -1,4 +1,4 @@
-import { makeCatalogue } from '../../scenarios/catalogue.ts';
+import { makeCatalogue } from '../../simulation/scenarios/catalogue.ts';
 import { world } from './index.ts';
 import { library } from './library/index.ts';
 

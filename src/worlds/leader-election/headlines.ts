@@ -1,5 +1,5 @@
-import type { MetricValue } from '../../measures/metric.ts';
-import { formatCounted } from '../../words/format.ts';
+import { formatCounted } from '../../format/format.ts';
+import type { MetricValue } from '../../simulation/metrics/metric.ts';
 
 /** Formats the headline above the stage from the current metric values. */
 export function formatLeaderElectionHeadline(

@@ -1,4 +1,4 @@
-import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
 import type { LeaderElection } from './types.ts';
 
 const price = 'a crashed leader is replaced later';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../kernel/time.ts';
-import type { Address, KernelWorld, LinkConditions } from '../../kernel/types.ts';
-import { createCastResolver } from '../../scenarios/cast.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Address, KernelWorld, LinkConditions } from '../../simulation/kernel/types.ts';
+import { createCastResolver } from '../../simulation/scenarios/cast.ts';
 import { cast } from './cast.ts';
 import type { Params } from './parameters.ts';
 import { leaderElectionParameters } from './parameters.ts';

@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../kernel/types.ts';
-import { msOf } from '../../telling/story.ts';
+import { msOf } from '../../narration/story.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import type { Entry, Run } from './types.ts';
 
 /** A period without a leader. */

@@ -1,4 +1,4 @@
-import type { World } from '../../scenarios/types.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
 
 /** What the leader-election world leaves out, and what a real service does instead. */
 export const notModelled: World['notModelled'] = [

@@ -1,4 +1,3 @@
-import { arrivalParameters } from '../../jobs/arrivalParameters.ts';
 import {
   choice,
   count,
@@ -9,8 +8,9 @@ import {
   on,
   type ParamsOf,
   probability,
-} from '../../scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../scenarios/types.ts';
+} from '../../simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
+import { arrivalParameters } from '../shared/arrivalParameters.ts';
 
 const { arrivalRatePerSecond, arrivals, itemCount, producers } = arrivalParameters;
 

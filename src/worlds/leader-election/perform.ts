@@ -1,7 +1,7 @@
-import type { SubmitCommand } from '../../jobs/messages.ts';
-import { addressOf } from '../../kernel/addresses.ts';
-import { getProcesses } from '../../kernel/processLookup.ts';
-import type { CommandOf, CommandOutcome } from '../../kernel/types.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { CommandOf, CommandOutcome } from '../../simulation/kernel/types.ts';
+import type { SubmitCommand } from '../shared/messages.ts';
 import type { CoordinatorCommand } from './protocol/messages.ts';
 import { resolveLeaderElectionRole } from './roles.ts';
 import type { LeaderElection, View } from './types.ts';

@@ -1,8 +1,8 @@
-import { addressOf } from '../../kernel/addresses.ts';
-import { draw } from '../../kernel/random.ts';
-import type { CommandOf } from '../../kernel/types.ts';
-import { faultTimes } from '../../scenarios/faultTimes.ts';
-import type { ScenarioEntry } from '../../scenarios/types.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { draw } from '../../simulation/kernel/random.ts';
+import type { CommandOf } from '../../simulation/kernel/types.ts';
+import { faultTimes } from '../../simulation/scenarios/faultTimes.ts';
+import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import { getCoordinators, hasLockService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import type { LeaderElection } from './types.ts';

@@ -1,9 +1,9 @@
-import { explainNotQueued, getObstacleRemedies } from '../../jobs/jobExplanations.ts';
-import type { Address } from '../../kernel/types.ts';
-import { findObstacle, findProcessObstacle } from '../../telling/obstacles.ts';
-import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
-import { type Reason, type Reasons, type Remedy, whyEntry } from '../../telling/why.ts';
-import { capitalise, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findObstacle, findProcessObstacle } from '../../narration/obstacles.ts';
+import { because, type ExplanationSentence } from '../../narration/runHistory.ts';
+import { type Reason, type Reasons, type Remedy, whyEntry } from '../../narration/why.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../narration/wording.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { explainNotQueued, getObstacleRemedies } from '../shared/jobExplanations.ts';
 import type { JobEntry } from './entries.ts';
 import { getJobId, getToken } from './entries.ts';
 import {

@@ -1,13 +1,13 @@
-import type { DropReason } from '../../kernel/trace.ts';
-import type { Address } from '../../kernel/types.ts';
-import { withDisplayNames } from '../../scenarios/names.ts';
-import type { Sentence } from '../../scenarios/types.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
   type DroppedMessage,
   formatMsOrSeconds,
-} from '../../telling/kernelSentences.ts';
+} from '../../narration/kernelSentences.ts';
+import type { DropReason } from '../../simulation/kernel/trace.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import type { Sentence } from '../../simulation/scenarios/types.ts';
 import { cast } from './cast.ts';
 import { leaderElectionParameters } from './parameters.ts';
 import type { ElectionMessage } from './protocol/messages.ts';

@@ -1,4 +1,16 @@
-import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
+import { getTermHue } from '../../scene/parts/hue.ts';
+import type { MessageAppearance } from '../../scene/scene.ts';
+import { group, type NodeDescription, type SceneDescription } from '../../scene/sceneDescription.ts';
+import { type DiscProps, disc } from '../../scene/shapes/disc.ts';
+import { type LedgerProps, ledger } from '../../scene/shapes/ledger.ts';
+import { type LockProps, lock } from '../../scene/shapes/lock.ts';
+import { album, board, type ShelfProps } from '../../scene/shapes/shelf.ts';
+import { type WorkerProps, worker } from '../../scene/shapes/worker.ts';
+import { parseAddress } from '../../simulation/kernel/addresses.ts';
+import { toTrueTime } from '../../simulation/kernel/clock.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address, ProcessOf, ProcessView } from '../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
 import {
   describeProcessStatus,
   describeReachability,
@@ -8,19 +20,7 @@ import {
   getStoredReplyFace,
   getTimerProgress,
   MAX_SHOWN_JOBS,
-} from '../../jobs/sceneHelpers.ts';
-import { parseAddress } from '../../kernel/addresses.ts';
-import { toTrueTime } from '../../kernel/clock.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import type { Address, ProcessOf, ProcessView } from '../../kernel/types.ts';
-import { type DiscProps, disc } from '../../stage/figures/disc.ts';
-import { type LedgerProps, ledger } from '../../stage/figures/ledger.ts';
-import { type LockProps, lock } from '../../stage/figures/lock.ts';
-import { album, board, type ShelfProps } from '../../stage/figures/shelf.ts';
-import { type WorkerProps, worker } from '../../stage/figures/worker.ts';
-import { getTermHue } from '../../stage/parts/hue.ts';
-import type { MessageAppearance } from '../../stage/scene.ts';
-import { group, type NodeDescription, type SceneDescription } from '../../stage/sceneDescription.ts';
+} from '../shared/sceneHelpers.ts';
 import { type ClassifiedLedgerLine, classifyLedgerLines } from './ledgerLines.ts';
 import { getLeaderData } from './protocol/actingLeaders.ts';
 import { hasLockService, LOCK_SERVICE, STORAGE } from './protocol/addresses.ts';

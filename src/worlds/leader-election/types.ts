@@ -1,8 +1,8 @@
-import type { ProducerSpec } from '../../jobs/producer.ts';
-import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
-import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../kernel/types.ts';
-import type { OpenedFact } from '../../telling/commentator.ts';
-import type { JobLostFact, RunHistory } from '../../telling/runHistory.ts';
+import type { OpenedFact } from '../../narration/commentator.ts';
+import type { JobLostFact, RunHistory } from '../../narration/runHistory.ts';
+import type { DefineWorld, EntryKind, EntryOf, WorldView } from '../../simulation/kernel/types.ts';
+import type { ProducerSpec } from '../shared/producer.ts';
+import type { ResultStoreSpec } from '../shared/resultStore.ts';
 import type { Params } from './parameters.ts';
 import type { ElectionFact } from './protocol/facts.ts';
 import type { ElectionCommand, ElectionMessage } from './protocol/messages.ts';

@@ -1,10 +1,10 @@
-import { explainProducer, explainResultStore } from '../../jobs/jobExplanations.ts';
-import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
-import type { Address, Micros } from '../../kernel/types.ts';
-import { findObstacle, findProcessObstacle, type Obstacle } from '../../telling/obstacles.ts';
-import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
-import type { Reason } from '../../telling/why.ts';
-import { formatJobs, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findObstacle, findProcessObstacle, type Obstacle } from '../../narration/obstacles.ts';
+import { because, type ExplanationSentence } from '../../narration/runHistory.ts';
+import type { Reason } from '../../narration/why.ts';
+import { formatJobs, formatSpan, timeLink } from '../../narration/wording.ts';
+import { TRUE_RATE_PPM } from '../../simulation/kernel/clock.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import { explainProducer, explainResultStore } from '../shared/jobExplanations.ts';
 import { findGapAt, findLeadershipStart, getLeadershipStarts, type LeaderlessGap } from './leadershipHistory.ts';
 import { getLeaseTiming, isJudgedByService, LOCK_SERVICE, STORAGE } from './protocol/index.ts';
 import type { Entry, LeaderElection, Run } from './types.ts';

@@ -1,9 +1,9 @@
-import type { Micros } from '../../kernel/types.ts';
-import { findProcessObstacle, toRemedy } from '../../telling/obstacles.ts';
-import { because, type ExplanationSentence } from '../../telling/runHistory.ts';
-import { msOf } from '../../telling/story.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
-import { capitalise, formatDelay, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findProcessObstacle, toRemedy } from '../../narration/obstacles.ts';
+import { because, type ExplanationSentence } from '../../narration/runHistory.ts';
+import { msOf } from '../../narration/story.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { capitalise, formatDelay, formatProcesses, formatSpan, timeLink } from '../../narration/wording.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
 import { findGapAt, getGapMs, getLeaderlessGaps, type LeaderlessGap } from './leadershipHistory.ts';
 import { getCoordinators, LOCK_SERVICE } from './protocol/index.ts';
 import type { StrategyId } from './protocol/types.ts';

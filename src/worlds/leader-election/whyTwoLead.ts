@@ -1,8 +1,8 @@
-import { TRUE_RATE_PPM } from '../../kernel/clock.ts';
-import type { Address, Micros } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type Silence } from '../../telling/runHistory.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
-import { capitalise, formatSpan, timeLink } from '../../telling/wording.ts';
+import { because, type ExplanationSentence, type Silence } from '../../narration/runHistory.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { capitalise, formatSpan, timeLink } from '../../narration/wording.ts';
+import { TRUE_RATE_PPM } from '../../simulation/kernel/clock.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import { findLeadershipStart, getLeadershipStarts } from './leadershipHistory.ts';
 import type { Params } from './parameters.ts';
 import { getNumber, hasLockService, isJudgedByService, LOCK_SERVICE } from './protocol/index.ts';

@@ -1,9 +1,9 @@
-import { getProcesses } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { cutOffRange, getCutOffOrder } from '../../scenarios/cutOffOrder.ts';
-import { messagesLost } from '../../scenarios/messagesLost.ts';
-import { pressToSet } from '../../scenarios/pressToSet.ts';
-import type { StageAction } from '../../scenarios/types.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
+import { cutOffRange, getCutOffOrder } from '../../simulation/scenarios/cutOffOrder.ts';
+import { messagesLost } from '../../simulation/scenarios/messagesLost.ts';
+import { pressToSet } from '../../simulation/scenarios/pressToSet.ts';
+import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { resolveReplicatedQueueRole } from './roles.ts';
 import type { RaftView, ReplicatedQueue } from './types.ts';
 

@@ -1,9 +1,9 @@
-import { getProcess } from '../../kernel/processLookup.ts';
-import type { Address } from '../../kernel/types.ts';
-import { createLineBuilder, type Line } from '../../telling/commentator.ts';
-import { faultLines } from '../../telling/faults.ts';
-import { msOf } from '../../telling/story.ts';
-import { capitalise, formatList, formatProcesses, formatSpan } from '../../telling/wording.ts';
+import { createLineBuilder, type Line } from '../../narration/commentator.ts';
+import { faultLines } from '../../narration/faults.ts';
+import { msOf } from '../../narration/story.ts';
+import { capitalise, formatList, formatProcesses, formatSpan } from '../../narration/wording.ts';
+import { getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import {
   canDecide,
   leadersOf,

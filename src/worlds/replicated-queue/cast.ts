@@ -1,4 +1,4 @@
-import type { CastDescription } from '../../scenarios/types.ts';
+import type { CastDescription } from '../../simulation/scenarios/types.ts';
 import { client, raftWorker, server } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';
 

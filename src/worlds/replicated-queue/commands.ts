@@ -1,4 +1,4 @@
-import type { CommandDescription, FieldDescription } from '../../scenarios/types.ts';
+import type { CommandDescription, FieldDescription } from '../../simulation/scenarios/types.ts';
 
 const server: FieldDescription = {
   name: 'target',

@@ -1,5 +1,5 @@
-import { parseAddress } from '../../kernel/addresses.ts';
-import type { Address } from '../../kernel/types.ts';
+import { parseAddress } from '../../simulation/kernel/addresses.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import type { Params } from './parameters.ts';
 
 type Continent = 'europe' | 'america' | 'asia';

@@ -1,4 +1,4 @@
-import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
 import { ruleParameters } from './parameters.ts';
 import { isFollowed, leadersOf } from './protocol/index.ts';
 import type { ReplicatedQueue } from './types.ts';

@@ -1,6 +1,6 @@
-import { abbreviateAddress, shortName } from '../../jobs/lanes.ts';
-import { getTermHue } from '../../stage/parts/hue.ts';
-import type { LaneDescription } from '../../stage/spaceTime/laneWorld.ts';
+import { getTermHue } from '../../scene/parts/hue.ts';
+import type { LaneDescription } from '../../scene/spaceTime/laneWorld.ts';
+import { abbreviateAddress, shortName } from '../shared/laneHelpers.ts';
 import type { ReplicatedQueue } from './types.ts';
 
 /** Labels and legend for the lanes view (the space-time diagram of all messages). */

@@ -1,6 +1,6 @@
-import { getProcesses } from '../../kernel/processLookup.ts';
-import type { Address, Micros, ProcessStatus } from '../../kernel/types.ts';
-import type { Discard } from './measures/discards.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address, Micros, ProcessStatus } from '../../simulation/kernel/types.ts';
+import type { Discard } from './metrics/discards.ts';
 import {
   contentInWords,
   type Entry,

@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../kernel/types.ts';
-import type { ClientOperation } from './measures/operations.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import type { ClientOperation } from './metrics/operations.ts';
 
 /** The visible range of simulated time. */
 export type TimeWindow = { readonly fromMicros: Micros; readonly toMicros: Micros };

@@ -1,4 +1,4 @@
-import type { Env } from '../../kernel/types.ts';
+import type { Env } from '../../simulation/kernel/types.ts';
 import {
   choice,
   count,
@@ -9,8 +9,8 @@ import {
   on,
   type ParamsOf,
   probability,
-} from '../../scenarios/parameterBuilder.ts';
-import type { ParameterDescription } from '../../scenarios/types.ts';
+} from '../../simulation/scenarios/parameterBuilder.ts';
+import type { ParameterDescription } from '../../simulation/scenarios/types.ts';
 
 /** The rules that make Raft safe. Switching any of them off lets some invariant be violated. */
 export const ruleParameters = group('Rules of Raft', {

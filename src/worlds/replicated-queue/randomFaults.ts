@@ -1,7 +1,7 @@
-import { addressOf } from '../../kernel/addresses.ts';
-import { draw } from '../../kernel/random.ts';
-import type { CommandOf } from '../../kernel/types.ts';
-import { faultTimes } from '../../scenarios/faultTimes.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { draw } from '../../simulation/kernel/random.ts';
+import type { CommandOf } from '../../simulation/kernel/types.ts';
+import { faultTimes } from '../../simulation/scenarios/faultTimes.ts';
 import type { Params } from './parameters.ts';
 import type { RaftScriptEntry, ReplicatedQueue } from './types.ts';
 

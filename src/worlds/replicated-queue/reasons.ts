@@ -1,4 +1,4 @@
-import { type Reasons, whyEntry } from '../../telling/why.ts';
+import { type Reasons, whyEntry } from '../../narration/why.ts';
 import { electionStarted, leaderElected, noLeader, steppedDown } from './reasons/elections.ts';
 import { isServer } from './reasons/hindsight.ts';
 import { lastOf, workFailed, workStarted, workSucceeded } from './reasons/jobs.ts';

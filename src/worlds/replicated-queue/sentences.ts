@@ -1,7 +1,7 @@
-import type { DropReason } from '../../kernel/trace.ts';
-import { withDisplayNames } from '../../scenarios/names.ts';
-import type { Sentence } from '../../scenarios/types.ts';
-import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../telling/kernelSentences.ts';
+import { createKernelEntryFormatter, createSentence, type DroppedMessage } from '../../narration/kernelSentences.ts';
+import type { DropReason } from '../../simulation/kernel/trace.ts';
+import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import type { Sentence } from '../../simulation/scenarios/types.ts';
 import { cast } from './cast.ts';
 import { formatOperation, formatResult, RAFT_MESSAGE_NAMES } from './format.ts';
 import { replicatedQueueParameters } from './parameters.ts';

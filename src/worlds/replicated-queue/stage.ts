@@ -1,20 +1,20 @@
+import { formatCounted } from '../../format/format.ts';
+import { getTermHue } from '../../scene/parts/hue.ts';
+import type { MessageAppearance } from '../../scene/scene.ts';
+import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../scene/sceneDescription.ts';
+import { type ChevronProps, client } from '../../scene/shapes/chevron.ts';
+import { type DiscProps, disc } from '../../scene/shapes/disc.ts';
+import { type LogRow, type LogsProps, logs } from '../../scene/shapes/logs.ts';
+import { formatAddress, parseAddress } from '../../simulation/kernel/addresses.ts';
+import { getProcess } from '../../simulation/kernel/processLookup.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Address } from '../../simulation/kernel/types.ts';
 import {
   describePartitionSide,
   describeProcessStatus,
   getAddressesOfKind,
   getDisplayName,
-} from '../../jobs/sceneHelpers.ts';
-import { formatAddress, parseAddress } from '../../kernel/addresses.ts';
-import { getProcess } from '../../kernel/processLookup.ts';
-import { msToMicros } from '../../kernel/time.ts';
-import type { Address } from '../../kernel/types.ts';
-import { type ChevronProps, client } from '../../stage/figures/chevron.ts';
-import { type DiscProps, disc } from '../../stage/figures/disc.ts';
-import { type LogRow, type LogsProps, logs } from '../../stage/figures/logs.ts';
-import { getTermHue } from '../../stage/parts/hue.ts';
-import type { MessageAppearance } from '../../stage/scene.ts';
-import { group, type NodeDescription, type SceneContext, type SceneDescription } from '../../stage/sceneDescription.ts';
-import { formatCounted } from '../../words/format.ts';
+} from '../shared/sceneHelpers.ts';
 import { formatRaftMessage } from './formatRaftMessage.ts';
 import { type Configuration, canDecide, majorityOf, type RaftDisk, type Server } from './protocol/index.ts';
 import { EMPTY_LOG, entriesFrom } from './protocol/log.ts';

@@ -1,6 +1,6 @@
-import { addressOf } from '../../kernel/addresses.ts';
-import type { Address, Json } from '../../kernel/types.ts';
-import { describeValue } from '../../scenarios/validation.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import type { Address, Json } from '../../simulation/kernel/types.ts';
+import { describeValue } from '../../simulation/scenarios/validation.ts';
 import type { Params } from './parameters.ts';
 import type { RaftDisk, Term } from './protocol/index.ts';
 import { append, EMPTY_LOG, type Log } from './protocol/log.ts';

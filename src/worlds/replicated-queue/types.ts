@@ -1,10 +1,17 @@
-import type { DefineWorld, EntryKind, EntryOf, ProcessKind, ProcessOf, WorldView } from '../../kernel/types.ts';
-import type { Preset } from '../../scenarios/preset.ts';
-import type { ScenarioEntry } from '../../scenarios/types.ts';
-import type { OpenedFact } from '../../telling/commentator.ts';
-import type { RecordedRun, RunHistory } from '../../telling/runHistory.ts';
-import type { LiveStory, Story } from '../../telling/story.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
+import type { OpenedFact } from '../../narration/commentator.ts';
+import type { RecordedRun, RunHistory } from '../../narration/runHistory.ts';
+import type { LiveStory, Story } from '../../narration/story.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import type {
+  DefineWorld,
+  EntryKind,
+  EntryOf,
+  ProcessKind,
+  ProcessOf,
+  WorldView,
+} from '../../simulation/kernel/types.ts';
+import type { Preset } from '../../simulation/scenarios/preset.ts';
+import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import type { Params } from './parameters.ts';
 import type { ClientSpec } from './protocol/client.ts';
 import type { RaftFact, RequestFact } from './protocol/facts.ts';

@@ -1,4 +1,4 @@
-import type { WorldView } from '../../kernel/types.ts';
+import type { WorldView } from '../../simulation/kernel/types.ts';
 import type { RaftView } from './types.ts';
 
 /** Narrows the open world's view for the Raft panels. Undefined in other worlds. */

@@ -1,7 +1,7 @@
-import { getProcess } from '../../kernel/processLookup.ts';
-import type { Address, ParamName, WorldView } from '../../kernel/types.ts';
-import { pressToSet } from '../../scenarios/pressToSet.ts';
-import type { StageAction } from '../../scenarios/types.ts';
+import { getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address, ParamName, WorldView } from '../../simulation/kernel/types.ts';
+import { pressToSet } from '../../simulation/scenarios/pressToSet.ts';
+import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { workQueueKernelWorld } from './kernelWorld.ts';
 import { workQueueParameters } from './parameters.ts';
 import type { WorkQueue } from './types.ts';

@@ -1,10 +1,10 @@
-import { BROKER } from '../../jobs/addresses.ts';
-import { getDataOrDisk, getProcess } from '../../kernel/processLookup.ts';
-import type { Address, EntryOf } from '../../kernel/types.ts';
-import { createLineBuilder, type Line } from '../../telling/commentator.ts';
-import { faultLines } from '../../telling/faults.ts';
-import { type LiveStory, msOf, type Story } from '../../telling/story.ts';
-import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../telling/wording.ts';
+import { createLineBuilder, type Line } from '../../narration/commentator.ts';
+import { faultLines } from '../../narration/faults.ts';
+import { type LiveStory, msOf, type Story } from '../../narration/story.ts';
+import { capitalise, formatJobs, formatOrdinal, formatSpan, formatTimes } from '../../narration/wording.ts';
+import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address, EntryOf } from '../../simulation/kernel/types.ts';
+import { BROKER } from '../shared/addresses.ts';
 import { type BrokerDisk, DEAD_LETTER_QUEUE } from './protocol/index.ts';
 import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';

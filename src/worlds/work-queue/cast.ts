@@ -1,6 +1,6 @@
-import { producer } from '../../jobs/producer.machine.ts';
-import { resultStore } from '../../jobs/resultStore.machine.ts';
-import type { CastDescription } from '../../scenarios/types.ts';
+import type { CastDescription } from '../../simulation/scenarios/types.ts';
+import { producer } from '../shared/producer.machine.ts';
+import { resultStore } from '../shared/resultStore.machine.ts';
 import { broker, deadLetterQueue, photoStore, worker } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';
 

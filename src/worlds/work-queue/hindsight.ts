@@ -1,4 +1,4 @@
-import type { Hindsight } from '../../scenarios/hindsight.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
 import type { WorkQueue } from './types.ts';
 
 /** The changes that the hindsight analysis tries on a failed run. */

@@ -1,7 +1,6 @@
-import { DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
-import { addressOf } from '../../kernel/addresses.ts';
-import { getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import { msToMicros } from '../../kernel/time.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import { getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
 import type {
   Address,
   CommandOf,
@@ -10,8 +9,9 @@ import type {
   LinkConditions,
   ProcessOf,
   WorldView,
-} from '../../kernel/types.ts';
-import { createCastResolver } from '../../scenarios/cast.ts';
+} from '../../simulation/kernel/types.ts';
+import { createCastResolver } from '../../simulation/scenarios/cast.ts';
+import { DEPENDENCY, RESULT_STORE } from '../shared/addresses.ts';
 import { cast } from './cast.ts';
 import { type Params, workQueueParameters } from './parameters.ts';
 import { DEAD_LETTER_QUEUE, type LeasedJob } from './protocol/index.ts';

@@ -1,4 +1,4 @@
-import type { Reasons } from '../../telling/why.ts';
+import type { Reasons } from '../../narration/why.ts';
 import { isAboutItem } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { deadLettered, jobLost, workFailed } from './whyItEnded.ts';

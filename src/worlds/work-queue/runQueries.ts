@@ -1,8 +1,8 @@
-import { BROKER } from '../../jobs/addresses.ts';
-import type { ImageWorkItem } from '../../jobs/workItem.ts';
-import { getDataOrDisk, getProcess, getProcesses } from '../../kernel/processLookup.ts';
-import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../kernel/types.ts';
-import type { RunHistory } from '../../telling/runHistory.ts';
+import type { RunHistory } from '../../narration/runHistory.ts';
+import { getDataOrDisk, getProcess, getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address, EntryOf, ProcessOf, TraceEntry } from '../../simulation/kernel/types.ts';
+import { BROKER } from '../shared/addresses.ts';
+import type { ImageWorkItem } from '../shared/workItem.ts';
 import { emptyQueue } from './protocol/broker.ts';
 import type { BrokerDisk, ImageWorker, QueueMessage } from './protocol/index.ts';
 import type { WorkQueue } from './types.ts';

@@ -1,13 +1,13 @@
-import type { Address, EntryOf, TraceEntry } from '../../kernel/types.ts';
-import { withDisplayNames } from '../../scenarios/names.ts';
-import type { Sentence } from '../../scenarios/types.ts';
 import {
   createKernelEntryFormatter,
   createSentence,
   type DroppedMessage,
   formatMsOrSeconds,
-} from '../../telling/kernelSentences.ts';
-import { formatJobs } from '../../telling/wording.ts';
+} from '../../narration/kernelSentences.ts';
+import { formatJobs } from '../../narration/wording.ts';
+import type { Address, EntryOf, TraceEntry } from '../../simulation/kernel/types.ts';
+import { withDisplayNames } from '../../simulation/scenarios/names.ts';
+import type { Sentence } from '../../simulation/scenarios/types.ts';
 import { cast } from './cast.ts';
 import { workQueueParameters } from './parameters.ts';
 import {

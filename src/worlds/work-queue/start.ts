@@ -1,14 +1,14 @@
-import type { ProducerDisk } from '../../jobs/producer.ts';
-import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '../../jobs/recordedJobs.ts';
-import { addressOf } from '../../kernel/addresses.ts';
-import type { Address, Json } from '../../kernel/types.ts';
-import { isObject } from '../../scenarios/json.ts';
-import { describeValue } from '../../scenarios/validation.ts';
+import { addressOf } from '../../simulation/kernel/addresses.ts';
+import type { Address, Json } from '../../simulation/kernel/types.ts';
+import { isObject } from '../../simulation/scenarios/json.ts';
+import { describeValue } from '../../simulation/scenarios/validation.ts';
+import type { ProducerDisk } from '../shared/producer.ts';
+import { computeAttemptStatistics, parseRecordedJobs, type RecordText } from '../shared/recordedJobs.ts';
 import type { Params } from './parameters.ts';
 
 /*
  * A run can start from the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers, names
- * } }` (`jobs/recordedJobs.ts`). It is stored on the producers' disks, and they submit its jobs instead of generating
+ * } }` (`worlds/shared/recordedJobs.ts`). It is stored on the producers' disks, and they submit its jobs instead of generating
  * their own.
  */
 

@@ -1,9 +1,9 @@
-import type { SubmitCommand } from '../../jobs/messages.ts';
-import type { ProducerSpec } from '../../jobs/producer.ts';
-import type { ResultStoreSpec } from '../../jobs/resultStore.ts';
-import type { JobFact } from '../../jobs/world.ts';
-import type { DefineWorld } from '../../kernel/types.ts';
-import type { JobLostFact } from '../../telling/runHistory.ts';
+import type { JobLostFact } from '../../narration/runHistory.ts';
+import type { DefineWorld } from '../../simulation/kernel/types.ts';
+import type { SubmitCommand } from '../shared/messages.ts';
+import type { ProducerSpec } from '../shared/producer.ts';
+import type { ResultStoreSpec } from '../shared/resultStore.ts';
+import type { JobFact } from '../shared/world.ts';
 import type { Params } from './parameters.ts';
 import type { BrokerSpec } from './protocol/broker.ts';
 import type { DeadLetterQueueSpec } from './protocol/deadLetterQueue.ts';

@@ -1,9 +1,9 @@
-import { VISIBILITY_TIMEOUT_REASON } from '../../jobs/workItem.ts';
-import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
-import { msOf } from '../../telling/story.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
-import { capitalise, formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
+import { msOf } from '../../narration/story.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { capitalise, formatSpan, formatTimes, timeLink } from '../../narration/wording.ts';
+import type { EntryOf, ParamOverrides, TraceEntry } from '../../simulation/kernel/types.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../shared/workItem.ts';
 import { REFUSED_REASON } from './protocol/worker.ts';
 import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';

@@ -1,11 +1,11 @@
-import { BROKER, DEPENDENCY, RESULT_STORE } from '../../jobs/addresses.ts';
-import { explainNotQueued, getObstacleRemedies } from '../../jobs/jobExplanations.ts';
-import { getProcess } from '../../kernel/processLookup.ts';
-import type { EntryOf, ParamOverrides, TraceEntry } from '../../kernel/types.ts';
-import { findNetworkObstacle, findObstacle, findProcessObstacle, type Obstacle } from '../../telling/obstacles.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
-import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../telling/wording.ts';
+import { findNetworkObstacle, findObstacle, findProcessObstacle, type Obstacle } from '../../narration/obstacles.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { capitalise, formatJobs, formatProcesses, formatSpan, timeLink } from '../../narration/wording.ts';
+import { getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { EntryOf, ParamOverrides, TraceEntry } from '../../simulation/kernel/types.ts';
+import { BROKER, DEPENDENCY, RESULT_STORE } from '../shared/addresses.ts';
+import { explainNotQueued, getObstacleRemedies } from '../shared/jobExplanations.ts';
 import type { QueueMessage } from './protocol/index.ts';
 import type { WorkQueueMessage } from './protocol/messages.ts';
 import {

@@ -1,9 +1,9 @@
-import { BROKER, RESULT_STORE } from '../../jobs/addresses.ts';
-import type { EntryOf, ParamOverrides } from '../../kernel/types.ts';
-import { because, type ExplanationSentence, type RunHistory } from '../../telling/runHistory.ts';
-import { msOf } from '../../telling/story.ts';
-import type { Reason, Remedy } from '../../telling/why.ts';
-import { formatSpan, formatTimes, timeLink } from '../../telling/wording.ts';
+import { because, type ExplanationSentence, type RunHistory } from '../../narration/runHistory.ts';
+import { msOf } from '../../narration/story.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { formatSpan, formatTimes, timeLink } from '../../narration/wording.ts';
+import type { EntryOf, ParamOverrides } from '../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../shared/addresses.ts';
 import { getItemId, isAboutItem, type JobEntry } from './runQueries.ts';
 import type { WorkQueue } from './types.ts';
 import { lostTo, whyItRanOut } from './whyItEnded.ts';

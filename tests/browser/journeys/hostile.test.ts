@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import type { Json } from '../../../src/kernel/types.ts';
+import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { HOSTILE } from '../../support/hostileRules.ts';
 import { button, expect, LAPTOP, stopTheClock, test } from '../../support/journey.ts';
 

@@ -1,4 +1,4 @@
-import { linkToLesson } from '../../../src/scenarios/customLesson.ts';
+import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { button, expect, playable } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveRoom.ts';
 

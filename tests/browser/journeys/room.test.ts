@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { type Box, overlap } from '../../../src/stage/parts/box.ts';
+import { type Box, overlap } from '../../../src/scene/parts/box.ts';
 import {
   accessibilityFaults,
   action,

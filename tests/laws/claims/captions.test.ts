@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../../../src/lab/narrate.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import { narrate } from '../../../src/analysis/narrate.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { linesOf } from '../../../src/worlds/told.ts';
 import { lawOptions } from '../../support/generated.ts';

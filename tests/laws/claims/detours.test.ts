@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Fold, Micros } from '../../../src/kernel/types.ts';
-import { startRun } from '../../../src/lab/run.ts';
-import type { Metric } from '../../../src/measures/metric.ts';
+import { startRun } from '../../../src/analysis/run.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
-import { getSideScenario } from '../../../src/scenarios/compare.ts';
-import type { Scenario, World } from '../../../src/scenarios/types.ts';
+import type { Fold, Micros } from '../../../src/simulation/kernel/types.ts';
+import type { Metric } from '../../../src/simulation/metrics/metric.ts';
+import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generated.ts';

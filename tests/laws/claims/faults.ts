@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/kernel/types.ts';
+import type { Address } from '../../../src/simulation/kernel/types.ts';
 import type { Readings } from './truth.ts';
 
 /** What captions claim of crashes, pauses, the network and settings, the same in all worlds. */

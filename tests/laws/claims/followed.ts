@@ -1,9 +1,9 @@
-import type { Simulation } from '../../../src/kernel/simulation.ts';
-import { microsToMs, msToMicros } from '../../../src/kernel/time.ts';
-import type { WorldView } from '../../../src/kernel/types.ts';
-import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
-import { startRun } from '../../../src/lab/run.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
+import { startRun } from '../../../src/analysis/run.ts';
+import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
+import type { WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { Truth } from './truth.ts';
 

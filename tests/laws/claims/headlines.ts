@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/kernel/types.ts';
+import type { Address } from '../../../src/simulation/kernel/types.ts';
 import type { Truth } from './truth.ts';
 
 /** The numbers that a headline must name, in their order; undefined for sums over time that have tests of their own. */

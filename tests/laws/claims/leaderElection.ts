@@ -1,4 +1,4 @@
-import type { Address } from '../../../src/kernel/types.ts';
+import type { Address } from '../../../src/simulation/kernel/types.ts';
 import { faultReadings } from './faults.ts';
 import type { Readings, Truth } from './truth.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { getMetricValues } from '../../../src/lab/run.ts';
-import type { MetricValue } from '../../../src/measures/metric.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import { getMetricValues } from '../../../src/analysis/run.ts';
+import type { MetricValue } from '../../../src/simulation/metrics/metric.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { lawOptions } from '../../support/generated.ts';

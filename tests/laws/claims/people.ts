@@ -1,5 +1,5 @@
 import type fc from 'fast-check';
-import type { Scenario, World } from '../../../src/scenarios/types.ts';
+import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { played, storiesOf } from '../../support/peopleAct.ts';
 

@@ -1,7 +1,7 @@
-import type { Simulation } from '../../../src/kernel/simulation.ts';
-import type { Address } from '../../../src/kernel/types.ts';
-import type { Band } from '../../../src/measures/metric.ts';
-import type { World } from '../../../src/scenarios/types.ts';
+import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
+import type { Address } from '../../../src/simulation/kernel/types.ts';
+import type { Band } from '../../../src/simulation/metrics/metric.ts';
+import type { World } from '../../../src/simulation/scenarios/types.ts';
 import { entriesFrom } from '../../../src/worlds/replicated-queue/protocol/log.ts';
 import { stages } from '../../support/stages.ts';
 import { acting, followed } from './headlines.ts';

@@ -1,4 +1,4 @@
-import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/kernel/types.ts';
+import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
 
 type Where = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf, worlds } from '../../../src/worlds/index.ts';
 import { lawOptions } from '../../support/generated.ts';
 import { distributionPromises } from './verdicts/distribution.ts';

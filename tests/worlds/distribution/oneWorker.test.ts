@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { explain } from '../../../src/lab/explain.ts';
-import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
+import { explain } from '../../../src/analysis/explain.ts';
+import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { msToMicros } from '../../../src/kernel/time.ts';
-import { explain } from '../../../src/lab/explain.ts';
-import type { Scenario, SideName } from '../../../src/scenarios/types.ts';
-import { type Answer, answerInWords, type Thing } from '../../../src/telling/why.ts';
+import { explain } from '../../../src/analysis/explain.ts';
+import { type Answer, answerInWords, type Thing } from '../../../src/narration/why.ts';
+import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import type { Scenario, SideName } from '../../../src/simulation/scenarios/types.ts';
 import { world as distribution } from '../../../src/worlds/distribution/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 

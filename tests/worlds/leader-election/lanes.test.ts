@@ -1,13 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/faultPeriods.ts';
-import type { LeadershipTimeline } from '../../../src/measures/leadershipTimeline.ts';
-import { leaderElectionMetric } from '../../../src/worlds/leader-election/measures/index.ts';
-import {
-  type LeadershipLanes,
-  leadershipLanes,
-  MAX_SPANS,
-} from '../../../src/worlds/leader-election/measures/lanes.ts';
-import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/measures/ledger.ts';
+import { type FaultPeriods, faultPeriodsMetric } from '../../../src/simulation/metrics/faultPeriods.ts';
+import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
+import { leaderElectionMetric } from '../../../src/worlds/leader-election/metrics/index.ts';
+import { type LeadershipLanes, leadershipLanes, MAX_SPANS } from '../../../src/worlds/leader-election/metrics/lanes.ts';
+import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/metrics/ledger.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 const lanesOf = (run: ElectionRun) => run.simulation.foldState(leadershipLanes.id) as LeadershipLanes;

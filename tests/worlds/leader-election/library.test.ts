@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { library as leaderElectionLibrary } from '../../../src/worlds/leader-election/library/index.ts';
 import { killedAtAnyMoment } from '../../support/killedAtAnyMoment.ts';
 import { testLibrary } from '../../support/testLibrary.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { microsToMs } from '../../../src/kernel/index.ts';
-import type { TraceEntry } from '../../../src/kernel/types.ts';
-import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
-import { leaderElectionMetric } from '../../../src/worlds/leader-election/measures/index.ts';
-import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/measures/ledger.ts';
+import { microsToMs } from '../../../src/simulation/kernel/index.ts';
+import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
+import { leaderElectionMetric } from '../../../src/worlds/leader-election/metrics/index.ts';
+import type { LeaderElectionLedger } from '../../../src/worlds/leader-election/metrics/ledger.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 const ms = ({ atMicros }: TraceEntry) => microsToMs(atMicros);

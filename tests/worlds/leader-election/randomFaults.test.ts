@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../src/kernel/types.ts';
-import { type LeadershipLanes, leadershipLanes } from '../../../src/worlds/leader-election/measures/lanes.ts';
+import type { Json } from '../../../src/simulation/kernel/types.ts';
+import { type LeadershipLanes, leadershipLanes } from '../../../src/worlds/leader-election/metrics/lanes.ts';
 import { ElectionRun } from '../../support/electionRun.ts';
 
 /*

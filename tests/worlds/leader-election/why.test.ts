@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Micros } from '../../../src/kernel/types.ts';
-import { explain } from '../../../src/lab/explain.ts';
-import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
-import type { RecordedRun } from '../../../src/telling/runHistory.ts';
-import { answerInWords, type Thing } from '../../../src/telling/why.ts';
+import { explain } from '../../../src/analysis/explain.ts';
+import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
+import type { RecordedRun } from '../../../src/narration/runHistory.ts';
+import { answerInWords, type Thing } from '../../../src/narration/why.ts';
+import type { Micros } from '../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { addressOf } from '../../../src/kernel/addresses.ts';
-import { TRUE_RATE_PPM } from '../../../src/kernel/clock.ts';
-import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
-import { toKernelScript } from '../../../src/scenarios/scenario.ts';
+import { addressOf } from '../../../src/simulation/kernel/addresses.ts';
+import { TRUE_RATE_PPM } from '../../../src/simulation/kernel/clock.ts';
+import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '../../../src/simulation/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../src/worlds/leader-election/index.ts';
 import type { Params } from '../../../src/worlds/leader-election/parameters.ts';
 import { generateLeaderElectionFaults } from '../../../src/worlds/leader-election/randomFaults.ts';

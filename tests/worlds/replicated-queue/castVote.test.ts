@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { answerQuestion, openQuestion } from '../../../src/playback/openQuestion.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
-import { readLink, writeLink } from '../../../src/scenarios/link.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import { readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { twoElections } from '../../../src/worlds/replicated-queue/library/twoElections.ts';

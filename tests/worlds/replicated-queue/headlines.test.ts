@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { MetricValue } from '../../../src/measures/metric.ts';
+import type { MetricValue } from '../../../src/simulation/metrics/metric.ts';
 import { formatReplicatedQueueHeadline } from '../../../src/worlds/replicated-queue/headlines.ts';
 
 const figures = (values: { readonly [id: string]: number }): ReadonlyMap<string, MetricValue> =>

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
-import { microsToMs } from '../../../src/kernel/index.ts';
-import type { Message } from '../../../src/kernel/types.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
+import { microsToMs } from '../../../src/simulation/kernel/index.ts';
+import type { Message } from '../../../src/simulation/kernel/types.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { capConsistent } from '../../../src/worlds/replicated-queue/library/cap.ts';
 import { killTheLeaderScripted } from '../../../src/worlds/replicated-queue/library/killTheLeader.ts';
 import { membership } from '../../../src/worlds/replicated-queue/library/membership.ts';
@@ -9,8 +9,8 @@ import { minorityWrites } from '../../../src/worlds/replicated-queue/library/min
 import { partition32 } from '../../../src/worlds/replicated-queue/library/partition32.ts';
 import { atLeastOnce } from '../../../src/worlds/replicated-queue/library/threeLosses.ts';
 import { transfer } from '../../../src/worlds/replicated-queue/library/transfer.ts';
-import { replicatedQueueMetric } from '../../../src/worlds/replicated-queue/measures/index.ts';
-import type { ReplicatedQueueLedger } from '../../../src/worlds/replicated-queue/measures/ledger.ts';
+import { replicatedQueueMetric } from '../../../src/worlds/replicated-queue/metrics/index.ts';
+import type { ReplicatedQueueLedger } from '../../../src/worlds/replicated-queue/metrics/ledger.ts';
 import { WatchedRun } from '../../support/watchedRun.ts';
 
 const ms = (entry: { readonly atMicros: number }) => microsToMs(entry.atMicros);

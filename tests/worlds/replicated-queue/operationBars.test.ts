@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClientOperation } from '../../../src/worlds/replicated-queue/measures/operations.ts';
+import type { ClientOperation } from '../../../src/worlds/replicated-queue/metrics/operations.ts';
 import {
   axisTicks,
   type LanesOptions,

@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createSimulation } from '../../../src/kernel/simulation.ts';
-import { msToMicros } from '../../../src/kernel/time.ts';
-import type { Command, TraceEntry } from '../../../src/kernel/types.ts';
-import { type FaultPeriods, faultPeriodsMetric } from '../../../src/measures/faultPeriods.ts';
-import type { LeadershipTimeline } from '../../../src/measures/leadershipTimeline.ts';
-import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
-import { layoutTimelineBands } from '../../../src/stage/charts/timelineBands.ts';
+import { layoutTimelineBands } from '../../../src/scene/charts/timelineBands.ts';
+import { createSimulation } from '../../../src/simulation/kernel/simulation.ts';
+import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import type { Command, TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import { type FaultPeriods, faultPeriodsMetric } from '../../../src/simulation/metrics/faultPeriods.ts';
+import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
+import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../src/worlds/replicated-queue/index.ts';
-import { getLeaderStatus } from '../../../src/worlds/replicated-queue/measures/leaderStatus.ts';
-import { termTimeline } from '../../../src/worlds/replicated-queue/measures/termTimeline.ts';
+import { getLeaderStatus } from '../../../src/worlds/replicated-queue/metrics/leaderStatus.ts';
+import { termTimeline } from '../../../src/worlds/replicated-queue/metrics/termTimeline.ts';
 import type { RaftView } from '../../../src/worlds/replicated-queue/types.ts';
 
 function recordTimeline(seed: number, script: readonly (readonly [number, Command])[]) {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { msToMicros } from '../../../src/kernel/time.ts';
-import type { Parameters, TraceEntry } from '../../../src/kernel/types.ts';
-import { explain } from '../../../src/lab/explain.ts';
-import { recordRunCached } from '../../../src/lab/recordRunCached.ts';
-import type { RecordedRule } from '../../../src/scenarios/types.ts';
-import { type Answer, answerInWords, type Thing } from '../../../src/telling/why.ts';
-import { formatSpan } from '../../../src/telling/wording.ts';
+import { explain } from '../../../src/analysis/explain.ts';
+import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
+import { type Answer, answerInWords, type Thing } from '../../../src/narration/why.ts';
+import { formatSpan } from '../../../src/narration/wording.ts';
+import { msToMicros } from '../../../src/simulation/kernel/time.ts';
+import type { Parameters, TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import type { RecordedRule } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/replicated-queue/catalogue.ts';
 
 const world = catalogue.worlds[0]!;

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
-import type { Json } from '../../../src/kernel/types.ts';
-import { countProcesses, isAddress, isRole } from '../../../src/scenarios/addresses.ts';
-import { getDefaultParameters } from '../../../src/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../../src/scenarios/types.ts';
+import type { Json } from '../../../src/simulation/kernel/types.ts';
+import { countProcesses, isAddress, isRole } from '../../../src/simulation/scenarios/addresses.ts';
+import { getDefaultParameters } from '../../../src/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
 import { getBaseLatencyMs, getContinent } from '../../../src/worlds/replicated-queue/geography.ts';
 import { world } from '../../../src/worlds/replicated-queue/index.ts';
 import { figure7 } from '../../../src/worlds/replicated-queue/library/figure7.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { workQueueMetric } from '../../../src/worlds/work-queue/measures/index.ts';
-import type { WorkQueueLedger } from '../../../src/worlds/work-queue/measures/ledger.ts';
+import { workQueueMetric } from '../../../src/worlds/work-queue/metrics/index.ts';
+import type { WorkQueueLedger } from '../../../src/worlds/work-queue/metrics/ledger.ts';
 import { NO_DELAY, WorkQueueRun } from '../../support/workQueue.ts';
 
 describe('the metrics match a direct count from the trace', () => {

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { parseRecordedJobs } from '../../../src/jobs/recordedJobs.ts';
-import { microsToMs } from '../../../src/kernel/time.ts';
-import { describeFix } from '../../../src/lab/hindsight/descriptions.ts';
-import { findFixes } from '../../../src/lab/hindsight/findFixes.ts';
-import { startRun } from '../../../src/lab/run.ts';
+import { describeFix } from '../../../src/analysis/hindsight/descriptions.ts';
+import { findFixes } from '../../../src/analysis/hindsight/findFixes.ts';
+import { startRun } from '../../../src/analysis/run.ts';
 import { createSession } from '../../../src/playback/session.ts';
-import { checkScenario } from '../../../src/scenarios/schema.ts';
-import type { Scenario } from '../../../src/scenarios/types.ts';
-import { buildScene, layoutScene } from '../../../src/stage/buildScene.ts';
-import { getPhotoLayers } from '../../../src/stage/parts/photo.ts';
+import { buildScene, layoutScene } from '../../../src/scene/buildScene.ts';
+import { getPhotoLayers } from '../../../src/scene/parts/photo.ts';
+import { microsToMs } from '../../../src/simulation/kernel/time.ts';
+import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { worldOf } from '../../../src/worlds/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
+import { parseRecordedJobs } from '../../../src/worlds/shared/recordedJobs.ts';
 import { stage } from '../../../src/worlds/work-queue/stage.ts';
 import { NO_DELAY } from '../../support/workQueue.ts';
 

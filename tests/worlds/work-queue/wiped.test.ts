@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { startRun } from '../../../src/lab/run.ts';
-import type { JobLocation } from '../../../src/measures/jobLocations.ts';
+import { startRun } from '../../../src/analysis/run.ts';
+import type { JobLocation } from '../../../src/simulation/metrics/jobLocations.ts';
 import { catalogue } from '../../../src/worlds/work-queue/catalogue.ts';
 
 test('a job is in exactly one list, even after the album’s disk is wiped', () => {

@@ -1,4 +1,4 @@
-import { type Challenge, type Check, getRunMetric } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric } from '../../../curriculum/challenge.ts';
 import type { Distribution } from '../types.ts';
 
 const untilMs = 20_000;

@@ -1,5 +1,5 @@
-import { onCall } from '../../../scenarios/onCall.ts';
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
+import { onCall } from '../../../simulation/scenarios/onCall.ts';
 import { distributionScenario } from './define.ts';
 
 const cutAtMs = 8_000;

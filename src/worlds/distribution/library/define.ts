@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { Comparison, Scenario, Side } from '../../../scenarios/types.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
+import type { Comparison, Scenario, Side } from '../../../simulation/scenarios/types.ts';
 import { getPolicy, type PolicyId } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../format/inWords.ts';
 import { distributionScenario } from './define.ts';
 
 const slowdownAtMs = 8_000;

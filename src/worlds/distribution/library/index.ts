@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { aws2015, aws2015OnCall } from './aws2015.ts';
 import { beTheDispatcher } from './beTheDispatcher.ts';
 import { breaker } from './breaker.ts';

@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import { capitalizeFirst, formatSecondsInWords, inWords, timesInWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords, timesInWords } from '../../../format/inWords.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
 import type { Distribution } from '../types.ts';
 import { distributionScenario, SETTLED_MS } from './define.ts';
 

@@ -1,5 +1,5 @@
-import { parseAddress } from '../../../kernel/addresses.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 
 export const CLIENTS = 'clients';
 export const DISPATCHER = 'dispatcher';

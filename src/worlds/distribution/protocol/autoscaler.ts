@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Micros } from '../../../kernel/types.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 
 /*

@@ -1,5 +1,5 @@
-import { addressOf } from '../../../kernel/addresses.ts';
-import { msToMicros } from '../../../kernel/time.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Params } from '../parameters.ts';
 import type { Breaker, Breakers, DispatcherEffect } from './dispatcher.ts';
 

@@ -1,6 +1,6 @@
-import { interArrivalMicros } from '../../../jobs/arrivals.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { interArrivalMicros } from '../../shared/arrivals.ts';
 import { DISPATCHER } from './addresses.ts';
 import { type ClientsData, type ClientsSpec, NEW_CLIENTS } from './clients.ts';
 import type { AttemptOutcome } from './facts.ts';

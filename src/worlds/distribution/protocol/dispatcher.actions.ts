@@ -1,7 +1,7 @@
-import { addressOf } from '../../../kernel/addresses.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import { askLearnerRule } from '../../../machines/ruleHook.ts';
-import type { EventOf } from '../../../machines/typedMachine.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
+import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
 import { CLIENTS, getWorkerNumber } from './addresses.ts';
 import { getDesiredWorkers, needsWarmUp, stabilize, usesAutoscaler } from './autoscaler.ts';
 import { updateBreakers } from './breaker.ts';

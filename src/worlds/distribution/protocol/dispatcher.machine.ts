@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
-import { addressOf } from '../../../kernel/addresses.ts';
-import { machineProcess } from '../../../machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as actions from './dispatcher.actions.ts';
 import { type DispatcherData, type DispatcherSpec, NEW_DISPATCHER } from './dispatcher.ts';
 

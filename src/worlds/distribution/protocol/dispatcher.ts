@@ -1,6 +1,6 @@
-import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { BaseEvent, EffectOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { emptyDeque, type PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import type { BaseEvent, EffectOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import type { Recommendation } from './autoscaler.ts';
 import type { DispatcherFact } from './facts.ts';

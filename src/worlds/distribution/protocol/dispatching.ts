@@ -1,5 +1,5 @@
-import { addressOf } from '../../../kernel/addresses.ts';
-import { askLearnerRule } from '../../../machines/ruleHook.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
 import { getWorkerNumber } from './addresses.ts';
 import { allowsRequest, halfOpenTimer } from './breaker.ts';
 import type { DispatcherData, DispatcherEffect, DispatcherEnv, DispatcherResult } from './dispatcher.ts';

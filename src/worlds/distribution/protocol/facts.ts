@@ -1,4 +1,4 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { JobCopy } from './job.ts';
 import type { PolicyId } from './policies/policy.ts';
 import type { CHOOSE_WORKER } from './rules.ts';

@@ -1,5 +1,5 @@
-import { getPhotoName, sampleJobSize } from '../../../jobs/workItem.ts';
-import type { Env } from '../../../kernel/types.ts';
+import type { Env } from '../../../simulation/kernel/types.ts';
+import { getPhotoName, sampleJobSize } from '../../shared/workItem.ts';
 import type { Params } from '../parameters.ts';
 
 /** A photo or a video that someone uploaded. (`IWorkItem` in the workshop's C# series.) */

@@ -1,6 +1,6 @@
-import { addressOf } from '../../../kernel/addresses.ts';
-import { getProcess } from '../../../kernel/processLookup.ts';
-import type { Address, InFlight } from '../../../kernel/types.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Address, InFlight } from '../../../simulation/kernel/types.ts';
 import type { View } from '../types.ts';
 import { DISPATCHER } from './addresses.ts';
 import type { Job } from './job.ts';

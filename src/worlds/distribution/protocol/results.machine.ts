@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import { machineProcess } from '../../../machines/machineProcess.ts';
-import { type ConfigOf, type EventOf, type ResultOf, typedMachine } from '../../../machines/typedMachine.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { type ConfigOf, type EventOf, type ResultOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import type { ResultsFact } from './facts.ts';
 import type { WorkerToResults } from './messages.ts';

@@ -1,6 +1,6 @@
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import { getProcess } from '../../../kernel/processLookup.ts';
-import type { Address, Fold, Micros } from '../../../kernel/types.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Address, Fold, Micros } from '../../../simulation/kernel/types.ts';
 import type { AnyEntry, Distribution, Entry, Kind, View } from '../types.ts';
 import { CLIENTS, DISPATCHER } from './addresses.ts';
 import { getCopyId, type JobCopy, toCopyId, toJobId } from './job.ts';

@@ -1,6 +1,6 @@
-import { addressOf } from '../../../kernel/addresses.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, RESULTS } from './addresses.ts';
 import { type Job, toCopyId } from './job.ts';
 import { getPolicy } from './policies/index.ts';

@@ -1,4 +1,4 @@
-import type { DiscussionQuestion } from '../../../lessons/lesson.ts';
+import type { DiscussionQuestion } from '../../../curriculum/lesson.ts';
 
 /** Discussion questions, in lesson order. The run sheet uses four of them. */
 export const questions: readonly DiscussionQuestion[] = [

@@ -1,4 +1,4 @@
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
 import { leaderElectionScenario } from './define.ts';
 
 const pauseAtMs = 4_600;

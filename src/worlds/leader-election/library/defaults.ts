@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../scenarios/types.ts';
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import { leaderElectionScenario } from './define.ts';
 

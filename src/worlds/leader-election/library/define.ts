@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
+import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { LeaderElection } from '../types.ts';
 
 /** Where playback starts. By then coordinator 1 leads with the first token. */

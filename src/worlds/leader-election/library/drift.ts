@@ -1,6 +1,6 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { formatSecondsInWords, inWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords, inWords } from '../../../format/inWords.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 

@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../format/inWords.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
 import type { Params } from '../parameters.ts';
 import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';

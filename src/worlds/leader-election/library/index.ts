@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { aws2025 } from './aws2025.ts';
 import { bully } from './bully.ts';
 import { defaultsConsul, defaultsEtcd, defaultsKubernetes, defaultsZooKeeper } from './defaults.ts';

@@ -1,4 +1,4 @@
-import type { Preset } from '../../../scenarios/preset.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
 import type { LeaderElection } from '../types.ts';
 import { leaderElectionScenario } from './define.ts';
 

@@ -1,4 +1,4 @@
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
 import { crashLeader, leaderElectionScenario } from './define.ts';
 
 const restartAtMs = 15_000;

@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import type { LeaderElection } from '../types.ts';
 import { FIRST_TOKEN, leaderElectionScenario, SECOND_TOKEN } from './define.ts';

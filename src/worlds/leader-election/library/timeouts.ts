@@ -1,4 +1,4 @@
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import type { ElectionMessage } from '../protocol/messages.ts';
 import type { LeaderElection } from '../types.ts';

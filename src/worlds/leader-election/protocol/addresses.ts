@@ -1,5 +1,5 @@
-import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import type { Address, Env } from '../../../kernel/types.ts';
+import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address, Env } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { StrategyId } from './types.ts';
 

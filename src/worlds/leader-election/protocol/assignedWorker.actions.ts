@@ -1,6 +1,6 @@
-import { RESULT_STORE } from '../../../jobs/addresses.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { BaseEvent, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { RESULT_STORE } from '../../shared/addresses.ts';
 import { STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
 import { effectsFor } from './effects.ts';

@@ -1,5 +1,5 @@
-import { microsToMs, msToMicros } from '../../../kernel/time.ts';
-import type { Address, Env, Micros } from '../../../kernel/types.ts';
+import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address, Env, Micros } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import { appendBounded } from './boundedList.ts';
 import { phiAt, silenceFor } from './phi.ts';

@@ -1,6 +1,6 @@
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Address } from '../../../kernel/types.ts';
-import type { EffectOf, MachineSpec } from '../../../machines/typedMachine.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { EffectOf, MachineSpec } from '../../../simulation/machines/typedMachine.ts';
 
 /** Effect constructors that accept only one machine's messages, facts and timers. */
 export function effectsFor<S extends MachineSpec>() {

@@ -1,5 +1,5 @@
-import type { JobFact } from '../../../jobs/world.ts';
-import type { Address } from '../../../kernel/types.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { JobFact } from '../../shared/world.ts';
 import type { Token } from './messages.ts';
 import type { EndOfLeadership, ExpiryJudge } from './types.ts';
 

@@ -1,5 +1,5 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import type { EventOf } from '../../../machines/typedMachine.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
 import { getPeers } from './addresses.ts';
 import {
   cancelTimer,

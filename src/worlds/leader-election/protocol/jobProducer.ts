@@ -1,7 +1,7 @@
-import { producer } from '../../../jobs/producer.machine.ts';
-import type { ProducerData, ProducerParams } from '../../../jobs/producer.ts';
-import type { Env, Parameters } from '../../../kernel/types.ts';
-import type { MachineProcess } from '../../../machines/machineProcess.ts';
+import type { Env, Parameters } from '../../../simulation/kernel/types.ts';
+import type { MachineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { producer } from '../../shared/producer.machine.ts';
+import type { ProducerData, ProducerParams } from '../../shared/producer.ts';
 import type { Params } from '../parameters.ts';
 
 /** The producer's parameters that this world doesn't have: ordinary jobs and a long timeout. */

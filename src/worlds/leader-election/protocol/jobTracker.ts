@@ -1,9 +1,9 @@
-import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
-import type { ResultStoreData } from '../../../jobs/resultStore.ts';
-import { formatAddress } from '../../../kernel/addresses.ts';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import { getProcess } from '../../../kernel/processLookup.ts';
-import type { Fold, Micros } from '../../../kernel/types.ts';
+import { formatAddress } from '../../../simulation/kernel/addresses.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Fold, Micros } from '../../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
+import type { ResultStoreData } from '../../shared/resultStore.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { STORAGE } from './addresses.ts';
 import type { ElectionMessage } from './messages.ts';

@@ -1,6 +1,6 @@
-import { microsToMs, msToMicros } from '../../../kernel/time.ts';
-import type { Address, Env } from '../../../kernel/types.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address, Env } from '../../../simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
 import type { Params } from '../parameters.ts';
 import { STORAGE } from './addresses.ts';
 import { effectsFor } from './effects.ts';

@@ -1,5 +1,5 @@
-import type { StoreReply, StoreRequest, SubmitCommand, SubmitReply, SubmitRequest } from '../../../jobs/messages.ts';
-import type { Address } from '../../../kernel/types.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { StoreReply, StoreRequest, SubmitCommand, SubmitReply, SubmitRequest } from '../../shared/messages.ts';
 
 /** The number of a grant, which rises at every grant: a fencing token (Kleppmann 2016; Chubby's sequencer). */
 export type Token = number;

@@ -1,7 +1,7 @@
-import { BROKER } from '../../../jobs/addresses.ts';
-import { addressOf } from '../../../kernel/addresses.ts';
-import { MICROS_PER_MS, microsToMs, msToMicros } from '../../../kernel/time.ts';
-import type { EventOf } from '../../../machines/typedMachine.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import { MICROS_PER_MS, microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
+import type { EventOf } from '../../../simulation/machines/typedMachine.ts';
+import { BROKER } from '../../shared/addresses.ts';
 import { hasLockService, STORAGE } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';
 import {

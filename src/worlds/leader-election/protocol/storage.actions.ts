@@ -1,8 +1,8 @@
-import { BROKER } from '../../../jobs/addresses.ts';
-import { addressOf } from '../../../kernel/addresses.ts';
-import type { Address } from '../../../kernel/types.ts';
-import { askLearnerRule } from '../../../machines/ruleHook.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { addressOf } from '../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import { askLearnerRule } from '../../../simulation/machines/ruleHook.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { BROKER } from '../../shared/addresses.ts';
 import type { Params } from '../parameters.ts';
 import { getNumber } from './addresses.ts';
 import { appendBounded } from './boundedList.ts';

@@ -1,7 +1,7 @@
-import { formatAddress } from '../../../kernel/addresses.ts';
-import type { CheckFailure } from '../../../telling/entries.ts';
-import { all, at } from '../../../telling/entries.ts';
-import { capitalise } from '../../../telling/wording.ts';
+import type { CheckFailure } from '../../../narration/entries.ts';
+import { all, at } from '../../../narration/entries.ts';
+import { capitalise } from '../../../narration/wording.ts';
+import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Exercise } from '../../exercise.ts';
 import type { RaftRun, ReplicatedQueue } from '../types.ts';
 

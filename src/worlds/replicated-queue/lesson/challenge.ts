@@ -1,4 +1,4 @@
-import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../curriculum/challenge.ts';
 import type { ReplicatedQueue } from '../types.ts';
 
 /** Allows for the first term, one for the scenario's fault, and one split vote. */

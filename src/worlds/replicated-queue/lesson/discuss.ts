@@ -1,4 +1,4 @@
-import type { StageContent } from '../../../lessons/lesson.ts';
+import type { StageContent } from '../../../curriculum/lesson.ts';
 
 export const discuss: StageContent = {
   cards: [

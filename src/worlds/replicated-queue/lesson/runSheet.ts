@@ -1,4 +1,4 @@
-import type { Contingency, RunSheetRow } from '../../../lessons/lesson.ts';
+import type { Contingency, RunSheetRow } from '../../../curriculum/lesson.ts';
 
 export { questions } from './questions.ts';
 

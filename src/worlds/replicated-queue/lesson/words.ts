@@ -1,4 +1,4 @@
-import type { LessonContent } from '../../../lessons/lesson.ts';
+import type { LessonContent } from '../../../curriculum/lesson.ts';
 import { challenge } from './challenge.ts';
 import { context } from './context.ts';
 import { discuss } from './discuss.ts';

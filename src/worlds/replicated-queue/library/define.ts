@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 
 /** Where playback starts. By then server 1 leads. */

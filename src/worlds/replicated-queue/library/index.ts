@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { capConsistent, capStale, capWait } from './cap.ts';
 import { chaosRaft } from './chaosRaft.ts';
 import { cloudflare2020, cloudflare2020OnCall } from './cloudflare2020.ts';

@@ -1,4 +1,4 @@
-import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
+import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';
 

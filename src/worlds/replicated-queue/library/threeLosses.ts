@@ -1,4 +1,4 @@
-import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../format/inWords.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftPreset, RaftScriptEntry } from '../types.ts';
 import { replicatedQueueScenario } from './define.ts';

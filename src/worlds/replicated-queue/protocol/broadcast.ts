@@ -1,5 +1,5 @@
-import { SmallMap } from '../../../kernel/smallMap.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { SmallMap } from '../../../simulation/kernel/smallMap.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { peersOf } from './membership.ts';
 import { type Output, send } from './output.ts';

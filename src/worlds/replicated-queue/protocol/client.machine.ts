@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as actions from './client.actions.ts';
 import { type Client, type ClientSpec, inspectClient, NEW_CLIENT } from './client.ts';
 import { isRegistering } from './requester.ts';

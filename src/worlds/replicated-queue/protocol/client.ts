@@ -1,6 +1,6 @@
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
-import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
-import type { Address, Json } from '../../../kernel/types.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
+import { emptyDeque, type PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
+import type { Address, Json } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { RequestFact } from './facts.ts';
 import type { ClientReply, ClientRequest, WorkloadCommand } from './messages.ts';

@@ -1,5 +1,5 @@
-import { areConnected } from '../../../kernel/network.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { areConnected } from '../../../simulation/kernel/network.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { RaftView } from '../types.ts';
 import { isVoter } from './membership.ts';
 import { isQuorum } from './quorum.ts';

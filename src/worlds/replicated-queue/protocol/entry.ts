@@ -1,4 +1,4 @@
-import type { Address } from '../../../kernel/types.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { ClientCommand } from './operations.ts';
 
 /** Counts the attempts to have a leader. Every message has its sender's term, and a lower one is out of date (DISS 3.3). */

@@ -1,4 +1,4 @@
-import type { Address } from '../../../kernel/types.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 import type { Operation, Result } from './operations.ts';
 

@@ -1,6 +1,6 @@
-import { emptySmallMap } from '../../../kernel/smallMap.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { emptySmallMap } from '../../../simulation/kernel/smallMap.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { appendEntry } from './append.ts';
 import { broadcastAppend, createProgressMap, sendAppend } from './broadcast.ts';

@@ -1,6 +1,6 @@
-import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import { invariant } from '../../../kernel/invariant.ts';
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
+import { invariant } from '../../../simulation/kernel/invariant.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
 import type { Entry, LogIndex, Term } from './entry.ts';
 
 /**

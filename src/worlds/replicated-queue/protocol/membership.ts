@@ -1,5 +1,5 @@
-import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { Configuration, LogIndex } from './entry.ts';
 import { entryAt, type Log } from './log.ts';

@@ -1,9 +1,9 @@
-import { VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
-import { type ChunkedVector, emptyVector } from '../../../kernel/chunkedVector.ts';
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
-import { emptyDeque, type PersistentDeque } from '../../../kernel/persistentDeque.ts';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../kernel/types.ts';
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
+import { emptyDeque, type PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../shared/workItem.ts';
 import type { LogIndex } from './entry.ts';
 
 /*

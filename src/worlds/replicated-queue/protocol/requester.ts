@@ -1,8 +1,8 @@
-import { addressOf, parseAddress } from '../../../kernel/addresses.ts';
-import { assertNever } from '../../../kernel/invariant.ts';
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Address, Effect } from '../../../kernel/types.ts';
+import { addressOf, parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { assertNever } from '../../../simulation/kernel/invariant.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address, Effect } from '../../../simulation/kernel/types.ts';
 import type { Params, RaftEnv } from '../parameters.ts';
 import type { RequestFact, UnknownReason } from './facts.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';

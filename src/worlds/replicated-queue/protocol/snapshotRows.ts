@@ -1,8 +1,8 @@
-import { vectorOf } from '../../../kernel/chunkedVector.ts';
-import { assertNever } from '../../../kernel/invariant.ts';
-import { dequeOf } from '../../../kernel/persistentDeque.ts';
-import { mapOf } from '../../../kernel/persistentMap.ts';
-import type { Address, Micros } from '../../../kernel/types.ts';
+import { vectorOf } from '../../../simulation/kernel/chunkedVector.ts';
+import { assertNever } from '../../../simulation/kernel/invariant.ts';
+import { dequeOf } from '../../../simulation/kernel/persistentDeque.ts';
+import { mapOf } from '../../../simulation/kernel/persistentMap.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { Result } from './operations.ts';
 import { type DeadLetter, type DoneJob, earliestVisible, type JobInFlight, type QueuedJob } from './replicatedQueue.ts';
 import type { ClientSession, SavedReply } from './sessions.ts';
@@ -33,7 +33,7 @@ export type SnapshotRow =
   | readonly ['idempotencyKey', key: string, position: number]
   | readonly ['value', key: string, value: number]
   | readonly ['session', session: number, client: Address, lastUsedIndex: number, firstOpenNumber: number]
-  | readonly ['reply', session: number, number, ...ResultFields];
+  | readonly ['reply', session: number, number: number, ...ResultFields];
 
 /** The whole state, row by row. Equal states give equal rows, however they came about. */
 export function toRows({ queue, values, sessions }: StateMachine): SnapshotRow[] {

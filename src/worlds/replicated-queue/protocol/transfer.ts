@@ -1,5 +1,5 @@
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Address } from '../../../kernel/types.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import type { RaftEnv } from '../parameters.ts';
 import { sendAppend } from './broadcast.ts';
 import { note, type Output, send } from './output.ts';

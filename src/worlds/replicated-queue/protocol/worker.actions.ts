@@ -1,7 +1,7 @@
-import { attemptFails, TRANSIENT_REASON } from '../../../jobs/workItem.ts';
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { BaseEvent, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { attemptFails, TRANSIENT_REASON } from '../../shared/workItem.ts';
 import type { RaftEnv } from '../parameters.ts';
 import type { Operation } from './operations.ts';
 import {

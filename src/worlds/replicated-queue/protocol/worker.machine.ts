@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import { machineProcess } from '../../../machines/machineProcess.ts';
-import { type ConfigOf, typedMachine } from '../../../machines/typedMachine.ts';
+import { machineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { type ConfigOf, typedMachine } from '../../../simulation/machines/typedMachine.ts';
 import * as actions from './worker.actions.ts';
 import { NEW_WORKER, type RaftWorker, type WorkerSpec } from './worker.ts';
 

@@ -1,7 +1,7 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band } from '../../../measures/metric.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../narration/wording.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import type { Band } from '../../../simulation/metrics/metric.ts';
 import type { Params } from '../parameters.ts';
 import type { RaftChronicle, RaftEntryKind, RaftReason, RaftRemedy, RaftTraceEntry } from '../types.ts';
 import {

@@ -1,6 +1,6 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { capitalise, formatProcesses, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { capitalise, formatProcesses, timeLink } from '../../../narration/wording.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { Entry, LogIndex, RaftMessage, Term } from '../protocol/index.ts';
 import type { RaftChronicle, RaftTraceEntry } from '../types.ts';
 

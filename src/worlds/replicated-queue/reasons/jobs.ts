@@ -1,5 +1,5 @@
-import { because } from '../../../telling/runHistory.ts';
-import { formatSpan, timeLink } from '../../../telling/wording.ts';
+import { because } from '../../../narration/runHistory.ts';
+import { formatSpan, timeLink } from '../../../narration/wording.ts';
 import type { WorkFact } from '../protocol/index.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry, RequestTraceEntry } from '../types.ts';
 

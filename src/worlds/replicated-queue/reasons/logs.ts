@@ -1,6 +1,6 @@
-import type { Address } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from '../../../narration/wording.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { ruleParameters } from '../parameters.ts';
 import { CAST_VOTE, GRANT_VOTE, IS_COMMITTED } from '../protocol/rules.ts';
 import { summarizeOperation } from '../requests.ts';

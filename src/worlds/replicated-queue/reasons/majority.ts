@@ -1,8 +1,8 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import type { Band } from '../../../measures/metric.ts';
-import { createObstacle, toRemedy } from '../../../telling/obstacles.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { capitalise, formatDelay, formatProcesses, timeLink } from '../../../telling/wording.ts';
+import { createObstacle, toRemedy } from '../../../narration/obstacles.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { capitalise, formatDelay, formatProcesses, timeLink } from '../../../narration/wording.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import type { Band } from '../../../simulation/metrics/metric.ts';
 import { majorityOf } from '../protocol/quorum.ts';
 import type { RaftChronicle, RaftReason, RaftRemedy, ReplicatedQueue } from '../types.ts';
 import { between, bodyAt, type Fault, isServer, membersOf, reachedBy, termOf } from './hindsight.ts';

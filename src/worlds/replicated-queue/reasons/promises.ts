@@ -1,6 +1,6 @@
-import type { Address } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence, type RecordedViolation } from '../../../telling/runHistory.ts';
-import { formatProcesses, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence, type RecordedViolation } from '../../../narration/runHistory.ts';
+import { formatProcesses, timeLink } from '../../../narration/wording.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { MAY_BREAK } from '../mayBreak.ts';
 import type { Params } from '../parameters.ts';
 import { ruleParameters } from '../parameters.ts';

@@ -1,6 +1,6 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { formatSpan, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { formatSpan, timeLink } from '../../../narration/wording.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { formatOperation } from '../format.ts';
 import type { Params } from '../parameters.ts';
 import type { Operation } from '../protocol/index.ts';

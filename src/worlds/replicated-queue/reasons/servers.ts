@@ -1,6 +1,6 @@
-import type { Address, Micros } from '../../../kernel/types.ts';
-import { because, type ExplanationSentence } from '../../../telling/runHistory.ts';
-import { formatProcesses, formatSpan, timeLink } from '../../../telling/wording.ts';
+import { because, type ExplanationSentence } from '../../../narration/runHistory.ts';
+import { formatProcesses, formatSpan, timeLink } from '../../../narration/wording.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import type { RaftChronicle, RaftReason, RaftTraceEntry } from '../types.ts';
 import { electionStarted, leaderElected } from './elections.ts';
 import {

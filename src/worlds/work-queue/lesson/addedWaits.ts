@@ -1,6 +1,6 @@
-import { formatScenarioValue } from '../../../lessons/scenarioValue.ts';
-import type { Scenario } from '../../../scenarios/types.ts';
-import { formatNumber } from '../../../words/format.ts';
+import { formatScenarioValue } from '../../../curriculum/scenarioValue.ts';
+import { formatNumber } from '../../../format/format.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import { waitsBetweenAttempts } from '../protocol/waits.ts';
 

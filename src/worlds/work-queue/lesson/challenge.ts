@@ -1,4 +1,4 @@
-import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../lessons/challenge.ts';
+import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../curriculum/challenge.ts';
 import type { WorkQueue } from '../types.ts';
 import { describeTotalWait } from './addedWaits.ts';
 

@@ -1,4 +1,4 @@
-import type { Scenario, ScenarioEntry } from '../../../scenarios/types.ts';
+import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { Params } from '../parameters.ts';
 import type { WorkQueue } from '../types.ts';
 

@@ -1,5 +1,5 @@
-import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
-import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../format/inWords.ts';
+import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const poisonItems = [1, 3];

@@ -1,6 +1,6 @@
-import type { ParamOverrides } from '../../../kernel/types.ts';
-import type { Preset } from '../../../scenarios/preset.ts';
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
+import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 

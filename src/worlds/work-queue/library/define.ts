@@ -1,5 +1,5 @@
-import type { Preset } from '../../../scenarios/preset.ts';
-import type { Parameters, Scenario } from '../../../scenarios/types.ts';
+import type { Preset } from '../../../simulation/scenarios/preset.ts';
+import type { Parameters, Scenario } from '../../../simulation/scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 
 const DEFAULTS = { seed: 7, untilMs: 40_000, speed: 1, headline: 'done' } as const;

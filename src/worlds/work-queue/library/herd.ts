@@ -1,7 +1,7 @@
-import type { ParamOverrides } from '../../../kernel/types.ts';
-import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../format/inWords.ts';
+import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 

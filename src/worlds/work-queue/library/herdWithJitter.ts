@@ -1,4 +1,4 @@
-import { capitalizeFirst, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, inWords } from '../../../format/inWords.ts';
 import { workQueueScenario } from './define.ts';
 import { herdParameters, herdScript } from './herd.ts';
 

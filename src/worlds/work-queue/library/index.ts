@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../scenarios/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { ackFirst } from './ackFirst.ts';
 import { brokerDies } from './brokerDies.ts';
 import { deadLetters } from './deadLetters.ts';

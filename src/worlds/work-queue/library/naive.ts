@@ -1,4 +1,4 @@
-import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
+import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
 import { workQueueScenario } from './define.ts';
 
 const itemCount = 20;

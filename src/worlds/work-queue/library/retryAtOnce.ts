@@ -1,8 +1,8 @@
-import type { ParamOverrides } from '../../../kernel/types.ts';
-import { unlimitedJobsFrom } from '../../../scenarios/preset.ts';
-import { getFirstCommandMs } from '../../../scenarios/scenario.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
-import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../words/inWords.ts';
+import { capitalizeFirst, formatSecondsInWords, inWords } from '../../../format/inWords.ts';
+import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import { unlimitedJobsFrom } from '../../../simulation/scenarios/preset.ts';
+import { getFirstCommandMs } from '../../../simulation/scenarios/scenario.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 

@@ -1,5 +1,5 @@
-import { onCall } from '../../../scenarios/onCall.ts';
-import { formatSecondsInWords, inWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords, inWords } from '../../../format/inWords.ts';
+import { onCall } from '../../../simulation/scenarios/onCall.ts';
 import { workQueueScenario } from './define.ts';
 
 const slowAtMs = 10_000;

@@ -1,4 +1,4 @@
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
 import { workQueueScenario } from './define.ts';
 
 const wrongAtMs = 8_000;

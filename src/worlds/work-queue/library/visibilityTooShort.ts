@@ -1,5 +1,5 @@
-import type { ParamOverrides } from '../../../kernel/types.ts';
-import { formatSecondsInWords } from '../../../words/inWords.ts';
+import { formatSecondsInWords } from '../../../format/inWords.ts';
+import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 

@@ -1,5 +1,5 @@
-import type { ParamOverrides } from '../../../kernel/types.ts';
-import type { ScenarioEntry } from '../../../scenarios/types.ts';
+import type { ParamOverrides } from '../../../simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../../simulation/scenarios/types.ts';
 import type { WorkQueue } from '../types.ts';
 import { workQueueScenario } from './define.ts';
 

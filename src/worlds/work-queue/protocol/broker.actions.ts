@@ -1,8 +1,8 @@
-import { VISIBILITY_TIMEOUT_REASON } from '../../../jobs/workItem.ts';
-import { emptyMap } from '../../../kernel/persistentMap.ts';
-import { msToMicros } from '../../../kernel/time.ts';
-import type { Address } from '../../../kernel/types.ts';
-import type { BaseEvent, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { emptyMap } from '../../../simulation/kernel/persistentMap.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { BaseEvent, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { VISIBILITY_TIMEOUT_REASON } from '../../shared/workItem.ts';
 import { type BrokerData, type BrokerSpec, emptyQueue, withFailure } from './broker.ts';
 import { BrokerTransaction } from './brokerTransaction.ts';
 import type { LeaseRequest, ReceiptHandle } from './messages.ts';

@@ -1,7 +1,7 @@
-import { BROKER } from '../../../jobs/addresses.ts';
-import { MICROS_PER_SECOND, msToMicros } from '../../../kernel/time.ts';
-import type { Env, Micros } from '../../../kernel/types.ts';
-import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../machines/typedMachine.ts';
+import { MICROS_PER_SECOND, msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Env, Micros } from '../../../simulation/kernel/types.ts';
+import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../simulation/machines/typedMachine.ts';
+import { BROKER } from '../../shared/addresses.ts';
 import type { Params } from '../parameters.ts';
 import {
   type DeadLetterQueue,

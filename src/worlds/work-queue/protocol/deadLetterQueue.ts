@@ -1,4 +1,4 @@
-import type { Micros } from '../../../kernel/types.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { BrokerDisk } from './broker.ts';
 import type { DeadLetterFact } from './facts.ts';

@@ -1,5 +1,5 @@
-import type { ItemRefusedFact } from '../../../jobs/messages.ts';
-import type { Address } from '../../../kernel/types.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { ItemRefusedFact } from '../../shared/messages.ts';
 import type { DeleteReason, LeaseRequest } from './messages.ts';
 import type { AfterFailure } from './retryStrategy.ts';
 

@@ -1,5 +1,5 @@
-import type { ImageWorkItem } from '../../../jobs/workItem.ts';
-import type { Micros } from '../../../kernel/types.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { ImageWorkItem } from '../../shared/workItem.ts';
 import type { RetryStrategyId } from './retryStrategy.ts';
 
 /** A job that the broker has delivered to this worker. */

@@ -1,5 +1,5 @@
-import type { ImageWorkItem } from '../../../jobs/workItem.ts';
-import type { Address, Micros } from '../../../kernel/types.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import type { ImageWorkItem } from '../../shared/workItem.ts';
 
 /** The latest failure of a job, as far as the queue knows. */
 export type Failure = { readonly reason: string; readonly atMicros: Micros; readonly by: Address };

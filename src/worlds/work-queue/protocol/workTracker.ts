@@ -1,10 +1,10 @@
-import { BROKER, RESULT_STORE } from '../../../jobs/addresses.ts';
-import type { ResultStoreData } from '../../../jobs/resultStore.ts';
-import type { MutableCopy } from '../../../kernel/mutableCopy.ts';
-import { emptyMap, type PersistentMap } from '../../../kernel/persistentMap.ts';
-import { getDataOrDisk, getProcess } from '../../../kernel/processLookup.ts';
-import type { DropReason } from '../../../kernel/trace.ts';
-import type { Address, EntryOf, Fold, Micros, TraceEntry, WorldView } from '../../../kernel/types.ts';
+import type { MutableCopy } from '../../../simulation/kernel/mutableCopy.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { DropReason } from '../../../simulation/kernel/trace.ts';
+import type { Address, EntryOf, Fold, Micros, TraceEntry, WorldView } from '../../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../shared/addresses.ts';
+import type { ResultStoreData } from '../../shared/resultStore.ts';
 import type { WorkQueue } from '../types.ts';
 import type { BrokerDisk } from './broker.ts';
 import { DEAD_LETTER_QUEUE } from './deadLetterQueue.ts';

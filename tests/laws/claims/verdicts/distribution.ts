@@ -1,4 +1,4 @@
-import type { Address } from '../../../../src/kernel/types.ts';
+import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Truth } from '../truth.ts';
 import type { Promises } from './reading.ts';
 

@@ -1,6 +1,6 @@
 import type fc from 'fast-check';
-import { getSideScenario, SIDES } from '../../../../src/scenarios/compare.ts';
-import type { Scenario, World } from '../../../../src/scenarios/types.ts';
+import { getSideScenario, SIDES } from '../../../../src/simulation/scenarios/compare.ts';
+import type { Scenario, World } from '../../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { played, storiesOf } from '../../../support/peopleAct.ts';
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../src/kernel/types.ts';
+import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { Committed } from './committed.ts';
 import type { Promises } from './reading.ts';

@@ -1,4 +1,4 @@
-import type { Address, TraceEntry } from '../../../../src/kernel/types.ts';
+import type { Address, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
 import type { Truth } from '../truth.ts';
 import { bothOf, diskOf, isStoredTwice } from './held.ts';
 import type { Look, Promises } from './reading.ts';

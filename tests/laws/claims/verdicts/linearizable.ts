@@ -1,6 +1,6 @@
 import type { Operation } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
-import type { HistoryEvent } from '../../../promises/linearizability/histories.ts';
-import { isLinearizableByWingGong } from '../../../promises/linearizability/wingGong.ts';
+import type { HistoryEvent } from '../../../simulation/invariants/linearizability/histories.ts';
+import { isLinearizableByWingGong } from '../../../simulation/invariants/linearizability/wingGong.ts';
 import type { Look } from './reading.ts';
 
 type Asked = Operation & { readonly key: string; readonly value: number; readonly expected?: number | null };

@@ -1,4 +1,4 @@
-import type { Address } from '../../../../src/kernel/types.ts';
+import type { Address } from '../../../../src/simulation/kernel/types.ts';
 import type { Configuration, Entry, Log, Server } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import type { Truth } from '../truth.ts';
 import type { Noted } from './eventByEvent.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
-import type { Scenario } from '../../../../src/scenarios/types.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
+import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { chaosRaft } from '../../../../src/worlds/replicated-queue/library/chaosRaft.ts';
 

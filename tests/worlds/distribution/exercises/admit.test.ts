@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { decideWith, gradeSituation } from '../../../../src/exercises/grade.ts';
-import { runScenario } from '../../../../src/lab/run.ts';
+import { runScenario } from '../../../../src/analysis/run.ts';
+import { decideWith, gradeSituation } from '../../../../src/grader/grade.ts';
 import { admit } from '../../../../src/worlds/distribution/exercises/admit/index.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
 import type { Version } from '../../../../src/worlds/exercise.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { decideWith, gradeSituation } from '../../../../src/exercises/grade.ts';
-import type { Json } from '../../../../src/kernel/types.ts';
+import { decideWith, gradeSituation } from '../../../../src/grader/grade.ts';
+import type { Json } from '../../../../src/simulation/kernel/types.ts';
 import { chooseWorker } from '../../../../src/worlds/distribution/exercises/chooseWorker/index.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
 import { CHOOSE_WORKER } from '../../../../src/worlds/distribution/protocol/rules.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Env } from '../../../../src/kernel/types.ts';
+import type { Env } from '../../../../src/simulation/kernel/types.ts';
 import { type Choice, getPolicy, type PolicyId, policies } from '../../../../src/worlds/distribution/protocol/index.ts';
 
 /** Runs a policy with a fixed sequence of random draws. */

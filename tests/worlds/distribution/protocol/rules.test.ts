@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Json, Parameters } from '../../../../src/kernel/types.ts';
-import { recordRun } from '../../../../src/lab/record.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
-import type { ScenarioEntry } from '../../../../src/scenarios/types.ts';
+import { recordRun } from '../../../../src/analysis/record.ts';
+import type { Json, Parameters } from '../../../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
+import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
 import { world as distribution } from '../../../../src/worlds/distribution/index.ts';
 import type { AdmitQuestion, ChooseWorkerQuestion } from '../../../../src/worlds/distribution/protocol/rules.ts';
 import { set, uploads } from '../../../support/distribution.ts';

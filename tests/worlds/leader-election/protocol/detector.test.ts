@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Env } from '../../../../src/kernel/types.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
+import type { Env } from '../../../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';
 import {

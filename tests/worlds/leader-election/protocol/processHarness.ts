@@ -1,5 +1,5 @@
-import type { Address, Effect, Env, Json, Message, Process } from '../../../../src/kernel/types.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
+import type { Address, Effect, Env, Json, Message, Process } from '../../../../src/simulation/kernel/types.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 
 type Fields = { readonly [field: string]: Json | undefined };

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseAddress } from '../../../../src/kernel/addresses.ts';
-import { createSimulation } from '../../../../src/kernel/simulation.ts';
-import { msToMicros } from '../../../../src/kernel/time.ts';
-import type { KernelWorld, Process } from '../../../../src/kernel/types.ts';
-import type { MachineProcess } from '../../../../src/machines/machineProcess.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
-import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
+import { parseAddress } from '../../../../src/simulation/kernel/addresses.ts';
+import { createSimulation } from '../../../../src/simulation/kernel/simulation.ts';
+import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
+import type { KernelWorld, Process } from '../../../../src/simulation/kernel/types.ts';
+import type { MachineProcess } from '../../../../src/simulation/machines/machineProcess.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
+import { toKernelScript } from '../../../../src/simulation/scenarios/scenario.ts';
 import { world as leaderElection } from '../../../../src/worlds/leader-election/index.ts';
 import { library as leaderElectionLibrary } from '../../../../src/worlds/leader-election/library/index.ts';
 import type { Params } from '../../../../src/worlds/leader-election/parameters.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { decideWith } from '../../../../src/exercises/grade.ts';
-import type { Decider } from '../../../../src/kernel/types.ts';
-import { runScenario } from '../../../../src/lab/run.ts';
+import { runScenario } from '../../../../src/analysis/run.ts';
+import { decideWith } from '../../../../src/grader/grade.ts';
+import type { Decider } from '../../../../src/simulation/kernel/types.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { grantVote } from '../../../../src/worlds/replicated-queue/exercises/grantVote/index.ts';
 import { isCommitted } from '../../../../src/worlds/replicated-queue/exercises/isCommitted/index.ts';

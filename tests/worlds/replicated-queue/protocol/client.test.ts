@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeStates } from '../../../../src/machines/machineProcess.ts';
+import { describeStates } from '../../../../src/simulation/machines/machineProcess.ts';
 import { clientMachine } from '../../../../src/worlds/replicated-queue/protocol/client.machine.ts';
 import type { ClientRequest } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 import { NEW_REQUESTER } from '../../../../src/worlds/replicated-queue/protocol/requester.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createStatechart } from '../../../../src/machines/statechart.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
+import { createStatechart } from '../../../../src/simulation/machines/statechart.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import { world } from '../../../../src/worlds/replicated-queue/index.ts';
 import { serverMachine } from '../../../../src/worlds/replicated-queue/protocol/index.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createSimulation, msToMicros } from '../../../../src/kernel/index.ts';
-import type { Fold } from '../../../../src/kernel/types.ts';
-import { toKernelScript } from '../../../../src/scenarios/scenario.ts';
+import { createSimulation, msToMicros } from '../../../../src/simulation/kernel/index.ts';
+import type { Fold } from '../../../../src/simulation/kernel/types.ts';
+import { toKernelScript } from '../../../../src/simulation/scenarios/scenario.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 

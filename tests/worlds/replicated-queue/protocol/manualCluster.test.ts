@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { SmallMap } from '../../../../src/kernel/smallMap.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
+import { SmallMap } from '../../../../src/simulation/kernel/smallMap.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { advanceCommit } from '../../../../src/worlds/replicated-queue/protocol/commitment.ts';
 import { createOutput } from '../../../../src/worlds/replicated-queue/protocol/output.ts';

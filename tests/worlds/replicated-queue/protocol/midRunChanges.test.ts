@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runScenario } from '../../../../src/lab/run.ts';
-import { getDefaultParameters } from '../../../../src/scenarios/parameters.ts';
-import type { Scenario, ScenarioEntry } from '../../../../src/scenarios/types.ts';
+import { runScenario } from '../../../../src/analysis/run.ts';
+import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
+import type { Scenario, ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
 import { world as replicatedQueue } from '../../../../src/worlds/replicated-queue/index.ts';
 import { staleReadLease } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../../../../src/scenarios/types.ts';
+import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { staleReadLease, staleReadLeaseDrift } from '../../../../src/worlds/replicated-queue/library/staleRead.ts';
 import { brokenInChaos } from '../../../support/raftChaos.ts';
 import { WatchedRun } from '../../../support/watchedRun.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { draw } from '../../../../src/kernel/random.ts';
+import { draw } from '../../../../src/simulation/kernel/random.ts';
 import {
   ELECTIONS_BY_HAND,
   plainServer,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeStates } from '../../../../src/machines/machineProcess.ts';
+import { describeStates } from '../../../../src/simulation/machines/machineProcess.ts';
 import { queueCounts } from '../../../../src/worlds/replicated-queue/protocol/stateMachine.ts';
 import { workerMachine } from '../../../../src/worlds/replicated-queue/protocol/worker.machine.ts';
 import { FakeClusterRun, leads } from '../../../support/fakeCluster.ts';

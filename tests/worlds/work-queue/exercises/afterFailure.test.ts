@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, test } from 'vitest';
-import { gradeSituation } from '../../../../src/exercises/grade.ts';
-import { draw } from '../../../../src/kernel/random.ts';
-import type { Json, Parameters } from '../../../../src/kernel/types.ts';
-import { runScenario } from '../../../../src/lab/run.ts';
+import { runScenario } from '../../../../src/analysis/run.ts';
+import { gradeSituation } from '../../../../src/grader/grade.ts';
+import { draw } from '../../../../src/simulation/kernel/random.ts';
+import type { Json, Parameters } from '../../../../src/simulation/kernel/types.ts';
 import { scenarioOf } from '../../../../src/worlds/exercise.ts';
 import { catalogue } from '../../../../src/worlds/released.ts';
 import { generateRule } from '../../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Parameters } from '../../../../src/scenarios/types.ts';
+import type { Parameters } from '../../../../src/simulation/scenarios/types.ts';
 import { describeTotalWait } from '../../../../src/worlds/work-queue/lesson/addedWaits.ts';
 import type { Params } from '../../../../src/worlds/work-queue/parameters.ts';
 import { waitsBetweenAttempts } from '../../../../src/worlds/work-queue/protocol/index.ts';
-import { getPreset } from '../../../lessons/support/library.ts';
+import { getPreset } from '../../../curriculum/support/library.ts';
 import { WorkQueueRun } from '../../../support/workQueue.ts';
 
 const outage = getPreset('exponential');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { getPhotoName } from '../../../../src/jobs/workItem.ts';
+import { getPhotoName } from '../../../../src/worlds/shared/workItem.ts';
 import { lesson as workQueues } from '../../../../src/worlds/work-queue/lesson/index.ts';
-import { readStage } from '../../../lessons/support/readStage.ts';
+import { readStage } from '../../../curriculum/support/readStage.ts';
 
 it('uses the same photo names as the run', async () => {
   const stages = await Promise.all(workQueues.stages.map(readStage));

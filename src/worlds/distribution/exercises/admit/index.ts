@@ -1,10 +1,10 @@
-import { getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
-import { microsToMs, msToMicros } from '../../../../kernel/time.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import { all, at } from '../../../../telling/entries.ts';
-import type { RecordedRun } from '../../../../telling/runHistory.ts';
-import { formatSpan } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import { all, at } from '../../../../narration/entries.ts';
+import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { formatSpan } from '../../../../narration/wording.ts';
+import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
 import { type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
+import { getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { ADMIT } from '../../protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry } from '../../types.ts';
 import * as versions from './versions.ts';

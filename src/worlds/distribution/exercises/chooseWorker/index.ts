@@ -1,11 +1,11 @@
-import { getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
-import { msToMicros } from '../../../../kernel/time.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../scenarios/names.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import { all, at } from '../../../../telling/entries.ts';
-import { type RecordedRun, RunHistory } from '../../../../telling/runHistory.ts';
-import { capitalise, formatSpan } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import { all, at } from '../../../../narration/entries.ts';
+import { type RecordedRun, RunHistory } from '../../../../narration/runHistory.ts';
+import { capitalise, formatSpan } from '../../../../narration/wording.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../../../simulation/scenarios/names.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { CHOOSE_WORKER, toWorkerName } from '../../protocol/rules.ts';
 import type { Distribution } from '../../types.ts';
 import { getWorkerLoads } from '../../workerLoads.ts';

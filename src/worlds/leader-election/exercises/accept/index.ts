@@ -1,7 +1,7 @@
-import { formatAddress } from '../../../../kernel/addresses.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import type { RecordedRun } from '../../../../telling/runHistory.ts';
-import { capitalise, plainText, timeLink } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { capitalise, plainText, timeLink } from '../../../../narration/wording.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { getToken } from '../../entries.ts';
 import { ACCEPT } from '../../protocol/rules.ts';

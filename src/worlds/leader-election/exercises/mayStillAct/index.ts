@@ -1,10 +1,10 @@
-import { formatAddress } from '../../../../kernel/addresses.ts';
-import { microsToMs, msToMicros } from '../../../../kernel/time.ts';
-import type { Address } from '../../../../kernel/types.ts';
-import type { ScenarioEntry } from '../../../../scenarios/types.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import type { RecordedRun } from '../../../../telling/runHistory.ts';
-import { formatList, formatSpan, plainText } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { formatList, formatSpan, plainText } from '../../../../narration/wording.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { type Check, type Exercise, type Situation, versionsIn } from '../../../exercise.ts';
 import { MAY_STILL_ACT } from '../../protocol/rules.ts';
 import type { LeaderElection } from '../../types.ts';

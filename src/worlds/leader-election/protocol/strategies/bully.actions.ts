@@ -1,5 +1,5 @@
-import { addressOf } from '../../../../kernel/addresses.ts';
-import type { EventOf } from '../../../../machines/typedMachine.ts';
+import { addressOf } from '../../../../simulation/kernel/addresses.ts';
+import type { EventOf } from '../../../../simulation/machines/typedMachine.ts';
 import { getNumber, getPeers } from '../addresses.ts';
 import {
   cancelTimer,

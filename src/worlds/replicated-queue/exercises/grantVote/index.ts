@@ -1,8 +1,8 @@
-import { formatAddress } from '../../../../kernel/addresses.ts';
-import type { Address } from '../../../../kernel/types.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import { all, at } from '../../../../telling/entries.ts';
-import { capitalise, formatSpan } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import { all, at } from '../../../../narration/entries.ts';
+import { capitalise, formatSpan } from '../../../../narration/wording.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { GRANT_VOTE } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';

@@ -1,6 +1,6 @@
-import type { Address } from '../../../../kernel/types.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import { all, at } from '../../../../telling/entries.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import { all, at } from '../../../../narration/entries.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
 import { IS_COMMITTED } from '../../protocol/rules.ts';
 import type { RaftRun, RaftTraceEntry, ReplicatedQueue } from '../../types.ts';

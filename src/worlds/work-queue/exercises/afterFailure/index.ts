@@ -1,10 +1,10 @@
-import { findFirstUnfinishedJob, getEntryJobId } from '../../../../jobs/unfinishedJobs.ts';
-import type { EntryOf, ParamOverrides } from '../../../../kernel/types.ts';
-import type { CheckFailure } from '../../../../telling/entries.ts';
-import { all, at } from '../../../../telling/entries.ts';
-import type { RecordedRun } from '../../../../telling/runHistory.ts';
-import { formatOrdinal } from '../../../../telling/wording.ts';
+import type { CheckFailure } from '../../../../narration/entries.ts';
+import { all, at } from '../../../../narration/entries.ts';
+import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { formatOrdinal } from '../../../../narration/wording.ts';
+import type { EntryOf, ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import { type Exercise, versionsIn } from '../../../exercise.ts';
+import { findFirstUnfinishedJob, getEntryJobId } from '../../../shared/unfinishedJobs.ts';
 import { AFTER_FAILURE } from '../../protocol/rules.ts';
 import { REFUSED_REASON } from '../../protocol/worker.ts';
 import type { WorkQueue } from '../../types.ts';

@@ -1,4 +1,4 @@
-import type { Album, OnResultAnswer as Answer, Result } from '../../../../jobs/onResult.ts';
+import type { Album, OnResultAnswer as Answer, Result } from '../../../shared/onResult.ts';
 
 /** The words of this exercise: what a learner's code calls to answer. */
 export const save = (key: string): Answer => ({ do: 'save', key });

@@ -1,0 +1,55 @@
+import { formatCounted, formatDuration } from '../format/format.ts';
+import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
+import { formatCommand } from '../simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
+import type { World } from '../simulation/scenarios/types.ts';
+import { FAULT_KIND_LABELS } from './randomFaults.ts';
+import { groupWithRecoveries, type ShrinkResult } from './shrink.ts';
+
+/** More actions than this are counted, not listed. */
+const MAX_LISTED_ACTIONS = 4;
+
+/** Describes a shrunk scenario in sentences: its actions, process counts and settings. */
+export function describeShrinkResult(shrunk: ShrinkResult, world: World): readonly string[] {
+  const { scenario, actions, actionsBefore, settings } = shrunk;
+  const steps = groupWithRecoveries(scenario.script).map(([first]) => {
+    const { atMs, ...command } = first!;
+    const words = formatCommand(command, world);
+    return `${words.charAt(0).toLowerCase()}${words.slice(1)}, at ${formatDuration(atMs * 1_000)}`;
+  });
+  const of = actions === actionsBefore ? `${actions}` : `${actions} of ${actionsBefore}`;
+  const taken =
+    actions === 0
+      ? 'It takes no action at all.'
+      : `It takes ${of} ${actionsBefore === 1 ? 'action' : 'actions'}${actions > MAX_LISTED_ACTIONS ? '' : `: ${steps.join('; ')}`}.`;
+  const needed = settings.map((name) => {
+    const parameter = world.parameters.find((one) => one.name === name)!;
+    return `${parameter.label}: ${formatParameterValue(parameter, scenario.parameters[name]!)}`;
+  });
+  return [
+    taken,
+    ...describeCast(shrunk, world),
+    ...(needed.length === 0 ? [] : [`Needed settings: ${needed.join(' · ')}.`]),
+    ...(shrunk.isPartial ? ['There may be a shorter one.'] : []),
+  ];
+}
+
+/** "1 worker and 2 coordinators are enough." */
+function describeCast({ scenario }: ShrinkResult, world: World): readonly string[] {
+  const counts = world.cast.flatMap(({ label, countParameter }) => {
+    const count = countParameter === undefined ? undefined : scenario.parameters[countParameter];
+    return typeof count === 'number' && count > 0 ? [`${count} ${label}${count === 1 ? '' : 's'}`] : [];
+  });
+  if (counts.length === 0) return [];
+  const all = counts.length === 1 ? counts[0]! : `${counts.slice(0, -1).join(', ')} and ${counts.at(-1)}`;
+  return [`${all} ${counts.length === 1 && all.startsWith('1 ') ? 'is' : 'are'} enough.`];
+}
+
+/** Describes a search that found no violation, without implying that none exists. */
+export function describeFruitlessSearch(runs: number, { kinds, everyMs, longestMs }: FaultMix): string {
+  const count = formatCounted(runs, 'run');
+  if (kinds.length === 0) return `No promise broke in ${count} without faults.`;
+  const faults = `${kinds.map((kind) => FAULT_KIND_LABELS[kind]).join(', ')}`;
+  const times = `about one every ${formatDuration(everyMs * 1_000)}, each for at most ${formatDuration(longestMs * 1_000)}`;
+  return `Nothing broke in ${count} with random faults (${faults}; ${times}). Another run may still break it.`;
+}

@@ -1,0 +1,50 @@
+import { type Answer, type Cure, type Question, why } from '../narration/why.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { getMaxRunMs } from '../simulation/scenarios/commands.ts';
+import { getSideScenario, mergeScripts } from '../simulation/scenarios/compare.ts';
+import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
+import { reasonsOf } from '../worlds/told.ts';
+import { recordRunCached } from './recordRunCached.ts';
+
+/**
+ * Answers a "Why?" question. Yields the explanation first, then again with a remedy if a second run confirms one.
+ * Yields nothing if there is no explanation.
+ */
+export function* explain(
+  fullScenario: Scenario,
+  world: World,
+  question: Question,
+  side: SideName = 'first',
+): Generator<Answer> {
+  const scenario = getSideScenario(fullScenario, side);
+  const untilMs = Math.min(scenario.untilMs, microsToMs(question.knownMicros));
+  const explanation = why(
+    question,
+    recordRunCached({ ...scenario, untilMs }, world),
+    reasonsOf[world.id] ?? { entry: {} },
+  );
+  if (explanation === undefined) return;
+  yield explanation.answer;
+  // Remedies for a violated invariant come from the hindsight search instead.
+  if (question.about.kind === 'promise') return;
+  // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
+  if (scenario.rule !== undefined) return;
+  const withRemedy = explanation.withRemedy((cure) => {
+    const { knownMicros } = question;
+    const other = cure && applyCure(scenario, cure, knownMicros);
+    return recordRunCached(other ?? { ...scenario, untilMs: getRemedyEndMs(scenario, microsToMs(knownMicros)) }, world);
+  });
+  if (withRemedy !== explanation.answer) yield withRemedy;
+}
+
+/** Applies a remedy as the UI does: changed parameters, or a command just after the time of the question. */
+export function applyCure({ script, ...scenario }: Scenario, { set, act }: Cure, knownMicros: Micros): Scenario {
+  if (act === undefined) return { ...scenario, script, parameters: { ...scenario.parameters, ...set } };
+  const atMs = microsToMs(knownMicros + 1);
+  return { ...scenario, untilMs: getRemedyEndMs(scenario, atMs), script: mergeScripts(script, [{ atMs, ...act }]) };
+}
+
+/** Gives a remedy the run's original length to show an effect. */
+const getRemedyEndMs = ({ untilMs }: Pick<Scenario, 'untilMs'>, atMs: number): number =>
+  Math.min(Math.ceil(atMs) + untilMs, getMaxRunMs(untilMs));

@@ -1,0 +1,47 @@
+import { formatDuration, formatNumber } from '../../format/format.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { MetricValue } from '../../simulation/metrics/metric.ts';
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { hindsightOf } from '../../worlds/hindsight.ts';
+import { getMetricValues, startRun } from '../run.ts';
+import { applyFix, type Fix, getFixTimeMicros } from './fix.ts';
+
+/** A metric must grow by more than this factor to count as a cost. */
+const COST_THRESHOLD_FACTOR = 1.25;
+
+/**
+ * Returns a function that describes a fix's costs: metrics that grow by more than a quarter, and any declared hidden
+ * cost.
+ */
+export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
+  const ids = hindsightOf[world.id]?.prices ?? [];
+  const measures = world.measures.filter((one) => one.figures(one.start, 0).some(({ id }) => ids.includes(id)));
+  const counted = { ...world, watchers: [], measures };
+  const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {
+    const simulation = startRun(played, counted);
+    simulation.runUntil(msToMicros(played.untilMs));
+    return getMetricValues(simulation, counted);
+  };
+  let baseline: readonly MetricValue[] | undefined;
+  return (fix) => {
+    baseline ??= getFinalMetrics(scenario);
+    const fixed = getFinalMetrics(applyFix(fix, scenario));
+    // An action's cost depends on when it is taken.
+    const when = fix.change.kind === 'action' ? `, if done at ${formatDuration(getFixTimeMicros(fix))}` : '';
+    const costs = ids.flatMap((id) => {
+      const [before, after] = [baseline!, fixed].map((all) => all.find((one) => one.id === id));
+      if (
+        before?.value === undefined ||
+        after?.value === undefined ||
+        after.value <= COST_THRESHOLD_FACTOR * before.value
+      )
+        return [];
+      return [`${before.label}: ${formatMetricValue(before)} → ${formatMetricValue(after)}${when}`];
+    });
+    const hidden = fix.change.kind === 'setting' ? fix.change.price : undefined;
+    return hidden === undefined ? costs : [...costs, hidden];
+  };
+}
+
+const formatMetricValue = ({ unit, value }: MetricValue): string =>
+  unit === 'ms' ? formatDuration(value! * 1_000) : formatNumber(value!);

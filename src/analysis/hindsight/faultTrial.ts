@@ -1,0 +1,41 @@
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { startRun } from '../run.ts';
+import { runUntilViolation } from '../violations.ts';
+import { type FaultInjection, trialEndMs, withFault } from './singleFault.ts';
+import { recordSnapshots } from './snapshots.ts';
+
+/** The first invariant violation that a fault causes. */
+export type FaultViolation = {
+  readonly promise: string;
+  readonly breaksMicros: Micros;
+  /** The scenario with the fault, long enough to show the violation. */
+  readonly scenario: Scenario;
+};
+
+/** Injects one fault, and checks the invariants that the original run keeps. */
+export type FaultTrial = (fault: FaultInjection) => FaultViolation | undefined;
+
+/** Runs the scenario once, past its end, as a baseline. Returns undefined if it keeps no invariant. */
+export function createFaultTrial(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
+  const endMs = trialEndMs(scenario, forMs);
+  const simulation = startRun(scenario, { ...world, measures: [] });
+  const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
+  simulation.runUntil(msToMicros(endMs));
+  const ending = { atMicros: simulation.nowMicros, view: simulation.view };
+  const kept = world.watchers.filter(({ id, verdict }) => verdict(simulation.foldState(id), ending).kind === 'kept');
+  if (kept.length === 0) return undefined;
+  return (fault) => {
+    rewind(fault.atMicros, toKernelScript(withFault(scenario, fault, endMs), world));
+    const violation = runUntilViolation(simulation, kept, msToMicros(endMs));
+    if (violation === undefined) return undefined;
+    const seenMs = Math.ceil(simulation.nowMicros / 1_000);
+    return {
+      promise: violation.promise,
+      breaksMicros: msToMicros(violation.atMs),
+      scenario: withFault(scenario, fault, Math.max(scenario.untilMs, seenMs)),
+    };
+  };
+}

@@ -1,0 +1,61 @@
+import { parseAddress } from '../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import { isKind } from '../../simulation/kernel/trace.ts';
+import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
+import { isObject } from '../../simulation/scenarios/json.ts';
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { startRun } from '../run.ts';
+
+/** An event at a process. Events with the same `situation` are treated as equivalent. */
+export type ProcessMoment = {
+  readonly address: Address;
+  readonly atMicros: Micros;
+  /** The kind of entry in the trace. */
+  readonly kind: string;
+  readonly situation: string;
+  /** Neither crashed nor paused. */
+  readonly isUp: boolean;
+};
+
+/** The script verb for each trace entry kind of a fault that can be replayed. */
+export const FAULT_VERB_BY_ENTRY_KIND: { readonly [entry: string]: string } = {
+  crashed: 'crash',
+  paused: 'pause',
+  linkCut: 'cut',
+  messageAwaited: 'drop',
+  partitioned: 'partition',
+};
+
+/** Runs a scenario, and collects its process events, its sends (listed under the recipient) and its faults. */
+export function collectProcessMoments(
+  scenario: Scenario,
+  world: World,
+): {
+  readonly moments: readonly ProcessMoment[];
+  readonly sent: readonly ProcessMoment[];
+  readonly faults: readonly TraceEntry[];
+} {
+  const moments: ProcessMoment[] = [];
+  const sent: ProcessMoment[] = [];
+  const faults: TraceEntry[] = [];
+  const simulation = startRun(
+    scenario,
+    { ...world, watchers: [], measures: [] },
+    {
+      onEntry(entry, view) {
+        const { atMicros, kind, data } = entry;
+        if (kind in FAULT_VERB_BY_ENTRY_KIND) faults.push(entry);
+        if (kind in FAULT_VERB_BY_ENTRY_KIND || kind === 'stateEntered') return;
+        const isSent = isKind(entry, 'messageSent');
+        const address = isSent ? entry.data.to : entry.address;
+        const process = view.process(address);
+        const about = isObject(data.message) ? data.message.kind : (data.name ?? '');
+        // Strip digits, so that the same timer or message for another job is the same situation.
+        const situation = `${parseAddress(address).kind} ${process?.state} ${kind} ${about}`.replace(/\d+/g, '');
+        (isSent ? sent : moments).push({ address, atMicros, kind, situation, isUp: process?.status === 'up' });
+      },
+    },
+  );
+  simulation.runUntil(msToMicros(scenario.untilMs));
+  return { moments, sent, faults };
+}

@@ -1,0 +1,60 @@
+import type { Command, Micros } from '../../simulation/kernel/types.ts';
+import { startRun } from '../run.ts';
+import type { OperatorAction } from './intervention.ts';
+import { type FaultRemedy, getAvailableRemedies } from './remedies.ts';
+import type { FailingRun, FixQuery } from './trial.ts';
+
+/** An operator action, and the period in which it was applicable. */
+export type Repair = {
+  readonly change: OperatorAction;
+  readonly fromMicros: Micros;
+  readonly toMicros: Micros;
+};
+
+/** The available remedies can change only after these entry kinds. */
+const FAULT_ENTRY_KINDS = ['crashed', 'restarted', 'paused', 'resumed', 'slowed', 'skewed', 'commandGiven'];
+
+/** All actions that were available against the run's faults before the violation, latest first. */
+export function findRepairs(
+  { world, hindsight }: FixQuery,
+  { scenario, violationMicros: breaksMicros }: FailingRun,
+): readonly Repair[] {
+  const repairs: Repair[] = [];
+  const open = new Map<string, Repair>();
+  let faultsChanged = false;
+  const simulation = startRun(
+    scenario,
+    { ...world, watchers: [], measures: [] },
+    { onEntry: ({ kind }) => (faultsChanged ||= FAULT_ENTRY_KINDS.includes(kind)) },
+  );
+  const update = (toMicros: Micros, remedies: readonly FaultRemedy[]) => {
+    for (const [words, repair] of open) {
+      if (remedies.some((remedy) => remedy.words === words)) continue;
+      repairs.push({ ...repair, toMicros });
+      open.delete(words);
+    }
+    for (const { words, commands } of remedies) {
+      const existing = open.get(words);
+      const all = union(existing?.change.commands ?? [], commands);
+      const fromMicros = existing?.fromMicros ?? toMicros;
+      open.set(words, { change: { kind: 'action', words, commands: all }, fromMicros, toMicros });
+    }
+  };
+  update(0, getAvailableRemedies(simulation.view, world, hindsight));
+  while ((simulation.nextAtMicros() ?? breaksMicros) < breaksMicros) {
+    faultsChanged = false;
+    simulation.step();
+    if (faultsChanged) update(simulation.nowMicros, getAvailableRemedies(simulation.view, world, hindsight));
+  }
+  update(breaksMicros, []);
+  return repairs.reverse();
+}
+
+/**
+ * Network faults can accumulate, so a repair collects all their commands. One for a fault that hasn't begun has no
+ * effect.
+ */
+function union(some: readonly Command[], others: readonly Command[]): readonly Command[] {
+  const existing = new Set(some.map((one) => JSON.stringify(one)));
+  return [...some, ...others.filter((one) => !existing.has(JSON.stringify(one)))];
+}

@@ -1,0 +1,92 @@
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import { hindsightOf } from '../../worlds/hindsight.ts';
+import type { Fix } from './fix.ts';
+import { withSettings } from './intervention.ts';
+import { findRepairFix } from './repairFix.ts';
+import { findRepairs } from './repairs.ts';
+import { createFixSearch, type FixSearch } from './search.ts';
+import { findSettingFix } from './settingFix.ts';
+import { getReplayOffParameters, getSettingAlternatives, type SettingAlternatives } from './settings.ts';
+import { type FixQuery, runFailingScenario } from './trial.ts';
+
+/** Runs are doubled in length, so that a postponed violation doesn't count as fixed. */
+const RUN_LENGTH_FACTOR = 2;
+
+/** The result of one part of the search. There is one part per setting, and a last one for operator actions. */
+export type SearchPart<R = Fix> = { readonly isRule: boolean; readonly rows: readonly R[] };
+
+/** Runs the part of the search with this index. Parts can run in any order. */
+export type SearchPartRunner = (index: number) => SearchPart;
+
+/** The settings that have alternative values. Undefined if the search doesn't apply to this scenario. */
+function getCandidateSettings(
+  { parameters, rule }: Scenario,
+  world: World,
+): readonly SettingAlternatives[] | undefined {
+  const hindsight = hindsightOf[world.id];
+  // Only the recorded decisions of a learner's rule are available, and a changed run would need others.
+  if (hindsight === undefined || rule !== undefined) return undefined;
+  return getSettingAlternatives(parameters, world, hindsight).filter(({ lists }) =>
+    lists.some((changes) => changes.length > 0),
+  );
+}
+
+/** The number of parts in the search, or 0 if it doesn't apply. */
+export function countSearchParts(scenario: Scenario, world: World): number {
+  const settings = getCandidateSettings(scenario, world);
+  return settings === undefined ? 0 : settings.length + 1;
+}
+
+/**
+ * Whether the invariant is still violated when an imported log's settings are simulated instead of replayed. A
+ * simulation that doesn't reproduce the violation can't say what would fix it.
+ */
+function failsWithoutReplay(question: FixQuery, scenario: Scenario): boolean {
+  const end = getReplayOffParameters(scenario.parameters, question.world);
+  return Object.keys(end).length === 0 || runFailingScenario(question, withSettings(scenario, end), 1) !== undefined;
+}
+
+export function createSearchPartRunner(scenario: Scenario, world: World, promise: string): SearchPartRunner {
+  const settings = getCandidateSettings(scenario, world) ?? [];
+  const question = { world, hindsight: hindsightOf[world.id]!, promise };
+  const failing = runFailingScenario(question, scenario, RUN_LENGTH_FACTOR);
+  if (failing === undefined || !failsWithoutReplay(question, scenario)) return () => ({ isRule: false, rows: [] });
+  let search: FixSearch | undefined;
+  return (index) => {
+    const alternatives = settings[index];
+    const isRule = alternatives?.isRule === true;
+    // Protocol rules come first, so the context is rarely rebuilt.
+    if (search?.question.isAboutRules !== isRule)
+      search = createFixSearch({ ...question, isAboutRules: isRule }, failing);
+    if (alternatives === undefined) return { isRule, rows: findRepairFixes(search) };
+    const fix = findSettingFix(search, alternatives.lists);
+    return { isRule, rows: fix === undefined ? [] : [fix] };
+  };
+}
+
+/** One fix for each action. If a fault recurs, the last occurrence at which the action helps is used. */
+function findRepairFixes(search: FixSearch): readonly Fix[] {
+  const rows = new Map<string, Fix>();
+  for (const repair of findRepairs(search.question, search.failing)) {
+    const { words } = repair.change;
+    const fix = rows.has(words) ? undefined : findRepairFix(search, repair);
+    if (fix !== undefined) rows.set(words, fix);
+  }
+  return [...rows.values()];
+}
+
+/** Selects the fixes to report from the parts finished so far, and says whether the result is final. */
+export function selectFixes<R extends Pick<Fix, 'isCostly'>>(
+  parts: readonly SearchPart<R>[],
+  count: number,
+): { readonly rows: readonly R[]; readonly isOver: boolean } {
+  const isGood = ({ isCostly }: R) => !isCostly;
+  // If a missing protocol rule is the cause, report only that: other changes would help merely through timing.
+  const rule = parts.findIndex(({ isRule, rows }) => isRule && rows.some(isGood));
+  if (rule >= 0) return { rows: parts.slice(0, rule + 1).flatMap(({ rows }) => rows.filter(isGood)), isOver: true };
+  const settings = parts.slice(0, count - 1).flatMap(({ rows }) => rows);
+  const good = settings.filter(isGood);
+  if (parts.length < count) return { rows: good, isOver: false };
+  // Costly fixes count only if no other setting helps.
+  return { rows: [...(good.length > 0 ? good : settings), ...parts.at(-1)!.rows], isOver: true };
+}

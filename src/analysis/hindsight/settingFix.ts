@@ -1,0 +1,98 @@
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { getMaxRunMs } from '../../simulation/scenarios/commands.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
+import { findViolation } from '../violations.ts';
+import type { Fix } from './fix.ts';
+import { applyInterventionAt, type SettingChange, withSettings } from './intervention.ts';
+import { findLatestHelpfulTime } from './latestHelpfulTime.ts';
+import type { ParameterReads } from './parameterReads.ts';
+import { type FixSearch, sampleTimes } from './search.ts';
+import type { SettingAlternatives } from './settings.ts';
+import { countUsefulWork, evaluateTrial, startTrial } from './trial.ts';
+
+/** A deadline below this fraction of the time to the violation is reported as "from the start". */
+const MIN_DEADLINE_FRACTION = 0.01;
+
+/** Finds the fix for one setting. If several values work, picks the one with the latest deadline. */
+export function findSettingFix(search: FixSearch, lists: SettingAlternatives['lists']): Fix | undefined {
+  const { question, parameterReads: readings, failing: lost } = search;
+  const fixes = lists.flatMap((changes) => findFirstFix(search, changes) ?? []);
+  const timed = fixes
+    .filter(({ isCostly }) => !isCostly)
+    .map((fix) => {
+      const helps = (atMicros: Micros) => search.branch(fix.change, atMicros) === 'all';
+      const moments = getCandidateTimes(question.world, readings, fix.change, lost.violationMicros);
+      let untilMicros = findLatestHelpfulTime(moments, helps) ?? 0;
+      if (untilMicros > 0 && isPostponed(search, fix.change, untilMicros)) {
+        const earlier = moments.filter((atMicros) => atMicros < untilMicros);
+        untilMicros =
+          findLatestHelpfulTime(earlier, (atMicros) => helps(atMicros) && !isPostponed(search, fix.change, atMicros)) ??
+          0;
+      }
+      return { ...fix, untilMicros: untilMicros < MIN_DEADLINE_FRACTION * lost.violationMicros ? 0 : untilMicros };
+    });
+  return timed.length === 0 ? fixes[0] : timed.reduce((best, fix) => (fix.untilMicros > best.untilMicros ? fix : best));
+}
+
+type SettingFix = Fix & { readonly change: SettingChange };
+
+/** The first change that prevents the violation when applied from the start. Falls back to a costly one. */
+function findFirstFix(search: FixSearch, changes: readonly SettingChange[]): SettingFix | undefined {
+  const { question, failing: lost, isRobust: isCure } = search;
+  let costly: SettingFix | undefined;
+  for (const change of changes) {
+    if (!canTakeEffect(search, change)) continue;
+    const outcome = evaluateTrial(question, lost, startTrial(question, withSettings(lost.scenario, change.set)));
+    if (outcome === 'nothing' || (outcome === 'half' && costly !== undefined)) continue;
+    const fix = { change, fromMicros: 0, untilMicros: 0, isCostly: outcome === 'half' };
+    if (isPostponed(search, change, 0) || !isCure(fix)) continue;
+    if (outcome === 'all') return fix;
+    costly = fix;
+  }
+  return costly;
+}
+
+/**
+ * A longer timeout may only postpone the violation past the end, so the run is extended by its own length plus that
+ * timeout. `atMicros` is when the setting changes, or 0 for the start.
+ */
+function isPostponed(search: FixSearch, change: SettingChange, atMicros: Micros): boolean {
+  const { question, failing: lost } = search;
+  const waitsMs = Object.entries(change.set).flatMap(([name, ms]) =>
+    name.endsWith('Ms') && typeof ms === 'number' ? [ms] : [],
+  );
+  const { scenario, statuses: standings } = lost;
+  const played = atMicros === 0 ? withSettings(scenario, change.set) : applyInterventionAt(scenario, change, atMicros);
+  const wholeMs = (standings.length + 1) * scenario.untilMs + Math.max(0, ...waitsMs);
+  const longer = { ...played, untilMs: Math.min(getMaxRunMs(scenario.untilMs), wholeMs) };
+  if (waitsMs.length > 0 && findViolation(longer, question.world, question.promise) !== undefined) return true;
+  const { isUnfinished } = question.hindsight;
+  const changed = { ...longer, parameters: { ...longer.parameters, ...change.set } };
+  return isUnfinished?.(changed, 0) === true && isUnfinished(changed, countUsefulWork(question, longer));
+}
+
+const getChangeTiming = (world: World, setting: string) =>
+  world.parameters.find(({ name }) => name === setting)!.changes;
+
+/** A parameter that no process reads before the violation can't prevent it. */
+const canTakeEffect = ({ question, parameterReads: readings }: FixSearch, { set }: SettingChange): boolean =>
+  Object.keys(set).some((name) => getChangeTiming(question.world, name) !== 'nextUse' || readings.has(name));
+
+/**
+ * The candidate times for changing a setting: just before each read of it. Empty if the setting only applies from the
+ * start.
+ */
+export function getCandidateTimes(
+  world: World,
+  readings: ParameterReads,
+  { set }: SettingChange,
+  untilMicros: Micros,
+): readonly Micros[] {
+  const names = Object.keys(set);
+  const changes = names.map((name) => getChangeTiming(world, name));
+  if (changes.includes('restart')) return [];
+  // A process that is notified immediately may react at any time.
+  if (changes.includes('now')) return sampleTimes(0, untilMicros);
+  const moments = new Set(names.flatMap((name) => readings.get(name) ?? []));
+  return [...moments].flatMap((atMicros) => (atMicros > 1 ? [atMicros - 1] : [])).sort((a, b) => a - b);
+}

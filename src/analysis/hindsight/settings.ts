@@ -1,0 +1,87 @@
+import type { Json, Parameters } from '../../simulation/kernel/types.ts';
+import type { Choice, Hindsight } from '../../simulation/scenarios/hindsight.ts';
+import { checkParameter, getNumberParameter } from '../../simulation/scenarios/parameters.ts';
+import type { ParameterDescription, World } from '../../simulation/scenarios/types.ts';
+import type { SettingChange } from './intervention.ts';
+
+/** The alternative values of one setting. */
+export type SettingAlternatives = {
+  readonly setting: string;
+  readonly isRule: boolean;
+  /** The first change that works is taken from each list, and the best of those wins. */
+  readonly lists: readonly (readonly SettingChange[])[];
+};
+
+const DIGITS = [1, 2, 5];
+/** Values closer to the current one than this factor are not tried. */
+const MIN_STEP_FACTOR = 1.2;
+
+/**
+ * The parameters that switch off the replay of an imported log, so that other settings take effect. Empty if there is
+ * no replay.
+ */
+export const getReplayOffParameters = (parameters: Parameters, world: World): Parameters =>
+  Object.fromEntries(
+    world.parameters.flatMap(({ name, ofRecord }) => (ofRecord && parameters[name] === true ? [[name, false]] : [])),
+  );
+
+export function getSettingAlternatives(
+  parameters: Parameters,
+  world: World,
+  { choices, rules = [] }: Hindsight,
+): readonly SettingAlternatives[] {
+  const described = new Map(world.parameters.map((one) => [one.name, one]));
+  const end = getReplayOffParameters(parameters, world);
+  const names = [...new Set(choices.map(({ setting }) => setting))];
+  return names.map((setting) => ({
+    setting,
+    isRule: rules.includes(setting),
+    lists: choices
+      .filter((choice) => choice.setting === setting)
+      .flatMap((choice) => getChangeLists(choice, parameters, described))
+      .map((changes) => changes.map((change) => ({ ...change, set: { ...end, ...change.set } }))),
+  }));
+}
+
+function getChangeLists(
+  choice: Choice,
+  parameters: Parameters,
+  described: ReadonlyMap<string, ParameterDescription>,
+): readonly (readonly SettingChange[])[] {
+  const { setting, price } = choice;
+  const description = described.get(setting)!;
+  const changes = getCandidateValues(choice, parameters[setting]!, description)
+    .filter((value) => value !== parameters[setting])
+    .map((value): SettingChange => ({ kind: 'setting', set: withLinkedParameters(choice, value, parameters), price }))
+    .filter(({ set }) => Object.entries(set).every(([name, value]) => checkParameter(described.get(name)!, value).ok));
+  return description.kind === 'choice' ? changes.map((change) => [change]) : [changes];
+}
+
+function getCandidateValues(choice: Choice, present: Json, { kind }: ParameterDescription): readonly Json[] {
+  const { values = [], reach, times = [], unlimited } = choice;
+  if (kind === 'boolean') return [true];
+  if (typeof present !== 'number') return values;
+  if (reach === undefined) return [...values, ...times.map((factor) => Math.ceil(factor * present))];
+  if (present === 0) return values;
+  return [...stepsTo(present, reach), ...(unlimited === undefined ? [] : [unlimited])];
+}
+
+/** The 1-2-5 series between `present` and `present * reach`, nearest first. */
+function stepsTo(present: number, reach: number): readonly number[] {
+  const [min, max] =
+    reach > 1 ? [present * MIN_STEP_FACTOR, present * reach] : [present * reach, present / MIN_STEP_FACTOR];
+  const steps: number[] = [];
+  let power = 1;
+  while (power > min) power /= 10;
+  for (; power <= max; power *= 10) steps.push(...DIGITS.map((digit) => digit * power));
+  const within = steps.filter((step) => step >= min && step <= max);
+  return reach > 1 ? within : within.reverse();
+}
+
+/** Sets the value, and scales the `together` parameters in proportion. */
+function withLinkedParameters({ setting, together = [] }: Choice, value: Json, parameters: Parameters): Parameters {
+  if (typeof value !== 'number') return { [setting]: value };
+  const factor = value / getNumberParameter(parameters, setting);
+  const others = together.map((name) => [name, Math.round(factor * getNumberParameter(parameters, name))] as const);
+  return { [setting]: value, ...Object.fromEntries(others) };
+}

@@ -1,0 +1,40 @@
+import { MAX_SEED } from '../../simulation/scenarios/scriptValidation.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { evaluateTrial, type FailingRun, type FixQuery, runFailingScenario, startTrial } from './trial.ts';
+
+const MAX_SIMILAR_RUNS = 10;
+/** Some invariants are violated in only a few runs, so many seeds may be needed. */
+const MAX_SEEDS = 60;
+/** The fraction of similar runs that a change must fix. */
+const MIN_FIXED_FRACTION = 0.8;
+/** A large step, so that the seeds of two scenarios rarely overlap. */
+const SEED_STEP = 7_919;
+
+/** Finds other seeds that violate the same invariant. */
+export function findSimilarRuns(question: FixQuery, { scenario }: FailingRun): readonly FailingRun[] {
+  const similarRuns: FailingRun[] = [];
+  for (let tried = 1; tried <= MAX_SEEDS && similarRuns.length < MAX_SIMILAR_RUNS; tried++) {
+    const seed = (scenario.seed + SEED_STEP * tried) % (MAX_SEED + 1);
+    const failing = runFailingScenario(question, { ...scenario, seed }, 1);
+    if (failing !== undefined) similarRuns.push(failing);
+  }
+  return similarRuns;
+}
+
+/** Whether a change also fixes similar runs, rather than working by luck. */
+export function fixesSimilarRuns(
+  question: FixQuery,
+  similarRuns: readonly FailingRun[],
+  changed: (scenario: Scenario) => Scenario,
+  isCostly: boolean,
+): boolean {
+  const needed = Math.ceil(MIN_FIXED_FRACTION * similarRuns.length);
+  let helped = 0;
+  for (const [tried, failing] of similarRuns.entries()) {
+    // Stop once the remaining runs can't change the result.
+    if (helped === needed || helped + similarRuns.length - tried < needed) break;
+    const outcome = evaluateTrial(question, failing, startTrial(question, changed(failing.scenario)));
+    if (outcome === 'all' || (isCostly && outcome === 'half')) helped++;
+  }
+  return helped === needed;
+}

@@ -1,0 +1,74 @@
+import type { Address, Command, Micros } from '../../simulation/kernel/types.ts';
+import { getMaxRunMs } from '../../simulation/scenarios/commands.ts';
+import { mergeScripts } from '../../simulation/scenarios/compare.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+
+/** One fault of one process: it crashes and restarts, it pauses, or it is cut off from all others for a while. */
+export type SingleFault = 'crash' | 'pause' | 'cut';
+export const SINGLE_FAULTS: readonly SingleFault[] = ['crash', 'pause', 'cut'];
+
+/** Faults last this multiple of the failure-detection timeout, because shorter ones often have no effect. */
+const TIMEOUT_FACTOR = 1.5;
+/** The minimum fault duration, as a fraction of the run. */
+const MIN_DURATION_FRACTION = 0.025;
+/**
+ * Trials continue past the run's end for this multiple of the fault duration, so that a late fault has time to cause a
+ * violation.
+ */
+const RUN_EXTENSION_FACTOR = 3;
+
+export const getFaultDurationMs = ({ parameters, untilMs }: Scenario, { waitMs }: Hindsight): number =>
+  Math.ceil(Math.max(TIMEOUT_FACTOR * waitMs(parameters), MIN_DURATION_FRACTION * untilMs));
+
+export const trialEndMs = ({ untilMs }: Scenario, forMs: number): number =>
+  Math.min(getMaxRunMs(untilMs), untilMs + RUN_EXTENSION_FACTOR * forMs);
+
+export type FaultInjection = {
+  readonly fault: SingleFault;
+  readonly target: Address;
+  readonly atMicros: Micros;
+  readonly forMs: number;
+};
+
+/** Adds one fault to the scenario, which then ends at `untilMs` or when the fault ends, whichever is later. */
+export function withFault(
+  scenario: Scenario,
+  { fault, target, atMicros, forMs }: FaultInjection,
+  untilMs: number,
+): Scenario {
+  const atMs = atMicros / 1_000;
+  const endMs = (atMicros + 1_000 * forMs) / 1_000;
+  const maxMs = getMaxRunMs(scenario.untilMs);
+  // The script length makes the partition id unique.
+  const [start, end] = getFaultCommands(fault, target, forMs, `cut-off-${scenario.script.length}`);
+  const entries = [{ atMs, ...start }, ...(end === undefined || endMs > maxMs ? [] : [{ atMs: endMs, ...end }])];
+  return {
+    ...scenario,
+    untilMs: Math.min(maxMs, Math.max(untilMs, Math.ceil(endMs))),
+    script: mergeScripts(scenario.script, entries),
+  };
+}
+
+/** The fault's command and, unless it ends by itself, the recovery command. */
+function getFaultCommands(
+  fault: SingleFault,
+  target: Address,
+  forMs: number,
+  id: string,
+): readonly [Command, Command?] {
+  switch (fault) {
+    case 'pause':
+      return [{ do: 'pause', target, forMs }];
+    case 'crash':
+      return [
+        { do: 'crash', target },
+        { do: 'restart', target },
+      ];
+    case 'cut':
+      return [
+        { do: 'partition', id, sides: [[target], ['rest']] },
+        { do: 'heal', id },
+      ];
+  }
+}

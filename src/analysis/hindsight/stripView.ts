@@ -1,0 +1,29 @@
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+import type { VulnerabilityStrip } from './strips.ts';
+
+/** A period in which a fault violates an invariant, as plain data for `postMessage`. */
+export type VulnerablePeriodView = {
+  readonly fromMicros: Micros;
+  readonly toMicros: Micros;
+  /** The title of the violated invariant. */
+  readonly title: string;
+  /** The scenario with the fault, which is injected at `hitMicros`. */
+  readonly scenario: Scenario;
+  readonly hitMicros: Micros;
+};
+
+/** The vulnerable periods of one process. */
+export type VulnerabilityStripView = { readonly name: string; readonly stretches: readonly VulnerablePeriodView[] };
+
+export function toStripViews(strips: readonly VulnerabilityStrip[], world: World): readonly VulnerabilityStripView[] {
+  const titles = new Map(world.watchers.map(({ id, title }) => [id, title]));
+  return strips.map(({ address, stretches }) => ({
+    name: withDisplayNamesCapitalised(world, address),
+    stretches: stretches.map(({ fromMicros, toMicros, promise, triedMicros, scenario }) => ({
+      ...{ fromMicros, toMicros, scenario, hitMicros: triedMicros },
+      title: titles.get(promise)!,
+    })),
+  }));
+}

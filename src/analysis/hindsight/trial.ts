@@ -1,0 +1,127 @@
+import { createSimulation, type Simulation } from '../../simulation/kernel/simulation.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Fold, Micros } from '../../simulation/kernel/types.ts';
+import type { Hindsight } from '../../simulation/scenarios/hindsight.ts';
+import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '../../simulation/scenarios/types.ts';
+
+/** The invariant to find fixes for, and its world. */
+export type FixQuery = {
+  readonly world: World;
+  readonly hindsight: Hindsight;
+  readonly promise: string;
+  /** Protocol rules are mandatory, so enabling one may reduce the useful work. */
+  readonly isAboutRules?: boolean;
+};
+
+/** A run's verdicts and progress at one time. */
+export type RunStatus = {
+  readonly kept: readonly string[];
+  readonly broken: readonly string[];
+  /** How much useful work was done. */
+  readonly work: number;
+};
+
+/** A run that violates the invariant. */
+export type FailingRun = {
+  readonly scenario: Scenario;
+  readonly violationMicros: Micros;
+  /** The status at the run's end, at twice that time, and so on. A changed run is compared with each. */
+  readonly statuses: readonly RunStatus[];
+};
+
+/** How much of the useful work a fixed run completes. `nothing` also means that it is not fixed. */
+export type TrialOutcome = 'all' | 'half' | 'nothing';
+
+/** How many times the verdict is polled per run length. */
+const VERDICT_POLLS = 40;
+const USEFUL_WORK = 'usefulWork';
+
+const createUsefulWorkCounter = ({ usefulWork: { kind, data } }: Hindsight): Fold<number> => ({
+  id: USEFUL_WORK,
+  entryKinds: [kind],
+  start: 0,
+  step: (count, entry) => {
+    const isUseful = Object.entries(data).every(([field, value]) => entry.data[field] === value);
+    return isUseful ? count + 1 : count;
+  },
+});
+
+/** Creates a simulation with only the checkers and the useful-work counter. */
+export function startTrial({ world, hindsight }: FixQuery, scenario: Scenario): Simulation {
+  return createSimulation({
+    world: world.kernel,
+    parameters: scenario.parameters,
+    seed: scenario.seed,
+    script: toKernelScript(scenario, world),
+    start: scenario.start,
+    folds: [...world.watchers, createUsefulWorkCounter(hindsight)],
+  });
+}
+
+/** The time of the violation, if there has been one so far. */
+function getViolationMicros({ world, promise }: FixQuery, simulation: Simulation): Micros | undefined {
+  const checker = world.watchers.find(({ id }) => id === promise)!;
+  const verdict = checker.verdict(simulation.foldState(promise), {
+    atMicros: simulation.nowMicros,
+    view: simulation.view,
+  });
+  return verdict.kind === 'broken' ? verdict.atMicros : undefined;
+}
+
+function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
+  const ending = { atMicros: simulation.nowMicros, view: simulation.view };
+  const verdicts = world.watchers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
+  const idsWithVerdict = (kind: string) => verdicts.filter((one) => one.kind === kind).map(({ id }) => id);
+  return {
+    kept: idsWithVerdict('kept'),
+    broken: idsWithVerdict('broken'),
+    work: simulation.foldState<number>(USEFUL_WORK),
+  };
+}
+
+/** Runs a scenario for `times` times its length. Returns undefined if the invariant holds at its original end. */
+export function runFailingScenario(question: FixQuery, scenario: Scenario, times: number): FailingRun | undefined {
+  const simulation = startTrial(question, scenario);
+  const standings: RunStatus[] = [];
+  let breaksMicros: Micros | undefined;
+  while (standings.length < times) {
+    simulation.runUntil((standings.length + 1) * msToMicros(scenario.untilMs));
+    breaksMicros ??= getViolationMicros(question, simulation);
+    if (breaksMicros === undefined) return undefined;
+    standings.push(getRunStatus(question, simulation));
+  }
+  return { scenario, violationMicros: breaksMicros!, statuses: standings };
+}
+
+/** How much useful work a run does until its end. */
+export function countUsefulWork(question: FixQuery, scenario: Scenario): number {
+  const simulation = startTrial(question, scenario);
+  simulation.runUntil(msToMicros(scenario.untilMs));
+  return simulation.foldState<number>(USEFUL_WORK);
+}
+
+/** Continues a changed run and compares it with the failing one. Stops early at a violation. */
+export function evaluateTrial(question: FixQuery, failing: FailingRun, simulation: Simulation): TrialOutcome {
+  const wholeMicros = msToMicros(failing.scenario.untilMs);
+  let outcome: TrialOutcome = 'all';
+  for (const [index, status] of failing.statuses.entries()) {
+    const fromMicros = simulation.nowMicros;
+    const leftMicros = (index + 1) * wholeMicros - fromMicros;
+    for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
+      simulation.runUntil(fromMicros + Math.round((leftMicros * poll) / VERDICT_POLLS));
+      if (getViolationMicros(question, simulation) !== undefined) return 'nothing';
+    }
+    const result = compare(question, status, getRunStatus(question, simulation));
+    if (result === 'nothing') return result;
+    if (result === 'half') outcome = result;
+  }
+  return outcome;
+}
+
+/** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
+function compare({ promise, isAboutRules }: FixQuery, failing: RunStatus, changed: RunStatus): TrialOutcome {
+  if (!changed.kept.includes(promise) || !changed.broken.every((id) => failing.broken.includes(id))) return 'nothing';
+  if (isAboutRules || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
+  return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';
+}

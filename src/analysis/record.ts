@@ -1,0 +1,50 @@
+import type { RecordedRun } from '../narration/runHistory.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Address, Decider, Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { startRun } from './run.ts';
+
+/** A lost job in the `noJobLost` checker's state. Worlds that use `jobId` don't record `by`. */
+type Loss = {
+  readonly itemId?: number;
+  readonly jobId?: number;
+  readonly atMicros: Micros;
+  readonly entryId: number;
+  readonly by?: Address;
+  readonly because: string;
+};
+
+/** Runs a scenario to its end, and records everything needed to narrate and explain it. */
+export function recordRun(scenario: Scenario, world: World, decider?: Decider): RecordedRun {
+  const trace: TraceEntry[] = [];
+  const simulation = startRun(scenario, world, { decider, onEntry: (entry) => trace.push(entry) });
+  simulation.runUntil(msToMicros(scenario.untilMs));
+  const ending = { atMicros: simulation.nowMicros, view: simulation.view };
+  const broken = world.watchers.flatMap(({ id, title, verdict }) => {
+    const result = verdict(simulation.foldState(id), ending);
+    return result.kind === 'broken' ? [{ id, title, ...result }] : [];
+  });
+  // No process emits a fact when a job is lost, so synthesise entries from the `noJobLost` checker.
+  const lossState = world.watchers.some(({ id }) => id === 'noJobLost')
+    ? (simulation.foldState('noJobLost') as { readonly losses?: readonly Loss[] })
+    : undefined;
+  const losses = (lossState?.losses ?? []).map(
+    ({ jobId, itemId = jobId!, atMicros, entryId, by = 'script', because }): TraceEntry => ({
+      id: entryId + 0.5,
+      atMicros,
+      kind: 'jobLost',
+      address: by,
+      causeId: entryId,
+      data: { itemId, because },
+    }),
+  );
+  const bands = world.measures.flatMap((one) => one.bands?.(simulation.foldState(one.id)) ?? []);
+  return {
+    scenario,
+    world,
+    entries: [...trace, ...losses].sort((a, b) => a.id - b.id),
+    broken,
+    bands,
+    end: ending.view,
+  };
+}

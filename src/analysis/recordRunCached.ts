@@ -1,0 +1,20 @@
+import type { RecordedRun } from '../narration/runHistory.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { recordRun } from './record.ts';
+
+/** Enough for both sides of a comparison. More would use too much memory on a phone. */
+const CACHE_SIZE = 2;
+
+type CacheEntry = { readonly text: string; readonly world: World; readonly run: RecordedRun };
+
+/** Most recently used first. */
+let cache: readonly CacheEntry[] = [];
+
+/** `recordRun` with an LRU cache, since users often ask several questions about one run. */
+export function recordRunCached(scenario: Scenario, world: World): RecordedRun {
+  const text = JSON.stringify(scenario);
+  const isSame = (entry: CacheEntry) => entry.text === text && entry.world === world;
+  const latest = cache.find(isSame) ?? { text, world, run: recordRun(scenario, world) };
+  cache = [latest, ...cache.filter((entry) => entry !== latest)].slice(0, CACHE_SIZE);
+  return latest.run;
+}

@@ -1,0 +1,150 @@
+import type { Verdict } from '../simulation/invariants/checker.ts';
+import { createSimulation, type Simulation } from '../simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Decider, Json, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
+import type { MetricValue } from '../simulation/metrics/metric.ts';
+import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
+import { toKernelScript } from '../simulation/scenarios/scenario.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+
+export type RunOptions = {
+  /** Keep the digest of the whole trace. */
+  readonly hash?: boolean;
+  /** Called with every trace entry, and the world as it is then; changes neither ids nor hash. */
+  readonly onEntry?: (entry: TraceEntry, view: WorldView) => void;
+  /** Overrides the decisions recorded in the scenario. */
+  readonly decider?: Decider | undefined;
+};
+
+/** An invariant's final verdict. `kept` is null if it is undecided, and `because` says why. */
+export type InvariantResult = {
+  readonly id: string;
+  readonly kept: boolean | null;
+  readonly brokenAtMs?: number;
+  readonly because?: string;
+};
+
+/**
+ * Final metric values by id. A metric with one window is a plain number (null if nothing was measured); otherwise there
+ * is one number per window: `{ "run": 1.9, "sliding": 2.4 }`.
+ */
+export type MetricResults = {
+  readonly [figure: string]: number | null | { readonly [window: string]: number | null };
+};
+
+/** A process at the end, as the inspector shows it; a crashed one shows no data. */
+export type FinalProcess = {
+  readonly kind: string;
+  readonly status: 'up' | 'paused' | 'crashed';
+  readonly state: string;
+  readonly data: Json;
+};
+
+/** A run's result, as the CLI prints it. Times are in milliseconds. `hash` is null unless requested. */
+export type RunResult = {
+  readonly scenario: Scenario;
+  readonly endedAtMs: number;
+  readonly events: number;
+  readonly hash: string | null;
+  readonly promises: readonly InvariantResult[];
+  readonly measures: MetricResults;
+  readonly final: { readonly processes: { readonly [address: string]: FinalProcess } };
+};
+
+/** Creates a simulation at time 0, with the world's checkers and metrics attached. */
+export function startRun(scenario: Scenario, world: World, options: RunOptions = {}): Simulation {
+  return createSimulation({
+    world: world.kernel,
+    parameters: scenario.parameters,
+    seed: scenario.seed,
+    script: toKernelScript(scenario, world),
+    start: scenario.start,
+    decider: options.decider ?? getRecordedDecider(scenario),
+    folds: [...world.watchers, ...world.measures],
+    ...(options.onEntry && { onEntry: options.onEntry }),
+    hash: options.hash === true,
+  });
+}
+
+/** Runs a validated scenario to its end. Deterministic: the same scenario gives a bit-identical result. */
+export function runScenario(scenario: Scenario, world: World, options: RunOptions = {}): RunResult {
+  const simulation = startRun(scenario, world, options);
+  simulation.runUntil(msToMicros(scenario.untilMs));
+  return getRunResult(simulation, scenario, world, options);
+}
+
+/** The run's result at the simulation's current time. */
+export function getRunResult(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
+  return {
+    scenario,
+    ...getRunOutcome(simulation, world, options),
+    final: { processes: getFinalProcesses(simulation) },
+  };
+}
+
+/** Like `getRunResult`, without the scenario and the process data. */
+export function getRunOutcome(
+  simulation: Simulation,
+  world: World,
+  options: RunOptions,
+): Omit<RunResult, 'scenario' | 'final'> {
+  return {
+    endedAtMs: microsToMs(simulation.nowMicros),
+    events: simulation.eventCount,
+    hash: options.hash === true ? simulation.hash() : null,
+    promises: getInvariantResults(simulation, world),
+    measures: toMetricResults(getMetricValues(simulation, world)),
+  };
+}
+
+/** All current metric values, in the order of the world's metrics. */
+export function getMetricValues(simulation: Simulation, world: World): readonly MetricValue[] {
+  return world.measures.flatMap((metric) => metric.figures(simulation.foldState(metric.id), simulation.nowMicros));
+}
+
+export function isBroken(result: { readonly promises: readonly InvariantResult[] }): boolean {
+  return result.promises.some((invariant) => invariant.kept === false);
+}
+
+function getInvariantResults(simulation: Simulation, world: World): readonly InvariantResult[] {
+  const ending = { atMicros: simulation.nowMicros, view: simulation.view };
+  return world.watchers.map((checker) => {
+    return toInvariantResult(checker.id, checker.verdict(simulation.foldState(checker.id), ending));
+  });
+}
+
+function toInvariantResult(id: string, verdict: Verdict): InvariantResult {
+  switch (verdict.kind) {
+    case 'kept':
+      return { id, kept: true };
+    case 'broken':
+      return { id, kept: false, brokenAtMs: microsToMs(verdict.atMicros), because: verdict.because };
+    case 'pending':
+    case 'unknown':
+      return { id, kept: null, because: verdict.because };
+  }
+}
+
+function toMetricResults(metricValues: readonly MetricValue[]): MetricResults {
+  const byId = new Map<string, MetricValue[]>();
+  for (const figure of metricValues) byId.set(figure.id, [...(byId.get(figure.id) ?? []), figure]);
+  const results: { [figure: string]: number | null | { [window: string]: number | null } } = {};
+  for (const [id, windows] of byId) {
+    const [first] = windows;
+    results[id] =
+      windows.length === 1 && first !== undefined
+        ? (first.value ?? null)
+        : Object.fromEntries(windows.map(({ window, value }) => [window, value ?? null]));
+  }
+  return results;
+}
+
+function getFinalProcesses(simulation: Simulation): { readonly [address: string]: FinalProcess } {
+  const processes: { [address: string]: FinalProcess } = {};
+  for (const address of simulation.view.addresses()) {
+    const view = simulation.view.process(address);
+    if (view === undefined) continue;
+    processes[address] = { kind: view.kind, status: view.status, state: view.state, data: view.inspect() };
+  }
+  return processes;
+}

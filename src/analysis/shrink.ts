@@ -1,0 +1,215 @@
+import type { Parameters } from '../simulation/kernel/types.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
+import { getDefaultParameters } from '../simulation/scenarios/parameters.ts';
+import type { Scenario, ScenarioEntry, World } from '../simulation/scenarios/types.ts';
+import { deltaDebug } from './deltaDebug.ts';
+import { NO_CLOCK_SKEW } from './randomFaults.ts';
+import { findViolation, type InvariantViolation } from './violations.ts';
+
+/** A minimised scenario that violates the same invariant. */
+export type ShrinkResult = {
+  readonly scenario: Scenario;
+  readonly broke: InvariantViolation;
+  /** The number of actions before shrinking, including random faults. `actions` is the number after. */
+  readonly actionsBefore: number;
+  readonly actions: number;
+  /** Settings that differ from their defaults and are needed. */
+  readonly settings: readonly string[];
+  readonly runs: number;
+  /** Shrinking stopped early, so the result may not be minimal. */
+  readonly isPartial: boolean;
+};
+
+/** An action together with its recovery. They are removed as a pair, or the run could never recover. */
+type ActionGroup = readonly ScenarioEntry[];
+
+const RECOVERY_VERBS: { readonly [verb: string]: string } = {
+  outage: 'recover',
+  crash: 'restart',
+  pause: 'resume',
+  cut: 'mend',
+  slowLink: 'mend',
+  partition: 'heal',
+  skew: 'skew',
+};
+
+export type ShrinkOptions = {
+  readonly maxRuns?: number;
+  /** Checked before each run. Once it is true, the best result so far is returned. */
+  readonly isOver?: () => boolean;
+  /** An extra condition on candidates. For an exercise: that a correct solution survives the run. */
+  readonly isFair?: (scenario: Scenario) => boolean;
+  /** The script is randomly generated, so its times may be rounded. */
+  readonly isRandom?: boolean;
+};
+
+const MAX_RUNS = 300;
+/** The shrunk run ends at this multiple of the violation time, so that the violation is visible. */
+const END_TIME_FACTOR = 1.1;
+/** Times are not rounded in longer scripts. */
+const MAX_ENTRIES_TO_ROUND = 8;
+const ROUNDING_STEPS_MS = [1_000, 100, 10];
+
+/**
+ * Answers "What did it take?": removes everything that the violation doesn't need. Returns undefined if the invariant
+ * holds.
+ */
+export function shrink(
+  original: Scenario,
+  world: World,
+  promise: string,
+  options: ShrinkOptions = {},
+): ShrinkResult | undefined {
+  const { maxRuns: runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
+  let runs = 0;
+  let isPartial = false;
+  let best = inlineRandomFaults(stripTeachingContent(original), world);
+  let broke = findViolation(best, world, promise);
+  if (broke === undefined) return undefined;
+  const actionsBefore = groupWithRecoveries(best.script).length;
+
+  /** Accepts the candidate if it still violates the invariant. */
+  const tryCandidate = (other: Scenario): boolean => {
+    if (runs >= runsMost || isOver()) {
+      isPartial = true;
+      return false;
+    }
+    runs++;
+    const found = findViolation(other, world, promise);
+    if (found === undefined || !isFair(other)) return false;
+    const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
+    best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
+    broke = found;
+    return true;
+  };
+
+  tryCandidate(best);
+  const isRandom = options.isRandom === true || best.script.length > original.script.length;
+  deltaDebug(groupWithRecoveries(best.script), (groups) => tryCandidate({ ...best, script: toScript(groups) }));
+  reduceCounts(world, () => best, tryCandidate);
+  const changed = changedSettings(best, world);
+  deltaDebug(changed, (kept) => tryCandidate({ ...best, parameters: withDefaults(best, world, kept) }));
+  if (isRandom && best.script.length <= MAX_ENTRIES_TO_ROUND) roundTimes(() => best, tryCandidate);
+
+  return {
+    scenario: best,
+    broke,
+    actionsBefore,
+    actions: groupWithRecoveries(best.script).length,
+    settings: changedSettings(best, world).filter((name) => !getCountParameters(world).includes(name)),
+    runs,
+    isPartial,
+  };
+}
+
+/** Drops the teaching content, since the shrunk run gets its own description. */
+function stripTeachingContent({
+  format,
+  world,
+  seed,
+  untilMs,
+  parameters,
+  script,
+  start,
+  title,
+  speed,
+  headline,
+}: Scenario): Scenario {
+  return {
+    ...{ format, world, seed, untilMs, parameters, script, title, speed },
+    ...(start !== undefined && { start }),
+    ...(headline !== undefined && { headline }),
+  };
+}
+
+/** Turns the world's random faults into explicit script entries. */
+export function inlineRandomFaults(scenario: Scenario, world: World): Scenario {
+  const faults = world.randomFaults?.(scenario.parameters, scenario.seed) ?? [];
+  if (faults.length === 0) return scenario;
+  return {
+    ...scenario,
+    parameters: { ...scenario.parameters, faultIntervalMs: 0 },
+    script: [...scenario.script, ...faults].sort((a, b) => a.atMs - b.atMs),
+  };
+}
+
+/** A key for an action's target, equal for the action and its recovery. */
+const getTargetKey = ({ atMs, do: _, forMs, byMs, sides, factor, ratePpm, offsetMs, ...aim }: ScenarioEntry): string =>
+  sortedJson(aim);
+
+/** Whether the target is a role or a partition, whose recovery may identify it differently. */
+const hasIndirectTarget = ({ do: verb, target }: ScenarioEntry): boolean =>
+  verb === 'partition' || (typeof target === 'string' && !/\d$/.test(target));
+
+/** `skew` both introduces and corrects clock errors, so the values tell them apart. */
+const introducesSkew = ({ do: verb, ratePpm = NO_CLOCK_SKEW.ratePpm, offsetMs = 0 }: ScenarioEntry): boolean =>
+  verb === 'skew' && (ratePpm !== NO_CLOCK_SKEW.ratePpm || offsetMs !== 0);
+
+export function groupWithRecoveries(script: readonly ScenarioEntry[]): readonly ActionGroup[] {
+  const taken = new Set<ScenarioEntry>();
+  return script.flatMap((entry, index) => {
+    if (taken.has(entry)) return [];
+    const undoing = RECOVERY_VERBS[entry.do];
+    const later = script
+      .slice(index + 1)
+      .filter((one) => one.do === undoing && !taken.has(one) && !introducesSkew(one));
+    const end =
+      later.find((one) => getTargetKey(one) === getTargetKey(entry)) ??
+      (hasIndirectTarget(entry) ? later[0] : undefined);
+    if (end !== undefined) taken.add(end);
+    return [end === undefined ? [entry] : [entry, end]];
+  });
+}
+
+const toScript = (groups: readonly ActionGroup[]): readonly ScenarioEntry[] =>
+  groups.flat().sort((a, b) => a.atMs - b.atMs);
+
+/** The parameters that set the number of processes and jobs. */
+const getCountParameters = (world: World): readonly string[] => [
+  ...new Set([...world.cast.flatMap(({ countParameter }) => countParameter ?? []), 'itemCount']),
+];
+
+/** Reduces each count, trying the smallest value first. Never tries 0, which means unlimited for jobs. */
+function reduceCounts(world: World, getBest: () => Scenario, tryCandidate: (other: Scenario) => boolean): void {
+  for (const name of getCountParameters(world)) {
+    const described = world.parameters.find((one) => one.name === name);
+    const present = getBest().parameters[name];
+    if (described?.kind !== 'number' || typeof present !== 'number') continue;
+    const min = Math.max(1, described.min);
+    const counts = [...new Set([min, 1, 2, 3, 4, Math.floor(present / 2)])].filter(
+      (count) => count >= min && (present === 0 || count < present),
+    );
+    for (const count of counts.sort((a, b) => a - b))
+      if (tryCandidate({ ...getBest(), parameters: { ...getBest().parameters, [name]: count } })) break;
+  }
+}
+
+function changedSettings({ parameters }: Scenario, world: World): readonly string[] {
+  const defaults = getDefaultParameters(world);
+  return Object.keys(parameters).filter((name) => sortedJson(parameters[name]) !== sortedJson(defaults[name]));
+}
+
+/** Resets all parameters to their defaults, except `kept` and the counts. */
+function withDefaults({ parameters }: Scenario, world: World, kept: readonly string[]): Parameters {
+  const stays = [...kept, ...getCountParameters(world)];
+  return { ...getDefaultParameters(world), ...Object.fromEntries(stays.map((name) => [name, parameters[name]!])) };
+}
+
+/** Rounds times and durations for readability, preserving the order of the entries. */
+function roundTimes(getBest: () => Scenario, tryCandidate: (other: Scenario) => boolean): void {
+  for (const index of getBest().script.keys())
+    for (const field of ['atMs', 'forMs'] as const)
+      for (const stepMs of ROUNDING_STEPS_MS) {
+        const { script } = getBest();
+        const entry = script[index];
+        const value = entry?.[field];
+        if (entry === undefined || typeof value !== 'number' || value % stepMs === 0) break;
+        const rounded = Math.max(stepMs, Math.round(value / stepMs) * stepMs);
+        const changed = script.with(index, { ...entry, [field]: rounded });
+        if (
+          changed.every(({ atMs }, k) => k === 0 || changed[k - 1]!.atMs <= atMs) &&
+          tryCandidate({ ...getBest(), script: changed })
+        )
+          break;
+      }
+}

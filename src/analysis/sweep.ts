@@ -1,0 +1,93 @@
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Json, Parameters } from '../simulation/kernel/types.ts';
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import { checkScenario } from '../simulation/scenarios/schema.ts';
+import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
+import { accept, refuse } from '../simulation/scenarios/validation.ts';
+import { getRunOutcome, type InvariantResult, type MetricResults, startRun } from './run.ts';
+
+const MAX_RUNS = 1_000_000;
+
+/** One parameter and the values that it takes in turn. */
+export type Variation = { readonly name: string; readonly values: readonly Json[] };
+
+/** Seeds from first to last, both included. */
+export type SeedRange = { readonly first: number; readonly last: number };
+
+/** Part `index` of `of` (from 1): contiguous, so that the parts' outputs one after another are the whole output. */
+export type Shard = { readonly index: number; readonly of: number };
+
+/**
+ * One run of a sweep: the scenario with a seed and parameter overrides. `index` is its position in the output, from 0.
+ */
+export type SweepJob = { readonly index: number; readonly seed: number; readonly vary: Parameters };
+
+/** One run's line in the sweep output. */
+export type SweepLine = {
+  readonly seed: number;
+  readonly vary: Parameters;
+  readonly endedAtMs: number;
+  readonly events: number;
+  readonly hash: string | null;
+  readonly promises: readonly InvariantResult[];
+  readonly measures: MetricResults;
+};
+
+export type SweepPlan = {
+  readonly scenario: Scenario;
+  readonly hash: boolean;
+  /** Check only the invariants, and skip the metrics. */
+  readonly verdictsOnly?: boolean | undefined;
+  readonly jobs: readonly SweepJob[];
+};
+
+/**
+ * The jobs of a sweep: for each seed, all combinations of the varied values, the last named changing fastest. Every
+ * combination is checked against the scenario's rules before anything runs.
+ */
+export function planSweep(
+  scenario: Scenario,
+  catalogue: Catalogue,
+  options: {
+    readonly seeds: SeedRange;
+    readonly vary?: readonly Variation[];
+    readonly shard?: Shard;
+    readonly hash?: boolean;
+    readonly verdictsOnly?: boolean;
+  },
+): Checked<SweepPlan> {
+  const { seeds, vary = [], shard = { index: 1, of: 1 }, hash = false, verdictsOnly } = options;
+  const seedCount = seeds.last - seeds.first + 1;
+  const combinationCount = vary.reduce((count, variation) => count * variation.values.length, 1);
+  const total = seedCount * combinationCount;
+  if (total > MAX_RUNS) return refuse('sweep', `the sweep has ${total} runs: expected at most ${MAX_RUNS}`);
+  const combinations = combine(vary);
+  for (const combination of combinations) {
+    const checked = checkScenario({ ...scenario, parameters: { ...scenario.parameters, ...combination } }, catalogue);
+    if (!checked.ok) return checked;
+  }
+  const first = Math.floor(((shard.index - 1) * total) / shard.of);
+  const end = Math.floor((shard.index * total) / shard.of);
+  const jobs: SweepJob[] = [];
+  for (let position = first; position < end; position++) {
+    const seed = seeds.first + Math.floor(position / combinations.length);
+    jobs.push({ index: position - first, seed, vary: combinations[position % combinations.length]! });
+  }
+  return accept({ scenario, hash, verdictsOnly, jobs });
+}
+
+function combine(vary: readonly Variation[]): readonly Parameters[] {
+  let combinations: readonly Parameters[] = [{}];
+  for (const { name, values } of vary) {
+    combinations = combinations.flatMap((given) => values.map((value) => ({ ...given, [name]: value })));
+  }
+  return combinations;
+}
+
+/** Runs one job of a sweep. Pure. */
+export function runSweepJob(scenario: Scenario, job: SweepJob, world: World, hash: boolean): SweepLine {
+  const varied = { ...scenario, seed: job.seed, parameters: { ...scenario.parameters, ...job.vary } };
+  const simulation = startRun(varied, world, { hash });
+  simulation.runUntil(msToMicros(varied.untilMs));
+  return { seed: job.seed, vary: job.vary, ...getRunOutcome(simulation, world, { hash }) };
+}

@@ -1,0 +1,35 @@
+import type { MouseEvent } from 'react';
+import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import { microsToMs } from '../../simulation/kernel/time.ts';
+import { linkOf } from '../../state/address.ts';
+import { getViewKeys } from '../../state/viewLink.ts';
+import styles from './StageRoom.module.css';
+
+/** The way to the whole page: there stands this run, at this moment, with all that was done to it. */
+export function OpenWhole() {
+  const session = useTheSession();
+  const title = useSession(({ scenario }) => scenario.title);
+  const lead = (event: MouseEvent<HTMLAnchorElement>) => {
+    const state = session.getState();
+    const { scenario, viewMicros } = state;
+    const viewMs = microsToMs(viewMicros);
+    const there = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
+    if (there !== undefined) event.currentTarget.href = there;
+  };
+  return (
+    <a
+      className={styles.open}
+      href={location.hash.replace(/\bui=stage&?/, '')}
+      target="_blank"
+      rel="noopener"
+      title={`Open “${title}” in Lockstep`}
+      onClick={lead}
+      onAuxClick={lead}
+    >
+      <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
+        <path d="M8 4H4v12h12v-4M11 3.5h5.5V9M16 4l-7 7" fill="none" stroke="currentColor" strokeWidth="1.6" />
+      </svg>
+      Open
+    </a>
+  );
+}

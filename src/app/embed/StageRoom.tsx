@@ -1,0 +1,113 @@
+import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
+import { AnswersContext } from '../../features/panels/opening.ts';
+import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
+import type { Show } from '../../features/panels/Stage/index.ts';
+import { Transport } from '../../features/panels/Transport/index.ts';
+import { useSecondSide } from '../../features/panels/useSecondSide.ts';
+import { useSession } from '../../features/panels/useSession.ts';
+import { useWhyQuery } from '../../features/panels/whyStore.ts';
+import { comparisonOf } from '../../playback/comparison.ts';
+import { createPlayer } from '../../playback/player.ts';
+import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import { linkOf } from '../../state/address.ts';
+import { hasBegun } from '../../state/isShown.ts';
+import { cx, lazyComponent, useMediaQuery } from '../../ui/index.ts';
+import type { SidesProps } from '../playground/compare/Sides.tsx';
+import { ActionRow } from '../playground/overlay/ActionRow.tsx';
+import { Caption } from '../playground/overlay/Caption.tsx';
+import { Why } from '../playground/overlay/Why.tsx';
+import type { PlaygroundLayoutProps } from '../playground/PlaygroundLayout.tsx';
+import { useUnit } from '../playground/size.ts';
+import { STAGE_COMPONENTS } from '../playground/stageViews.ts';
+import { useKeys } from '../playground/useKeys.ts';
+import { OpenWhole } from './OpenWhole.tsx';
+import styles from './StageRoom.module.css';
+
+const Sides = lazyComponent<SidesProps>('both stages', () => import('../playground/compare/Sides.tsx'));
+
+/** What floats on the stage, in units. */
+const ACTIONS_PX = 52;
+const CAPTION_PX = 48;
+
+/** The whole page has these. */
+const ELSEWHERE = {
+  share: () => {},
+  qr: () => {},
+  drawer: () => {},
+  fullscreen: () => {},
+  nextView: () => {},
+  isTimed: false,
+  isGame: false,
+};
+
+const hasNoMore = () => false;
+
+/** A run as a part of somebody else's page: what can be done, the picture, the caption and the timeline. It keeps nothing. */
+export function StageRoom({ session, link }: PlaygroundLayoutProps) {
+  const unit = useUnit();
+  const isNarrow = useMediaQuery('(max-width: 46rem)');
+  const isLow = useMediaQuery('(max-height: 22rem)');
+  const isSmall = isNarrow || isLow;
+  const asked = useWhyQuery();
+  const comparison = comparisonOf(session);
+  const second = useSecondSide(session);
+  const [chosen, setChosen] = useState<SideName>('first');
+  // An embed has no switch: its author chose the view.
+  const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
+  const Shown = STAGE_COMPONENTS[stageView];
+  // What tells a run is fetched when there is something to tell.
+  const isTold = useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
+  const [show, setShow] = useState<Pick<Show, 'quietPlace'>>();
+
+  useEffect(() => {
+    const player = createPlayer(comparison.playable);
+    return () => player.destroy();
+  }, [comparison]);
+
+  useKeys(session, ELSEWHERE);
+
+  const { theme, ui } = link.view;
+  const onOpen = useCallback(
+    (scenario: Scenario, viewMicros?: number) => {
+      const there = linkOf(scenario, { theme, ui, stageView });
+      if (there === undefined) return;
+      session.getState().open(scenario, { viewMicros, stageView });
+      session.getState().play();
+      // *Back* belongs to the page around it.
+      history.replaceState(history.state, '', there);
+    },
+    [session, theme, ui, stageView],
+  );
+  const insets = useMemo(() => ({ top: isLow ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isLow, unit]);
+
+  return (
+    <AnswersContext value={hasNoMore}>
+      <div className={styles.room} style={{ '--unit': unit } as CSSProperties}>
+        <div className={cx(styles.stage, second && styles.sides)}>
+          <PanelBoundary name="the stage">
+            {second === undefined ? (
+              <Shown insets={insets} onShow={setShow} />
+            ) : (
+              <Sides second={second} isPhone={isSmall} chosen={chosen} onChoose={setChosen} />
+            )}
+          </PanelBoundary>
+          <div className={styles.layer}>
+            <div className={styles.caption}>
+              {isTold && <Caption link={link} hasPicture={stageView === 'picture'} />}
+            </div>
+            {asked && <Why asked={asked} show={show} isSheet={isSmall} onOpen={onOpen} />}
+          </div>
+        </div>
+        <div className={cx(styles.actions, isSmall && styles.small)}>
+          <ActionRow isOnStage={!isSmall} show={show} />
+        </div>
+        <div className={styles.transport}>
+          <PanelBoundary name="the transport">
+            <Transport />
+          </PanelBoundary>
+        </div>
+        <OpenWhole />
+      </div>
+    </AnswersContext>
+  );
+}

@@ -1,0 +1,127 @@
+import { Fragment } from 'react';
+import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '../../curriculum/reference/csharp.ts';
+import { LinkButton, PlayIcon } from '../../ui/index.ts';
+import styles from './CSharpPage.module.css';
+import { csharpCode } from './csharpCode.prepared.ts';
+import page from './page.module.css';
+import { SeriesSteps } from './SeriesSteps.tsx';
+
+/** For people who do the C# workshop series: their own tests on the stage, their interfaces beside ours, and rules in C#. */
+export default function CSharpPage() {
+  return (
+    <article className={page.page}>
+      <header>
+        <h1 className={page.title}>For C# developers</h1>
+        <p className={page.lead}>
+          You do the{' '}
+          <a href={CSHARP_SERIES_URL} rel="noreferrer">
+            C# workshop series
+          </a>{' '}
+          on work distribution? Watch your own tests here, and see which photos your distributor loses.
+        </p>
+      </header>
+      <section aria-labelledby="own-tests">
+        <h2 id="own-tests" className={page.heading}>
+          See your own test run
+        </h2>
+        <SeriesSteps />
+      </section>
+      <section aria-labelledby="own-rule">
+        <h2 id="own-rule" className={page.heading}>
+          Write a rule in C#
+        </h2>
+        <p className={styles.words}>
+          You write one method, and the workers on the stage follow it. With Node and .NET 10 or 11, in a copy of
+          Lockstep:
+        </p>
+        <pre className={styles.code}>{commandOf('after-failure')}</pre>
+        <p className={styles.words}>
+          The command writes the file, and tries it each time you save it. You see in how many of 100 runs your rule
+          holds, and get a link to watch the first run that fails.
+        </p>
+      </section>
+      <section aria-labelledby="interfaces">
+        <h2 id="interfaces" className={page.heading}>
+          Your interfaces, and ours
+        </h2>
+        <p className={styles.words}>
+          Our exercises use the names of the series. <mark className={styles.own}>Marked members</mark> are Lockstep’s
+          own: they hold what a rule needs.
+        </p>
+      </section>
+      {csharpInterfaces.map((one) => (
+        <Interface key={one.name} {...one} />
+      ))}
+    </article>
+  );
+}
+
+function Interface({ name, series, is, here, file, preset, exercises }: CSharpInterface) {
+  const { csharp = '', ours = '' } = csharpCode[name] ?? {};
+  return (
+    <section aria-labelledby={name}>
+      <div className={styles.head}>
+        <h3 id={name} className={styles.name}>
+          <code>{name}</code>
+        </h3>
+        <LinkButton
+          size="small"
+          icon={<PlayIcon />}
+          href={`#/play?s=${preset}`}
+          aria-label={`See it on the stage: ${name}`}
+        >
+          See it on the stage
+        </LinkButton>
+      </div>
+      <p className={styles.words}>
+        {is} {here}
+      </p>
+      <div className={styles.both}>
+        <figure>
+          <figcaption className={page.soft}>In the series</figcaption>
+          <pre className={styles.code}>
+            {series.length === 0
+              ? 'The series has no such interface.'
+              : [`public interface ${name}`, '{', ...series.map((member) => `    ${member}`), '}'].join('\n')}
+          </pre>
+        </figure>
+        <figure>
+          <figcaption className={page.soft}>In our exercises</figcaption>
+          <pre className={styles.code}>
+            {membersOf(csharp).map((line, place) => (
+              <Fragment key={place}>
+                {place > 0 && '\n'}
+                <Line text={line} series={series} />
+              </Fragment>
+            ))}
+          </pre>
+        </figure>
+      </div>
+      <details className={styles.more}>
+        <summary>Its exercises, and the code of the simulation</summary>
+        <pre className={styles.code}>{exercises.map(commandOf).join('\n')}</pre>
+        <p className={page.soft}>
+          TypeScript, in <code>src/{file}</code>
+        </p>
+        <pre className={styles.code}>{ours}</pre>
+      </details>
+    </section>
+  );
+}
+
+/** Without the comments: they stand in each exercise. */
+const membersOf = (code: string): readonly string[] => code.split('\n').filter((line) => !/^\s*(\/\/.*)?$/.test(line));
+
+/** A line of one of our interfaces. It is marked where it declares a member that the series doesn't have. */
+function Line({ text, series }: { readonly text: string; readonly series: readonly string[] }) {
+  const [, member] = /^ {4}.*?(\w+)(?:\(| \{ get)/.exec(text) ?? [];
+  if (member === undefined || series.some((one) => new RegExp(`\\b${member}\\b`).test(one))) return text;
+  return (
+    <>
+      {'    '}
+      <mark className={styles.own}>{text.trimStart()}</mark>
+    </>
+  );
+}
+
+const commandOf = (exercise: string) => `npm run exercise -- ${exercise} ${exercise}.cs --watch`;

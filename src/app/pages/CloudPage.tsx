@@ -1,0 +1,148 @@
+import { type CloudFact, cloudFacts, cloudTable, sharingRules } from '../../curriculum/reference/cloud.ts';
+import { cx } from '../../ui/index.ts';
+import styles from './CloudPage.module.css';
+import page from './page.module.css';
+
+const SERVICES: readonly CloudFact['service'][] = ['Amazon SQS', 'Azure Service Bus', 'Google Pub/Sub'];
+const topics = [...new Set(cloudFacts.map((fact) => fact.topic))];
+const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Which services are which, at three vendors; how systems share work; what queues promise, by their own documents. */
+export default function CloudPage() {
+  return (
+    <article className={page.page}>
+      <header>
+        <h1 className={page.title}>In the cloud</h1>
+        <p className={page.lead}>
+          Every cloud provider has services that work like the ones here. Each row also says where they differ, because
+          that is where surprises come from.
+        </p>
+      </header>
+      <section aria-label="Services by provider">
+        <table className={cx(page.table, page.compact)}>
+          <thead>
+            <tr>
+              <th scope="col">Purpose</th>
+              <th scope="col">AWS</th>
+              <th scope="col">Azure</th>
+              <th scope="col">Google</th>
+              <th scope="col">Where they differ</th>
+            </tr>
+          </thead>
+          <tbody>
+            {cloudTable.map((row) => (
+              <tr key={row.area}>
+                <th scope="row" className={styles.area}>
+                  {row.area}
+                  {row.preset && (
+                    <a className={styles.see} href={`#/play?s=${row.preset}`} aria-label={`See it run: ${row.area}`}>
+                      See it run
+                    </a>
+                  )}
+                </th>
+                <Services head="AWS" names={row.aws} />
+                <Services head="Azure" names={row.azure} />
+                <Services head="Google" names={row.google} />
+                <td className={cx(page.soft, styles.ends)}>
+                  <p>{row.ends}</p>
+                  <p className={styles.source}>{row.source}</p>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+      <section aria-labelledby="sharing">
+        <h2 id="sharing" className={page.heading}>
+          Who gets the next request, unless you change it?
+        </h2>
+        <table className={cx(page.table, page.compact)}>
+          <thead>
+            <tr>
+              <th scope="col">System</th>
+              <th scope="col">By default</th>
+              <th scope="col">Where it differs from ours</th>
+            </tr>
+          </thead>
+          <tbody>
+            {sharingRules.map((rule) => (
+              <tr key={rule.system}>
+                <th scope="row" className={styles.area}>
+                  {rule.system}
+                  <a className={styles.see} href={`#/play?s=${rule.preset}`} aria-label={`See it run: ${rule.system}`}>
+                    See it run
+                  </a>
+                </th>
+                <td data-head="By default">
+                  <p>{rule.byDefault}</p>
+                  <p className={styles.source}>{rule.source}</p>
+                </td>
+                <td className={cx(page.soft, styles.ends)}>{rule.ends}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+      <section aria-labelledby="queues">
+        <h2 id="queues" className={page.heading}>
+          Three queues, according to their documentation
+        </h2>
+        <table className={cx(page.table, page.even)}>
+          <thead>
+            <tr>
+              <th scope="col">Topic</th>
+              {SERVICES.map((service) => (
+                <th key={service} scope="col">
+                  {service}
+                  <a
+                    className={styles.see}
+                    href={`#/play?s=${presetOf(service)}`}
+                    aria-label={`See ${service} run with its defaults`}
+                  >
+                    See it run with its defaults
+                  </a>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {topics.map((topic) => (
+              <tr key={topic}>
+                <th scope="row" className={styles.area}>
+                  {capital(topic)}
+                </th>
+                {SERVICES.map((service) => {
+                  const facts = cloudFacts.filter((fact) => fact.topic === topic && fact.service === service);
+                  return (
+                    <td key={service} data-head={facts.length > 0 ? service : undefined}>
+                      {facts.map((fact) => (
+                        <div key={fact.fact}>
+                          <p>{fact.fact}</p>
+                          <p className={styles.source}>{fact.source}</p>
+                        </div>
+                      ))}
+                    </td>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+    </article>
+  );
+}
+
+const presetOf = (service: CloudFact['service']) => cloudFacts.find((fact) => fact.service === service)?.preset ?? '';
+
+function Services({ head, names }: { readonly head: string; readonly names: readonly string[] }) {
+  return (
+    <td data-head={head}>
+      <ul>
+        {names.map((name) => (
+          <li key={name}>{name}</li>
+        ))}
+      </ul>
+    </td>
+  );
+}

@@ -1,0 +1,49 @@
+import type { World } from '../../simulation/scenarios/types.ts';
+import { cx } from '../../ui/index.ts';
+import { byWorld } from '../../worlds/order.ts';
+import { worldIndex } from '../../worlds/worldIndex.ts';
+import page from './page.module.css';
+
+/** The words alone, without the worlds. */
+const limits = byWorld(
+  import.meta.glob<World['notModelled']>('../../worlds/*/notModelled.ts', { eager: true, import: 'notModelled' }),
+);
+
+/** What each world leaves out, honestly, and what that means for a real service. Kept beside each world. */
+export default function LimitsPage() {
+  return (
+    <article className={page.page}>
+      <header>
+        <h1 className={page.title}>What this does not model</h1>
+        <p className={page.lead}>
+          Everything you see is simulated in your browser: the machines, the network between them, and their failures.
+          That is why every run can be repeated exactly. But a simulation leaves things out. These are the ones that
+          matter most in a real service.
+        </p>
+      </header>
+      {Object.entries(limits).map(([world, notModelled]) => (
+        <section key={world} aria-labelledby={`limits-${world}`}>
+          <h2 id={`limits-${world}`} className={page.heading}>
+            {worldIndex.find((one) => one.world === world)?.title}
+          </h2>
+          <table className={cx(page.table, page.halves)}>
+            <thead>
+              <tr>
+                <th scope="col">What we left out</th>
+                <th scope="col">What is different in a real service</th>
+              </tr>
+            </thead>
+            <tbody>
+              {notModelled.map((limit) => (
+                <tr key={limit.what}>
+                  <td>{limit.what}</td>
+                  <td data-head="In a real service">{limit.real}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </section>
+      ))}
+    </article>
+  );
+}

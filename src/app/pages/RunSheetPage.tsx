@@ -1,0 +1,177 @@
+import { useState } from 'react';
+import { commonContingencies, offlineTips, preparationSteps } from '../../curriculum/facilitating.ts';
+import type { DiscussionQuestion, Lesson, RunSheet, RunSheetRow } from '../../curriculum/lesson.ts';
+import { RoomCode } from '../../features/share/RoomCode.tsx';
+import { usePreset } from '../../state/useCatalogue.ts';
+import { Button, cx, Lazy, lazyModule } from '../../ui/index.ts';
+import { lessons } from '../../worlds/lessons.ts';
+import page from './page.module.css';
+import styles from './RunSheetPage.module.css';
+
+const sheets = new Map(lessons.map((lesson) => [lesson, lazyModule(lesson.loadRunSheet)]));
+
+/** What the facilitator needs on paper: two pages for each workshop. */
+export default function RunSheetPage({ id }: { readonly id: string | undefined }) {
+  const lesson = id === undefined ? lessons[0] : lessons.find((one) => one.id === id);
+  return (
+    <article className={cx(page.page, styles.paper)}>
+      <header>
+        <nav className={styles.workshops} aria-label="Workshops">
+          {lessons.map((one) => (
+            <a key={one.id} href={`#/run-sheet/${one.id}`} aria-current={one === lesson ? 'page' : undefined}>
+              {`Workshop ${one.number}`}
+            </a>
+          ))}
+          {lesson && <CodeForTheRoom lesson={lesson} />}
+          {lesson && (
+            <Button size="small" onClick={() => window.print()}>
+              Print
+            </Button>
+          )}
+        </nav>
+        <h1 className={page.title}>
+          {lesson ? `Workshop ${lesson.number}. ${lesson.title}` : 'There is no such workshop'}
+        </h1>
+      </header>
+      {lesson ? <LazySheet key={lesson.id} lesson={lesson} /> : <p role="alert">{`The link names “${id}”.`}</p>}
+    </article>
+  );
+}
+
+function LazySheet({ lesson }: { readonly lesson: Lesson }) {
+  return (
+    <Lazy name={`the run sheet of Workshop ${lesson.number}`} module={sheets.get(lesson)!}>
+      {(sheet) => <Sheet lesson={lesson} sheet={sheet} />}
+    </Lazy>
+  );
+}
+
+function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: RunSheet }) {
+  return (
+    <>
+      <section>
+        <h2 className={page.heading}>Before you begin</h2>
+        <List items={preparationSteps} />
+      </section>
+      <Rows lesson={lesson} rows={sheet.runSheet} questions={sheet.questions} />
+      <div className={styles.behind}>
+        <section>
+          <h2 className={page.heading}>When this happens</h2>
+          <dl className={styles.happenings}>
+            {[...sheet.happenings, ...commonContingencies].map((one) => (
+              <div key={one.when}>
+                <dt>{one.when}</dt>
+                <dd>{one.then}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+        <section>
+          <h2 className={page.heading}>Without a network</h2>
+          <List items={offlineTips} />
+        </section>
+      </div>
+      {sheet.shortSheet && (
+        <section>
+          <h2 className={page.heading}>Only 20 minutes</h2>
+          <Rows lesson={lesson} rows={sheet.shortSheet} questions={sheet.questions} />
+        </section>
+      )}
+    </>
+  );
+}
+
+function CodeForTheRoom({ lesson }: { readonly lesson: Lesson }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button size="small" onClick={() => setOpen(true)}>
+        QR code for the room
+      </Button>
+      {isOpen && <RoomCode lesson={lesson} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function List({ items }: { readonly items: readonly string[] }) {
+  return (
+    <ul className={styles.list}>
+      {items.map((item) => (
+        <li key={item}>{item}</li>
+      ))}
+    </ul>
+  );
+}
+
+function Rows({
+  lesson,
+  rows,
+  questions,
+}: {
+  readonly lesson: Lesson;
+  readonly rows: readonly RunSheetRow[];
+  readonly questions: readonly DiscussionQuestion[];
+}) {
+  const isLate = rows.some(({ slack }) => slack);
+  return (
+    <table className={cx(page.table, styles.rows)}>
+      <thead>
+        <tr>
+          <th scope="col">Minutes</th>
+          <th scope="col">On the wall</th>
+          <th scope="col">Do</th>
+          <th scope="col">Ask</th>
+          {isLate && <th scope="col">If you are late</th>}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row.fromMinute}>
+            <th scope="row">{`${row.fromMinute}–${row.fromMinute + row.minutes}`}</th>
+            <td data-head="On the wall">
+              <Wall lesson={lesson} row={row} />
+            </td>
+            <td data-head="Do">{row.do}</td>
+            <td data-head={row.say || row.questions ? 'Ask' : undefined}>
+              {row.say && <p>{`“${row.say}”`}</p>}
+              {row.questions?.map((n) => (
+                <p key={n}>
+                  <strong>{questions.find((question) => question.n === n)?.question}</strong>
+                </p>
+              ))}
+            </td>
+            {isLate && <td data-head={row.slack && 'If you are late'}>{row.slack}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** The runs of a row, or its stage; all of them open in one other window, so that this page stays. */
+function Wall({ lesson, row }: { readonly lesson: Lesson; readonly row: RunSheetRow }) {
+  const stage = lesson.stages.find(({ id }) => id === row.stage)!;
+  const address = `#/learn/${lesson.id}?stage=${stage.id}`;
+  if (row.presets.length === 0) return <OnTheWall href={address}>{stage.title}</OnTheWall>;
+  return (
+    <ul>
+      {row.presets.map((preset) => (
+        <li key={preset}>
+          <Run preset={preset} href={`${address}&s=${preset}`} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Run({ preset, href }: { readonly preset: string; readonly href: string }) {
+  return <OnTheWall href={href}>{usePreset(preset)?.title ?? preset}</OnTheWall>;
+}
+
+function OnTheWall({ href, children }: { readonly href: string; readonly children: string }) {
+  return (
+    <a href={href} target="lockstep-wall">
+      {children}
+    </a>
+  );
+}

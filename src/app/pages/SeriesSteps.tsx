@@ -1,0 +1,77 @@
+import { type ReactNode, useState } from 'react';
+import { CSHARP_SERIES_URL } from '../../curriculum/reference/csharp.ts';
+import { saveFile } from '../../state/saveFile.ts';
+import { Button, DownloadIcon } from '../../ui/index.ts';
+import { recorder } from './csharpCode.prepared.ts';
+import styles from './SeriesSteps.module.css';
+
+const FOLDER = CSHARP_SERIES_URL.split('/').at(-1);
+
+/** The lines of a test in which the recorder takes part, as its own comment has them. */
+const LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
+
+/** How somebody's own tests of the C# workshop series come to play on the stage. */
+export function SeriesSteps() {
+  return (
+    <ol className={styles.steps}>
+      <Step title="Get the series" code={`git clone ${CSHARP_SERIES_URL}\ncd ${FOLDER}/Workshop1`}>
+        It needs .NET 8 or newer.
+      </Step>
+      <Step title="Run its test" code="dotnet test">
+        One photo in ten fails, and <code>NaiveWorkDistributor</code> never tries it again. In Lockstep, that is the
+        scenario <a href="#/play?s=naive">naive</a>.
+      </Step>
+      <Step title="Record it" code={LINES.join('\n')}>
+        Put <code>Recording.cs</code> beside the test, and <code>Recording.Of( )</code> around three things in it.
+        <Recorder />
+      </Step>
+      <Step title="Watch it" code={`npm run watch -- ../${FOLDER}/Workshop1 --keep-names`}>
+        Start this in a copy of Lockstep beside the series. Your browser then plays each <code>dotnet test</code>.
+        Without Node, drop the log on the <a href="#/">start page</a>.
+      </Step>
+      <Step title="Write a better distributor" code={LINES.at(-1)!.replace('Naive', 'Improved')}>
+        Let it try failed photos again, and put it into the test. Each <code>dotnet test</code> shows how many photos
+        are still lost.
+      </Step>
+    </ol>
+  );
+}
+
+function Step({
+  title,
+  code,
+  children,
+}: {
+  readonly title: string;
+  readonly code: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <li className={styles.step}>
+      <div>
+        <h3 className={styles.title}>{title}</h3>
+        <div className={styles.words}>{children}</div>
+      </div>
+      <pre className={styles.code}>{code}</pre>
+    </li>
+  );
+}
+
+function Recorder() {
+  const [isCopied, setCopied] = useState(false);
+  const copy = () =>
+    navigator.clipboard.writeText(recorder).then(
+      () => setCopied(true),
+      () => setCopied(false),
+    );
+  return (
+    <span className={styles.buttons}>
+      <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile('Recording.cs', recorder, 'text/plain')}>
+        Save Recording.cs
+      </Button>
+      <Button size="small" onClick={copy}>
+        {isCopied ? 'Copied' : 'Copy it'}
+      </Button>
+    </span>
+  );
+}

@@ -1,0 +1,224 @@
+import {
+  type CSSProperties,
+  type ReactNode,
+  type RefObject,
+  startTransition,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
+import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
+import { AnswersContext, OpeningContext } from '../../features/panels/opening.ts';
+import type { Show } from '../../features/panels/Stage/index.ts';
+import { useSecondSide } from '../../features/panels/useSecondSide.ts';
+import { SessionContext, useSession } from '../../features/panels/useSession.ts';
+import { DroppedFile } from '../../features/share/DroppedFile.tsx';
+import { comparisonOf } from '../../playback/comparison.ts';
+import { createPlayer } from '../../playback/player.ts';
+import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
+import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import { hasBet, isUnanswered } from '../../state/bets.ts';
+import { isOver } from '../../state/isRound.ts';
+import { isShown } from '../../state/isShown.ts';
+import { followVisit, type Surroundings } from '../../state/keeping.ts';
+import type { OpenLesson } from '../../state/lessonOf.ts';
+import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
+import { afterPaint } from '../../ui/afterPaint.ts';
+import { cx, lazyComponent, useIsPhone } from '../../ui/index.ts';
+import { Announcer } from './Announcer.tsx';
+import { Bar } from './Bar.tsx';
+import { Drawers } from './Drawers.tsx';
+import { HindsightPanel, WhySheet } from './explanations.tsx';
+import { BackToGameButton, ExploreMode, FollowingMode, GameMode, OnCallMode } from './modes.tsx';
+import { ActionRow } from './overlay/ActionRow.tsx';
+import { OnStage } from './overlay/OnStage.tsx';
+import styles from './PlaygroundLayout.module.css';
+import { type ShareDialogHandle, ShareDialogHost } from './ShareDialogHost.tsx';
+import { StageContent, useStageView } from './StageContent.tsx';
+import { useUnit } from './size.ts';
+import { useCommands } from './useCommands.ts';
+import { useDrawer } from './useDrawer.ts';
+import { useFocusManagement } from './useFocusManagement.ts';
+import { useMode } from './useMode.ts';
+import { useNavigation } from './useNavigation.ts';
+
+const LessonColumn = lazyComponent('the lesson', () => import('./LessonColumn.tsx'));
+
+export type PlaygroundLayoutProps = {
+  readonly session: Session;
+  readonly link: OpenedLink;
+  readonly lesson: OpenLesson | undefined;
+  readonly siteMenu: ReactNode;
+  /** The entry of the browser's history that the current run belongs to. */
+  readonly place: RefObject<Surroundings>;
+};
+
+/**
+ * The playground's grid: the top bar, the stage, the drawers and the current mode's controls.
+ *
+ * The mode components are children of the layout, not wrappers around it. So the stage, its overlay, the bar and the drawers stay
+ * mounted, and keep their state and focus, when the mode changes.
+ */
+export function PlaygroundLayout({ session, link, lesson, siteMenu, place }: PlaygroundLayoutProps) {
+  const root = useRef<HTMLDivElement>(null);
+  const shareDialog = useRef<ShareDialogHandle>(null);
+  const isPhone = useIsPhone();
+  const unit = useUnit();
+  const live = useLiveSession();
+  const { isFollowing, canAct } = useFollowing();
+  const hasPainted = useHasPainted();
+
+  const drawer = useDrawer(link, lesson);
+  const isSheetOpen = isPhone && drawer !== undefined;
+  const { mode, isGameDismissed, dismiss, resume } = useMode(isSheetOpen);
+  const isGame = mode === 'game';
+  const isScoreShown = useSession((state) => isGame && isOver(state));
+  const openedScenario = useSession((state) => state.opened);
+  const openLesson = drawer?.drawer === 'lesson' ? lesson : undefined;
+
+  const secondSession = useSecondSide(session);
+  const [selectedSide, setSelectedSide] = useState<SideName>('first');
+  const view = useStageView(secondSession === undefined && !isGame);
+  const [picture, setPicture] = useState<Pick<Show, 'quietPlace'>>();
+  const [questionSlot, setQuestionSlot] = useState<HTMLElement | null>(null);
+
+  usePlayback(session);
+  // Sync the URL and the drafts. The presenter's run is not a participant's draft.
+  useEffect(() => {
+    if (hasPainted && !isFollowing) return followVisit(session, () => place.current);
+  }, [hasPainted, isFollowing, session, place]);
+
+  const { focusNext, toggleDrawerFocus } = useFocusManagement(root);
+  const commands = useCommands({ session, mode, root, shareDialog, nextView: view.selectNext, toggleDrawerFocus });
+  const { openScenario, openPaused, goToStage } = useNavigation(session, link, lesson, place);
+  const openFromDrawer = useCallback(
+    (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) => {
+      openScenario(scenario, viewMicros, stageView);
+      // On a phone the sheet would cover the run.
+      if (isPhone) setOpenDrawer(undefined);
+      if (viewMicros === undefined && isUnanswered(scenario, live)) focusNext();
+    },
+    [openScenario, isPhone, live, focusNext],
+  );
+  const canRevealAnswers = useCallback(() => isOutcomeKnown(session.getState()), [session]);
+  const gameProps = { onOpen: openScenario, onShare: commands.showQrCode, onClose: dismiss };
+
+  return (
+    <AnswersContext value={canRevealAnswers}>
+      <div
+        ref={root}
+        className={cx(styles.layout, isPhone && styles.phone, isGame && styles.game, isScoreShown && styles.scored)}
+        style={{ '--unit': unit } as CSSProperties}
+      >
+        {hasPainted && (
+          <Bar
+            isPhone={isPhone}
+            siteMenu={siteMenu}
+            onOpen={openScenario}
+            onShare={commands.share}
+            onFullscreen={commands.toggleFullscreen}
+            view={view.canSwitch ? view.current : undefined}
+            onView={view.select}
+          />
+        )}
+
+        <div className={cx(styles.stage, isSheetOpen && styles.covered)}>
+          <StageContent
+            mode={mode}
+            view={view}
+            secondSession={secondSession}
+            selectedSide={selectedSide}
+            onSelectSide={setSelectedSide}
+            onPicture={setPicture}
+          />
+          {hasPainted && isGame && <GameMode {...gameProps} />}
+          {hasPainted && !isGame && (
+            <OnStage
+              isPhone={isPhone}
+              link={link}
+              show={picture}
+              line={questionSlot}
+              onOpen={openScenario}
+              hasPicture={view.current === 'picture'}
+              isBuilding={openLesson?.stage === 'implement'}
+              isLater={introducesRunLater(openLesson) && isSameScenario(openedScenario, link.scenario)}
+            />
+          )}
+          {isGameDismissed && <BackToGameButton onClick={resume} />}
+        </div>
+
+        {!isGame && <HindsightPanel onOpen={openScenario} />}
+
+        {hasPainted && (
+          <>
+            {mode === 'explore' && <ExploreMode />}
+            {mode === 'onCall' && <OnCallMode {...gameProps} />}
+            {mode === 'following' && <FollowingMode />}
+            {isPhone && !isGame && canAct && (
+              <div className={styles.actions}>
+                <ActionRow />
+              </div>
+            )}
+            {(!isPhone || !isGame || isScoreShown) && (
+              <SessionContext value={(selectedSide === 'second' && secondSession) || session}>
+                <OpeningContext value={openFromDrawer}>
+                  <Drawers
+                    isPhone={isPhone}
+                    opened={drawer}
+                    onOpen={setOpenDrawer}
+                    onLine={setQuestionSlot}
+                    lesson={
+                      <LessonColumn open={lesson} onOpen={openFromDrawer} onCard={openPaused} onStage={goToStage} />
+                    }
+                  />
+                </OpeningContext>
+              </SessionContext>
+            )}
+          </>
+        )}
+
+        {isPhone && <WhySheet onOpen={openScenario} />}
+        {hasPainted && <Announcer />}
+        {hasPainted && <DroppedFile />}
+        <ShareDialogHost ref={shareDialog} session={session} />
+      </div>
+    </AnswersContext>
+  );
+}
+
+/** False until after the first paint, so that the stage appears before everything else is rendered. */
+function useHasPainted(): boolean {
+  const [hasPainted, setHasPainted] = useState(false);
+  useLayoutEffect(() => afterPaint(() => startTransition(() => setHasPainted(true))), []);
+  return hasPainted;
+}
+
+/** Advances the run with the browser's frames. A live session does that itself. */
+function usePlayback(session: Session): void {
+  const live = useLiveSession();
+  useEffect(() => {
+    if (live) return live.attach(session);
+    const player = createPlayer(comparisonOf(session).playable);
+    return () => player.destroy();
+  }, [session, live]);
+}
+
+/** False while an explanation would give away the answer to a bet or to an on-call round. */
+function isOutcomeKnown(state: SessionState): boolean {
+  const { opened, scenario, viewMicros, untilMicros } = state;
+  if (isOnCall(opened)) return viewMicros >= untilMicros || isShown(opened, state);
+  return !hasBet(opened, scenario) || isShown(opened, state);
+}
+
+/** These stages of a lesson start with the learner's own rule or with a table, and come to their run later. */
+function introducesRunLater(lesson: OpenLesson | undefined): boolean {
+  return (lesson?.stage === 'test' || lesson?.stage === 'reflect') && !lesson.namesRun;
+}

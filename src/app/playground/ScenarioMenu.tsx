@@ -1,0 +1,104 @@
+import { useState } from 'react';
+import { startWriting } from '../../features/authoring/writing.ts';
+import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import type { Session } from '../../playback/session.ts';
+import { areComparable, sideBySide } from '../../simulation/scenarios/sideBySide.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { linkOf } from '../../state/address.ts';
+import { catalogueOf, presetHere } from '../../state/catalogues.ts';
+import { isRound } from '../../state/isRound.ts';
+import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
+import { getRepositoryLinks } from '../../state/repository.ts';
+import { twinsOf } from '../../state/twins.ts';
+import { getViewKeys } from '../../state/viewLink.ts';
+import { addressToKeep, type LiveHost } from '../../state/wholeAddress.ts';
+import { Menu, type MenuItem, type MenuProps } from '../../ui/index.ts';
+import { isListed } from '../../worlds/worldIndex.ts';
+import { hasSingleKeys, keepSingleKeys } from './useKeys.ts';
+
+export type ScenarioMenuProps = {
+  readonly menu: Omit<MenuProps, 'items'>;
+  readonly onOpen: (scenario: Scenario) => void;
+  readonly onAsk: () => void;
+};
+
+/** The link to the run and the moment that stand here; the page's own address where the run can't be written as one. */
+function addressHere(session: Session, live: LiveHost): string {
+  const state = session.getState();
+  const link = linkOf(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
+  return link === undefined ? location.href : addressToKeep(link, live);
+}
+
+/** The other scenarios of the world, the twins of this one first, and what is needed seldom. */
+export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
+  const session = useTheSession();
+  const opened = useSession((state) => state.opened);
+  const scenario = useSession((state) => state.scenario);
+  const [areKeysOn, setKeysOn] = useState(hasSingleKeys);
+  // What the wall plays is written there.
+  const live = useLiveSession();
+  const { isFollowing } = useFollowing();
+  const known = presetHere(opened.preset);
+  const twins = twinsOf(opened);
+  const others = catalogueOf(opened.world).presets.filter(
+    ({ preset }) => isListed(preset) && !twins.some((twin) => twin.preset === preset),
+  );
+  const itemOf = (one: Scenario, open: (one: Scenario) => void): MenuItem => ({
+    id: one.preset ?? one.title,
+    label: one.title,
+    checked: one.preset === opened.preset,
+    onSelect: () => open(one),
+  });
+  const repository = getRepositoryLinks();
+  const items: MenuProps['items'] = [
+    ...(scenario.compare === undefined && !isRound(scenario) && !isFollowing
+      ? [
+          {
+            id: 'remark',
+            label: 'Add a remark',
+            sentence: 'At the moment in view.',
+            onSelect: () => startWriting(session),
+          },
+          { id: 'ask', label: 'Title and question …', onSelect: onAsk },
+          'line' as const,
+        ]
+      : []),
+    // The other one of a pair takes its place at the same moment.
+    ...twins.map((twin) => itemOf(twin, session.getState().openTwin)),
+    ...twins
+      .filter((twin) => twin !== opened && areComparable(opened, twin))
+      .map((twin) => ({
+        id: `beside-${twin.preset}`,
+        label: `Beside “${twin.title}”`,
+        sentence: 'Both runs on one clock.',
+        onSelect: () => onOpen(sideBySide(known ?? opened, twin)),
+      })),
+    ...(known !== undefined && known.compare === undefined && opened.compare !== undefined
+      ? [{ id: 'alone', label: `“${known.title}” alone`, onSelect: () => onOpen(known) }]
+      : []),
+    ...(twins.length === 0 ? [] : ['line' as const]),
+    ...others.map((one) => itemOf(one, onOpen)),
+    'line',
+    {
+      id: 'keys',
+      label: 'Single-letter shortcuts',
+      sentence: areKeysOn ? 'Space, arrows, R, L … Press ? to see them all.' : 'Off. Alt+K still plays and pauses.',
+      checked: areKeysOn,
+      onSelect: () => {
+        keepSingleKeys(!areKeysOn);
+        setKeysOn(!areKeysOn);
+      },
+    },
+    ...(repository
+      ? [
+          {
+            id: 'report',
+            label: 'Report an issue with this scenario',
+            sentence: 'Opens GitHub, with a link to this moment filled in.',
+            onSelect: () => window.open(repository.newIssue(addressHere(session, live)), '_blank', 'noopener'),
+          },
+        ]
+      : []),
+  ];
+  return <Menu {...menu} items={items} />;
+}

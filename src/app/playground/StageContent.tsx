@@ -1,0 +1,78 @@
+import { useCallback, useMemo } from 'react';
+import { setOpenDrawer } from '../../features/panels/drawerStore.ts';
+import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
+import type { Show } from '../../features/panels/Stage/index.ts';
+import { useSession, useTheSession } from '../../features/panels/useSession.ts';
+import { CanSwitchViewContext } from '../../features/panels/viewSwitching.ts';
+import type { Session } from '../../playback/session.ts';
+import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+import type { SideName } from '../../simulation/scenarios/types.ts';
+import { lazyComponent, useIsPhone } from '../../ui/index.ts';
+import type { SidesProps } from './compare/Sides.tsx';
+import { useUnit } from './size.ts';
+import { STAGE_COMPONENTS } from './stageViews.ts';
+import type { Mode } from './useMode.ts';
+
+const Sides = lazyComponent<SidesProps>('both stages', () => import('./compare/Sides.tsx'));
+
+/** The heights of the overlay's top and bottom rows before scaling. The picture stays clear of them. */
+const ACTIONS_HEIGHT_PX = 52;
+const CAPTION_HEIGHT_PX = 48;
+const NO_INSETS = { top: 0, bottom: 0 };
+
+type StageViewState = {
+  readonly current: StageView;
+  readonly canSwitch: boolean;
+  readonly select: (view: StageView) => void;
+  readonly selectNext: () => void;
+};
+
+/** The view that the stage shows: always the picture if the user can't switch. */
+export function useStageView(canSwitch: boolean): StageViewState {
+  const session = useTheSession();
+  const isPhone = useIsPhone();
+  const current = useSession((state) => (canSwitch ? state.stageView : 'picture'));
+  const select = useCallback(
+    (view: StageView) => {
+      session.getState().setStageView(view);
+      // On a phone an open sheet covers the stage.
+      if (isPhone) setOpenDrawer(undefined);
+    },
+    [session, isPhone],
+  );
+  const selectNext = useCallback(() => {
+    if (canSwitch) select(STAGE_VIEWS[STAGE_VIEWS.indexOf(session.getState().stageView) + 1] ?? 'picture');
+  }, [session, canSwitch, select]);
+  return { current, canSwitch, select, selectNext };
+}
+
+type StageContentProps = {
+  readonly mode: Mode;
+  readonly view: StageViewState;
+  /** The other run of a comparison. */
+  readonly secondSession: Session | undefined;
+  readonly selectedSide: SideName;
+  readonly onSelectSide: (side: SideName) => void;
+  readonly onPicture: (picture: Pick<Show, 'quietPlace'> | undefined) => void;
+};
+
+/** The run in its current view, or both runs of a comparison. */
+export function StageContent({ mode, view, secondSession, selectedSide, onSelectSide, onPicture }: StageContentProps) {
+  const isPhone = useIsPhone();
+  const unit = useUnit();
+  const isGame = mode === 'game';
+  const insets = useMemo(
+    () => (isGame ? NO_INSETS : { top: isPhone ? 0 : ACTIONS_HEIGHT_PX * unit, bottom: CAPTION_HEIGHT_PX * unit }),
+    [isGame, isPhone, unit],
+  );
+  if (secondSession !== undefined)
+    return <Sides second={secondSession} isPhone={isPhone} chosen={selectedSide} onChoose={onSelectSide} />;
+  const View = STAGE_COMPONENTS[view.current];
+  return (
+    <PanelBoundary name="the stage">
+      <CanSwitchViewContext value={view.canSwitch}>
+        <View insets={insets} onShow={onPicture} canSeek={mode !== 'following' && mode !== 'onCall'} />
+      </CanSwitchViewContext>
+    </PanelBoundary>
+  );
+}

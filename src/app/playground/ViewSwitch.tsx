@@ -1,0 +1,57 @@
+import type { ComponentType } from 'react';
+import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+import { MenuButton, MessagesIcon, PictureIcon, Segmented, StatesIcon } from '../../ui/index.ts';
+import styles from './Bar.module.css';
+
+type ViewOption = {
+  readonly label: string;
+  readonly sentence: string;
+  readonly Icon: ComponentType<{ readonly size?: number }>;
+};
+
+const OPTIONS: Readonly<Record<StageView, ViewOption>> = {
+  picture: { label: 'Picture', sentence: 'Who is doing what?', Icon: PictureIcon },
+  messages: { label: 'Messages', sentence: 'Who said what to whom, and when?', Icon: MessagesIcon },
+  states: { label: 'States', sentence: 'Which state is each process in, and why?', Icon: StatesIcon },
+};
+
+const LABEL = 'The stage shows';
+
+export type ViewSwitchProps = {
+  readonly isPhone?: boolean;
+  readonly view: StageView;
+  readonly onView: (view: StageView) => void;
+};
+
+/** Switches between the stage's views. A phone's bar has room for one button, which names the current view and opens a menu. */
+export function ViewSwitch({ isPhone = false, view, onView }: ViewSwitchProps) {
+  if (!isPhone) {
+    const options = STAGE_VIEWS.map((value) => ({ value, label: OPTIONS[value].label }));
+    return (
+      // biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/useKeyWithClickEvents: only observes clicks on the radio buttons
+      <div onClick={releasePointerFocus}>
+        <Segmented label={LABEL} hideLabel value={view} options={options} onChange={onView} />
+      </div>
+    );
+  }
+  const items = STAGE_VIEWS.map((id) => {
+    const { label, sentence, Icon } = OPTIONS[id];
+    const onSelect = () => {
+      releasePointerFocus();
+      onView(id);
+    };
+    return { id, label, sentence, icon: <Icon />, checked: id === view, onSelect };
+  });
+  const { label, Icon } = OPTIONS[view];
+  return (
+    <MenuButton kind="plain" className={styles.view} label={LABEL} icon={<Icon size={20} />} items={items}>
+      {label}
+    </MenuButton>
+  );
+}
+
+/** A focused switch would take Space and the arrow keys from the run. Keyboard users keep their focus. */
+function releasePointerFocus(): void {
+  const focused = document.activeElement;
+  if (focused instanceof HTMLElement && !focused.matches(':focus-visible')) focused.blur();
+}

@@ -1,0 +1,14 @@
+import { useSecondSide } from '../../../features/panels/useSecondSide.ts';
+import { useFrame, useTheSession } from '../../../features/panels/useSession.ts';
+import { formatCounted } from '../../../ui/index.ts';
+
+/** What stands in the bar above two sides: what they have in common. Each side shows its own number. */
+export function Common({ isShort }: { readonly isShort: boolean }) {
+  const session = useTheSession();
+  const second = useSecondSide(session);
+  useFrame(250);
+  const [count, other] = [session, second].map((side) => side?.getState().frame.figures.get('arrivals')?.value);
+  return count === undefined || count === 0 || count !== other
+    ? 'Two runs, one clock'
+    : `The same ${formatCounted(count, 'job')}${isShort ? '' : ' on both sides'}`;
+}

@@ -1,0 +1,88 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { PanelBoundary } from '../../../features/panels/PanelBoundary.tsx';
+import { Stage } from '../../../features/panels/Stage/index.ts';
+import { SessionContext, useFrame, useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import type { Session } from '../../../playback/session.ts';
+import { whyNotTheSame } from '../../../playback/targets.ts';
+import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { hasBegun } from '../../../state/isShown.ts';
+import { CloseIcon, cx, IconButton } from '../../../ui/index.ts';
+import { closeSide } from './alone.ts';
+import { Lines } from './Lines.tsx';
+import { SideMenu } from './SideMenu.tsx';
+import styles from './Sides.module.css';
+
+export type SidesProps = {
+  readonly second: Session;
+  readonly isPhone: boolean;
+  /** The side that the drawers show. */
+  readonly chosen: SideName;
+  readonly onChoose: (side: SideName) => void;
+};
+
+/** Two runs on one clock: side by side, on a phone one above the other, each with its name and its number. */
+export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps) {
+  useDifferences(second);
+  return (
+    <div className={cx(styles.sides, isPhone && styles.phone)}>
+      <Side side="first" chosen={chosen} onChoose={onChoose} />
+      <SessionContext value={second}>
+        <Side side="second" chosen={chosen} onChoose={onChoose} />
+      </SessionContext>
+      {!isPhone && (
+        <PanelBoundary name="the chart of both runs">
+          <Lines second={second} />
+        </PanelBoundary>
+      )}
+    </div>
+  );
+}
+
+/** Says why an action hit another one here than there, when both runs have come to it. */
+function useDifferences(second: Session): void {
+  const first = useTheSession();
+  const why = useRef<string>(undefined);
+  const frame = useFrame(250);
+  useEffect(() => {
+    const [here, there] = [first.getState(), second.getState()];
+    if (here.frame !== frame || here.viewMicros !== there.viewMicros) return;
+    const notice = whyNotTheSame(here, there);
+    if (notice !== undefined && notice !== why.current) first.setState({ notice });
+    why.current = notice;
+  }, [first, second, frame]);
+}
+
+function Side({
+  side,
+  chosen,
+  onChoose,
+}: Pick<SidesProps, 'chosen' | 'onChoose'> & { readonly side: SideName }): ReactNode {
+  const session = useTheSession();
+  const label = useSession(({ scenario }) => scenario.compare?.[side].label);
+  const world = useSession((state) => state.world);
+  const headline = useSession((state) => state.scenario.headline) ?? '';
+  const isOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const { figures } = useFrame(250);
+  return (
+    <section className={styles.side} aria-label={label}>
+      <header className={styles.head}>
+        <h2 className={styles.label}>
+          <SideMenu side={side} isChosen={side === chosen} onChoose={() => onChoose(side)} />
+        </h2>
+        <p className={styles.number}>{isOpen ? '' : world.headline(headline, figures, true)}</p>
+        <IconButton
+          size="small"
+          className={styles.close}
+          label={`Close “${label}”`}
+          icon={<CloseIcon />}
+          onClick={() => closeSide(session, side)}
+        />
+      </header>
+      <div className={styles.stage}>
+        <PanelBoundary name="the stage">
+          <Stage />
+        </PanelBoundary>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import type { GameProps } from '../../features/game/Game.tsx';
+import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
+import { Transport } from '../../features/panels/Transport/index.ts';
+import { useSession } from '../../features/panels/useSession.ts';
+import { isOver } from '../../state/isRound.ts';
+import { useFollowing, useParticipant } from '../../state/liveSession.ts';
+import { Button, cx, lazyComponent } from '../../ui/index.ts';
+import styles from './PlaygroundLayout.module.css';
+
+const Game = lazyComponent<GameProps>('the game', () => import('../../features/game/Game.tsx'), { silent: true });
+
+/** The default mode: the user plays, pauses and rewinds freely. */
+export function ExploreMode() {
+  return (
+    <ControlsRow>
+      <Transport />
+    </ControlsRow>
+  );
+}
+
+/** An outage that the user can still prevent. They can act as usual, but the round's status replaces the transport. */
+export function OnCallMode(props: GameProps) {
+  return (
+    <ControlsRow>
+      <Game {...props} />
+    </ControlsRow>
+  );
+}
+
+/** A participant follows the presenter, who controls the playback. */
+export function FollowingMode() {
+  const participant = useParticipant();
+  const { canAct } = useFollowing();
+  return (
+    <ControlsRow className={cx(!canAct && styles.withoutActions)}>
+      {participant && <participant.FollowingBar />}
+    </ControlsRow>
+  );
+}
+
+/** *Be the dispatcher*. Its start screen and score replace the stage's usual overlay, and there is no row of controls. */
+export function GameMode(props: GameProps) {
+  return <Game {...props} />;
+}
+
+export function BackToGameButton({ onClick }: { readonly onClick: () => void }) {
+  const isGameOver = useSession(isOver);
+  return (
+    <Button className={styles.back} onClick={onClick}>
+      {isGameOver ? 'Back to the score' : 'Back to the game'}
+    </Button>
+  );
+}
+
+function ControlsRow({ className, children }: { readonly className?: string; readonly children: ReactNode }) {
+  return (
+    <div className={cx(styles.transport, className)}>
+      <PanelBoundary name="the transport">{children}</PanelBoundary>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+import { useLayoutEffect } from 'react';
+import type { Answer, Scenario } from '../../../simulation/scenarios/types.ts';
+import { Button, CheckIcon, CrossIcon, cx, lazyComponent } from '../../../ui/index.ts';
+import { Place } from './Place.tsx';
+import styles from './Question.module.css';
+import { RealOutage } from './RealOutage.tsx';
+
+const NextCard = lazyComponent('the next card', () => import('../../../features/authoring/lessons/NextCard.tsx'), {
+  silent: true,
+});
+
+export type OutcomeProps = {
+  readonly scenario: Scenario;
+  /** The run has shown the answer; until then the card only says what one bet on. */
+  readonly isAnswered: boolean;
+  /** The bet still counts. */
+  readonly isOn: boolean;
+  readonly bet: number | undefined;
+  readonly hasPicture: boolean | undefined;
+  readonly isFollowing: boolean;
+  readonly onAgain: () => void;
+  /** It stands there: until then the card is empty. */
+  readonly onHere: () => void;
+};
+
+/** What stands on the question's card once nobody can bet any more. */
+export function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isFollowing, onAgain, onHere }: OutcomeProps) {
+  useLayoutEffect(() => onHere(), [onHere]);
+  const { answers = [], preset, watch } = scenario;
+  const chosen = bet === undefined ? undefined : answers[bet];
+  const right = answers.find((answer) => answer.right);
+  const outcome = chosen && (chosen.right ? 'You were right.' : 'You were wrong.');
+  // Afterwards only what it was, and what one thought.
+  const given = isAnswered ? answers.filter((answer) => answer === right || answer === chosen) : answers;
+  return (
+    <>
+      {isAnswered && outcome && <p className={cx(styles.outcome, chosen.right && styles.good)}>{outcome}</p>}
+      <ul className={styles.answers}>
+        {given.map((answer) => (
+          <Given
+            key={answer.text}
+            answer={answer}
+            place={answers.indexOf(answer)}
+            isBet={answer === chosen}
+            isAnswered={isAnswered}
+          />
+        ))}
+      </ul>
+      {isAnswered ? (
+        <>
+          <p className={styles.because}>{right?.because}</p>
+          <RealOutage preset={preset} />
+          {!isFollowing && (
+            <>
+              <Button onClick={onAgain}>Watch it again</Button>
+              {history.state?.lesson && <NextCard />}
+            </>
+          )}
+        </>
+      ) : (
+        <p className={styles.hint}>
+          {isOn
+            ? `${(hasPicture && watch) || ''} The run will show the answer.`
+            : 'You changed this run, so your bet no longer counts.'}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** An answer on which nobody can bet any more. */
+function Given({
+  answer,
+  place,
+  isBet,
+  isAnswered,
+}: {
+  readonly answer: Answer;
+  readonly place: number;
+  readonly isBet: boolean;
+  readonly isAnswered: boolean;
+}) {
+  const isRight = isAnswered && answer.right === true;
+  return (
+    <li className={cx(styles.given, isBet && styles.chosen, isRight && styles.right)}>
+      {isRight && <CheckIcon size={16} label="Right:" />}
+      {isAnswered && isBet && !isRight && <CrossIcon size={14} label="Wrong:" />}
+      <Place at={place} />
+      <span>{answer.text}</span>
+      {isBet && <span className={styles.yours}>your bet</span>}
+    </li>
+  );
+}

@@ -1,0 +1,30 @@
+import { onCallPreset } from '../../../simulation/scenarios/onCall.ts';
+import { presetHere } from '../../../state/catalogues.ts';
+import { LinkButton } from '../../../ui/index.ts';
+import { outageOf } from '../../../worlds/outages.ts';
+import styles from './Question.module.css';
+
+export type RealOutageProps = { readonly preset: string | undefined };
+
+/** Beside the answer of a run that plays a real outage: what was different there, and its report. */
+export function RealOutage({ preset }: RealOutageProps) {
+  const outage = outageOf(preset);
+  if (outage === undefined) return null;
+  const { at, date, report, different } = outage;
+  const round = presetHere(onCallPreset(outage.preset));
+  return (
+    <>
+      <details className={styles.outage}>
+        <summary>What was different</summary>
+        <p>{different}</p>
+        <p>
+          {at}, {date}:{' '}
+          <a href={report.url} rel="noreferrer">
+            {report.title}
+          </a>
+        </p>
+      </details>
+      {round && <LinkButton href={`#/play?s=${round.preset}`}>You are on call: stop it</LinkButton>}
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+import { useEffect } from 'react';
+import { decideAnew, recordAnew } from '../../../features/exercises/ownRule.ts';
+import { takeOver } from '../../../features/exercises/written.ts';
+import { Votes } from '../../../features/live/votes/Votes.tsx';
+import type { QuietShow } from '../../../features/panels/standQuietly.ts';
+import { useSession, useTheSession } from '../../../features/panels/useSession.ts';
+import { allowCode, useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
+import { Button, PopoverButton } from '../../../ui/index.ts';
+import { exercises } from '../../../worlds/exercises.ts';
+import { CAST_VOTE } from '../../../worlds/replicated-queue/protocol/rules.ts';
+import styles from './RuleNote.module.css';
+
+export type RuleNoteProps = {
+  readonly code: string | undefined;
+  /** The picture on which it floats. */
+  readonly show?: QuietShow | undefined;
+};
+
+/** Says what decides in a run that has a rule of its own: people, or code. */
+export default function RuleNote({ code, show }: RuleNoteProps) {
+  const isVoted = useSession(({ scenario }) => scenario.rule?.name === CAST_VOTE.name);
+  return isVoted ? <Votes show={show} /> : <CodeNote code={code} />;
+}
+
+/**
+ * In a run that follows somebody else's rule: the rule to read. It runs when this person asks for it, and from then on the run can
+ * be changed like any other.
+ */
+function CodeNote({ code }: { readonly code: string | undefined }) {
+  const session = useTheSession();
+  const name = useSession(({ scenario }) => scenario.rule?.name);
+  const exercise = exercises.find(({ rule }) => rule === name);
+  const isAllowed = useIsCodeAllowed(code);
+  useEffect(() => decideAnew(session), [session]);
+  if (isAllowed) return null;
+  if (code === undefined || exercise === undefined)
+    return <p className={styles.note}>This run was recorded with a rule of its own.</p>;
+  const run = () => {
+    allowCode(code);
+    recordAnew(session, code, session.getState().playing);
+  };
+  return (
+    <PopoverButton label="The rule of this run" title="The rule of this run">
+      {() => (
+        <>
+          <pre className={styles.code}>{code.trim()}</pre>
+          <p>This run was recorded. To change it, the code must run.</p>
+          <p className={styles.ways}>
+            <Button size="small" onClick={run}>
+              Run it
+            </Button>
+            <Button size="small" onClick={() => takeOver(exercise, code)}>
+              Put it into my editor
+            </Button>
+          </p>
+        </>
+      )}
+    </PopoverButton>
+  );
+}

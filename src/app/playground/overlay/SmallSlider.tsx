@@ -1,0 +1,12 @@
+import { Popover, Slider, type SliderProps } from '../../../ui/index.ts';
+
+export type SmallSliderProps = SliderProps & { readonly anchor: HTMLElement; readonly onClose: () => void };
+
+/** The slider of an action whose row has room only for its value. */
+export function SmallSlider({ anchor, onClose, ...slider }: SmallSliderProps) {
+  return (
+    <Popover label={slider.label} anchor={anchor} sides={['above', 'left']} onClose={onClose}>
+      <Slider {...slider} />
+    </Popover>
+  );
+}

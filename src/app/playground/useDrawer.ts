@@ -1,0 +1,40 @@
+import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { setOpenDrawer, useOpenDrawer } from '../../features/panels/drawerStore.ts';
+import { drawerWith } from '../../features/panels/drawers.ts';
+import { useHindsightQuery } from '../../features/panels/Hindsight/hindsightStore.ts';
+import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { OpenLesson } from '../../state/lessonOf.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import { useIsPhone } from '../../ui/index.ts';
+
+/** In these stages of a lesson, a following participant watches the run. The others have text to read or to write. */
+const WATCHED_STAGES = ['context', 'observe'];
+
+/** Returns the open drawer. All start closed, unless the URL names a panel or a lesson. */
+export function useDrawer({ view }: OpenedLink, lesson: OpenLesson | undefined) {
+  const isPhone = useIsPhone();
+  const { isFollowing } = useFollowing();
+  const showsLesson = lesson !== undefined && !(isFollowing && WATCHED_STAGES.includes(lesson.stage));
+  // Set if the run belongs to a card of a user-written lesson.
+  const customLesson = history.state?.lesson;
+  const customLessonKey: string | undefined = isPhone && !customLesson?.isRead ? undefined : customLesson?.key;
+  const requested = view.panel ?? (showsLesson ? lesson.id : customLessonKey);
+
+  const openRequested = useEffectEvent((request: string | undefined) => {
+    const drawer = view.panel === undefined ? undefined : drawerWith(view.panel);
+    if (drawer !== undefined) setOpenDrawer({ drawer, panel: view.panel });
+    else if (request !== undefined && (showsLesson || customLessonKey)) setOpenDrawer({ drawer: 'lesson' });
+    else if (isFollowing) setOpenDrawer(undefined);
+  });
+  // The store outlives the playground, and every visit starts with the drawers closed.
+  useLayoutEffect(() => setOpenDrawer(undefined), []);
+  useLayoutEffect(() => openRequested(requested), [requested]);
+
+  // On a phone, the hindsight sheet takes the drawer's place.
+  const hasHindsightSheet = useHindsightQuery() !== undefined && isPhone;
+  useEffect(() => {
+    if (hasHindsightSheet) setOpenDrawer(undefined);
+  }, [hasHindsightSheet]);
+
+  return useOpenDrawer();
+}

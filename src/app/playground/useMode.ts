@@ -1,0 +1,37 @@
+import { useCallback, useState } from 'react';
+import { useSession } from '../../features/panels/useSession.ts';
+import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { isRound } from '../../state/isRound.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+
+/** Each mode has a component in `modes.tsx`. */
+export type Mode = 'explore' | 'game' | 'onCall' | 'following';
+
+type ModeState = {
+  readonly mode: Mode;
+  /** The scenario is a game, and the user has left it to look at the run. */
+  readonly isGameDismissed: boolean;
+  /** Leaves the game or the on-call round for `explore`, until another scenario is opened. */
+  readonly dismiss: () => void;
+  readonly resume: () => void;
+};
+
+/** Derives the playground's mode from the live session and the open scenario. A phone's open sheet hides the game. */
+export function useMode(isSheetOpen: boolean): ModeState {
+  const { isFollowing } = useFollowing();
+  const scenario = useSession((state) => state.opened);
+  const [dismissedScenario, setDismissedScenario] = useState<Scenario>();
+  const dismiss = useCallback(() => setDismissedScenario(scenario), [scenario]);
+  const resume = useCallback(() => setDismissedScenario(undefined), []);
+  const isDismissed = dismissedScenario === scenario;
+
+  function getMode(): Mode {
+    if (isFollowing) return 'following';
+    if (isDismissed) return 'explore';
+    if (isRound(scenario) && !isSheetOpen) return 'game';
+    return isOnCall(scenario) ? 'onCall' : 'explore';
+  }
+
+  return { mode: getMode(), isGameDismissed: isDismissed && isRound(scenario), dismiss, resume };
+}

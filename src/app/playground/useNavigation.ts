@@ -1,0 +1,66 @@
+import { type RefObject, useCallback } from 'react';
+import type { StageId } from '../../curriculum/lesson.ts';
+import type { Session } from '../../playback/session.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { inLesson, linkOf } from '../../state/address.ts';
+import { isUnanswered } from '../../state/bets.ts';
+import { entryHere } from '../../state/entries.ts';
+import type { Surroundings } from '../../state/keeping.ts';
+import type { OpenLesson } from '../../state/lessonOf.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+
+/** Opens scenarios and stages of the lesson. Each adds an entry to the browser's history. */
+export function useNavigation(
+  session: Session,
+  link: OpenedLink,
+  lesson: OpenLesson | undefined,
+  place: RefObject<Surroundings>,
+) {
+  const live = useLiveSession();
+  const { theme } = link.view;
+  const lessonId = lesson?.id;
+  const stageId = lesson?.stage;
+
+  const navigate = useCallback(
+    (scenario: Scenario, autoplay: boolean, viewMicros?: Micros, stageView?: StageView) => {
+      const fragment = linkOf(scenario, { theme, stageView });
+      if (fragment === undefined) return;
+      const { open, play } = session.getState();
+      open(scenario, { viewMicros, stageView });
+      if (autoplay) play();
+      location.hash = inLesson(fragment, lessonId, stageId);
+      place.current = { ...place.current, entry: entryHere() };
+    },
+    [session, lessonId, stageId, theme, place],
+  );
+
+  /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. */
+  const openScenario = useCallback(
+    (scenario: Scenario, viewMicros?: Micros, stageView?: StageView) =>
+      navigate(scenario, viewMicros !== undefined || !isUnanswered(scenario, live), viewMicros, stageView),
+    [navigate, live],
+  );
+
+  const openPaused = useCallback(
+    (scenario: Scenario, stageView?: StageView) => navigate(scenario, false, undefined, stageView),
+    [navigate],
+  );
+
+  const goToStage = useCallback(
+    (_lessonId: string, nextStage: StageId) => {
+      if (lessonId === undefined) return;
+      const { edited, scenario } = session.getState();
+      // A stage normally opens its own scenario. An edited run is kept, and so is the run that is about to be discussed.
+      if (edited || nextStage === 'discuss') {
+        const fragment = linkOf(scenario, { theme });
+        if (fragment !== undefined) location.hash = inLesson(fragment, lessonId, nextStage);
+      } else location.hash = `#/learn/${lessonId}?stage=${nextStage}${theme ? `&theme=${theme}` : ''}`;
+    },
+    [session, lessonId, theme],
+  );
+
+  return { openScenario, openPaused, goToStage };
+}

@@ -1,0 +1,226 @@
+import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import type { CheckFailure } from '../../narration/entries.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import { useParticipant } from '../../state/liveSession.ts';
+import { Button, cx, lazyComponent, Segmented } from '../../ui/index.ts';
+import { type Exercise, type GeneratedRule, type Hint, toWatch } from '../../worlds/exercise.ts';
+import { NotKept } from '../lessons/parts/NotKept.tsx';
+import { useLessonRoom } from '../lessons/room.ts';
+import { useTheSession } from '../panels/useSession.ts';
+import { Attack } from './Attack.tsx';
+import styles from './Build.module.css';
+import { Checks } from './Checks.tsx';
+import type { EditorProps } from './Editor.tsx';
+import { Hints } from './Hints.tsx';
+import { inCode } from './inCode.tsx';
+import { followOnStage, situationOnStage } from './stage.ts';
+import { hasPassed, nextHint, type TriedCode, useTried } from './useTried.ts';
+import { bringBack, keyOf, notePassed, startAgain, useWritten, writeCode } from './written.ts';
+
+const Editor = lazyComponent<EditorProps>('the editor', () => import('./Editor.tsx'));
+const CSharp = lazyComponent('the C# program', () => import('./CSharp.tsx'));
+
+type Tab = 'typescript' | 'csharp' | 'sliders';
+
+export type BuildProps = {
+  readonly exercise: Exercise;
+  /** The code that stands there before one writes any. */
+  readonly starter: Pick<GeneratedRule, 'code'> & Partial<GeneratedRule>;
+  /** The same matter with sliders. */
+  readonly sliders: ReactNode;
+};
+
+/** A rule to write: everybody on the stage follows it while it is written, and below it stands what it achieves. */
+export function Build({ exercise, starter, sliders }: BuildProps) {
+  const [tab, setTab] = useState<Tab>('typescript');
+  const [hints, setHints] = useState<readonly Hint[]>([]);
+  const tried = useRef<TriedCode>(undefined);
+  const giveHint = () => {
+    const next = nextHint(exercise, hints, tried.current);
+    if (next) setHints([...hints, next]);
+  };
+  return (
+    <section className={styles.build} aria-label={exercise.question} data-wide="">
+      <h3>{exercise.question}</h3>
+      <p className={styles.task}>{inCode(exercise.task)}</p>
+      <div className={styles.tabs}>
+        <Segmented<Tab>
+          label="How to write it"
+          hideLabel
+          value={tab}
+          onChange={setTab}
+          options={[
+            { value: 'typescript', label: 'TypeScript' },
+            { value: 'csharp', label: 'C#' },
+            ...(sliders ? [{ value: 'sliders' as const, label: 'Sliders' }] : []),
+          ]}
+        />
+        {tab === 'typescript' && hints.length < exercise.hints.length && (
+          <Button size="small" onClick={giveHint}>
+            {hints.length === 0 ? 'Hint' : 'Next hint'}
+          </Button>
+        )}
+      </div>
+      {tab === 'csharp' && <CSharp exercise={exercise} lines={starter.csharp} />}
+      {tab === 'sliders' && <Sliders exercise={exercise}>{sliders}</Sliders>}
+      {tab === 'typescript' && <Write exercise={exercise} starter={starter} hints={hints} onTried={tried} />}
+    </section>
+  );
+}
+
+/** Sliders that stand for the code are still once somebody has written some: it can say more than they can. */
+function Sliders({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
+  const isPassed = useWritten(exercise).code !== undefined && exercise.ruleOf !== undefined;
+  return (
+    <>
+      {isPassed && (
+        <p>
+          Your code says more than the sliders can.{' '}
+          <Button size="small" onClick={() => startAgain(exercise)}>
+            Back to the sliders
+          </Button>
+        </p>
+      )}
+      <div className={cx(styles.build, isPassed && styles.still)} inert={isPassed}>
+        {children}
+      </div>
+    </>
+  );
+}
+
+function Write({
+  exercise,
+  starter,
+  hints,
+  onTried,
+}: Pick<BuildProps, 'exercise' | 'starter'> & {
+  readonly hints: readonly Hint[];
+  /** Holds what the code achieves at present. */
+  readonly onTried: RefObject<TriedCode | undefined>;
+}) {
+  const session = useTheSession();
+  const { onOpen } = useLessonRoom();
+  const written = useWritten(exercise);
+  const code = written.code ?? starter.code.trimEnd();
+  const [isPlain, setPlain] = useState(false);
+  const hasOpened = useRef(false);
+  /** The run that was open when the code changed, or that was opened from here since. */
+  const known = useRef<Scenario>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit of the code records the run that is open then.
+  useEffect(() => {
+    known.current = session.getState().opened;
+  }, [session, code]);
+
+  const open = useCallback(
+    ({ scenario }: GradedSituation, fault?: CheckFailure) => {
+      allowCode(scenario.code!);
+      known.current = toWatch(scenario, fault);
+      onOpen(known.current);
+    },
+    [onOpen],
+  );
+  const tried = useTried(exercise, code, (one) => {
+    const { edited, scenario, opened } = session.getState();
+    // Somebody who opened another run while the code was tried wants to see that one.
+    if (opened !== known.current) return;
+    const isElsewhere = situationOnStage(exercise, scenario) === undefined;
+    if (hasOpened.current || !isElsewhere || edited) return followOnStage(session, exercise, one);
+    // The stage shows what the rule is for, from the beginning.
+    hasOpened.current = true;
+    open(one);
+  });
+  useEffect(() => {
+    onTried.current = tried;
+  });
+  const isPassed = hasPassed(tried);
+  useEffect(() => {
+    if (isPassed) notePassed(exercise);
+  }, [exercise, isPassed]);
+
+  const participant = useParticipant();
+  const { isOver, situations } = tried;
+  const isOwn = useRef(false);
+  isOwn.current = written.code !== undefined;
+  // Not when the next key is pressed: what was tried is then that of the code before.
+  useEffect(() => {
+    if (isOver && situations.size > 0 && isOwn.current)
+      participant?.reportChecks(exercise.id, [...situations.values()]);
+  }, [exercise, isOver, situations, participant]);
+
+  const write = (next: string, shown: string) => writeCode(exercise, next, shown);
+  const name = `Your rule: ${exercise.question}`;
+  return (
+    <>
+      {isPlain ? (
+        <textarea
+          className={styles.plain}
+          aria-label={name}
+          spellCheck={false}
+          value={code}
+          onChange={(event) => write(event.target.value, code)}
+        />
+      ) : (
+        <Editor
+          label={name}
+          value={code}
+          language="typescript"
+          onChange={write}
+          words={exercise.words.map(({ word }) => word)}
+          badLine={tried.mistake?.line}
+        />
+      )}
+      <NotKept storedAs={keyOf(exercise)}>Your rule</NotKept>
+      {tried.mistake && (
+        <p className={styles.mistake} role="status">
+          {tried.mistake.line !== undefined && <strong>{`Line ${tried.mistake.line}: `}</strong>}
+          {`${tried.mistake.sentence} ${tried.situations.size > 0 ? 'Until then, your last version is used. ' : ''}`}
+          {tried.stopped && (
+            <Button size="small" onClick={() => open(tried.stopped!, tried.stopped?.checks[0]?.fault)}>
+              See where it stopped
+            </Button>
+          )}
+        </p>
+      )}
+      {tried.printed && <Printed {...tried.printed} />}
+      <Hints exercise={exercise} given={hints} />
+      <Checks exercise={exercise} tried={tried} onOpen={open} />
+      <Attack exercise={exercise} code={code} isReady={isPassed} />
+      <dl className={styles.words}>
+        {exercise.words.map(({ word, means }) => (
+          <div key={word} className={styles.word}>
+            <dt>{word}</dt>
+            <dd>{means}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className={styles.ways}>
+        {written.code !== undefined && (
+          <Button size="small" kind="plain" onClick={() => startAgain(exercise)}>
+            Start again
+          </Button>
+        )}
+        {written.before !== undefined && (
+          <Button size="small" kind="plain" onClick={() => bringBack(exercise)}>
+            Back to what I wrote
+          </Button>
+        )}
+        <Button size="small" kind="plain" pressed={isPlain} onClick={() => setPlain(!isPlain)}>
+          Plain text field
+        </Button>
+      </p>
+    </>
+  );
+}
+
+/** What `console.log` printed, in all situations. */
+function Printed({ lines, count }: NonNullable<TriedCode['printed']>) {
+  return (
+    <details className={styles.printed} open>
+      <summary>{`Your rule printed ${count === 1 ? 'a line' : `${count} lines`}`}</summary>
+      <pre>{lines.join('\n')}</pre>
+      {count > lines.length && <p>{`These are the first ${lines.length}.`}</p>}
+    </details>
+  );
+}

@@ -1,0 +1,70 @@
+import { useState } from 'react';
+import { Button } from '../../ui/index.ts';
+import type { Exercise } from '../../worlds/exercise.ts';
+import styles from './Build.module.css';
+import Editor from './Editor.tsx';
+import { packageAddress } from './packageAddress.prepared.ts';
+
+const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+export type CSharpProps = {
+  readonly exercise: Exercise;
+  /** What the sliders say, in the place of the starter's lines. */
+  readonly lines?: readonly string[] | undefined;
+};
+
+/** The same rule as a C# program, and the command that tries it: the page runs no C# (`grader/README.md`). */
+export default function CSharp({ exercise, lines }: CSharpProps) {
+  const program = programs[`../../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
+  const code =
+    lines === undefined
+      ? program
+      : program.replace(FIRST_BODY, (_, head) => `${head}\n${lines.map((line) => `        ${line}\n`).join('')}    }`);
+  const file = `${exercise.id}.cs`;
+  const call = packageAddress === '' ? 'npm run exercise --' : `npx -y ${packageAddress} exercise`;
+  const command = `${call} ${exercise.id} ${file} --watch`;
+  return (
+    <>
+      <p className={styles.task}>
+        <strong>Copy this, and run it with one command.</strong> The page runs no C#. Your own computer does, with Node
+        and .NET 10 or 11{packageAddress === '' && ', in a copy of this repository'}.
+      </p>
+      <pre className={styles.command}>{command}</pre>
+      <CopyButton text={command}>Copy the command</CopyButton>
+      <p className={styles.task}>
+        {code === program ? 'It writes this program into ' : 'First save this program as '}
+        <code>{file}</code>. Each time you save that file, you see which checks hold, and get a link to the first run
+        that fails.
+      </p>
+      <div className={styles.program}>
+        <Editor label="The rule in C#" value={code} language="csharp" />
+      </div>
+      <CopyButton text={code}>Copy the program</CopyButton>
+    </>
+  );
+}
+
+function CopyButton({ text, children }: { readonly text: string; readonly children: string }) {
+  const [said, setSaid] = useState<string>();
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setSaid('Copied');
+    } catch {
+      // Plain http has no clipboard: a workshop in the room is served that way.
+      setSaid('Your browser blocked it: select and copy it yourself');
+    }
+  };
+  return (
+    <Button size="small" className={styles.copy} onClick={() => void copy()}>
+      {said ?? children}
+    </Button>
+  );
+}
+
+/** The first method that has a body: the rule. */
+const FIRST_BODY = /(public [^\n]*\n {4}\{)\n[\s\S]*?\n {4}\}/;

@@ -1,0 +1,55 @@
+import type { GradedSituation } from '../../grader/gradeVersion.ts';
+import type { CheckFailure } from '../../narration/entries.ts';
+import { Button, LampGlyph, VisuallyHidden } from '../../ui/index.ts';
+import type { Exercise } from '../../worlds/exercise.ts';
+import styles from './Build.module.css';
+import { checkIn, type TriedCode } from './useTried.ts';
+
+/** What the rule must achieve. A press on one shows its situation on the stage. */
+export function Checks({
+  exercise,
+  tried,
+  onOpen,
+}: {
+  readonly exercise: Exercise;
+  readonly tried: TriedCode;
+  readonly onOpen: (tried: GradedSituation, fault?: CheckFailure) => void;
+}) {
+  const rows = exercise.checks.map(({ id, title }) => ({ id, title, ...checkIn(tried, exercise, id) }));
+  const held = rows.filter(({ state }) => state === 'kept').length;
+  return (
+    <div className={styles.checks}>
+      <ul className={styles.list}>
+        {rows.map(({ id, title, run, fault, state }) => (
+          <li key={id} className={styles.row}>
+            <LampGlyph state={state} />
+            <div className={styles.what}>
+              <button
+                type="button"
+                className={styles.check}
+                title="Show this situation on the stage"
+                disabled={run === undefined}
+                onClick={() => run && onOpen(run)}
+              >
+                {title}
+              </button>
+              {fault && <p className={styles.because}>{fault.because}</p>}
+            </div>
+            {fault && run && (
+              <Button size="small" onClick={() => onOpen(run, fault)}>
+                See it happen
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <p role="status" className={styles.count}>
+        {held === rows.length ? (
+          `${rows.length === 2 ? 'Both' : `All ${rows.length}`} hold.`
+        ) : (
+          <VisuallyHidden>{`${held} of ${rows.length} hold.`}</VisuallyHidden>
+        )}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { type AnalysisWorker, runSweep } from '../../analysis/pool.ts';
+import type { SweepLine } from '../../analysis/sweep.ts';
+import type { AnalysisResponse } from '../../analysis/worker.ts';
+import type { Parameters, Scenario } from '../../simulation/scenarios/types.ts';
+import { worldOf } from '../../state/catalogues.ts';
+import { isReplaced } from '../../ui/index.ts';
+import { workerCount } from '../panels/labWorker.ts';
+
+/** One run of many, in the page: the scenario with another seed and other parameters. */
+export type Wanted = { readonly seed: number; readonly vary: Parameters };
+
+/** Runs jobs on this thread. Imported on demand, because it depends on every world. */
+function createFallbackWorker(): AnalysisWorker {
+  const local = import('../../analysis/localWorker.ts').then(({ createLocalWorker }) => createLocalWorker(worldOf));
+  const whenLoaded = (use: (worker: AnalysisWorker) => void) => void local.then(use, () => {});
+  return {
+    aheadCount: 1,
+    post: (message) => whenLoaded((worker) => worker.post(message)),
+    listen(onMessage, onError) {
+      local.then(
+        (worker) => worker.listen(onMessage, onError),
+        () => onError('the background process could not be started'),
+      );
+    },
+    stop: () => whenLoaded((worker) => worker.stop()),
+  };
+}
+
+function createWorker(): AnalysisWorker {
+  if (typeof Worker === 'undefined') return createFallbackWorker();
+  const worker = new Worker(new URL('../../analysis/browserWorker.ts', import.meta.url), { type: 'module' });
+  return {
+    post: (message) => worker.postMessage(message),
+    listen(onMessage, onError) {
+      worker.addEventListener('message', (event: MessageEvent<AnalysisResponse>) => onMessage(event.data));
+      worker.addEventListener('error', async ({ message }) => {
+        // Without a message its script could not be fetched.
+        if (message) onError(message);
+        else
+          onError(
+            (await isReplaced())
+              ? 'there is a new version of this page. Reload it.'
+              : 'the background process could not be started',
+          );
+      });
+    },
+    stop: () => worker.terminate(),
+  };
+}
+
+/** Runs the scenario once for each wish, beside the page, and hands on the results in their order. */
+export function runMany(
+  scenario: Scenario,
+  wishes: readonly Wanted[],
+  onLine: (line: SweepLine, index: number) => void,
+  isCancelled: () => boolean,
+): Promise<void> {
+  let index = 0;
+  const jobs = wishes.map((wish, place) => ({ index: place, ...wish }));
+  return runSweep(
+    { scenario, hash: false, jobs },
+    { createWorker, workerCount: workerCount(), isCancelled, onLine: (line) => onLine(line, index++) },
+  );
+}

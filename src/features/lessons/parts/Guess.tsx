@@ -1,0 +1,53 @@
+import { useId } from 'react';
+import { useLiveSession } from '../../../state/liveSession.ts';
+import { isString, readStored, useStored, writeStored } from '../../../state/storage.ts';
+import type { TextFieldProps } from '../room.ts';
+import { NotKept } from './NotKept.tsx';
+import styles from './parts.module.css';
+
+const keyOf = (id: string) => `lockstep.guess.${id}`;
+/** What this person wrote into a text field. */
+export const readGuess = (id: string): string | undefined => readStored(keyOf(id), isString);
+const useGuess = (id: string) => useStored(() => readGuess(id));
+
+/** A line for one's own guess; kept on this device, and met again at the end. */
+export function Guess({ id, children }: TextFieldProps) {
+  const field = useId();
+  const text = useGuess(id) ?? '';
+  const live = useLiveSession();
+  if (live?.role === 'presenter')
+    return (
+      <div className={styles.guess}>
+        <p>{children}</p>
+        <live.Sentences field={id} />
+      </div>
+    );
+  return (
+    <div className={styles.guess}>
+      <label htmlFor={field}>{children}</label>
+      <textarea
+        id={field}
+        rows={2}
+        maxLength={500}
+        value={text}
+        onChange={({ target }) => writeStored(keyOf(id), target.value === '' ? undefined : target.value)}
+      />
+      <NotKept storedAs={keyOf(id)}>Your answer</NotKept>
+      {live && <live.SendButton field={id} text={text} />}
+    </div>
+  );
+}
+
+export function GuessAgain({ id, children }: TextFieldProps) {
+  const text = useGuess(id);
+  return (
+    <div className={styles.guess}>
+      {text === undefined ? (
+        <p className={styles.soft}>You didn’t write down a guess. Think of one now, before you read on.</p>
+      ) : (
+        <blockquote className={styles.quote}>{text}</blockquote>
+      )}
+      <p>{children}</p>
+    </div>
+  );
+}

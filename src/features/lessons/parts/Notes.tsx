@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react';
+import type { DiscussionQuestion } from '../../../curriculum/lesson.ts';
+import { useLessonRoom } from '../room.ts';
+import styles from './parts.module.css';
+
+/** Facilitator notes: only in their own window, never where the room can see them. */
+export function Notes({ children }: { readonly children: ReactNode }) {
+  return useLessonRoom().notes ? <div className={styles.notes}>{children}</div> : null;
+}
+
+/** A question for the room. The wrong idea that it looks for is the leader's to know. */
+export function Question({
+  asked: { n, question, note, misconception },
+  children,
+}: {
+  readonly asked: DiscussionQuestion;
+  readonly children: ReactNode;
+}) {
+  const { notes } = useLessonRoom();
+  return (
+    <section className={styles.question} aria-label={`Question ${n}`}>
+      <span className={styles.n} aria-hidden="true">
+        {n}
+      </span>
+      <div>
+        <p>{question}</p>
+        <Notes>
+          <p>{note}</p>
+        </Notes>
+        {children}
+        {notes && <p className={styles.misconception}>{`Common misconception: “${misconception}”`}</p>}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react';
+import type { CardRun } from '../../../curriculum/lesson.ts';
+import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
+import type { StageView } from '../../../simulation/scenarios/stageView.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { Button, CheckIcon, PlayIcon } from '../../../ui/index.ts';
+import { useSession } from '../../panels/useSession.ts';
+import { useLessonRoom } from '../room.ts';
+import { useScenarioOf } from './cardRun.ts';
+import styles from './parts.module.css';
+
+/** Sets up a run on the stage, paused. */
+export function Open({ run }: { readonly run: CardRun }) {
+  const scenario = useScenarioOf(run);
+  return (
+    scenario && (
+      <OpenScenario scenario={scenario} view={run.view}>
+        {run.label ?? scenario.title}
+      </OpenScenario>
+    )
+  );
+}
+
+/** The button itself, for any scenario. It shows which one stands on the stage. */
+export function OpenScenario({
+  scenario,
+  view,
+  size,
+  children,
+}: {
+  readonly scenario: Scenario;
+  readonly view?: StageView | undefined;
+  readonly size?: 'small';
+  readonly children: ReactNode;
+}) {
+  const { onOpen } = useLessonRoom();
+  const isHere = useSession(
+    (state) => isSameScenario(state.opened, scenario) && (view === undefined || view === state.stageView),
+  );
+  return (
+    <Button
+      className={styles.open}
+      size={size}
+      icon={isHere ? <CheckIcon /> : <PlayIcon />}
+      pressed={isHere}
+      onClick={() => onOpen(scenario, undefined, view)}
+    >
+      {children}
+    </Button>
+  );
+}

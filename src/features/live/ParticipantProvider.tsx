@@ -1,0 +1,61 @@
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { linkOf } from '../../state/address.ts';
+import { FollowingContext, LiveSessionContext, type ParticipantSession } from '../../state/liveSession.ts';
+import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
+import type { ParticipantClient } from './participantClient.ts';
+import {
+  FollowButton,
+  FollowingBar,
+  ParticipantClientContext,
+  SendButton,
+  TakeHome,
+  WaitingScreen,
+} from './participantComponents.tsx';
+
+type ParticipantProviderProps = { readonly client: ParticipantClient; readonly children: ReactNode };
+
+/** Provides the live session on a participant's device. Shows a waiting screen until the presenter has a run. */
+export function ParticipantProvider({ client, children }: ParticipantProviderProps) {
+  const live = useMemo(() => createParticipantSession(client), [client]);
+  const isFollowing = useStore(client.store, (state) => state.isFollowing);
+  const canAct = useStore(client.store, (state) => state.areActionsAllowed || !state.isFollowing);
+  const following = useMemo(() => ({ isFollowing, canAct }), [isFollowing, canAct]);
+  const isWaiting = useStore(client.store, (state) => state.isFollowing && !state.hasRun);
+
+  // The waiting screen renders without the app, which normally applies the theme.
+  const prefersDark = useMediaQuery('(prefers-color-scheme: dark)');
+  useLayoutEffect(() => applyTheme(resolveTheme({ stored: readThemeChoice(), prefersDark })), [prefersDark]);
+
+  return (
+    <ParticipantClientContext value={client}>
+      <LiveSessionContext value={live}>
+        <FollowingContext value={following}>{isWaiting ? <WaitingScreen /> : children}</FollowingContext>
+      </LiveSessionContext>
+    </ParticipantClientContext>
+  );
+}
+
+function createParticipantSession(client: ParticipantClient): ParticipantSession {
+  return {
+    role: 'participant',
+    attach: client.attach,
+    getBaseUrl: client.getBaseUrl,
+    placeBet: client.placeBet,
+    reportChecks(exercise, situations) {
+      const checks = situations.flatMap((situation) => situation.checks);
+      const kept = checks.filter(({ fault }) => !fault).length;
+      const { scenario } = situations.find((one) => one.checks.some(({ fault }) => fault)) ?? situations[0]!;
+      const link = linkOf(scenario);
+      if (link !== undefined) client.submit({ tried: { exercise, kept, checks: checks.length, link } });
+    },
+    reportAttack(exercise, { held, runs }) {
+      const { tried } = client.store.getState();
+      if (tried?.exercise === exercise) client.submit({ tried: { ...tried, held, runs } });
+    },
+    Badge: FollowButton,
+    FollowingBar,
+    SendButton,
+    TakeHome,
+  };
+}

@@ -1,0 +1,53 @@
+import { isKernelCommand } from '../../simulation/kernel/kernelCommand.ts';
+import type { Command } from '../../simulation/kernel/types.ts';
+import { formatTarget } from '../../simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
+
+/** What somebody did, by the verb. Only a live workshop says that, so the worlds don't carry it. */
+const DEEDS: { readonly [verb: string]: string } = {
+  addServer: 'added {target} to the cluster',
+  assign: 'gave {target} the next job',
+  crash: 'crashed {target}',
+  cut: 'cut the link from {from} to {to}',
+  delay: 'delayed a message',
+  drop: 'dropped a message',
+  elect: 'let {target} try to lead',
+  freeDisk: 'repaired the disk of {target}',
+  hangDisk: 'hung the disk of {target}',
+  heal: 'healed the network',
+  mend: 'restored the link from {from} to {to}',
+  outage: 'caused an outage',
+  partition: 'split the network',
+  pause: 'paused {target}',
+  read: 'read a value',
+  recover: 'ended the outage',
+  redrive: 'sent dead letters back',
+  removeServer: 'removed {target} from the cluster',
+  restart: 'restarted {target}',
+  resume: 'woke {target}',
+  set: 'set {parameter} to {value}',
+  skew: 'changed the clock of {target}',
+  slow: 'slowed down {target}',
+  slowLink: 'slowed down the link from {from} to {to}',
+  stop: 'shut down {target}',
+  submit: 'submitted a job',
+  transfer: 'asked {target} to lead',
+  wipeDisk: 'wiped the disk of {target}',
+  write: 'wrote a value',
+};
+
+/** Undefined for a verb without words. */
+export const deedOf = (verb: string): string | undefined => DEEDS[verb];
+
+/** After their name: "crashed worker 2", "set failure rate to 50%". */
+export function deedWords(command: Command, world: World): string {
+  const parameter = world.parameters.find(({ name }) => name === command.parameter);
+  return (deedOf(command.do) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
+    if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
+      const value = command[field];
+      return typeof value === 'string' ? formatTarget(value, world) : String(value);
+    }
+    return field === 'value' ? formatParameterValue(parameter, command.value) : parameter.label.toLowerCase();
+  });
+}

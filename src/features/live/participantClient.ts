@@ -1,0 +1,372 @@
+import { createStore, type StoreApi } from 'zustand';
+import type {
+  ParticipantUpdate,
+  PresenterClock,
+  PresenterLocation,
+  PresenterRun,
+  PresenterView,
+  PresenterVotes,
+  SessionUpdate,
+} from '../../live-protocol/messages.ts';
+import { comparisonOf } from '../../playback/comparison.ts';
+import { followWall } from '../../playback/led.ts';
+import { createPlayer } from '../../playback/player.ts';
+import type { RemoteControl } from '../../playback/remoteControl.ts';
+import type { OwnedScenario } from '../../playback/scripts.ts';
+import type { Session } from '../../playback/session.ts';
+import type { Command } from '../../simulation/kernel/types.ts';
+import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { inLesson, linkOf } from '../../state/address.ts';
+import { readBet } from '../../state/bets.ts';
+import type { LessonPosition } from '../../state/lessonPosition.ts';
+import { openLink } from '../../state/opening.ts';
+import { lazyModule } from '../../ui/index.ts';
+import { keepTrying } from '../../ui/keepTrying.ts';
+import { type Chronicle, openChronicle } from './chronicle.ts';
+import { openLine } from './line.ts';
+import { questionOf } from './questionOf.ts';
+import { writeDigest } from './writeDigest.ts';
+
+export type ParticipantState = {
+  readonly isConnected: boolean;
+  /** The presenter has a run to follow. */
+  readonly hasRun: boolean;
+  /** False from *On my own* until *With the wall*. */
+  readonly isFollowing: boolean;
+  /** The participant's latest bet. */
+  readonly bet: ParticipantUpdate['bet'];
+  /** What the participant has sent to the presenter, by text field. */
+  readonly sentences: NonNullable<ParticipantUpdate['sentences']>;
+  /** The result of the participant's latest exercise. */
+  readonly tried: ParticipantUpdate['tried'];
+  /** Empty until the server has assigned one. */
+  readonly name: string;
+  /** Participants may act on the presenter's run. */
+  readonly areActionsAllowed: boolean;
+  /** When the rate limit allows the next action, by this device's clock. */
+  readonly nextActionAtMs: number;
+  /** Describes the latest action of any participant; empty if there is none. */
+  readonly lastAction: string;
+  /** Which participants answer for which server of the cluster. */
+  readonly votes: PresenterVotes;
+};
+
+export type ParticipantClient = {
+  readonly store: StoreApi<ParticipantState>;
+  readonly chronicle: Chronicle;
+  readonly attach: (session: Session) => () => void;
+  readonly getBaseUrl: () => string;
+  readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  /** Updates the store and sends the change to the server. */
+  readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
+  readonly vote: (number: number, isGranted: boolean) => void;
+  readonly startFollowing: () => void;
+  readonly stopFollowing: () => void;
+};
+
+const ownLessons = lazyModule(() => import('../authoring/lessons/ofLink.ts'));
+
+const HTTP_OK = 200;
+const REJECTED_STATUSES = [400, 413];
+const RETRY_DELAY_MS = 1_000;
+const MAX_CACHED_SCENARIOS = 20;
+/** The `sessionStorage` key of the participant's name, bet, sentences and exercise result. */
+const SUBMISSION_KEY = 'lockstep.said';
+
+const READ_ONLY_NOTICE = 'The wall plays this run. To play it yourself, choose “On my own”.';
+const PAUSED_NOTICE = 'The wall stands still. You can do that as soon as it plays.';
+
+const INITIAL_STATE: ParticipantState = {
+  isConnected: true,
+  hasRun: false,
+  isFollowing: true,
+  bet: undefined,
+  sentences: {},
+  tried: undefined,
+  name: '',
+  areActionsAllowed: false,
+  nextActionAtMs: 0,
+  lastAction: '',
+  votes: { servers: {} },
+};
+
+/** Follows the presenter: opens the same run and shows the same moment. Sends the participant's bets, texts and actions. */
+export function createParticipantClient(name: string, key: string): ParticipantClient {
+  const store = createStore<ParticipantState>(() => ({ ...INITIAL_STATE, ...readSubmission(name) }));
+  const chronicle = openChronicle(name);
+  const isFollowing = () => store.getState().isFollowing;
+  let serverId = '';
+  let run: PresenterRun | undefined;
+  let place: PresenterLocation | undefined;
+  let clock: PresenterClock | undefined;
+  let view: PresenterView | undefined;
+  /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
+  let appliedView: PresenterView | undefined;
+  /** Identifies the card of a user-written lesson that was synced last. */
+  let syncedLesson = '';
+  let cancelLessonSync = () => {};
+  /** The participant's own position in a lesson, held while the code that follows lessons loads. */
+  let ownPosition: LessonPosition | undefined;
+  /** The URL fragment of the presenter's run. */
+  let fragment: string | undefined;
+  let attached: { readonly session: Session; readonly show: (run: OwnedScenario) => void } | undefined;
+
+  let isLoading = false;
+  /** Loads the world of the presenter's run. */
+  async function loadWorld(load: () => Promise<unknown>): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
+    const isLoaded = await load().then(
+      () => true,
+      () => false,
+    );
+    // Browsers cache a failed import until the page is reloaded, so reload as soon as the server answers.
+    while (!isLoaded && isFollowing()) {
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+      const answer = await fetch(location.href, { cache: 'no-store' }).catch(() => undefined);
+      if (answer?.ok && isFollowing()) return location.reload();
+    }
+    isLoading = false;
+    sync();
+  }
+
+  const scenarioCache = new Map<string, Scenario>();
+  /** Returns the scenario of a link from the presenter, or undefined if the link is invalid. */
+  function resolveLink(link: string): Scenario | 'loading' | undefined {
+    const known = scenarioCache.get(link);
+    if (known !== undefined) return known;
+    const opening = openLink(link);
+    if (opening.ok === undefined) {
+      loadWorld(opening.missingWorld.load);
+      return 'loading';
+    }
+    if (!opening.ok) return undefined;
+    if (scenarioCache.size > MAX_CACHED_SCENARIOS) scenarioCache.clear();
+    scenarioCache.set(link, opening.value.scenario);
+    return opening.value.scenario;
+  }
+
+  /** The last pair of scenarios found to be equal, to avoid a deep comparison for every message. */
+  let known: readonly [inSession: Scenario, original: Scenario] | undefined;
+  function openInSession(session: Session, original: Scenario): void {
+    const inSession = session.getState().opened;
+    if (known?.[0] === inSession && known[1] === original) return;
+    if (!isSameScenario(inSession, original)) session.getState().open(original, { isByAddress: true });
+    known = [session.getState().opened, original];
+    // Send a bet that the participant placed on this question earlier.
+    const place = readBet(original);
+    if (place !== undefined) placeBet(original, place);
+  }
+
+  function applyView(session: Session): void {
+    if (!isFollowing() || view === undefined) return;
+    appliedView = view;
+    const { setStageView, select } = session.getState();
+    select(view.selected === undefined ? undefined : { kind: 'address', id: view.selected });
+    setStageView(view.stageView);
+  }
+
+  /** Brings this page to the presenter's run, view and moment. */
+  function sync(): void {
+    if (!isFollowing() || run === undefined) return;
+    const original = resolveLink(run.opened);
+    const current = run.now === undefined ? original : resolveLink(run.now);
+    // Leave the page unchanged until the world has loaded.
+    if (original === 'loading' || current === 'loading') return;
+    if (attached !== undefined && original !== undefined) openInSession(attached.session, original);
+    if (attached !== undefined && appliedView !== view) applyView(attached.session);
+    if (clock?.speed && original !== undefined)
+      chronicle.note(original, { opened: linkOf(original) ?? run.opened, now: run.now });
+    const nextFragment = inLesson(run.opened, place?.lesson || undefined, place?.stage);
+    // Read before `location.replace` clears it.
+    const before: LessonPosition | undefined = history.state?.lesson;
+    if (fragment !== nextFragment) {
+      fragment = nextFragment;
+      location.replace(fragment);
+      syncedLesson = '';
+    }
+    // Load the code for user-written lessons only if one is involved.
+    const own = place?.own;
+    const lessonKey = JSON.stringify(own) ?? 'none';
+    if (lessonKey !== syncedLesson && (own || syncedLesson || before)) {
+      syncedLesson = lessonKey;
+      cancelLessonSync();
+      ownPosition ??= before;
+      cancelLessonSync = keepTrying(ownLessons.load, ({ followOwn }) => {
+        if (isFollowing()) followOwn(own, ownPosition);
+        ownPosition = undefined;
+      });
+    }
+    if (!store.getState().hasRun) store.setState({ hasRun: true });
+    if (attached !== undefined && original !== undefined && current !== undefined)
+      attached.show(toOwnedScenario(current, original));
+  }
+
+  let acknowledged: ParticipantUpdate | undefined;
+  let isSending = false;
+  /** Sends the participant's name, bet and texts, and retries until the server has the latest version. */
+  async function sendSubmission(): Promise<void> {
+    if (isSending) return;
+    isSending = true;
+    for (;;) {
+      const { name: currentName, bet, sentences, tried } = store.getState();
+      const news = { name: currentName, bet, sentences, tried } satisfies ParticipantUpdate;
+      sessionStorage.setItem(SUBMISSION_KEY, JSON.stringify({ workshop: name, news }));
+      if (acknowledged !== undefined && isSameSubmission(acknowledged, news)) break;
+      const { status, answered } = await connection.post('say', news);
+      // Don't retry a rejected message.
+      if (REJECTED_STATUSES.includes(status)) acknowledged = news;
+      else if (answered === undefined) await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+      else {
+        acknowledged = { ...news, name: answered.name };
+        // Keep a name that was entered while the request was in flight.
+        if (store.getState().name === currentName && answered.name !== currentName)
+          store.setState({ name: answered.name });
+      }
+    }
+    isSending = false;
+  }
+
+  function placeBet(opened: Scenario, place: number): void {
+    const ask = questionOf(opened);
+    const last = store.getState().bet;
+    if (!isFollowing() || (last?.ask === ask && last.place === place)) return;
+    store.setState({ bet: { ask, place } });
+    chronicle.count(
+      ask,
+      (opened.answers ?? []).map((_, at) => (at === place ? 1 : 0)),
+    );
+    sendSubmission();
+  }
+
+  /** Asks the presenter's page to perform a command. The result arrives with its next update. */
+  async function requestAction(session: Session, command: Command): Promise<void> {
+    if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
+    if (store.getState().nextActionAtMs > Date.now()) return;
+    store.setState({ nextActionAtMs: Date.now() + 1_000 });
+    const { answered } = await connection.post('act', command);
+    store.setState({ nextActionAtMs: Date.now() + (answered?.waitMs ?? 0) });
+  }
+
+  /** Votes for the participant's server, and retries while the question is open. */
+  async function vote(number: number, isGranted: boolean): Promise<void> {
+    while (store.getState().votes.asked?.number === number) {
+      const { status } = await connection.post('act', { do: 'vote', number, isGranted });
+      if (status === HTTP_OK) return;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+    }
+  }
+
+  function onMessage(news: SessionUpdate): void {
+    const [currentServerId = ''] = news.heard.split('.');
+    // A restarted server has lost all participants.
+    if (serverId !== currentServerId) acknowledged = undefined;
+    serverId = currentServerId;
+    sendSubmission();
+    run = news.run ?? run;
+    place = news.place ?? place;
+    view = news.view ?? view;
+    clock = news.clock ?? clock;
+    if (news.deed !== undefined) store.setState({ lastAction: news.deed });
+    if (news.votes !== undefined) store.setState({ votes: news.votes });
+    if (news.isOpen !== undefined) store.setState({ areActionsAllowed: news.isOpen });
+    sync();
+  }
+
+  const stopFollowing = () => store.setState({ isFollowing: false });
+  const connection = openLine(
+    { name, key },
+    onMessage,
+    (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
+  );
+  sendSubmission();
+  // Navigating to another page stops following.
+  window.addEventListener('hashchange', () => {
+    if (isFollowing() && fragment !== undefined && location.hash !== new URL(fragment, location.href).hash)
+      stopFollowing();
+  });
+
+  function createRemoteControl(session: Session): RemoteControl {
+    const explain = () => session.setState({ notice: READ_ONLY_NOTICE });
+    const request = (command: Command) =>
+      store.getState().areActionsAllowed ? requestAction(session, command) : explain();
+    return {
+      onPerform: request,
+      onSetParameter: (parameter, value) => request({ do: 'set', parameter, value }),
+      onPlay() {
+        if (!store.getState().areActionsAllowed) explain();
+      },
+      onBlocked: explain,
+      // For example by a ▶ in a lesson's text: that run is not the presenter's.
+      onOpen: stopFollowing,
+    };
+  }
+
+  return {
+    store,
+    chronicle,
+    getBaseUrl: () => `${location.origin}${location.pathname}`,
+    placeBet,
+    submit(change) {
+      store.setState(change);
+      sendSubmission();
+    },
+    vote,
+    stopFollowing,
+    startFollowing() {
+      fragment = undefined;
+      appliedView = undefined;
+      store.setState({ isFollowing: true });
+      sync();
+    },
+    attach(session) {
+      const comparison = comparisonOf(session);
+      let player: ReturnType<typeof createPlayer> | undefined;
+      let follower: ReturnType<typeof followWall> | undefined;
+      const updatePlayer = () => {
+        player?.destroy();
+        session.setRemoteControl(isFollowing() ? createRemoteControl(session) : undefined);
+        follower = isFollowing() ? followWall(session, comparison, Date.now) : undefined;
+        player = createPlayer(follower?.playable ?? comparison.playable);
+      };
+      updatePlayer();
+      const unsubscribeStore = store.subscribe((state, previous) => {
+        if (state.isFollowing !== previous.isFollowing) updatePlayer();
+      });
+      const attachment = { session, show: (next: OwnedScenario) => follower?.hear(next, clock) };
+      attached = attachment;
+      appliedView = undefined;
+      // Opening a run resets the view, even if the presenter's has not changed.
+      const unsubscribe = session.subscribe((state, before) => state.opened !== before.opened && applyView(session));
+      const cleanups = [unsubscribeStore, writeDigest(session), unsubscribe];
+      sync();
+      return () => {
+        if (attached === attachment) attached = undefined;
+        for (const stop of cleanups) stop();
+        player?.destroy();
+        session.setRemoteControl(undefined);
+      };
+    },
+  };
+}
+
+/** From an earlier live session, only the name is kept. */
+function readSubmission(workshop: string): ParticipantUpdate {
+  const stored = JSON.parse(sessionStorage.getItem(SUBMISSION_KEY) ?? '{}');
+  return stored.workshop === workshop ? stored.news : { name: stored.news?.name ?? '' };
+}
+
+const isSameSubmission = (one: ParticipantUpdate, other: ParticipantUpdate): boolean =>
+  one.name === other.name && one.bet === other.bet && one.sentences === other.sentences && one.tried === other.tried;
+
+/** Marks the script entries that the original scenario lacks as user actions. */
+function toOwnedScenario(scenario: Scenario, original: Scenario): OwnedScenario {
+  const left = original.script.map((entry) => JSON.stringify(entry));
+  const own = scenario.script.map((entry) => {
+    const at = left.indexOf(JSON.stringify(entry));
+    if (at >= 0) left.splice(at, 1);
+    return at < 0;
+  });
+  return { scenario, own, off: [] };
+}

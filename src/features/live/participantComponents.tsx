@@ -1,0 +1,158 @@
+import { createContext, useContext, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
+import { formatAddress } from '../../simulation/kernel/addresses.ts';
+import { invariant } from '../../simulation/kernel/invariant.ts';
+import { isRound } from '../../state/isRound.ts';
+import { hasBegun } from '../../state/isShown.ts';
+import { Button } from '../../ui/index.ts';
+import { useSession } from '../panels/useSession.ts';
+import styles from './Live.module.css';
+import { OwnVote, serverOf } from './OwnVote.tsx';
+import type { ParticipantClient } from './participantClient.ts';
+import { questionOf } from './questionOf.ts';
+
+const NO_CONNECTION = 'No connection to the wall. Trying again …';
+const COUNTDOWN_INTERVAL_MS = 250;
+
+export const ParticipantClientContext = createContext<ParticipantClient | undefined>(undefined);
+
+function useClient(): ParticipantClient {
+  const client = useContext(ParticipantClientContext);
+  invariant(client !== undefined, 'a participant component is rendered outside ParticipantProvider');
+  return client;
+}
+
+export function WaitingScreen() {
+  const { store, stopFollowing } = useClient();
+  const isConnected = useStore(store, (state) => state.isConnected);
+  return (
+    <main className={styles.welcome}>
+      <h1>{isConnected ? 'You are in.' : 'Almost there.'}</h1>
+      <p role="status">{isConnected ? 'Look at the wall.' : NO_CONNECTION}</p>
+      <NameForm />
+      <Button kind="plain" onClick={stopFollowing}>
+        On my own
+      </Button>
+    </main>
+  );
+}
+
+function NameForm() {
+  const { store, submit } = useClient();
+  const name = useStore(store, (state) => state.name);
+  const [draft, setDraft] = useState<string>();
+  if (name === '') return null;
+  return (
+    <form
+      className={styles.name}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (draft?.trim()) submit({ name: draft.trim() });
+        setDraft(undefined);
+      }}
+    >
+      <label>
+        Your name, if you like
+        <input
+          value={draft ?? name}
+          maxLength={LIVE_LIMITS.name}
+          autoComplete="off"
+          onChange={({ currentTarget }) => setDraft(currentTarget.value)}
+        />
+      </label>
+      <Button disabled={!draft?.trim()} type="submit">
+        Save
+      </Button>
+    </form>
+  );
+}
+
+export function FollowButton() {
+  const { store, startFollowing } = useClient();
+  const isFollowing = useStore(store, (state) => state.isFollowing);
+  return !isFollowing && <Button onClick={startFollowing}>With the wall</Button>;
+}
+
+export function FollowingBar() {
+  const { store, stopFollowing, vote } = useClient();
+  const { isConnected, bet, areActionsAllowed, votes, name } = useStore(store);
+  const server = serverOf(votes, name);
+  const opened = useSession((state) => state.opened);
+  const hasStarted = useSession(hasBegun);
+  const isGame = isRound(opened);
+
+  function getStatus(): string {
+    if (isGame) return 'Everyone plays this themselves.';
+    if (server) return `You are ${formatAddress(server)}.`;
+    const hasBet = bet !== undefined && bet.ask === questionOf(opened);
+    return hasBet && !hasStarted ? 'The wall plays the run.' : 'You are in. Look at the wall.';
+  }
+
+  return (
+    <section className={styles.strip} aria-label="Live workshop">
+      <p role="status">{!isConnected ? NO_CONNECTION : areActionsAllowed ? <ActionStatus /> : getStatus()}</p>
+      <Button kind={isGame ? 'primary' : undefined} onClick={stopFollowing}>
+        {isGame ? 'Play' : 'On my own'}
+      </Button>
+      <OwnVote votes={votes} server={server} onVote={vote} />
+    </section>
+  );
+}
+
+/** The latest action by anyone, and a countdown until this participant may act again. */
+function ActionStatus() {
+  const { name, lastAction, nextActionAtMs } = useStore(useClient().store);
+  const [nowMs, setNowMs] = useState(Date.now);
+  useEffect(() => {
+    if (nextActionAtMs <= nowMs) return;
+    const timer = setTimeout(() => setNowMs(Date.now()), COUNTDOWN_INTERVAL_MS);
+    return () => clearTimeout(timer);
+  }, [nextActionAtMs, nowMs]);
+  const waitSeconds = Math.ceil((nextActionAtMs - nowMs) / 1000);
+  if (waitSeconds > 0) return `${lastAction || 'Done.'} You again in ${waitSeconds} s.`;
+  return lastAction || `You are ${name}. Break it!`;
+}
+
+/** A participant's text stays on their device until they send it. */
+export function SendButton({ field, text }: { readonly field: string; readonly text: string }) {
+  const { store, submit } = useClient();
+  const sentences = useStore(store, (state) => state.sentences);
+  const sent = sentences[field];
+  const isSent = sent === text.trim();
+  if (text.trim() === '' && sent === undefined) return null;
+  return (
+    <Button
+      size="small"
+      disabled={isSent}
+      onClick={() => submit({ sentences: { ...sentences, [field]: text.trim() } })}
+    >
+      {isSent ? 'The trainer has it' : 'Send to the trainer, without your name'}
+    </Button>
+  );
+}
+
+const loadTakeHome = () => import('./takeHome.ts');
+
+export function TakeHome() {
+  const client = useClient();
+  const [hasFailed, setFailed] = useState(false);
+  // Preload, because the live server may be gone by the time of the click.
+  useEffect(() => void loadTakeHome().catch(() => {}), []);
+  const save = async () => {
+    const module = await loadTakeHome().catch(() => undefined);
+    setFailed(module === undefined);
+    module?.takeHome(client.chronicle, client);
+  };
+  return (
+    <p className={styles.takeHome}>
+      The runs of today, your sentences and your rules, in one page:{' '}
+      <Button size="small" onClick={save}>
+        Save it
+      </Button>
+      <span role="status">
+        {hasFailed && ' This needs a connection to the wall. Try again in a moment, or reload the page.'}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,340 @@
+import { createStore, type StoreApi } from 'zustand';
+import type {
+  PresenterClock,
+  PresenterLocation,
+  PresenterRun,
+  PresenterUpdate,
+  PresenterView,
+  QueuedAction,
+  ScoreboardEntry,
+  SessionUpdate,
+  TextAnswers,
+} from '../../live-protocol/messages.ts';
+import { comparisonOf } from '../../playback/comparison.ts';
+import { createPlayer } from '../../playback/player.ts';
+import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
+import type { Command as KernelCommand } from '../../simulation/kernel/types.ts';
+import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
+import { linkOf } from '../../state/address.ts';
+import { getLessonPosition, isOwnLessonId, subscribeToLessonPosition } from '../../state/lessonPosition.ts';
+import type { Command, Told as ToldNotes } from '../presenter/notes.ts';
+import type { LiveNotes } from '../presenter/notesContext.ts';
+import { subscribeToCardPosition } from '../presenter/projectorStore.ts';
+import { linkForRoom, obey, toldOf } from '../presenter/remote.ts';
+import { openChronicle } from './chronicle.ts';
+import { leadVotes } from './leadVotes.ts';
+import { canBeBroken, letAct } from './letAct.ts';
+import { openLine } from './line.ts';
+import { createLiveNotes } from './liveNotes.ts';
+import { questionOf } from './questionOf.ts';
+import { writeDigest } from './writeDigest.ts';
+
+export type PresenterState = {
+  readonly participantCount: number;
+  readonly participantNames: readonly string[];
+  /** The number of bets on each answer to the current question. */
+  readonly bets: readonly number[];
+  /** The question whose bets the presenter has revealed. */
+  readonly revealedQuestion: string | undefined;
+  /** What participants wrote, by text field. */
+  readonly sentences: TextAnswers;
+  /** The sentences that the presenter has chosen to project. */
+  readonly shownSentences: readonly string[];
+  readonly board: readonly ScoreboardEntry[];
+  /** Participants may act on the presenter's run. */
+  readonly areActionsAllowed: boolean;
+  /** Descriptions of what participants did to the run, newest first. */
+  readonly recentActions: readonly string[];
+  /** The URLs at which participants can join, best first. */
+  readonly joinUrls: readonly string[];
+  readonly notesKey: string;
+  readonly isConnected: boolean;
+  /** Another window with the presenter's secret was opened later. */
+  readonly isReplaced: boolean;
+  /** The session has just started, so the join dialog opens by itself until it has been closed once. */
+  readonly isNewSession: boolean;
+};
+
+export type PresenterClient = {
+  readonly store: StoreApi<PresenterState>;
+  readonly notes: LiveNotes;
+  readonly attach: (session: Session) => () => void;
+  readonly getBaseUrl: () => string;
+  readonly getVoters: (server: string) => readonly string[];
+  /** Makes this window the presenter again after another one has replaced it. */
+  readonly takeOver: () => void;
+};
+
+/** The clock is sent when the participants' estimate is off by this much real time. */
+const MAX_DRIFT_MS = 40;
+/** While the run plays, the clock is sent at least this often. */
+const CLOCK_INTERVAL_MS = 500;
+const RETRY_DELAY_MS = 500;
+
+const MAX_RECENT_ACTIONS = 2;
+
+const HTTP_NO_CONTENT = 204;
+const TOO_LONG_NOTICE = 'The phones can’t follow this run, because it is too long for a link.';
+
+const HTTP_CONFLICT = 409;
+const REJECTED_STATUSES = [400, 413];
+
+const INITIAL_STATE: PresenterState = {
+  participantCount: 0,
+  participantNames: [],
+  bets: [],
+  revealedQuestion: undefined,
+  sentences: {},
+  shownSentences: [],
+  board: [],
+  areActionsAllowed: false,
+  recentActions: [],
+  joinUrls: [],
+  notesKey: '',
+  isConnected: true,
+  isReplaced: false,
+  isNewSession: false,
+};
+
+/** Broadcasts this page's run and playback position to the participants, and applies the actions that they send. */
+export function createPresenterClient(name: string, secret: string, isNewSession: boolean): PresenterClient {
+  const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, isNewSession }));
+  const chronicle = openChronicle(name);
+  let sinceMs = Date.now();
+  let session: Session | undefined;
+  let serverId = '';
+  let sentClock: PresenterClock | undefined;
+  let sentRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
+  let sentPlace: PresenterLocation | undefined;
+  let sentView: PresenterView | undefined;
+  let links: PresenterRun | undefined;
+  let canFollow = true;
+  let sentOpen: boolean | undefined;
+  let sentNotes: string | undefined;
+  const votes = leadVotes();
+  let sentVotes: string | undefined;
+  /** The number of the last remote action that was applied. */
+  let done = 0;
+  let pending: Omit<PresenterUpdate, 'sinceMs'> = {};
+  let isSending = false;
+  const getBaseUrl = () => `${store.getState().joinUrls[0] ?? location.origin}/`;
+  const liveNotes: LiveNotes = {
+    ...createLiveNotes(store, chronicle, () => session, { getBaseUrl }),
+    publish: sendNotes,
+  };
+
+  /** Sends pending changes, one request at a time, so that they arrive in order. */
+  async function send(): Promise<void> {
+    if (isSending) return;
+    isSending = true;
+    while (Object.keys(pending).length > 0 && !store.getState().isReplaced) {
+      const message = pending;
+      pending = {};
+      const { status } = await connection.post('lead', { sinceMs, ...message } satisfies PresenterUpdate);
+      if (status === HTTP_CONFLICT) store.setState({ isReplaced: true });
+      // Retry, unless the server rejected the message.
+      else if (!REJECTED_STATUSES.includes(status) && status !== HTTP_NO_CONTENT) {
+        pending = { ...message, ...pending };
+        await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+      }
+    }
+    isSending = false;
+  }
+
+  function sync(): void {
+    sendNotes();
+    if (session === undefined) return;
+    const state = session.getState();
+    const place = getLessonPlace(toldOf(session, liveNotes));
+    if (JSON.stringify(sentPlace) !== JSON.stringify(place)) {
+      sentPlace = place;
+      pending = { ...pending, place };
+      // Send now: a paused run causes no further update.
+      send();
+    }
+    if (sentRun?.opened !== state.opened || sentRun.scenario !== state.scenario) {
+      links = getRunLinks(state);
+      // What packs links is on its way.
+      if (links === undefined) return;
+      const isAnother = sentRun !== undefined && sentRun.opened !== state.opened;
+      sentRun = { opened: state.opened, scenario: state.scenario };
+      // The recent actions belong to the previous run.
+      if (isAnother) setRecentActions([]);
+      canFollow = Math.max(links.opened.length, links.now?.length ?? 0) <= MAX_LINK_LENGTH;
+      if (canFollow) pending = { ...pending, run: links, ask: questionOf(state.opened) };
+      else session.setState({ notice: TOO_LONG_NOTICE });
+      sentClock = undefined;
+    }
+    // The participants stay where they are.
+    if (!canFollow) return;
+    if (state.playing && links !== undefined) chronicle.note(state.opened, links);
+    const isOpen = store.getState().areActionsAllowed && canBeBroken(session);
+    if (isOpen !== sentOpen) {
+      sentOpen = isOpen;
+      pending = { ...pending, isOpen };
+    }
+    sendVotes(session);
+    sendView(state);
+    const clock = getClock(session);
+    if (sentClock !== undefined && !shouldSendClock(clock, sentClock)) return;
+    sentClock = clock;
+    pending = { ...pending, clock };
+    send();
+  }
+
+  function sendView({ stageView, selection }: SessionState): void {
+    const selected = selection?.kind === 'address' ? selection.id : undefined;
+    if (sentView?.stageView === stageView && sentView.selected === selected) return;
+    sentView = { stageView, selected };
+    pending = { ...pending, view: sentView };
+    send();
+  }
+
+  function setRecentActions(actions: readonly string[]): void {
+    pending = { ...pending, deed: actions[0] ?? '' };
+    store.setState({ recentActions: actions.slice(0, MAX_RECENT_ACTIONS) });
+  }
+
+  /** Sends who answers for which server, and the open question. */
+  function sendVotes(session: Session): void {
+    const next = votes.look(session, store.getState().participantNames);
+    const text = JSON.stringify(next);
+    if (text === sentVotes) return;
+    sentVotes = text;
+    pending = { ...pending, votes: next };
+    send();
+  }
+
+  /** Sends the notes for the presenter's phone if they have changed. */
+  function sendNotes(): void {
+    const notes = omitLongFields(toldOf(session, liveNotes));
+    const text = JSON.stringify(notes);
+    if (text === sentNotes) return;
+    sentNotes = text;
+    pending = { ...pending, notes };
+    send();
+  }
+
+  /** Applies the actions from participants and from the presenter's phone, in order and once each. */
+  function applyActions(presses: readonly QueuedAction[]): void {
+    const last = presses.at(-1)?.number;
+    if (last === undefined) return;
+    for (const { number, press, by } of presses) {
+      if (number <= done) continue;
+      done = number;
+      if (by === undefined) obey(press as unknown as Command, session, liveNotes);
+      else if (session !== undefined && press.do === 'vote') votes.hear(session, press);
+      else if (session !== undefined) {
+        const description = letAct(session, press as KernelCommand);
+        if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
+      }
+    }
+    pending = { ...pending, done };
+    sync();
+    send();
+  }
+
+  function resendAll(): void {
+    sentRun = undefined;
+    sentPlace = undefined;
+    sentView = undefined;
+    sentClock = undefined;
+    sentOpen = undefined;
+    sentNotes = undefined;
+    sentVotes = undefined;
+    sync();
+  }
+
+  function onMessage({ heard, counts, people, sentences, board, ways, presses }: SessionUpdate): void {
+    if (counts !== undefined) {
+      chronicle.count(counts.ask, counts.bets);
+      store.setState({ participantCount: counts.here, bets: counts.bets });
+    }
+    if (sentences !== undefined) store.setState({ sentences });
+    if (board !== undefined) store.setState({ board });
+    if (people !== undefined) store.setState({ participantNames: people });
+    if (ways !== undefined) store.setState({ joinUrls: ways.addresses, notesKey: ways.notesKey });
+    const [currentServerId = ''] = heard.split('.');
+    if (serverId !== currentServerId) {
+      done = 0;
+      // A restarted server has lost its state.
+      if (serverId !== '') resendAll();
+    }
+    serverId = currentServerId;
+    applyActions(presses ?? []);
+  }
+
+  const connection = openLine(
+    { name, key: secret },
+    onMessage,
+    (isConnected) => isConnected !== store.getState().isConnected && store.setState({ isConnected }),
+  );
+  // Playback stops while the page is hidden.
+  document.addEventListener('visibilitychange', sync);
+  subscribeToCardPosition(sync);
+  subscribeToLessonPosition(sync);
+  store.subscribe(sync);
+
+  return {
+    store,
+    notes: liveNotes,
+    getBaseUrl,
+    getVoters: votes.votersOf,
+    attach(next) {
+      session = next;
+      const player = createPlayer(comparisonOf(next).playable);
+      const cleanups = [next.subscribe(sync), writeDigest(next), player.destroy];
+      sync();
+      return () => {
+        // Stop the participants' playback when the presenter leaves the run.
+        next.getState().pause();
+        for (const stop of cleanups) stop();
+        if (session === next) session = undefined;
+      };
+    },
+    takeOver() {
+      sinceMs = Date.now();
+      store.setState({ isReplaced: false });
+      resendAll();
+    },
+  };
+}
+
+/** The projected stage of a lesson, or the card of a user-written one. */
+function getLessonPlace(notes: ToldNotes): PresenterLocation {
+  if (notes.do !== 'follow' || notes.place === undefined) return { lesson: '', stage: '' };
+  const { lesson, stage } = notes.place;
+  if (!isOwnLessonId(lesson)) return { lesson, stage };
+  const link = linkForRoom();
+  const own = link && { id: lesson, link, card: getLessonPosition()?.card ?? 0 };
+  return { lesson: '', stage: '', ...(own && { own }) };
+}
+
+/** The server sends the sentences and the board to the presenter's phone itself. */
+const omitLongFields = (notes: ToldNotes): ToldNotes =>
+  notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
+
+/** Links to the run as it was opened and, if it has changed, as it is now. */
+function getRunLinks({ opened, scenario }: SessionState): PresenterRun | undefined {
+  const first = linkOf(opened);
+  const now = linkOf(scenario);
+  if (first === undefined || now === undefined) return undefined;
+  return { opened: first, ...(first !== now && { now }) };
+}
+
+function getClock(session: Session): PresenterClock {
+  const { playing, goingMicros, viewMicros, effectiveSpeed } = session.getState();
+  const isMoving = playing && goingMicros === undefined && !document.hidden;
+  const place = { viewMicros: goingMicros ?? viewMicros, atMs: Date.now() };
+  if (isMoving) return { ...place, speed: Math.round(effectiveSpeed * 1000) / 1000 };
+  return { ...place, speed: 0, event: goingMicros === undefined ? session.eventInView() : undefined };
+}
+
+function shouldSendClock(clock: PresenterClock, sent: PresenterClock): boolean {
+  if (clock.speed === 0 || sent.speed === 0)
+    return clock.speed !== sent.speed || clock.viewMicros !== sent.viewMicros || clock.event !== sent.event;
+  const sinceMs = clock.atMs - sent.atMs;
+  const estimatedMicros = sent.viewMicros + sinceMs * 1000 * sent.speed;
+  return sinceMs > CLOCK_INTERVAL_MS || Math.abs(estimatedMicros - clock.viewMicros) > MAX_DRIFT_MS * 1000 * sent.speed;
+}

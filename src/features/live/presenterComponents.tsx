@@ -1,0 +1,173 @@
+import { type CSSProperties, createContext, Fragment, useContext, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { invariant } from '../../simulation/kernel/invariant.ts';
+import type { Answer } from '../../simulation/scenarios/types.ts';
+import { Button, Dialog, Switch } from '../../ui/index.ts';
+import { QrCode } from '../../ui/QrCode.tsx';
+import { useSession } from '../panels/useSession.ts';
+import styles from './Live.module.css';
+import type { PresenterClient } from './presenterClient.ts';
+import { questionOf } from './questionOf.ts';
+
+/** How long the join dialog waits for a first participant before it shows troubleshooting hints. */
+const TROUBLESHOOTING_DELAY_MS = 60_000;
+
+export const PresenterClientContext = createContext<PresenterClient | undefined>(undefined);
+
+function useClient(): PresenterClient {
+  const client = useContext(PresenterClientContext);
+  invariant(client !== undefined, 'a presenter component is rendered outside PresenterProvider');
+  return client;
+}
+
+/** “17 here”. Opens the join dialog. */
+export function ParticipantsBadge() {
+  const { store, takeOver } = useClient();
+  const { participantCount, isConnected, isReplaced } = useStore(store);
+  const [isDialogOpen, setDialogOpen] = useState(() => store.getState().isNewSession);
+  if (isReplaced)
+    return (
+      <Button className={styles.badge} title="Another window leads the workshop now." onClick={takeOver}>
+        Lead from here
+      </Button>
+    );
+  return (
+    <>
+      <Button kind="plain" className={styles.badge} title="Show the QR code" onClick={() => setDialogOpen(true)}>
+        <span className={isConnected ? styles.up : styles.down} aria-hidden="true" />
+        {isConnected ? `${participantCount} here` : 'No connection'}
+      </Button>
+      {isDialogOpen && (
+        <JoinDialog
+          onClose={() => {
+            store.setState({ isNewSession: false });
+            setDialogOpen(false);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function JoinDialog({ onClose }: { readonly onClose: () => void }) {
+  const { store, notes } = useClient();
+  const { participantCount, joinUrls, areActionsAllowed } = useStore(store);
+  const [url, ...otherUrls] = joinUrls;
+  // On a shared host, participants use the presenter's own URL, and hints about this computer's network don't apply.
+  const isLocalServer = !url?.startsWith(location.origin);
+  const [hasWaited, setHasWaited] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setHasWaited(true), TROUBLESHOOTING_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <Dialog title={`Come in with your phone: ${participantCount} here`} size="small" onClose={onClose}>
+      {url === undefined ? (
+        <p>This computer is in no network, so no phone can come in. Join a Wi-Fi, and start the command again.</p>
+      ) : (
+        <>
+          <div className={styles.code}>
+            <QrCode text={url} label={`QR code of ${url}`} />
+          </div>
+          <p className={styles.address}>
+            {/* Wrap only after slashes, so that the workshop's name stays on one line. */}
+            {url.match(/.+?\w\/|.+$/g)?.map((part) => (
+              <Fragment key={part}>
+                {part}
+                <wbr />
+              </Fragment>
+            ))}
+          </p>
+          {otherUrls.length > 0 && <p className={styles.others}>If it doesn’t open: {otherUrls.join(' or ')}</p>}
+          {participantCount === 0 && hasWaited && isLocalServer && <Troubleshooting />}
+        </>
+      )}
+      <Switch
+        label="Everyone may break it"
+        checked={areActionsAllowed}
+        onChange={(isOpen) => notes.execute({ do: 'letAct', isOpen })}
+      />
+      <Button
+        title="Saves a page with all runs, bets and sentences, without names."
+        onClick={() => notes.execute({ do: 'keep' })}
+      >
+        Keep this workshop
+      </Button>
+    </Dialog>
+  );
+}
+
+function Troubleshooting() {
+  return (
+    <section className={styles.nobody} aria-label="Nobody comes in?">
+      <h3>Nobody comes in?</h3>
+      <ul>
+        <li>Are the phones in the same Wi-Fi as this computer? Some leave a Wi-Fi that has no internet.</li>
+        <li>Did this computer ask whether Node may be reached? Allow it, also for public networks.</li>
+        <li>A guest network may keep devices apart. Open a hotspot on a phone, and start the command again.</li>
+      </ul>
+    </section>
+  );
+}
+
+/** A question's answers. The number of bets on each stays hidden until the presenter reveals it. */
+export function Bets({ answers }: { readonly answers: readonly Answer[] }) {
+  const { store, notes } = useClient();
+  const { participantCount, bets, revealedQuestion } = useStore(store);
+  const question = useSession(({ opened }) => questionOf(opened));
+  const total = bets.reduce((sum, count) => sum + count, 0);
+  const isRevealed = revealedQuestion === question;
+  return (
+    <>
+      <ol className={styles.answers}>
+        {answers.map(({ text }, index) => {
+          const count = bets[index] ?? 0;
+          const share = isRevealed && total > 0 ? count / total : 0;
+          return (
+            <li key={text} className={styles.answer} style={{ '--share': `${share * 100}%` } as CSSProperties}>
+              <span className={styles.place}>{index + 1}</span>
+              {text}
+              {isRevealed && <strong className={styles.bets}>{count}</strong>}
+            </li>
+          );
+        })}
+      </ol>
+      <div className={styles.betting}>
+        <p role="status">
+          {total} of {participantCount} have bet
+        </p>
+        {!isRevealed && <Button onClick={() => notes.execute({ do: 'showBets' })}>Show the bets</Button>}
+      </div>
+    </>
+  );
+}
+
+export function RecentActions() {
+  const { areActionsAllowed, recentActions } = useStore(useClient().store);
+  if (!areActionsAllowed && recentActions.length === 0) return null;
+  return (
+    <section className={styles.deeds} aria-label="What people do">
+      {recentActions.length === 0 && <p>Everyone may break it.</p>}
+      {recentActions.map((action, index) => (
+        <p key={recentActions.length - index + action}>{action}</p>
+      ))}
+    </section>
+  );
+}
+
+export function Sentences({ field }: { readonly field: string }) {
+  const { participantCount, sentences, shownSentences } = useStore(useClient().store);
+  const written = sentences[field] ?? [];
+  return (
+    <>
+      <ul className={styles.sentences}>
+        {[...new Set(written)]
+          .filter((text) => shownSentences.includes(text))
+          .map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+      </ul>
+      <p role="status">{`${written.length} of ${participantCount} have written`}</p>
+    </>
+  );
+}

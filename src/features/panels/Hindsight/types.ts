@@ -1,0 +1,8 @@
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { Scenario } from '../../../simulation/scenarios/types.ts';
+
+export type HindsightProps = {
+  readonly isSheet: boolean;
+  /** Opens another run, at a moment; *Back* leads to this one. */
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
+};

@@ -1,0 +1,28 @@
+import { isLeadershipBand } from '../../../scene/charts/timelineBands.ts';
+import { Panel } from '../../../ui/index.ts';
+import { bandsOf, bandWords } from '../bandWords.ts';
+import { Moments } from '../parts/Moments.tsx';
+import { useFrame, useSession } from '../useSession.ts';
+
+/** Who led, and for how long? The latest first. */
+export function Leadership() {
+  const frame = useFrame(250);
+  const world = useSession((state) => state.world);
+  const bands = bandsOf(world, frame).filter(isLeadershipBand);
+  return (
+    <Panel question="Who led, and for how long?" empty={bands.length === 0 && 'Nobody has led yet. Press Play.'}>
+      <Moments
+        moments={bands
+          .map((band, k) => ({
+            key: k,
+            atMicros: band.fromMicros,
+            text: bandWords(world, band, frame.atMicros),
+            level: band.kind === 'leader' ? ('milestone' as const) : ('trouble' as const),
+          }))
+          .reverse()}
+      />
+    </Panel>
+  );
+}
+
+export default Leadership;

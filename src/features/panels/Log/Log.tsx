@@ -1,0 +1,40 @@
+import { useState } from 'react';
+import { Panel, Select } from '../../../ui/index.ts';
+import { Moments, momentOf } from '../parts/Moments.tsx';
+import { useFrame, useTheSession } from '../useSession.ts';
+
+type Level = 'worth' | 'trouble' | 'action' | 'all';
+
+const LEVELS: readonly { readonly value: Level; readonly label: string }[] = [
+  { value: 'worth', label: 'Highlights' },
+  { value: 'trouble', label: 'Problems' },
+  { value: 'action', label: 'Your actions' },
+  { value: 'all', label: 'Everything' },
+];
+
+const ROWS_MOST = 300;
+
+/** What happened? The run in plain sentences, the latest first. */
+export function Log() {
+  const session = useTheSession();
+  const { eventCount } = useFrame(250);
+  const [level, setLevel] = useState<Level>('worth');
+  const { tell, viewMicros } = session.getState();
+  const rows = tell({ last: ROWS_MOST, untilMicros: viewMicros })
+    .filter(({ sentence: { level: of } }) => level === 'all' || of === level || (level === 'worth' && of !== 'detail'))
+    .reverse();
+  return (
+    <Panel
+      question="What happened?"
+      actions={<Select label="Show" hideLabel value={level} options={LEVELS} onChange={setLevel} />}
+      empty={rows.length === 0 && (eventCount === 0 ? 'Nothing yet. Press Play.' : 'Nothing of this kind so far.')}
+    >
+      {/* Read on request: while it plays, every row would be news. */}
+      <div role="log" aria-live="off" aria-label="What happened, latest first">
+        <Moments moments={rows.map(momentOf)} />
+      </div>
+    </Panel>
+  );
+}
+
+export default Log;

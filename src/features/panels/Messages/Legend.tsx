@@ -1,0 +1,60 @@
+import type { ReactNode, Ref } from 'react';
+import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
+import { getMessageColour, SYMBOL_SIZES } from '../../../scene/spaceTime/messageLines.ts';
+import { marksOf } from '../Stage/faces.ts';
+import { Marks } from '../Stage/Marks.tsx';
+import styles from './Messages.module.css';
+
+export type LegendProps = {
+  readonly world: LaneWorld;
+  /** What floats below it, in pixels. */
+  readonly bottom: number;
+  readonly ref: Ref<HTMLDivElement>;
+};
+
+/** What the signs on the lines mean, and the lines without one, and the words beside them. */
+export function Legend({ world, bottom, ref }: LegendProps) {
+  return (
+    <div ref={ref} className={styles.legend} style={{ bottom }}>
+      <ul>
+        {world.legend.map(({ face, says }) => (
+          <li key={says}>
+            {face.isCourtesy ? (
+              <Sign width={22}>
+                <path
+                  d="M-11 6L11 -6"
+                  className={styles.line}
+                  style={{ stroke: getMessageColour(face) }}
+                  strokeDasharray={face.isHollow ? '5 4' : undefined}
+                />
+              </Sign>
+            ) : (
+              <Sign width={SYMBOL_SIZES[face.form].width}>
+                <Marks marks={marksOf(face, 1, false)} />
+              </Sign>
+            )}
+            {says}
+          </li>
+        ))}
+        <li>
+          <Sign width={14}>
+            <path d="M-7 -7L7 7M7 -7L-7 7" className={styles.cross} />
+          </Sign>
+          lost
+        </li>
+        {world.words?.map(({ word, means }) => (
+          <li key={word}>
+            <b>{word}</b>: {means}
+          </li>
+        ))}
+      </ul>
+      <p>Press anything to ask why</p>
+    </div>
+  );
+}
+
+const Sign = ({ width, children }: { readonly width: number; readonly children: ReactNode }) => (
+  <svg viewBox={`${-width / 2} -16 ${width} 32`} aria-hidden="true">
+    {children}
+  </svg>
+);

@@ -1,0 +1,125 @@
+import type { Address, Command, WorldView } from '../../../simulation/kernel/types.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
+import {
+  type Anchor,
+  BoltIcon,
+  ChevronRightIcon,
+  CrossIcon,
+  CrownIcon,
+  HelpIcon,
+  InfoIcon,
+  LinkIcon,
+  Menu,
+  type MenuItem,
+  MinusIcon,
+  PauseProcessIcon,
+  PlusIcon,
+  RestartProcessIcon,
+  SlowIcon,
+  StatesIcon,
+  TrashIcon,
+} from '../../../ui/index.ts';
+import { nodeActions } from './nodeActions.ts';
+
+export type NodeMenuProps = {
+  readonly world: World;
+  readonly view: WorldView;
+  readonly address: Address;
+  /** What people call it: "Worker 2". */
+  readonly name: string;
+  /** The job that it works on, if it has one. */
+  readonly jobId?: number | undefined;
+  readonly anchor: Anchor;
+  readonly onAction: (command: Command) => void;
+  /** Asks which of its links to cut; absent where it has none. */
+  readonly onLinks?: (() => void) | undefined;
+  readonly onWhy: () => void;
+  readonly onInspect: () => void;
+  /** Absent where the stage can't show its statechart. */
+  readonly onShowStates?: (() => void) | undefined;
+  readonly onFollow: (itemId: number) => void;
+  readonly onClose: () => void;
+};
+
+const ICONS: { readonly [verb: string]: React.ReactNode } = {
+  crash: <CrossIcon />,
+  restart: <RestartProcessIcon />,
+  pause: <PauseProcessIcon />,
+  resume: <RestartProcessIcon />,
+  slow: <SlowIcon />,
+  wipeDisk: <TrashIcon />,
+  submit: <PlusIcon />,
+  hangDisk: <PauseProcessIcon />,
+  freeDisk: <RestartProcessIcon />,
+  redrive: <RestartProcessIcon />,
+  outage: <BoltIcon />,
+  recover: <RestartProcessIcon />,
+  skew: <SlowIcon />,
+  elect: <CrownIcon />,
+  transfer: <CrownIcon />,
+  addServer: <PlusIcon />,
+  removeServer: <MinusIcon />,
+};
+
+const DANGEROUS = ['crash', 'wipeDisk', 'outage'];
+
+/** What can be done to a node, beside it and never over it. */
+export function NodeMenu({
+  world,
+  view,
+  address,
+  name,
+  jobId,
+  anchor,
+  onAction,
+  onLinks,
+  onWhy,
+  onInspect,
+  onShowStates,
+  onFollow,
+  onClose,
+}: NodeMenuProps) {
+  const items: (MenuItem | 'line')[] = nodeActions(world, view, address).map((action) => ({
+    id: JSON.stringify(action.command),
+    label: action.label,
+    sentence: action.sentence,
+    icon: ICONS[action.do] ?? <ChevronRightIcon />,
+    danger: DANGEROUS.includes(action.do),
+    onSelect: () => onAction(action.command),
+  }));
+  if (onLinks !== undefined) {
+    items.push({
+      id: 'links',
+      label: 'Cut the link to …',
+      sentence: 'Choose who it can no longer reach.',
+      icon: <CrossIcon />,
+      onSelect: onLinks,
+    });
+  }
+  if (items.length > 0) items.push('line');
+  items.push({
+    id: 'why',
+    label: 'Explain what it does',
+    icon: <HelpIcon />,
+    onSelect: onWhy,
+  });
+  if (jobId !== undefined) {
+    items.push({
+      id: 'follow',
+      label: `Follow job ${jobId}`,
+      sentence: 'Keeps it highlighted until it ends.',
+      icon: <LinkIcon />,
+      onSelect: () => onFollow(jobId),
+    });
+  }
+  if (onShowStates !== undefined) {
+    items.push({ id: 'states', label: 'Show its states', icon: <StatesIcon />, onSelect: onShowStates });
+  }
+  items.push({
+    id: 'inspect',
+    label: 'Inspect what it knows',
+    icon: <InfoIcon />,
+    onSelect: onInspect,
+  });
+  return <Menu label={name} showLabel items={items} anchor={anchor} onClose={onClose} />;
+}

@@ -1,0 +1,229 @@
+import { type KeyboardEvent, useCallback, useState } from 'react';
+import type { Frame } from '../../../playback/types.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { Button, formatDuration, formatTime, Lamp, Panel, Segmented } from '../../../ui/index.ts';
+import type { ReplicatedQueueLedger } from '../../../worlds/replicated-queue/metrics/ledger.ts';
+import {
+  operationsInOrder,
+  type RecentOperations,
+  recentOperations,
+} from '../../../worlds/replicated-queue/metrics/operations.ts';
+import {
+  axisTicks,
+  type ClientLane,
+  operationLanes,
+  type TimeWindow,
+  timeToX,
+  windowAround,
+} from '../../../worlds/replicated-queue/operationBars.ts';
+import { getRaftView } from '../../../worlds/replicated-queue/view.ts';
+import { Legend, LegendItem } from '../parts/Legend.tsx';
+import { useJump } from '../parts/useJump.ts';
+import { useRoom } from '../parts/useRoom.ts';
+import { useFrame, useSession } from '../useSession.ts';
+import { judgedAt } from './judged.ts';
+import { Lane } from './Lane.tsx';
+import styles from './Operations.module.css';
+import { LOOKS, MARKS, operationInWords } from './words.ts';
+
+const QUESTION = 'What did the clients see?';
+
+type Span = '200' | '1000' | '5000';
+
+/** Time span is drawn, in milliseconds of the run. */
+const SPANS: readonly { readonly value: Span; readonly label: string }[] = [
+  { value: '200', label: '200 ms' },
+  { value: '1000', label: '1 s' },
+  { value: '5000', label: '5 s' },
+];
+
+/** So wide before the page has been laid out. */
+const WIDTH_GUESSED_PX = 700;
+
+/** What did the clients see? Each operation from its call to its end, and whether all of them make sense together. */
+export function Operations() {
+  const frame = useFrame();
+  const world = useSession((state) => state.world);
+  const [span, setSpan] = useState<Span>('1000');
+  const [measure, { width, text: remPx }] = useRoom();
+  const [chosen, setChosen] = useState<number>();
+  const [pointed, setPointed] = useState<number>();
+  const choose = useCallback((serial: number) => setChosen(serial), []);
+  const point = useCallback((serial: number | undefined) => setPointed(serial), []);
+
+  const seen = frame.fold<RecentOperations | undefined>(recentOperations.id);
+  const clients = frame.view.addresses().filter((address) => address.startsWith('client-'));
+  const operations = seen === undefined ? [] : operationsInOrder(seen);
+  const viewMicros = frame.atMicros;
+  const plotPx = width || WIDTH_GUESSED_PX;
+  const window = windowAround(viewMicros, msToMicros(Number(span)));
+  const timeoutMicros = msToMicros(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
+  const lanes = operationLanes(operations, clients, { window, widthPx: plotPx, viewMicros, timeoutMicros });
+  const drawn = lanes.flatMap(({ bars }) => bars);
+  const judged = judgedAt(frame);
+  const isChosenDrawn = drawn.some(({ operation }) => operation.serial === chosen);
+  const read = drawn.find(({ operation }) => operation.serial === (pointed ?? chosen));
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const serial = Number((event.target as HTMLElement).dataset.serial ?? Number.NaN);
+    const next = neighbour(lanes, serial, event.key);
+    if (next === undefined) return;
+    event.preventDefault();
+    event.currentTarget.querySelector<HTMLElement>(`[data-serial="${next}"]`)?.focus();
+  };
+
+  return (
+    <Panel
+      question={QUESTION}
+      actions={<Segmented label="Time span" hideLabel value={span} options={SPANS} onChange={setSpan} />}
+      empty={
+        clients.length === 0
+          ? 'There are no clients. Add some with the control “Clients”.'
+          : operations.length === 0 && 'No client has sent a request yet. Press Play.'
+      }
+    >
+      <Verdict frame={frame} judged={judged} />
+      <div ref={measure}>
+        <ol className={styles.lanes} aria-label="One row per client, one bar per operation" onKeyDown={onKeyDown}>
+          {lanes.map((lane) => (
+            <Lane
+              key={lane.client}
+              world={world}
+              lane={lane}
+              viewMicros={viewMicros}
+              notes={notesOf(lane.client, frame)}
+              window={judged.window}
+              chosen={chosen}
+              stop={isChosenDrawn ? chosen : drawn.at(-1)?.operation.serial}
+              remPx={remPx}
+              onChoose={choose}
+              onPoint={point}
+            />
+          ))}
+          <Cursor window={window} plotPx={plotPx} />
+        </ol>
+        <Axis window={window} plotPx={plotPx} />
+      </div>
+      <p className={styles.readout}>
+        {read === undefined
+          ? 'Point at a bar, or move to it with the arrow keys, to read it.'
+          : operationInWords(
+              read.operation,
+              read.look,
+              withDisplayNamesCapitalised(world, read.operation.client),
+              viewMicros,
+            )}
+      </p>
+      <Legend>
+        {LOOKS.map(({ look, words }) => (
+          <LegendItem
+            key={look}
+            mark={
+              <span className={styles.swatch} data-look={look}>
+                {MARKS[look]}
+              </span>
+            }
+          >
+            {words}
+          </LegendItem>
+        ))}
+        <LegendItem mark={<span className={styles.tickMark} />}>sent again</LegendItem>
+        <LegendItem mark={<span className={styles.gapMark} />}>
+          {`no answer for more than ${formatDuration(timeoutMicros)}`}
+        </LegendItem>
+      </Legend>
+    </Panel>
+  );
+}
+
+/** Whether all that the clients saw fits one store that does one thing after another. */
+function Verdict({
+  frame,
+  judged: { lamp, window },
+}: {
+  readonly frame: Frame;
+  readonly judged: ReturnType<typeof judgedAt>;
+}) {
+  const jump = useJump();
+  const later = useSession((state) => state.frontier.promises.find(({ id }) => id === lamp?.id)?.verdict);
+  if (lamp === undefined) return null;
+  const { verdict } = lamp;
+  const breaksLater = verdict.kind !== 'broken' && later?.kind === 'broken' ? later : undefined;
+  return (
+    <div className={styles.verdict}>
+      <Lamp
+        state={verdict.kind}
+        label={lamp.title}
+        detail={
+          verdict.kind === 'kept'
+            ? lamp.sentence
+            : `${verdict.because}${window.size > 0 ? ' These operations are outlined.' : ''}`
+        }
+      />
+      {verdict.kind === 'broken' && verdict.atMicros < frame.atMicros && (
+        <Button size="small" onClick={() => jump(verdict.atMicros)}>
+          {`Go to ${formatTime(verdict.atMicros)}, where it broke`}
+        </Button>
+      )}
+      {breaksLater && (
+        <Button size="small" onClick={() => jump(breaksLater.atMicros)}>
+          {`It breaks later, at ${formatTime(breaksLater.atMicros)}`}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** Its side of the last partition, and for how long it waited in vain, all told. */
+function notesOf(client: Address, frame: Frame): readonly string[] {
+  const notes: string[] = [];
+  const ledger = frame.fold<ReplicatedQueueLedger | undefined>('replicatedQueueLedger');
+  const side = ledger?.stats.sides.get(client)?.side;
+  if (side !== undefined) notes.push(side === 'big' ? 'on the larger side' : 'on the smaller side');
+  const unavailableMs = frame.figures.get(`unavailableMs:${client}`)?.value ?? 0;
+  if (unavailableMs > 0) notes.push(`waited ${formatDuration(Math.round(unavailableMs) * 1000)}`);
+  return notes;
+}
+
+/** The moment that is looked at. */
+function Cursor({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx: number }) {
+  const viewMicros = useSession((state) => state.viewMicros);
+  const x = Math.min(plotPx, Math.max(0, timeToX(viewMicros, window, plotPx)));
+  return <li className={styles.cursor} style={{ left: x }} aria-hidden="true" />;
+}
+
+function Axis({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx: number }) {
+  return (
+    <div className={styles.axis} aria-hidden="true">
+      {axisTicks(window, plotPx).map((at: Micros) => (
+        <span key={at} style={{ left: timeToX(at, window, plotPx) }}>
+          {formatDuration(at)}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+/** Left and right along a client's operations, up and down to the one of another client that is nearest in time. */
+function neighbour(lanes: readonly ClientLane[], serial: number, key: string): number | undefined {
+  const lane = lanes.findIndex(({ bars }) => bars.some(({ operation }) => operation.serial === serial));
+  const bars = lanes[lane]?.bars ?? [];
+  const at = bars.findIndex(({ operation }) => operation.serial === serial);
+  const along: { readonly [key: string]: number } = {
+    ArrowLeft: at - 1,
+    ArrowRight: at + 1,
+    Home: 0,
+    End: bars.length - 1,
+  };
+  if (at < 0) return undefined;
+  const to = along[key];
+  if (to !== undefined) return bars[to]?.operation.serial;
+  const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
+  const x = bars[at]!.x;
+  const others = step === 0 ? [] : [...(lanes[lane + step]?.bars ?? [])];
+  return others.sort((a, b) => Math.abs(a.x - x) - Math.abs(b.x - x))[0]?.operation.serial;
+}
+
+export default Operations;

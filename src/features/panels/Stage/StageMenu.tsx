@@ -1,0 +1,162 @@
+import { useContext } from 'react';
+import type { Command } from '../../../simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart } from '../../../simulation/machines/machineProcess.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { type Anchor, CrossIcon, formatDuration, LinkIcon, Menu, type MenuItem, SlowIcon } from '../../../ui/index.ts';
+import { actHere } from '../actions.ts';
+import { setOpenDrawer } from '../drawerStore.ts';
+import { NodeMenu } from '../NodeMenu/NodeMenu.tsx';
+import { useFrame, useTheSession } from '../useSession.ts';
+import { CanSwitchViewContext } from '../viewSwitching.ts';
+import { askWhy } from '../whyStore.ts';
+import type { Show } from './show.ts';
+import type { WhyQuery } from './usePressing.ts';
+
+export type StageMenuProps = {
+  readonly asked: WhyQuery;
+  readonly show: Show;
+  /** The node itself, beside which its menus stand. */
+  readonly anchorOf: (address: string) => Anchor | undefined;
+  readonly onAsk: (next: WhyQuery) => void;
+  readonly onClose: () => void;
+};
+
+type Of<Kind extends WhyQuery['kind']> = StageMenuProps & { readonly asked: Extract<WhyQuery, { kind: Kind }> };
+
+/** What can be done to a node, to its links, or to a message on its way. */
+export function StageMenu({ asked, ...rest }: StageMenuProps) {
+  switch (asked.kind) {
+    case 'node':
+      return <OfNode key={asked.address} asked={asked} {...rest} />;
+    case 'links':
+      return <OfLinks asked={asked} {...rest} />;
+    case 'link':
+      return <OfLink asked={asked} {...rest} />;
+    case 'message':
+      return <OfMessage key={asked.id} asked={asked} {...rest} />;
+  }
+}
+
+function OfNode({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'node'>) {
+  const session = useTheSession();
+  const { select, setStageView, world } = session.getState();
+  const canSwitchView = useContext(CanSwitchViewContext);
+  const perform = (command: Command) => actHere(session, command);
+  const { view } = useFrame();
+  const node = show.store.getState().nodes.find((one) => one.address === address);
+  const anchor = anchorOf(address);
+  if (anchor === undefined || node === undefined) return null;
+  const machine = getMachineProcess(view.process(address))?.machine;
+  const canShowStates = canSwitchView && machine !== undefined && hasStatechart(machine);
+  const showStates = () => {
+    select({ kind: 'address', id: address });
+    setStageView('states');
+  };
+  return (
+    <NodeMenu
+      world={world}
+      view={view}
+      address={address}
+      name={node.name}
+      jobId={node.jobId}
+      anchor={anchor}
+      onAction={perform}
+      onLinks={show.peersOf(address).length > 0 ? () => onAsk({ kind: 'links', address }) : undefined}
+      onWhy={() => askWhy(session, { kind: 'address', id: address })}
+      onInspect={() => {
+        select({ kind: 'address', id: address });
+        setOpenDrawer({ drawer: 'story', panel: 'inspector' });
+      }}
+      onShowStates={canShowStates ? showStates : undefined}
+      onFollow={(id) => select({ kind: 'item', id })}
+      onClose={onClose}
+    />
+  );
+}
+
+/** With whom it talks; a link that is cut can be restored. */
+function OfLinks({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'links'>) {
+  const session = useTheSession();
+  const { world } = session.getState();
+  const perform = (command: Command) => actHere(session, command);
+  const { view } = useFrame();
+  const cuts = view.rules().filter((rule) => rule.kind === 'cut');
+  const items = show.peersOf(address).map((to): MenuItem => {
+    const name = withDisplayNames(world, to);
+    const cut = cuts.find((one) => [one.from, one.to].includes(address) && [one.from, one.to].includes(to));
+    if (cut === undefined)
+      return {
+        id: to,
+        label: `To ${name} …`,
+        icon: <CrossIcon />,
+        onSelect: () => onAsk({ kind: 'link', address, to }),
+      };
+    const mend = { do: 'mend', from: cut.from, to: cut.to, ...(!cut.bothWays && { bothWays: false }) };
+    return { id: to, label: `Restore the link to ${name}`, icon: <LinkIcon />, onSelect: () => perform(mend) };
+  });
+  const label = `Cut a link of ${withDisplayNames(world, address)}`;
+  return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
+}
+
+function OfLink({ asked: { address, to }, anchorOf, onClose }: Of<'link'>) {
+  const session = useTheSession();
+  const { world } = session.getState();
+  const perform = (command: Command) => actHere(session, command);
+  const [here, there] = [withDisplayNames(world, address), withDisplayNames(world, to)];
+  const oneWay = (from: string, towards: string): MenuItem => ({
+    id: from,
+    label: `Only from ${withDisplayNames(world, from)} to ${withDisplayNames(world, towards)}`,
+    sentence: `${withDisplayNamesCapitalised(world, towards)} can still send.`,
+    icon: <CrossIcon />,
+    onSelect: () => perform({ do: 'cut', from, to: towards, bothWays: false }),
+  });
+  const both: MenuItem = {
+    id: 'both',
+    label: 'Both ways',
+    sentence: 'No message gets through.',
+    icon: <CrossIcon />,
+    onSelect: () => perform({ do: 'cut', from: address, to }),
+  };
+  const items = [both, oneWay(address, to), oneWay(to, address)];
+  const label = `Cut the link from ${here} to ${there}`;
+  return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
+}
+
+/** How long a message can be delayed, in seconds of the viewer's time at the scenario's opening speed. */
+const DELAYS_S = [
+  { seconds: 1, sentence: 'Later messages overtake it.' },
+  { seconds: 10, sentence: 'The receiver may stop waiting for it.' },
+];
+
+function OfMessage({ asked, show, onClose }: Of<'message'>) {
+  const session = useTheSession();
+  const { select, world, opened } = session.getState();
+  const perform = (command: Command) => actHere(session, command);
+  const { view } = useFrame();
+  const flight = view.inFlight().find(({ id }) => id === asked.id);
+  if (flight === undefined) return null;
+  const { id: message, from, to } = flight;
+  const items: (MenuItem | 'line')[] = [
+    {
+      id: 'drop',
+      label: 'Drop this message',
+      sentence: 'It never arrives.',
+      icon: <CrossIcon />,
+      danger: true,
+      onSelect: () => perform({ do: 'drop', message }),
+    },
+    ...DELAYS_S.map(({ seconds, sentence }): MenuItem => {
+      const byMs = Math.round(seconds * opened.speed * 1_000);
+      const label = `Delay it by ${formatDuration(byMs * 1_000)}`;
+      const onSelect = () => perform({ do: 'delay', message, byMs });
+      return { id: `delay${seconds}`, label, sentence, icon: <SlowIcon />, onSelect };
+    }),
+  ];
+  const { jobId } = asked;
+  if (jobId !== undefined) {
+    const onSelect = () => select({ kind: 'item', id: jobId });
+    items.push('line', { id: 'follow', label: `Follow job ${jobId}`, icon: <LinkIcon />, onSelect });
+  }
+  const label = `${withDisplayNamesCapitalised(world, from)} to ${withDisplayNames(world, to)}: ${show.read(flight)}`;
+  return <Menu label={label} showLabel items={items} anchor={asked.at} onClose={onClose} />;
+}

@@ -1,0 +1,127 @@
+import { type CSSProperties, type Ref, useState } from 'react';
+import { type ChartArrow, getArrowId, OFF } from '../../../simulation/machines/statechart.ts';
+import { cx, formatCounted } from '../../../ui/index.ts';
+import { CHARACTER_WIDTH, formatCauses } from './arrowLabel.ts';
+import { getArrowPaths } from './arrowPath.ts';
+import styles from './Chart.module.css';
+import type { ChartModel } from './chartModel.ts';
+import { type Box, getNameWidth, type Layout } from './layout.ts';
+import { getStateId } from './processState.ts';
+import { Tokens } from './Tokens.tsx';
+
+type ChartProps = {
+  readonly model: ChartModel;
+  readonly layout: Layout;
+  readonly scale: number;
+  readonly selectedArrowId: string | undefined;
+  readonly selectedArrowRef: Ref<HTMLButtonElement>;
+  readonly onArrowClick: (arrow: ChartArrow) => void;
+};
+
+const toStyle = ({ x, y, width, height }: Box): CSSProperties => ({ left: x, top: y, width, height });
+
+function describeCount(count: number, isCurrent: boolean): string {
+  if (!isCurrent) return 'Still counting';
+  return count === 0 ? 'Not taken yet' : `Taken ${formatCounted(count, 'time')}`;
+}
+
+/** The states, the arrows with their causes and counts, and the processes as tokens. */
+export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef, onArrowClick }: ChartProps) {
+  const { chart, log, isCurrent, focused, lastStep } = model;
+  const { direction, width, height } = layout;
+  const [openedAtEntry] = useState(model.entryCount);
+
+  const arrows = chart.arrows.map((arrow) => {
+    const route = layout.routes.get(arrow.id)!;
+    const taken = log.countCauses(arrow.id);
+    const count = taken.reduce((sum, { count }) => sum + count, 0);
+    // While the replay is behind, the count is a lower bound.
+    const badge = count === 0 ? '' : `${count}${isCurrent ? '×' : '+'}`;
+    // Once it has been taken, an arrow names only the causes that occurred.
+    const causes = count > 0 ? taken.map(({ cause }) => cause) : arrow.causes;
+    const isBadgeBelow = route.points.length === 2 && direction === 'row';
+    const text = formatCauses(causes, route.label, direction, isBadgeBelow ? '' : badge);
+    const className = cx(
+      count === 0 && isCurrent && styles.untaken,
+      lastStep?.transitions.some((transition) => getArrowId(transition) === arrow.id) && styles.last,
+      arrow.id === selectedArrowId && styles.selected,
+    );
+    return { arrow, route, count, badge, causes, isBadgeBelow, text, className };
+  });
+  const getInnerLabel = (stateId: string) =>
+    arrows.find(({ arrow, route }) => arrow.from === stateId && route.label.isInState);
+  const textWidths = new Map(
+    chart.states.map(({ id, label }) => {
+      const loop = getInnerLabel(id);
+      const loopWidth = loop === undefined ? 0 : `${loop.text} ${loop.badge}`.length * CHARACTER_WIDTH.column + 12;
+      return [id, Math.max(getNameWidth(label, direction), loopWidth)];
+    }),
+  );
+
+  return (
+    <div className={styles.frame} style={{ width: width * scale, height: height * scale }}>
+      <div className={cx(styles.chart, styles[direction])} style={{ width, height, scale }}>
+        {layout.parents.map(({ label, labelX, ...box }) => (
+          <div key={label} className={styles.parent} style={toStyle(box)} aria-hidden="true">
+            <span className={styles.parentName} style={{ left: labelX }}>
+              {label}
+            </span>
+          </div>
+        ))}
+        <svg width={width} height={height} aria-hidden="true">
+          {arrows.map(({ arrow, route, className }) => {
+            const { line, head } = getArrowPaths(route.points);
+            const latestId = log.findLast(arrow.id)?.entry.id ?? 0;
+            return (
+              <g key={arrow.id} className={cx(styles.arrow, className)}>
+                {/* A new key restarts the animation. */}
+                {latestId > openedAtEntry && <path key={latestId} d={line} className={styles.flash} />}
+                <path d={line} className={styles.line} />
+                <path d={head} className={styles.head} />
+                {/* biome-ignore lint/a11y/noStaticElementInteractions: a shortcut for pointers; the label is the button. */}
+                <path d={line} className={styles.hitArea} onClick={() => onArrowClick(arrow)} />
+              </g>
+            );
+          })}
+        </svg>
+        {chart.states.map(({ id, label, description, isTransient }) => (
+          <fieldset
+            key={id}
+            aria-label={model.getStateName(id)}
+            title={description}
+            className={cx(
+              styles.state,
+              id === OFF && styles.off,
+              isTransient && styles.transient,
+              getInnerLabel(id) && styles.looped,
+              id === getStateId(focused) && styles.current,
+            )}
+            style={toStyle(layout.states.get(id)!)}
+          >
+            <span>{label}</span>
+            {isTransient && <small>takes no time</small>}
+          </fieldset>
+        ))}
+        {arrows.map(({ arrow, route: { label }, count, badge, causes, isBadgeBelow, text, className }) => (
+          <button
+            key={arrow.id}
+            ref={arrow.id === selectedArrowId ? selectedArrowRef : undefined}
+            type="button"
+            aria-pressed={arrow.id === selectedArrowId}
+            aria-label={`${model.getArrowName(arrow)}: ${causes.join(' or ')}. ${describeCount(count, isCurrent)}`}
+            className={cx(styles.label, styles[label.anchor], label.isVertical && styles.vertical, className)}
+            style={{ left: label.at[0], top: label.at[1], maxInlineSize: label.maxLength }}
+            onClick={() => onArrowClick(arrow)}
+          >
+            <span className={styles.text}>
+              <span className={cx(direction === 'row' && !isBadgeBelow && styles.backdrop)}>
+                {text} {count > 0 && <b className={cx(isBadgeBelow && styles.badgeBelow)}>{badge}</b>}
+              </span>
+            </span>
+          </button>
+        ))}
+        <Tokens model={model} layout={layout} textWidths={textWidths} />
+      </div>
+    </div>
+  );
+}

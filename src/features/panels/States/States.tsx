@@ -1,0 +1,117 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Viewport } from '../../../scene/scene.ts';
+import type { ChartArrow } from '../../../simulation/machines/statechart.ts';
+import { cx } from '../../../ui/index.ts';
+import type { MessagesProps } from '../Messages/Messages.tsx';
+import { useJump } from '../parts/useJump.ts';
+import { useRoom } from '../Stage/useRoom.ts';
+import { ArrowStepper } from './ArrowStepper.tsx';
+import { Chart } from './Chart.tsx';
+import { type ChartKind, useChartKinds, useChartModel } from './chartModel.ts';
+import { Details } from './Details.tsx';
+import { fitChart } from './fitChart.ts';
+import styles from './States.module.css';
+import type { Step } from './transitionLog.ts';
+
+export type StatesProps = MessagesProps & {
+  /** False where the user may not move the playhead: clicking an arrow then only shows its causes. */
+  readonly canSeek?: boolean;
+};
+
+/** The state machine of one kind of process, with all processes of that kind as tokens. */
+export default function States({ insets, onShow, canSeek = true }: StatesProps) {
+  const section = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
+  const room = useRoom(section, ruler, insets);
+  const { kinds, shown } = useChartKinds();
+  // The chart leaves no free place for the question's card.
+  useEffect(() => onShow?.({ quietPlace: () => undefined }), [onShow]);
+  return (
+    <section
+      ref={section}
+      aria-label="States"
+      className={styles.states}
+      style={{ paddingBlock: `${insets.top}px ${insets.bottom}px` }}
+    >
+      <i ref={ruler} className={styles.ruler} />
+      {shown === undefined && <p className={styles.empty}>No process in this run changes its state.</p>}
+      {room && shown && <KindView shown={shown} kinds={kinds} room={room} canSeek={canSeek} />}
+    </section>
+  );
+}
+
+type KindViewProps = {
+  readonly shown: ChartKind;
+  readonly kinds: readonly ChartKind[];
+  readonly room: Viewport;
+  readonly canSeek: boolean;
+};
+
+function KindView({ shown, kinds, room, canSeek }: KindViewProps) {
+  const model = useChartModel(shown);
+  const { chart, log } = model;
+  const processCount = model.processes.length;
+  const { layout, scale, details } = useMemo(() => {
+    const { size, insets, unit } = room;
+    return fitChart(
+      chart,
+      { width: size.width / unit, height: (size.height - insets.top - insets.bottom) / unit },
+      processCount,
+    );
+  }, [chart, room, processCount]);
+
+  const [selection, setSelection] = useState<{
+    readonly kind: string;
+    readonly arrowId: string;
+    readonly step: Step | undefined;
+  }>();
+  const arrow = chart.arrows.find(({ id }) => selection?.kind === shown.kind && id === selection.arrowId);
+  const arrowButton = useRef<HTMLButtonElement>(null);
+  const jump = useJump();
+  const selectArrow = (arrowId: string, step: Step | undefined) => {
+    setSelection({ kind: shown.kind, arrowId, step });
+    if (!canSeek || step === undefined) return;
+    jump(step.entry.atMicros);
+    model.select(step.entry.address);
+  };
+  const closeArrow = () => {
+    arrowButton.current?.focus({ preventScroll: true });
+    setSelection(undefined);
+  };
+  const toggleArrow = ({ id }: ChartArrow) =>
+    id === arrow?.id
+      ? setSelection(undefined)
+      : selectArrow(id, model.isCurrent ? (log.findLast(id) ?? log.findNext(id)) : undefined);
+
+  return (
+    <div className={cx(styles.content, details === 'beside' && styles.sideBySide)}>
+      <div className={styles.scroller}>
+        <Chart
+          key={shown.kind}
+          model={model}
+          layout={layout}
+          scale={scale * room.unit}
+          selectedArrowId={arrow?.id}
+          selectedArrowRef={arrowButton}
+          onArrowClick={toggleArrow}
+        />
+      </div>
+      <Details
+        model={model}
+        kinds={kinds}
+        placement={details}
+        stepper={
+          arrow && (
+            <ArrowStepper
+              model={model}
+              arrow={arrow}
+              step={selection?.step}
+              onJump={canSeek ? (step) => selectArrow(arrow.id, step) : undefined}
+              onClose={closeArrow}
+            />
+          )
+        }
+      />
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+import { useMemo } from 'react';
+import { capitalise } from '../../../narration/wording.ts';
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import type { Address, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
+import { getMachineProcess, hasStatechart, type MachineProcess } from '../../../simulation/machines/machineProcess.ts';
+import {
+  type ChartArrow,
+  type ChartState,
+  createStatechart,
+  listStates,
+  OFF,
+} from '../../../simulation/machines/statechart.ts';
+import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
+import { useFrame, useSession, useTheSession } from '../useSession.ts';
+import { getInitials, getStateId, isCutOff } from './processState.ts';
+import { useTransitionLog } from './useTransitionLog.ts';
+
+const REFRESH_INTERVAL_MS = 100;
+
+/** A kind of process that has a chart and is in the run at this moment. */
+export type ChartKind = {
+  readonly kind: string;
+  readonly label: string;
+  readonly isMain: boolean;
+  readonly machine: MachineProcess<unknown>['machine'];
+  readonly processes: readonly ProcessView[];
+};
+
+function listChartKinds({ cast }: World, view: WorldView): readonly ChartKind[] {
+  return cast.flatMap(({ kind, label, isMain = false }) => {
+    const processes = getProcesses(view, kind);
+    const machine = getMachineProcess(processes[0])?.machine;
+    return machine && hasStatechart(machine) ? [{ kind, label, isMain, machine, processes }] : [];
+  });
+}
+
+/** The kind of the selected process; else the world's main kind. */
+export function useChartKinds(): { readonly kinds: readonly ChartKind[]; readonly shown: ChartKind | undefined } {
+  const world = useSession((state) => state.world);
+  const selected = useSelectedAddress();
+  const kinds = listChartKinds(world, useFrame(REFRESH_INTERVAL_MS).view);
+  const selectedKind = selected === undefined ? undefined : parseAddress(selected).kind;
+  return {
+    kinds,
+    shown: kinds.find(({ kind }) => kind === selectedKind) ?? kinds.find(({ isMain }) => isMain) ?? kinds[0],
+  };
+}
+
+const useSelectedAddress = () =>
+  useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
+
+/** The process that is furthest along the chart. While nobody leads, that is the most advanced candidate. */
+function findFurthest(processes: readonly ProcessView[], states: readonly ChartState[]): ProcessView {
+  const getRank = (process: ProcessView) => states.findIndex(({ id }) => id === getStateId(process));
+  return processes.reduce((furthest, process) => (getRank(process) > getRank(furthest) ? process : furthest));
+}
+
+export type ChartModel = ReturnType<typeof useChartModel>;
+
+/** Everything that the chart and its details show of one kind of process at this moment. */
+export function useChartModel({ kind, label, isMain, machine, processes }: ChartKind) {
+  const session = useTheSession();
+  const world = useSession((state) => state.world);
+  const nowMicros = useSession((state) => state.viewMicros);
+  const selected = useSelectedAddress();
+  const { view, entryCount } = useFrame(REFRESH_INTERVAL_MS);
+  const { parameters } = view;
+  const { log, isCurrent } = useTransitionLog(kind);
+
+  const states = useMemo(() => listStates(machine), [machine]);
+  const takenIds = log.getTakenIds().join(' ');
+  const chart = useMemo(
+    () => createStatechart(machine, parameters, takenIds.split(' ')),
+    [machine, parameters, takenIds],
+  );
+
+  const hasLeader = isMain && world.roles.some(({ name }) => name === 'leader');
+  const find = (address: Address | undefined) => processes.find((process) => process.address === address);
+  const focused =
+    find(selected) ??
+    (hasLeader
+      ? (find(world.kernel.resolveRole('leader', view, () => 0)) ?? findFurthest(processes, states))
+      : processes[0]!);
+  const getState = (id: string) => states.find((state) => state.id === id)!;
+
+  return {
+    world,
+    kind,
+    chart,
+    processes,
+    nowMicros,
+    entryCount,
+    log,
+    isCurrent,
+    /** The process that the user has selected, if any. */
+    selected,
+    /** The process whose details are shown: the selected one, or else a default. */
+    focused,
+    lastStep: isCurrent && getStateId(focused) !== OFF ? log.getLastStepOf(focused.address) : undefined,
+    getState,
+    getStateName: (id: string) => capitalise(getState(id).label),
+    getArrowName: ({ from, to }: ChartArrow) =>
+      from === to
+        ? `${capitalise(getState(from).label)} again`
+        : `${capitalise(getState(from).label)} to ${getState(to).label}`,
+    getName: (address: Address) => withDisplayNamesCapitalised(world, address),
+    getInitials: (address: Address) => getInitials(address, label),
+    isCutOff: (address: Address) => isCutOff(address, view.rules()),
+    describeState: (process: ProcessView) =>
+      [
+        getState(getStateId(process)).label,
+        ...(process.status === 'paused' ? ['paused'] : []),
+        ...(isCutOff(process.address, view.rules()) ? ['cut off'] : []),
+      ].join(', '),
+    select: (address: Address | undefined) =>
+      session.getState().select(address === undefined ? undefined : { kind: 'address', id: address }),
+  };
+}

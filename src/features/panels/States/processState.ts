@@ -1,0 +1,29 @@
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address, ProcessView, Rule, RunningTimer } from '../../../simulation/kernel/types.ts';
+import { getTimerEventType } from '../../../simulation/machines/machineEvent.ts';
+import { OFF, type Statechart } from '../../../simulation/machines/statechart.ts';
+
+/** The id of the chart's state in which a process stands. */
+export const getStateId = ({ status, state }: ProcessView): string =>
+  status === 'crashed' || state === '' ? OFF : state;
+
+/** Whether a partition keeps a process from the largest side of the network. */
+export function isCutOff(address: Address, rules: readonly Rule[]): boolean {
+  return rules.some((rule) => {
+    if (rule.kind !== 'partition') return false;
+    const [, ...smallerSides] = rule.sides.toReversed().sort((a, b) => b.length - a.length);
+    return smallerSides.some((side) => side.includes(address));
+  });
+}
+
+/** The first of a process's timers that can take it along one of the chart's arrows. */
+export function findNextTimer({ arrows }: Statechart, process: ProcessView): RunningTimer | undefined {
+  const events = arrows.filter(({ from }) => from === getStateId(process)).flatMap((arrow) => arrow.events);
+  return process.timers
+    .filter(({ name }) => events.includes(getTimerEventType(name)))
+    .sort((a, b) => a.dueMicros - b.dueMicros)[0];
+}
+
+/** "S4" for server 4; "Q" for the only queue. `kindLabel` is what users call its kind. */
+export const getInitials = (address: Address, kindLabel: string): string =>
+  `${kindLabel.charAt(0).toUpperCase()}${parseAddress(address).number ?? ''}`;

@@ -1,0 +1,98 @@
+import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
+import { formatDuration, formatTime } from '../../../ui/index.ts';
+import { SMALL_STEP_MICROS } from '../playing.ts';
+import { scrubbing } from '../scrubbing.ts';
+import { useSession, useTheSession } from '../useSession.ts';
+import { useHasVisibleRange } from '../visibleRangeStore.ts';
+import { Bands } from './Bands.tsx';
+import { Marks } from './Marks.tsx';
+import styles from './Transport.module.css';
+import { WindowFrame } from './WindowFrame.tsx';
+
+/**
+ * The whole run as the bar that one drags: how far it has come, who led and what was wrong when, where one looks, and what was
+ * done and broken when. What comes later lies within the bar, so that nothing moves.
+ */
+export function Timeline() {
+  const session = useTheSession();
+  const viewMicros = useSession((state) => state.viewMicros);
+  const frontierMicros = useSession((state) => state.frontierMicros);
+  const untilMicros = useSession((state) => state.untilMicros);
+  const goingTo = useSession((state) => state.goingMicros);
+  const hasMarks = useSession(
+    ({ marks, scenario, frontier }) =>
+      marks.length > 0 ||
+      scenario.stops !== undefined ||
+      scenario.compare !== undefined ||
+      frontier.promises.some(({ verdict }) => verdict.kind === 'broken'),
+  );
+  const hasWindow = useHasVisibleRange();
+  const wanted = useRef<{ micros: number } | undefined>(undefined);
+
+  /** One look per picture: the latest wish counts, those before it are dropped. */
+  const look = (micros: number) => {
+    if (wanted.current !== undefined) {
+      wanted.current.micros = micros;
+      return;
+    }
+    wanted.current = { micros };
+    requestAnimationFrame(() => {
+      const wish = wanted.current;
+      wanted.current = undefined;
+      if (wish !== undefined) session.getState().seek(wish.micros);
+    });
+  };
+
+  const onChange = (event: ChangeEvent<HTMLInputElement>) => {
+    if (session.getState().playing) session.getState().pause();
+    look(Number(event.target.value));
+  };
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const state = session.getState();
+    const to = {
+      ArrowRight: state.viewMicros + SMALL_STEP_MICROS,
+      ArrowUp: state.viewMicros + SMALL_STEP_MICROS,
+      ArrowLeft: state.viewMicros - SMALL_STEP_MICROS,
+      ArrowDown: state.viewMicros - SMALL_STEP_MICROS,
+      PageUp: state.viewMicros + 10 * SMALL_STEP_MICROS,
+      PageDown: state.viewMicros - 10 * SMALL_STEP_MICROS,
+      Home: 0,
+      End: state.frontierMicros,
+    }[event.key];
+    if (to === undefined) return;
+    event.preventDefault();
+    if (state.playing) state.pause();
+    state.seek(to);
+  };
+
+  const share = (micros: number) => `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`;
+  return (
+    <div className={styles.timeline} data-timeline="">
+      <div className={styles.lived} aria-hidden="true" style={{ width: share(frontierMicros) }} />
+      <Bands />
+      {goingTo !== undefined && (
+        <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: share(goingTo) }} />
+      )}
+      <div className={styles.head} aria-hidden="true" style={{ insetInlineStart: share(viewMicros) }} />
+      <input
+        className={styles.range}
+        type="range"
+        aria-label="Moment of the run"
+        aria-busy={goingTo !== undefined}
+        aria-valuetext={`${formatTime(viewMicros)} of ${formatDuration(untilMicros)}`}
+        min={0}
+        max={untilMicros}
+        step="any"
+        value={viewMicros}
+        onChange={onChange}
+        onKeyDown={onKeyDown}
+        onPointerDown={() => scrubbing.start()}
+        onPointerUp={() => scrubbing.end()}
+        onPointerCancel={() => scrubbing.end()}
+      />
+      {hasWindow && <WindowFrame />}
+      {hasMarks && <Marks />}
+    </div>
+  );
+}

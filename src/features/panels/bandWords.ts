@@ -1,0 +1,18 @@
+import type { Frame } from '../../playback/types.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Band } from '../../simulation/metrics/metric.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
+import { formatDuration } from '../../ui/index.ts';
+
+/** What the world tells of the run in stretches of time, up to this moment. */
+export function bandsOf(world: World, frame: Frame): readonly Band[] {
+  return world.measures.flatMap((measure) => measure.bands?.(frame.fold(measure.id)) ?? []);
+}
+
+/** "Nobody leads for 305 ms: server 1 crashed." */
+export function bandWords(world: World, { fromMicros, toMicros, words, because }: Band, nowMicros: Micros): string {
+  const time = ` for ${formatDuration((toMicros ?? nowMicros) - fromMicros)}${toMicros === undefined ? ' so far' : ''}`;
+  const reason = because === undefined ? '' : `: ${withDisplayNames(world, because)}`;
+  return `${withDisplayNamesCapitalised(world, words)}${toMicros === fromMicros ? '' : time}${reason}.`;
+}

@@ -1,0 +1,9 @@
+import { formatTime } from '../../format/format.ts';
+
+/** As exact as one can follow: to the millisecond in slow motion, else to the tenth of a second. */
+export function clockWords(micros: number, speed: number): string {
+  const digits = speed < 1 ? 3 : 1;
+  if (micros >= 60_000_000) return formatTime(micros).slice(0, digits - 3 || undefined);
+  const unit = 10 ** (6 - digits);
+  return `${((Math.floor(micros / unit) * unit) / 1_000_000).toFixed(digits)} s`;
+}

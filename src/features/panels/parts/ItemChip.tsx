@@ -1,0 +1,41 @@
+import type { CSSProperties } from 'react';
+import { getItemHue } from '../../../scene/parts/hue.ts';
+import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { useSession, useTheSession } from '../useSession.ts';
+import styles from './shared.module.css';
+
+/** A job as on the stage: its number and its hue. A press selects it everywhere, another one deselects it. */
+export function ItemChip({ id, poison }: { readonly id: number; readonly poison?: boolean }) {
+  const session = useTheSession();
+  const isSelected = useSession((state) => state.selection?.kind === 'item' && state.selection.id === id);
+  return (
+    <button
+      type="button"
+      className={styles.chip}
+      style={{ '--hue': getItemHue(id) } as CSSProperties}
+      aria-pressed={isSelected}
+      aria-label={`Job ${id}${poison ? ', poison' : ''}`}
+      onClick={() => session.getState().select(isSelected ? undefined : { kind: 'item', id })}
+    >
+      {id}
+      {poison && <span aria-hidden="true">☠</span>}
+    </button>
+  );
+}
+
+/** Someone on the stage, by name; pressed, it is selected everywhere. */
+export function AddressChip({ address }: { readonly address: string }) {
+  const session = useTheSession();
+  const world = useSession((state) => state.world);
+  const isSelected = useSession((state) => state.selection?.kind === 'address' && state.selection.id === address);
+  return (
+    <button
+      type="button"
+      className={styles.address}
+      aria-pressed={isSelected}
+      onClick={() => session.getState().select(isSelected ? undefined : { kind: 'address', id: address })}
+    >
+      {withDisplayNamesCapitalised(world, address)}
+    </button>
+  );
+}

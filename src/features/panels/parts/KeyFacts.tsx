@@ -1,0 +1,33 @@
+import type { ProcessView } from '../../../simulation/kernel/types.ts';
+import { type KeyFacts as Facts, getMachineProcess } from '../../../simulation/machines/machineProcess.ts';
+import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
+import { cx, formatNumber } from '../../../ui/index.ts';
+import { useSession } from '../useSession.ts';
+import styles from './KeyFacts.module.css';
+
+function formatFact(world: World, value: Facts[string]): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (typeof value === 'number') return formatNumber(value);
+  if (value === undefined) return '–';
+  // "server-4" becomes "S4", as on the stage.
+  const [, initial, number] = /^([a-z])[a-z]*-(\d+)$/.exec(value) ?? [];
+  return initial === undefined ? withDisplayNames(world, value) : `${initial.toUpperCase()}${number}`;
+}
+
+/** The few values of a process that its machine names as the most important. A crashed process has none. */
+export function KeyFacts({ process, className }: { readonly process: ProcessView; readonly className?: string }) {
+  const world = useSession((state) => state.world);
+  const machine = getMachineProcess(process);
+  if (machine === undefined || process.data === undefined) return null;
+  return (
+    <dl className={cx(styles.facts, className)}>
+      {Object.entries(machine.keyFacts(process.data)).map(([label, value]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{formatFact(world, value)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,52 @@
+import type { ComponentType } from 'react';
+import type { World } from '../../simulation/scenarios/types.ts';
+import { lazyComponent } from '../../ui/index.ts';
+
+export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs';
+
+/** A panel as rooms offer it: its name, the drawer in which it stands, and the component. */
+export type PanelEntry = {
+  readonly id: string;
+  readonly label: string;
+  readonly drawer: DrawerId;
+  readonly Panel: ComponentType;
+};
+
+function panel(
+  drawer: DrawerId,
+  id: string,
+  label: string,
+  load: () => Promise<{ readonly default: ComponentType }>,
+): PanelEntry {
+  return { id, label, drawer, Panel: lazyComponent(`the panel “${label}”`, load) };
+}
+
+/** Panels that only some worlds have; they say so (`World.panels`). */
+const ofWorlds: readonly PanelEntry[] = [
+  panel('charts', 'leadership', 'Leaders', () => import('./Leadership/Leadership.tsx')),
+  panel('charts', 'log-grid', 'Servers’ logs', () => import('./LogGrid/LogGrid.tsx')),
+  panel('charts', 'operations', 'Operations', () => import('./Operations/Operations.tsx')),
+];
+
+/** Panels that ask any world. */
+const ofAll: readonly PanelEntry[] = [
+  panel('what-if', 'controls', 'Controls', () => import('./Controls/Controls.tsx')),
+  panel('what-if', 'actions', 'Actions', () => import('./Actions/Actions.tsx')),
+  panel('promises', 'promises', 'Promises', () => import('./Promises/Promises.tsx')),
+  panel('story', 'inspector', 'Inspector', () => import('./Inspector/Inspector.tsx')),
+  panel('story', 'log', 'Log', () => import('./Log/Log.tsx')),
+  panel('charts', 'charts', 'Charts', () => import('./Charts/Charts.tsx')),
+  panel('jobs', 'jobs', 'Jobs', () => import('./Jobs/Jobs.tsx')),
+];
+
+/** By the id by which worlds, scenarios and links name them. All load on their own, when a drawer opens. */
+export const panels: readonly PanelEntry[] = [...ofWorlds, ...ofAll];
+
+export function panelOf(id: string): PanelEntry | undefined {
+  return panels.find((one) => one.id === id);
+}
+
+/** The panels that a world offers, its own first. */
+export function panelsOf(world: World): readonly PanelEntry[] {
+  return [...ofWorlds.filter(({ id }) => world.panels.includes(id)), ...ofAll];
+}

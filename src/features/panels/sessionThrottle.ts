@@ -1,0 +1,91 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
+import { afterPaint } from '../../ui/afterPaint.ts';
+
+/** While the run plays, values that only follow the clock are redrawn at most this often (wall time). */
+export const MIN_THROTTLE_MS = 100;
+const MAX_THROTTLE_MS = 400;
+
+/**
+ * On a slow machine the interval grows, so that React takes at most this share of the time. Layout and paint take more than
+ * as much again.
+ */
+const MAX_RENDER_SHARE = 1 / 24;
+
+/** State that changes through a user action or the end of the run. It is never throttled. */
+const UNTHROTTLED_KEYS = [
+  ...(['world', 'opened', 'scenario', 'marks', 'untilMicros', 'playing', 'speed'] as const),
+  ...(['ghost', 'runA', 'selection', 'stageView', 'notice', 'edited'] as const),
+] as const satisfies readonly (keyof SessionState)[];
+
+/** Whether the moment in view is changing: the run is playing or seeking. */
+export const isMoving = ({ playing, goingMicros }: SessionState): boolean => playing || goingMicros !== undefined;
+
+let isDeferring = false;
+
+/**
+ * Runs an action whose result shows on the stage, and updates the panels only after the next paint. Not for controlled inputs,
+ * which React would reset to their old value until then, nor for opening another run.
+ */
+export function deferPanelUpdates(action: () => void): void {
+  isDeferring = true;
+  try {
+    action();
+  } finally {
+    isDeferring = false;
+  }
+}
+
+/** A store that follows the session for as long as the session lives: user actions at once, the passing of time throttled. */
+function createThrottledStore(session: Session): StoreApi<SessionState> {
+  const store = createStore<SessionState>(() => session.getState());
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let cancelAfterPaint: (() => void) | undefined;
+  let intervalMs = MIN_THROTTLE_MS;
+
+  function cancelPending(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    cancelAfterPaint?.();
+    cancelAfterPaint = undefined;
+  }
+
+  function flush(): void {
+    cancelPending();
+    store.setState(session.getState(), true);
+  }
+
+  function flushAndMeasure(): void {
+    const startMs = performance.now();
+    flush();
+    // React renders in a microtask that is already queued, so this one runs after the render.
+    queueMicrotask(() => {
+      const renderMs = performance.now() - startMs;
+      intervalMs = Math.min(MAX_THROTTLE_MS, Math.max(MIN_THROTTLE_MS, renderMs / MAX_RENDER_SHARE));
+    });
+  }
+
+  session.subscribe((state, previous) => {
+    const isOnlyTime =
+      isMoving(state) && isMoving(previous) && UNTHROTTLED_KEYS.every((key) => state[key] === previous[key]);
+    if (isOnlyTime) timer ??= setTimeout(flushAndMeasure, intervalMs);
+    else if (isDeferring) {
+      cancelPending();
+      cancelAfterPaint = afterPaint(flush);
+    } else flush();
+  });
+  return store;
+}
+
+const throttledStores = new WeakMap<Session, StoreApi<SessionState>>();
+
+/** Like `session.subscribe`, but throttled while only time passes. All subscribers of a session are notified together. */
+export function subscribeThrottled(session: Session, listener: () => void): () => void {
+  let store = throttledStores.get(session);
+  if (store === undefined) {
+    store = createThrottledStore(session);
+    throttledStores.set(session, store);
+  }
+  return store.subscribe(listener);
+}

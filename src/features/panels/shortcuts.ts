@@ -1,0 +1,128 @@
+import type { HelpSection } from '../../ui/index.ts';
+
+/** What a key can do in the playground. */
+export type ShortcutId =
+  | 'tap'
+  | 'playPause'
+  | 'mainAction'
+  | 'stepForward'
+  | 'stepBack'
+  | 'nextMoment'
+  | 'momentBefore'
+  | 'aLittleForward'
+  | 'aLittleBack'
+  | 'restart'
+  | 'live'
+  | 'why'
+  | 'undo'
+  | 'redo'
+  | 'slower'
+  | 'faster'
+  | 'nextView'
+  | 'drawer'
+  | 'fullscreen'
+  | 'qr'
+  | 'share';
+
+/** One row of the action table. Keys are named by their place (`event.code`), so that they hold on every keyboard layout. */
+export type Shortcut = {
+  readonly id: ShortcutId;
+  readonly codes: readonly string[];
+  readonly shift?: true;
+  /** Only together with Alt; works also where single letters are switched off. */
+  readonly alt?: true;
+  /** Only together with Ctrl, or with Command on a Mac. */
+  readonly ctrl?: true;
+  readonly keys: readonly string[];
+  readonly what: string;
+};
+
+const DIGITS = ['Digit', 'Numpad'].flatMap((row) => [1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `${row}${digit}`));
+
+/** The action table, in the order of the page. The handler and the sheet that `?` opens are made from it. */
+export const shortcuts: readonly Shortcut[] = [
+  {
+    id: 'tap',
+    codes: DIGITS,
+    keys: ['1', '…', '8'],
+    what: 'Bet on this answer, or, as the dispatcher, give this worker the next job',
+  },
+  { id: 'playPause', codes: ['Space'], keys: ['Space'], what: 'Play or pause' },
+  { id: 'mainAction', codes: ['KeyK'], keys: ['K'], what: 'Kill the leader, or a worker if there is no leader' },
+  { id: 'playPause', codes: ['KeyK'], alt: true, keys: ['Alt', 'K'], what: 'Play or pause, even while you type' },
+  { id: 'stepForward', codes: ['ArrowRight'], keys: ['→'], what: 'Next event' },
+  { id: 'stepBack', codes: ['ArrowLeft'], keys: ['←'], what: 'Previous event' },
+  { id: 'aLittleForward', codes: ['ArrowRight'], shift: true, keys: ['Shift', '→'], what: '100 ms forward' },
+  { id: 'aLittleBack', codes: ['ArrowLeft'], shift: true, keys: ['Shift', '←'], what: '100 ms back' },
+  {
+    id: 'nextMoment',
+    codes: ['KeyN'],
+    keys: ['N'],
+    what: 'Next important moment (only in scenarios with elections between servers)',
+  },
+  { id: 'momentBefore', codes: ['KeyN'], shift: true, keys: ['Shift', 'N'], what: 'Previous important moment' },
+  {
+    id: 'why',
+    codes: ['KeyW'],
+    keys: ['W'],
+    what: 'Why? Explains what is selected, a broken promise, or why nobody leads',
+  },
+  { id: 'slower', codes: ['Comma'], keys: [','], what: 'Slower' },
+  { id: 'faster', codes: ['Period'], keys: ['.'], what: 'Faster' },
+  { id: 'restart', codes: ['KeyR'], keys: ['R'], what: 'Back to the start' },
+  { id: 'live', codes: ['KeyL'], keys: ['L'], what: 'Go to the latest moment of the run' },
+  { id: 'undo', codes: ['KeyZ'], ctrl: true, keys: ['Ctrl', 'Z'], what: 'Undo the last change' },
+  { id: 'redo', codes: ['KeyZ'], ctrl: true, shift: true, keys: ['Ctrl', 'Shift', 'Z'], what: 'Redo' },
+  { id: 'redo', codes: ['KeyY'], ctrl: true, keys: ['Ctrl', 'Y'], what: 'Redo, as on Windows' },
+  { id: 'nextView', codes: ['KeyV'], keys: ['V'], what: 'Next view: Picture, Messages or States' },
+  { id: 'drawer', codes: ['KeyD'], keys: ['D'], what: 'Switch between the open panel and the run' },
+  { id: 'fullscreen', codes: ['KeyF'], keys: ['F'], what: 'Full screen' },
+  { id: 'qr', codes: ['KeyQ'], keys: ['Q'], what: 'QR code of this scenario' },
+  { id: 'share', codes: ['KeyS'], keys: ['S'], what: 'Share' },
+];
+
+export const shortcutHelp: HelpSection = {
+  title: 'In the playground',
+  rows: shortcuts.map(({ keys, what }) => ({ keys, what })),
+};
+
+export type KeyPress = Pick<KeyboardEvent, 'code' | 'shiftKey' | 'altKey' | 'ctrlKey' | 'metaKey' | 'target'> &
+  Partial<Pick<KeyboardEvent, 'key'>>;
+
+/** Fields that take text. A slider or a checkbox that has the focus does not keep the shortcuts from working. */
+const FIELDS =
+  'input:not([type="range"],[type="radio"],[type="checkbox"]),textarea,select,[contenteditable=""],[contenteditable="true"]';
+/** Things that use the arrows themselves. */
+const OWN_ARROWS =
+  'input,[role="tab"],[role^="menuitem"],[role="slider"],[role="separator"],[role="radio"],[data-own-arrows]';
+/** Things that Space presses. */
+const OWN_SPACE = 'input,button,a[href],summary,[role="button"],[role="tab"],[role^="menuitem"],[role="switch"]';
+
+/**
+ * What a key press means, undefined where it belongs to someone else: to a field in which one types, to a button that has
+ * the focus, to the browser. `singleKeys: false` leaves only the keys with Alt or Ctrl (WCAG 2.1.4).
+ */
+export function shortcutOf(press: KeyPress, singleKeys = true): ShortcutId | undefined {
+  const isCtrl = press.ctrlKey || press.metaKey;
+  // Ctrl+Z is the letter, wherever it stands: Z and Y have changed places on many keyboards.
+  const code = isCtrl && press.key?.length === 1 ? `Key${press.key.toUpperCase()}` : press.code;
+  const found = shortcuts.find(
+    ({ codes, shift, alt, ctrl }) =>
+      codes.includes(code) &&
+      press.altKey === (alt === true) &&
+      press.shiftKey === (shift === true) &&
+      isCtrl === (ctrl === true),
+  );
+  if (found === undefined || !(singleKeys || found.alt || found.ctrl)) return undefined;
+  if (found.alt === undefined && belongsToTarget(press)) return undefined;
+  return found.id;
+}
+
+function belongsToTarget({ target, code }: KeyPress): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.closest(FIELDS) || target.closest('dialog[open]')) return true;
+  // Where the mouse left the focus on somebody of the stage, Space would open that menu again.
+  if (code === 'Space') return !target.matches('[data-by-mouse]') && target.closest(OWN_SPACE) !== null;
+  if (code.startsWith('Arrow')) return target.closest(OWN_ARROWS) !== null;
+  return false;
+}

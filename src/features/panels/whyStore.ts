@@ -1,0 +1,83 @@
+import { create } from 'zustand';
+import type { Answer, Thing } from '../../narration/why.ts';
+import type { Session } from '../../playback/session.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
+import { bandsOf } from './bandWords.ts';
+import { askLab } from './labWorker.ts';
+
+/** A "Why?" question, and as much of its answer as has arrived. */
+export type WhyQuery = {
+  readonly about: Thing;
+  /** The scenario at the time of the question. */
+  readonly scenario: Scenario;
+  readonly side: SideName;
+  readonly answer: Answer | undefined;
+  /** The answer, or the search for what would have helped, is still pending. */
+  readonly isLoading: boolean;
+  readonly hasFailed?: true;
+};
+
+const useWhyStore = create<{ readonly query: WhyQuery | undefined }>(() => ({ query: undefined }));
+
+export const useWhyQuery = (): WhyQuery | undefined => useWhyStore((state) => state.query);
+
+let cancelQuery: (() => void) | undefined;
+
+function updateQuery(update: Partial<WhyQuery>): void {
+  useWhyStore.setState(({ query }) => ({ query: query && { ...query, ...update } }));
+}
+
+/**
+ * Pauses the run and asks why something is as it is, at the moment in view or at `atMicros`. A process is explained only by
+ * earlier events; everything else by all of the run that has been seen.
+ */
+export function askWhy(session: Session, about: Thing, atMicros?: Micros): void {
+  closeWhy();
+  session.getState().pause();
+  const { viewMicros, frontierMicros, scenario, side, marks } = session.getState();
+  // Editing or playing the run dismisses the answer.
+  const unsubscribe = session.subscribe((state) => {
+    if (state.scenario !== scenario || state.playing) closeWhy();
+  });
+  const question = {
+    about,
+    atMicros: atMicros ?? (about.kind === 'noLeader' ? findLeaderlessStart(session) : undefined) ?? viewMicros,
+    knownMicros: about.kind === 'address' ? viewMicros : frontierMicros,
+    ownMicros: marks.filter(({ own }) => own).map((mark) => mark.atMicros),
+  };
+  useWhyStore.setState({ query: { about, scenario, side, answer: undefined, isLoading: true } });
+  let cancelRequest = () => {};
+  try {
+    cancelRequest = askLab({ kind: 'explain', scenario, question, side }, (message) => {
+      if (message.kind === 'explained') updateQuery({ answer: message.answer, isLoading: !message.isWhole });
+      else updateQuery({ isLoading: false, hasFailed: true });
+    });
+  } catch {
+    // The browser refused to start a worker.
+    updateQuery({ isLoading: false, hasFailed: true });
+  }
+  cancelQuery = () => {
+    unsubscribe();
+    cancelRequest();
+  };
+}
+
+export function closeWhy(): void {
+  cancelQuery?.();
+  cancelQuery = undefined;
+  useWhyStore.setState({ query: undefined });
+}
+
+/** When the latest period without a leader began. */
+function findLeaderlessStart(session: Session): Micros | undefined {
+  const { world, frame, viewMicros } = session.getState();
+  return bandsOf(world, frame).findLast(({ kind, fromMicros }) => kind === 'nobody' && fromMicros <= viewMicros)
+    ?.fromMicros;
+}
+
+/** Clicking a lost job asks why it was lost. */
+export function isJobLost(session: Session, jobId: number): boolean {
+  const { world, frame } = session.getState();
+  return bandsOf(world, frame).some((band) => band.jobId === jobId);
+}

@@ -1,0 +1,54 @@
+import type { CSSProperties } from 'react';
+import { Button, Switch } from '../../ui/index.ts';
+import styles from './InRoom.module.css';
+import type { Command, RoomNews, Run } from './notes.ts';
+
+/** What people in a live workshop bet, and what the trainer lets them see and do. */
+export function InRoom({
+  room: { here, bets, areBetsShown, isOpen },
+  run,
+  ask,
+}: {
+  readonly room: RoomNews;
+  readonly run: Run | undefined;
+  readonly ask: (command: Command) => void;
+}) {
+  const count = bets.reduce((sum, one) => sum + one, 0);
+  const canBet = run !== undefined && run.answers.length > 0;
+  return (
+    <section className={styles.room} aria-label="The room">
+      <h2 role="status">{canBet ? `${here} here, ${count} have bet` : `${here} here`}</h2>
+      {canBet && (
+        <>
+          <ol className={styles.bets}>
+            {run.answers.map((text, place) => {
+              const one = bets[place] ?? 0;
+              const style = { '--share': `${count === 0 ? 0 : (one / count) * 100}%` } as CSSProperties;
+              return (
+                <li key={text} style={style}>
+                  <span>{text}</span> <strong>{one}</strong>
+                </li>
+              );
+            })}
+          </ol>
+          <Button disabled={areBetsShown} onClick={() => ask({ do: 'room', wish: { do: 'showBets' } })}>
+            {areBetsShown ? 'Everybody sees the bets' : 'Show the bets'}
+          </Button>
+        </>
+      )}
+      <Switch
+        label="Everyone may break it"
+        description="What people press on their phones is done to the run on the wall."
+        checked={isOpen}
+        onChange={(next) => ask({ do: 'room', wish: { do: 'letAct', isOpen: next } })}
+      />
+      <Button
+        kind="plain"
+        title="The computer that projects saves a page with all runs, bets and sentences, without names."
+        onClick={() => ask({ do: 'room', wish: { do: 'keep' } })}
+      >
+        Keep this workshop
+      </Button>
+    </section>
+  );
+}

@@ -1,0 +1,285 @@
+import { type RefObject, useContext, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import type { Card, CardRun, Lesson, Stage, StageId } from '../../curriculum/lesson.ts';
+import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
+import type { StageView } from '../../simulation/scenarios/stageView.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
+import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, MenuButton } from '../../ui/index.ts';
+import { Author } from '../authoring/Author.tsx';
+import { lessonParts } from '../exercises/lessonParts.ts';
+import { NextWorkshop } from '../lessons/NextWorkshop.tsx';
+import { CardBody, whenOf } from '../lessons/parts/Cards.tsx';
+import { loadRun, runAt, useRun } from '../lessons/parts/cardRun.ts';
+import { useLessonRoom } from '../lessons/room.ts';
+import { WithWords } from '../lessons/WithWords.tsx';
+import { useSession, useTheSession } from '../panels/useSession.ts';
+import { RoomCode } from '../share/RoomCode.tsx';
+import { headingAt } from './cards.ts';
+import { LiveNotesContext } from './notesContext.ts';
+import styles from './Projected.module.css';
+import { begin, cardIn, goTo, minutesLeft, restart, turnTo } from './place.ts';
+import { getCardPosition, getTabId, setCardPosition, useCardPosition } from './projectorStore.ts';
+import { hostNotes } from './remote.ts';
+import { useNow } from './useNow.ts';
+
+export type ProjectedProps = {
+  readonly lesson: Lesson;
+  readonly stage: Stage;
+  /** Sets up the run that a card is about, and leaves it to *Play*. */
+  readonly onCard: (scenario: Scenario, stageView: StageView | undefined, card: Card) => void;
+  readonly onStage: (stage: StageId) => void;
+  /** Hears which card *Next* and *Back* show, where the run stays. Then a run that is opened otherwise turns no card. */
+  readonly onTurn?: (card: Card) => void;
+  /** Shows the person's own lessons. */
+  readonly onOwn?: () => void;
+};
+
+/** The lesson on a projector: one thought at a time, beside the run that it is about. */
+export function Projected(props: ProjectedProps) {
+  const { lesson, stage } = props;
+  const isPlaying = useSession((state) => state.playing);
+  const hadFocus = useRef(false);
+  useLayoutEffect(() => setCardPosition(goTo(getCardPosition(), lesson.id, stage.id, Date.now())), [lesson, stage]);
+  useEffect(() => {
+    if (isPlaying) setCardPosition(begin(getCardPosition(), Date.now()));
+  }, [isPlaying]);
+  return (
+    <WithWords lesson={lesson} parts={lessonParts}>
+      {({ stages }) => <Deck {...props} cards={stages[stage.id].cards} hadFocus={hadFocus} />}
+    </WithWords>
+  );
+}
+
+function Deck({
+  lesson,
+  stage,
+  onCard,
+  onStage,
+  onTurn,
+  onOwn,
+  cards,
+  hadFocus,
+}: ProjectedProps & {
+  readonly cards: readonly Card[];
+  /** Whether the keys were on a card of the stage before. */
+  readonly hadFocus: RefObject<boolean>;
+}) {
+  const session = useTheSession();
+  const { onOpen } = useLessonRoom();
+  const place = goTo(useCardPosition(), lesson.id, stage.id, 0);
+  const at = Math.min(cardIn(place), cards.length - 1);
+  const card = cards[at]!;
+  const stageAt = lesson.stages.indexOf(stage);
+  const [before, after] = [lesson.stages[stageAt - 1], lesson.stages[stageAt + 1]];
+
+  const deck = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (hadFocus.current) deck.current?.querySelector<HTMLElement>('nav button:last-child')?.focus();
+    hadFocus.current = false;
+  }, [hadFocus]);
+
+  const showRun = useRunOfCard(onCard, onTurn);
+  const [isCodeShown, setCodeShown] = useState(false);
+
+  // A link, as of the run sheet, opens a run: the card that it belongs to comes with it.
+  const preset = useSession((state) => state.opened.preset);
+  const ofPreset = cardOf(cards, preset);
+  const turnToCardOfRun = useEffectEvent((opened: string | undefined, index: number) => {
+    if (onTurn === undefined && index >= 0 && opened !== stage.opens && runOf(cards, at)?.preset !== opened)
+      setCardPosition(turnTo(getCardPosition(), index));
+  });
+  useEffect(() => turnToCardOfRun(preset, ofPreset), [preset, ofPreset]);
+  // What stands on the stage already needs no button.
+  const { runs = [] } = card;
+  const hasView = useSession(({ stageView }) => runs.every(({ view = stageView }) => view === stageView));
+  const isOnStage = runs.length === 1 && runs[0]!.preset === preset && hasView && Object.keys(card).length > 1;
+  const heading = headingAt(cards, at);
+  const step = (by: number) => {
+    const isInside = cards[at + by] !== undefined;
+    const next = by === 1 ? after : before;
+    setCardPosition(begin(isInside ? turnTo(getCardPosition(), at + by) : getCardPosition(), Date.now()));
+    if (isInside) {
+      const run = runOf(cards, at + by);
+      const shown = cards[at + by]!;
+      if (run !== undefined && run !== runOf(cards, at)) showRun({ run, card: shown });
+      else onTurn?.(shown);
+    }
+    if (isInside || !next) return;
+    hadFocus.current = deck.current?.contains(document.activeElement) === true;
+    onStage(next.id);
+  };
+  const latest = useRef({ step, onOpen });
+  latest.current = { step, onOpen };
+  const liveNotes = useContext(LiveNotesContext);
+  useEffect(
+    () =>
+      hostNotes(
+        session,
+        {
+          own: lesson.own,
+          onStep: (by) => latest.current.step(by),
+          onOpen: (what) => {
+            loadRun(what).then(
+              (checked) => checked.ok && latest.current.onOpen(checked.value, undefined, what.view),
+              () => session.setState({ notice: LOAD_FAILED_NOTICE }),
+            );
+          },
+        },
+        liveNotes,
+      ),
+    [session, lesson, liveNotes],
+  );
+  // What a presenter's clicker sends.
+  useEffect(() => {
+    const hear = (event: KeyboardEvent) => {
+      const by = event.key === 'PageDown' ? 1 : event.key === 'PageUp' ? -1 : undefined;
+      if (by === undefined || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
+      event.preventDefault();
+      latest.current.step(by);
+    };
+    window.addEventListener('keydown', hear);
+    return () => window.removeEventListener('keydown', hear);
+  }, []);
+
+  const openNotes = () => {
+    // Somebody's own lesson comes from this page.
+    const named = lesson.own === undefined ? `lesson=${lesson.id}&stage=${stage.id}&` : '';
+    const address = `#/notes?${named}tab=${getTabId()}`;
+    if (window.open(address, `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
+      session.setState({ notice: 'The browser has blocked the second window. Allow pop-ups for this page.' });
+  };
+  return (
+    <div ref={deck} className={styles.deck} data-cards>
+      <MenuButton
+        kind="plain"
+        size="small"
+        className={styles.where}
+        label="Stages and notes"
+        items={[
+          ...(lesson.own
+            ? headsOf(cards).map(({ heading, place }) => ({
+                id: `card-${place}`,
+                label: heading,
+                checked: heading === headingAt(cards, at),
+                onSelect: () => step(place - at),
+              }))
+            : lesson.stages.map(({ id, title, minutes }) => ({
+                id,
+                label: title,
+                sentence: `${minutes} minutes`,
+                checked: id === stage.id,
+                onSelect: () => onStage(id),
+              }))),
+          'line',
+          {
+            id: 'qr',
+            label: 'QR code for the room',
+            sentence: 'Everyone opens this lesson.',
+            disabledBecause:
+              lesson.own && lesson.own.link === undefined ? 'This lesson is too long for a link.' : undefined,
+            onSelect: () => setCodeShown(true),
+          },
+          {
+            id: 'notes',
+            label: 'Facilitator notes',
+            sentence: 'In a second window, with a remote for this one.',
+            onSelect: openNotes,
+          },
+          ...(onOwn ? [{ id: 'own', label: 'Your lessons', onSelect: onOwn }] : []),
+          {
+            id: 'clock',
+            label: 'Start the clock again',
+            onSelect: () => setCardPosition(restart(getCardPosition(), Date.now())),
+          },
+        ]}
+      >
+        {`${stage.title} · ${at + 1} of ${cards.length}`}
+        {stage.minutes > 0 && <TimeLeft stage={stage} />}
+      </MenuButton>
+      {lesson.own && <Author by={lesson.own.by} />}
+      {isCodeShown && <RoomCode lesson={lesson} onClose={() => setCodeShown(false)} />}
+      <article className={cx(styles.card, isShort(card) && styles.short)} aria-live="polite">
+        {heading && <h2 className={styles.heading}>{heading}</h2>}
+        {card.waits && <p className={styles.when}>{whenOf(card.waits)}</p>}
+        <CardBody key={`${stage.id} ${at}`} card={card} run={runAt(cards, at)} isOnStage={isOnStage} />
+      </article>
+      <nav className={styles.ways} aria-label="Cards">
+        <IconButton
+          label="Back"
+          icon={<ChevronLeftIcon />}
+          disabled={at === 0 && before === undefined}
+          onClick={() => step(-1)}
+        />
+        {at < cards.length - 1 || after ? (
+          <Button kind="primary" aria-keyshortcuts="PageDown" onClick={() => step(1)}>
+            {at < cards.length - 1 ? 'Next ' : `Next: ${after!.title} `}
+            <ChevronRightIcon />
+          </Button>
+        ) : (
+          <NextWorkshop lesson={lesson} />
+        )}
+      </nav>
+    </div>
+  );
+}
+
+/** Somebody's own lesson has one stage: there one goes from card to card. */
+const headsOf = (cards: readonly Card[]) =>
+  cards.flatMap(({ heading }, place) => (heading === undefined ? [] : [{ heading, place }]));
+
+/** A card of so few words is read from the last row, too. */
+const SHORT_WORDS = 45;
+const isShort = ({ say = '', part, exercise, attack, question }: Card): boolean =>
+  !(part || exercise || attack || question) && say.split(/\s+/).length <= SHORT_WORDS;
+
+/** Sets up the run of a card, as soon as it is here. What was done to that run stays, unless the card replays it in another view. */
+function useRunOfCard(
+  onCard: ProjectedProps['onCard'],
+  onTurn: ProjectedProps['onTurn'],
+): (shown: { readonly run: CardRun; readonly card: Card }) => void {
+  const session = useTheSession();
+  const [shown, showRun] = useState<{ readonly run: CardRun; readonly card: Card }>();
+  const checked = useRun(shown?.run);
+  useEffect(() => {
+    if (checked === undefined || shown === undefined) return;
+    showRun(undefined);
+    if (!checked.ok)
+      session.setState({ notice: `The run of this card can’t be opened: ${asSentence(checked.problem.sentence)}` });
+    const { opened, setStageView } = session.getState();
+    const { view } = shown.run;
+    if (checked.ok && (view !== undefined || !isSameScenario(opened, checked.value)))
+      onCard(checked.value, view, shown.card);
+    else {
+      setStageView('picture');
+      onTurn?.(shown.card);
+    }
+  }, [session, shown, checked, onCard, onTurn]);
+  return showRun;
+}
+
+/** The run that a card is about: its own or the last one before it. Undefined where there is a choice. */
+function runOf(cards: readonly Card[], at: number): CardRun | undefined {
+  const [run, ...others] =
+    cards
+      .slice(0, at + 1)
+      .map(({ runs = [] }) => runs)
+      .findLast(({ length }) => length > 0) ?? [];
+  return others.length > 0 ? undefined : run;
+}
+
+/** Where the words about a run begin; -1 where no card is about it. */
+function cardOf(cards: readonly Card[], preset: string | undefined): number {
+  let first = cards.findIndex(({ runs = [] }) => runs.some((run) => run.preset === preset));
+  for (let before = cards[first - 1]; before && cards[first]!.heading === undefined; before = cards[first - 1]) {
+    if (before.waits !== undefined || before.runs !== undefined) break;
+    first--;
+  }
+  return first;
+}
+
+function TimeLeft({ stage }: { readonly stage: Stage }) {
+  const place = useCardPosition();
+  const left = minutesLeft(place, stage, useNow());
+  return ` · ${Math.max(0, left)} min left`;
+}

@@ -1,0 +1,72 @@
+import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
+import type { Problem, Scenario } from '../../simulation/scenarios/types.ts';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { linkOf } from '../../state/address.ts';
+import { LinkButton, Trouble } from '../../ui/index.ts';
+import { lessons } from '../../worlds/lessons.ts';
+import { library } from '../../worlds/released.ts';
+import styles from './BadLink.module.css';
+import { OpenFile } from './OpenFile.tsx';
+
+/** A link that can't be opened: what is wrong with it, and the ways on. Nothing else was opened in its place. */
+export default function BadLink({
+  text,
+  problem,
+  lessonId,
+  had,
+  hadView,
+}: {
+  readonly text: string;
+  readonly problem: Problem;
+  /** The workshop to offer, where the link asked for one. */
+  readonly lessonId?: string | undefined;
+  /** The run that this page had before, which is still there. */
+  readonly had?: Scenario | undefined;
+  readonly hadView?: LinkView | undefined;
+}) {
+  const lesson = lessons.find(({ id }) => id === lessonId);
+  const back = had && linkOf(had, hadView);
+  const named = /[?&]s=([^&]*)/.exec(text)?.[1];
+  const preset = library.find((candidate) => candidate.preset === named);
+  return (
+    <div className={styles.bad}>
+      <h1 className={styles.title}>This link can’t be opened</h1>
+      <Trouble
+        title={asSentence(problem.sentence)}
+        details={text}
+        actions={
+          <>
+            {lesson && (
+              <LinkButton kind="primary" href={`#/learn/${lesson.id}`}>
+                {`Open workshop ${lesson.number}: ${lesson.title}`}
+              </LinkButton>
+            )}
+            {preset && !lesson && (
+              <LinkButton kind="primary" href={`#/play?s=${preset.preset}`}>
+                {`Open “${preset.title}” without changes`}
+              </LinkButton>
+            )}
+            {back && <LinkButton href={back}>{`Back to “${had?.title}”, as you left it`}</LinkButton>}
+            <LinkButton kind={(lesson ?? preset) ? 'quiet' : 'primary'} href="#/">
+              Go to the start page
+            </LinkButton>
+            <OpenFile unharmed="Your own run has not changed." />
+          </>
+        }
+      >
+        <p>
+          Some chat and email programs cut off long links or change them. Ask for the link again, or ask for the
+          scenario as a file and open it here. Your own run has not changed.
+        </p>
+      </Trouble>
+      <h2 className={styles.others}>Or open one of these</h2>
+      <ul className={styles.list}>
+        {library.map((one) => (
+          <li key={one.preset}>
+            <a href={`#/play?s=${one.preset}`}>{one.title}</a>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

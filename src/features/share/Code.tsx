@@ -1,0 +1,42 @@
+import type { LinkClass } from '../../simulation/scenarios/linkFormat.ts';
+import { QrCode } from '../../ui/QrCode.tsx';
+import styles from './ShareDialog.module.css';
+
+const METER: { readonly [is in LinkClass]: { readonly words: string; readonly place: number } } = {
+  qr: { words: 'Short. The QR code is easy to scan, even from the back of the room.', place: 1 },
+  chat: { words: 'Works in chat and email. The QR code is dense, so people have to come close to scan it.', place: 2 },
+  long: { words: 'Long. Some chat programs will cut it off. A file is safer.', place: 3 },
+  file: { words: 'Too long for most programs. Download the file instead.', place: 4 },
+};
+
+export function Code({
+  address,
+  kind,
+  label,
+}: {
+  readonly address: string;
+  readonly kind: LinkClass;
+  readonly label: string;
+}) {
+  if (kind === 'long' || kind === 'file') return <p>The link is too long for a QR code. Send the file instead.</p>;
+  return (
+    <div className={styles.code}>
+      <QrCode text={address} label={label} />
+    </div>
+  );
+}
+
+/** What a link of this length is good for. */
+export function Meter({ kind, characters }: { readonly kind: LinkClass; readonly characters: number }) {
+  const { words, place } = METER[kind];
+  return (
+    <p className={styles.meter} data-kind={kind}>
+      <span className={styles.steps} aria-hidden="true">
+        {[1, 2, 3, 4].map((step) => (
+          <span key={step} data-on={step <= place || undefined} />
+        ))}
+      </span>
+      {`${characters} characters. ${words}`}
+    </p>
+  );
+}

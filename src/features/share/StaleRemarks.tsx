@@ -1,0 +1,27 @@
+import type { Session } from '../../playback/session.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import { Button } from '../../ui/index.ts';
+import styles from './ShareDialog.module.css';
+
+/** Says that some remarks fell silent, because the run is another one than they were written for, and leads to the first. */
+export function StaleRemarks({ session, onGo }: { readonly session: Session; readonly onGo: () => void }) {
+  const { scenario, pause, seek } = session.getState();
+  const stale = (scenario.stops ?? []).flatMap(({ when, stale }) => (stale && 'atMs' in when ? [when.atMs] : []));
+  if (stale.length === 0) return null;
+  const go = () => {
+    onGo();
+    pause();
+    seek(msToMicros(Math.min(...stale)));
+  };
+  return (
+    <div className={styles.row}>
+      <p>
+        {stale.length === 1 ? 'One remark' : `${stale.length} remarks`} may no longer be true, so readers won’t see{' '}
+        {stale.length === 1 ? 'it' : 'them'}.
+      </p>
+      <Button size="small" onClick={go}>
+        Look at {stale.length === 1 ? 'it' : 'the first'}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+import { BufferTarget, CanvasSource, Mp4OutputFormat, Output, Quality } from 'mediabunny';
+import type { Film } from '../../panels/Stage/film.ts';
+import { MP4 } from './forms.ts';
+import { framesOf } from './frames.ts';
+import { createTurns } from './turns.ts';
+
+const KEY_FRAME_INTERVAL_SECONDS = 5;
+
+/** Encodes a film as MP4. `onProgress` receives a fraction from 0 to 1, and may throw to cancel. */
+export async function mp4Of(film: Film, onProgress: (fraction: number) => void): Promise<Blob> {
+  const { codec, bitrate, framerate } = MP4;
+  const target = new BufferTarget();
+  const output = new Output({ format: new Mp4OutputFormat({ fastStart: 'in-memory' }), target });
+  const source = new CanvasSource(film.canvas, {
+    codec: 'avc',
+    fullCodecString: codec,
+    quality: new Quality({ bitrate }),
+    keyFrameInterval: KEY_FRAME_INTERVAL_SECONDS,
+  });
+  output.addVideoTrack(source, { frameRate: framerate });
+  try {
+    await output.start();
+    const turns = createTurns();
+    let frameIndex = 0;
+    for (const fraction of framesOf(film, framerate)) {
+      await source.add(frameIndex / framerate, 1 / framerate);
+      frameIndex++;
+      onProgress(fraction);
+      await turns.take();
+    }
+    await output.finalize();
+  } catch (error) {
+    await output.cancel();
+    throw error;
+  }
+  if (target.buffer === null) throw new Error('The MP4 encoder wrote no data.');
+  return new Blob([target.buffer], { type: 'video/mp4' });
+}

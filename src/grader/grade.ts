@@ -1,0 +1,98 @@
+import { addRandomFaults } from '../analysis/randomFaults.ts';
+import { recordRun } from '../analysis/record.ts';
+import { startRun } from '../analysis/run.ts';
+import { inlineRandomFaults } from '../analysis/shrink.ts';
+import { at, type CheckFailure } from '../narration/entries.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Json } from '../simulation/kernel/types.ts';
+import { recordRule } from '../simulation/scenarios/recordedRule.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { type Check, checksOf, type Exercise, type Situation, scenarioOf, type Version } from '../worlds/exercise.ts';
+import type { CodeError } from './ruleCodeError.ts';
+import { RuleCodeError } from './ruleCodeError.ts';
+
+/**
+ * The result of one situation: a scenario that replays the run without the rule's code, and the outcome of each check.
+ */
+export type SituationResult = {
+  readonly situation: Situation;
+  readonly scenario: Scenario;
+  readonly checks: readonly { readonly check: Check; readonly fault: CheckFailure | undefined }[];
+  /** Set if the rule threw. The run then ends just before the error, and every check fails. */
+  readonly mistake?: CodeError;
+};
+
+/** A rule as a function, whether built in or sandboxed. */
+export type Decide = (question: Json) => Json;
+
+/** Calls `use` with a fresh instance of the rule, which has no state from earlier calls. */
+export type WithRule = <Result>(use: (decide: Decide) => Result) => Promise<Result>;
+
+/** The world and presets for a situation. Without a seed the default run is used; with one, rough conditions. */
+export type GradingContext = { readonly world: World; readonly library: readonly Scenario[]; readonly seed?: number };
+
+/** Runs one situation with a rule. */
+export function gradeSituation(
+  exercise: Exercise,
+  situation: Situation,
+  decide: Decide,
+  context: GradingContext,
+): SituationResult {
+  const { world, library, seed } = context;
+  const base = scenarioOf(situation, library, seed);
+  const scenario = situation.faults ? addRandomFaults(base, world, situation.faults) : base;
+  return gradeScenario(exercise, situation, inlineRandomFaults(scenario, world), decide, world);
+}
+
+/** Grades the given variant of a situation, which may have another seed or script. */
+export function gradeScenario(
+  exercise: Exercise,
+  situation: Situation,
+  plain: Scenario,
+  decide: Decide,
+  world: World,
+): SituationResult {
+  const recording = createDecisionRecorder(exercise, decide);
+  const checks = checksOf(exercise).filter(({ situations }) => situations.includes(situation.id));
+  try {
+    const run = recordRun(plain, world, recording.decider);
+    const scenario = { ...plain, rule: recording.recorded() };
+    return { situation, scenario, checks: checks.map((check) => ({ check, fault: check.judge(run) })) };
+  } catch (error) {
+    if (!(error instanceof RuleCodeError)) throw error;
+    const { scenario, fault } = truncateAtRuleError({ ...plain, rule: recording.recorded() }, world);
+    return { situation, scenario, checks: checks.map((check) => ({ check, fault })), mistake: error.mistake };
+  }
+}
+
+/** Wraps a rule so that its decisions are recorded in the form that a scenario stores. */
+export function createDecisionRecorder(
+  { rule, written = (answer) => answer }: Exercise,
+  decide: Decide,
+): ReturnType<typeof recordRule> {
+  return recordRule({ rule, decide: (question) => written(decide(question)) });
+}
+
+/** Truncates the scenario to the part that has recorded decisions. */
+function truncateAtRuleError(
+  scenario: Scenario,
+  world: World,
+): { readonly scenario: Scenario; readonly fault: CheckFailure } {
+  const simulation = startRun(scenario, world);
+  try {
+    simulation.runUntil(msToMicros(scenario.untilMs));
+  } catch {
+    // Expected: the recorded decisions have run out.
+  }
+  const atMicros = simulation.nowMicros;
+  const untilMs = Math.max(1, Math.ceil(atMicros / 1_000) - 1);
+  return {
+    scenario: { ...scenario, untilMs, script: scenario.script.filter(({ atMs }) => atMs <= untilMs) },
+    fault: { atMicros: msToMicros(untilMs), because: `Your rule stopped ${at({ atMicros })}.` },
+  };
+}
+
+export const decideWith =
+  (version: Version) =>
+  (question: Json): Json =>
+    version.decide(question as never);

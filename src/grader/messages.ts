@@ -1,0 +1,46 @@
+import type { CheckFailure } from '../narration/entries.ts';
+import type { RecordedRule, Scenario } from '../simulation/scenarios/types.ts';
+import type { GradedSituation } from './gradeVersion.ts';
+import type { CodeError } from './ruleCodeError.ts';
+
+/** A request from the page to the worker that runs a learner's code. */
+export type CodeRequest =
+  /** Run the code once in every situation. */
+  | { readonly do: 'try'; readonly exercise: string; readonly code: string }
+  /** Run it `runs` times in each situation, with other seeds, rough conditions and faults. */
+  | { readonly do: 'attack'; readonly exercise: string; readonly code: string; readonly runs: number }
+  /** Run an edited scenario and record the code's decisions. */
+  | { readonly do: 'record'; readonly exercise: string; readonly code: string; readonly scenario: Scenario };
+
+/** Stress test progress after `runs` rounds. `held` counts the rounds in which every check passed. */
+export type StressTestProgress = {
+  readonly runs: number;
+  readonly held: number;
+  readonly checks: readonly StressTestCheck[];
+  /** Runs that failed since the last progress event, with their zero-based index. */
+  readonly broken: readonly (readonly [run: number, BrokenRun])[];
+};
+
+/** `first` is the first run that failed this check, for replay. */
+export type StressTestCheck = {
+  readonly id: string;
+  readonly title: string;
+  readonly held: number;
+  readonly first?: BrokenRun;
+};
+
+/** A run that failed a check. `mistake` is set if the rule threw. */
+export type BrokenRun = { readonly scenario: Scenario; readonly fault: CheckFailure; readonly mistake?: CodeError };
+
+/** Events that the worker emits while it handles a request. */
+export type CodeEvent =
+  /** The code is rejected: it can't run, or it turned out to keep state between calls. */
+  | { readonly kind: 'mistake'; readonly mistake: CodeError }
+  /** One situation was graded. `mistake` is set if the rule threw, which ends the run. */
+  | { readonly kind: 'tried'; readonly tried: GradedSituation; readonly mistake?: CodeError }
+  | { readonly kind: 'attacked'; readonly attacked: StressTestProgress }
+  | { readonly kind: 'recorded'; readonly rule: RecordedRule }
+  /** `console.log` output from grading all situations: the first lines, and the total count. */
+  | { readonly kind: 'printed'; readonly lines: readonly string[]; readonly count: number }
+  /** Always the last event. */
+  | { readonly kind: 'over' };

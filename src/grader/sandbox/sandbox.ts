@@ -1,0 +1,174 @@
+import type { QuickJS } from 'quickjs-wasi';
+import type { Json } from '../../simulation/kernel/types.ts';
+import type { Exercise } from '../../worlds/exercise.ts';
+import { RuleCodeError } from '../ruleCodeError.ts';
+import { SANDBOX_PRELUDE } from './prelude.ts';
+import { transpileRule } from './transpile.ts';
+
+/** The file name of the learner's code in stack traces. Other code in the sandbox uses other names. */
+const RULE_FILE = 'rule.ts';
+/**
+ * Limit on interrupt handler calls: about a million steps. A count instead of a timeout, so that every device gives the
+ * same verdict.
+ */
+const MAX_INTERRUPT_POLLS = 100;
+const MEMORY_BYTES = 32 * 2 ** 20;
+/** Smaller than the browser's stack, so that infinite recursion fails inside the sandbox. */
+const STACK_BYTES = 64 * 2 ** 10;
+const MAX_DECISION_LENGTH = 1_000;
+const MAX_MESSAGE_LENGTH = 300;
+/** Control characters that a terminal would interpret. */
+const CONTROL_CHARACTERS = /[^\P{Cc}\n\t]/gu;
+
+/** A learner's rule, isolated from the host. `decide` throws a `RuleCodeError` if the code fails. */
+export type Sandbox = { decide(question: Json): Json; close(): void };
+
+/** The parts of an exercise that the sandbox needs. */
+export type RuleSpec = Pick<Exercise, 'rule' | 'words' | 'refuse'>;
+
+/** QuickJS, compiled from the bytes of `quickjs-wasi/quickjs.wasm`, which the caller loads. */
+export type Engine = { readonly create: typeof QuickJS.create; readonly wasm: WebAssembly.Module };
+
+export async function loadEngine(bytes: BufferSource): Promise<Engine> {
+  // Polyfill: Safari lacks `Symbol.dispose`, and quickjs-wasi needs it at import time.
+  if (Symbol.dispose === undefined) Object.defineProperty(Symbol, 'dispose', { value: Symbol('dispose') });
+  const [{ QuickJS }, wasm] = await Promise.all([import('quickjs-wasi'), WebAssembly.compile(bytes)]);
+  return { create: (options) => QuickJS.create(options), wasm };
+}
+
+/** Receives each line that a learner's code prints with `console.log`. */
+export type OnPrint = (line: string) => void;
+
+/** Transpiles a learner's code once, and returns a function that opens a fresh sandbox for it. */
+export function compileRule(engine: Engine, exercise: RuleSpec, code: string): (onPrint?: OnPrint) => Promise<Sandbox> {
+  const plain = transpileRule(code);
+  return (onPrint = () => {}) => openSandbox(engine, exercise, { code, plain }, onPrint);
+}
+
+async function openSandbox(
+  engine: Engine,
+  exercise: RuleSpec,
+  { code, plain }: { readonly code: string; readonly plain: string },
+  onPrint: OnPrint,
+): Promise<Sandbox> {
+  let polls = 0;
+  const vm = await engine.create({
+    wasm: engine.wasm,
+    memoryLimit: MEMORY_BYTES,
+    maxStackSize: STACK_BYTES,
+    interruptHandler: () => ++polls > MAX_INTERRUPT_POLLS,
+    timezoneOffset: 0,
+    wasi: deterministicWasi,
+  });
+  const { rule, words, refuse } = exercise;
+
+  /** Runs sandboxed code with a fresh step budget, and converts any failure to a `RuleCodeError`. */
+  function guarded<T>(run: () => T): T {
+    polls = 0;
+    try {
+      return run();
+    } catch (error) {
+      if (error instanceof RuleCodeError) throw error;
+      throw toRuleCodeError(error, { isEndless: polls > MAX_INTERRUPT_POLLS, code, rule });
+    }
+  }
+
+  for (const { word, code: helper } of words)
+    if (helper !== undefined) vm.evalCode(`globalThis.${word.replace(/\(.*/, '')} = ${helper}`, 'helpers.js');
+  const print = vm.newFunction('print', (line) => {
+    onPrint(line!.toString().replace(CONTROL_CHARACTERS, '?'));
+    return vm.undefined;
+  });
+  const chance = vm.newString(randomErrorMessage(exercise));
+  const guest = vm.callFunction(vm.evalCode(SANDBOX_PRELUDE, 'guest.js'), vm.undefined, chance, print);
+
+  const callRule = guarded(() => {
+    const exported = vm.newObject();
+    // The wrapper opens on the code's first line, to preserve line numbers.
+    vm.callFunction(vm.evalCode(`(function (exports) {${plain}\n})`, RULE_FILE), vm.undefined, exported);
+    const found = exported.getProp(rule);
+    if (!found.isFunction)
+      throw new RuleCodeError(`Keep the line "export function ${rule}(…)": it is how the workers find your rule.`);
+    return vm.callFunction(guest, vm.undefined, found);
+  });
+
+  return {
+    decide: (question) =>
+      guarded(() => {
+        const text = vm.withScope(() => {
+          const answer = vm.callFunction(callRule, vm.undefined, vm.newString(JSON.stringify(question)));
+          return answer.isUndefined ? undefined : answer.toString();
+        });
+        const decision = parseDecision(text);
+        const expected = refuse(decision);
+        if (expected !== undefined)
+          throw new RuleCodeError(`It returned ${formatDecision(decision)}. Return ${expected}.`);
+        return decision;
+      }),
+    close: () => vm.dispose(),
+  };
+}
+
+function parseDecision(text: string | undefined): Json {
+  if (text === undefined) throw new RuleCodeError('It returned nothing. Is a "return" missing?');
+  if (text === 'function') throw new RuleCodeError('It returned a function. Are the brackets () missing?');
+  if (text === 'promise') throw new RuleCodeError('It must answer at once: no async.');
+  if (text.length > MAX_DECISION_LENGTH)
+    throw new RuleCodeError(`It returned more than ${MAX_DECISION_LENGTH} characters.`);
+  return JSON.parse(text);
+}
+
+/** Formats a decision as the learner wrote it: `1000`, or `retryAfter(-1)` if a helper built it. */
+function formatDecision(decision: Json): string {
+  const { do: helper, ...values } = Object(decision) as { readonly [name: string]: Json };
+  const text =
+    typeof helper === 'string'
+      ? `${helper}(${Object.values(values).map(formatValue).join(', ')})`
+      : formatValue(decision);
+  return text.slice(0, MAX_MESSAGE_LENGTH);
+}
+
+/** Numbers that JSON can't represent (NaN, Infinity, bigint) arrive as strings. */
+const formatValue = (value: Json): string =>
+  typeof value === 'string' && /^(NaN|-?Infinity|-?\d+n)$/.test(value) ? value : JSON.stringify(value);
+
+/** WASI overrides that make the engine deterministic: a frozen clock and constant random bytes. */
+const deterministicWasi = (memory: WebAssembly.Memory) => ({
+  clock_time_get(_clock: number, _precision: bigint, at: number) {
+    new DataView(memory.buffer).setBigUint64(at, 0n, true);
+    return 0;
+  },
+  random_get(at: number, length: number) {
+    new Uint8Array(memory.buffer, at, length).fill(1);
+    return 0;
+  },
+});
+
+function randomErrorMessage({ words }: RuleSpec): string {
+  const chance = words.find(({ word }) => word.endsWith('.random'));
+  return chance === undefined
+    ? 'There is no chance here: the same question always gets the same answer.'
+    : `Take chance from the question, ${chance.word}: then the run can be played again.`;
+}
+
+/** Clearer wording for QuickJS's terse error messages. */
+const ENGINE_ERROR_MESSAGES: { readonly [message: string]: string } = {
+  'not a function': 'what is called here is not a function.',
+  'Maximum call stack size exceeded': 'it calls itself without end.',
+  'out of memory': 'this needs too much memory.',
+  'string too long': 'this needs too much memory.',
+};
+
+type ErrorContext = { readonly isEndless: boolean; readonly code: string; readonly rule: string };
+
+function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext): RuleCodeError {
+  const { message, stack } = error as Error;
+  const line = Number(new RegExp(`${RULE_FILE}:(\\d+)`).exec(String(stack))?.[1]) || undefined;
+  if (isEndless) {
+    // QuickJS reports an empty loop at the first line of its function, which would mislead.
+    const first = code.split('\n').findIndex((one) => one.includes(`function ${rule}`)) + 1;
+    return new RuleCodeError('This never ends.', line === first ? undefined : line);
+  }
+  const sentence = ENGINE_ERROR_MESSAGES[message] ?? String(message).slice(0, MAX_MESSAGE_LENGTH);
+  return new RuleCodeError(/[.!?]$/.test(sentence) ? sentence : `${sentence}.`, line);
+}

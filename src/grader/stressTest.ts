@@ -1,0 +1,89 @@
+import { deltaDebug } from '../analysis/deltaDebug.ts';
+import { groupWithRecoveries } from '../analysis/shrink.ts';
+import { checksOf, type Exercise } from '../worlds/exercise.ts';
+import { type Decide, decideWith, gradeScenario, gradeSituation, type WithRule } from './grade.ts';
+import { getGradingContext } from './gradeVersion.ts';
+import type { BrokenRun, StressTestCheck, StressTestProgress } from './messages.ts';
+import { RuleCodeError } from './ruleCodeError.ts';
+
+/** Limit on the runs spent shrinking one failing scenario. */
+const MAX_SHRINK_ATTEMPTS = 60;
+
+/**
+ * Stress-tests a rule `runs` times in every situation, plus one with random faults: first with the default seed, then
+ * with other seeds and rough conditions. Yields progress after each round. Stops early if the rule throws.
+ */
+export async function* stressTestRule(
+  exercise: Exercise,
+  withRule: WithRule,
+  runs: number,
+): AsyncGenerator<StressTestProgress, void> {
+  const { randomFaults } = exercise;
+  let checks: readonly StressTestCheck[] = checksOf(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
+  let held = 0;
+  yield { runs: 0, held, checks, broken: [] };
+  for (let run = 0; run < runs; run++) {
+    const broken = new Map<string, BrokenRun>();
+    let hasStopped = false;
+    for (const situation of [...exercise.situations, randomFaults.situation]) {
+      const place = { ...getGradingContext(situation), ...(run > 0 && { seed: run }) };
+      const tried = await withRule((decide) => gradeSituation(exercise, situation, decide, place));
+      const { scenario, mistake } = tried;
+      for (const { check, fault } of tried.checks)
+        if (fault && !broken.has(check.id)) broken.set(check.id, { scenario, fault, ...(mistake && { mistake }) });
+      hasStopped = mistake !== undefined;
+      if (hasStopped) break;
+    }
+    if (broken.size === 0) held++;
+    checks = checks.map((one) => {
+      const first = one.first ?? broken.get(one.id);
+      return { ...one, held: one.held + (hasStopped || broken.has(one.id) ? 0 : 1), ...(first && { first }) };
+    });
+    yield { runs: run + 1, held, checks, broken: [...broken.values()].slice(0, 1).map((one) => [run, one]) };
+    if (hasStopped) return;
+  }
+  const first = checks.find(({ id }) => id === randomFaults.check.id)?.first;
+  if (first === undefined) return;
+  const shrunk = await withRule((decide) => shrinkBrokenRun(exercise, first, decide));
+  yield {
+    runs,
+    held,
+    checks: checks.map((one) => (one.first === first ? { ...one, first: shrunk } : one)),
+    broken: [],
+  };
+}
+
+/** Throws the rule's own error, if it had one: it is more useful than the counts. */
+export function throwIfRuleFailed({ checks }: StressTestProgress): void {
+  const mistake = checks.find(({ first }) => first?.mistake)?.first?.mistake;
+  if (mistake) throw new RuleCodeError(mistake.sentence, mistake.line);
+}
+
+/**
+ * Shrinks a failing run to the faults needed to break the rule. The reference solution must still pass: a run that no
+ * rule survives teaches nothing.
+ */
+function shrinkBrokenRun(exercise: Exercise, original: BrokenRun, decide: Decide): BrokenRun {
+  const { situation } = exercise.randomFaults;
+  const { world } = getGradingContext(situation);
+  const { rule: _, ...plain } = original.scenario;
+  let best = original;
+  let attempts = 0;
+  // Faults after the failure can't have caused it.
+  const earlier = groupWithRecoveries(plain.script).filter(([first]) => first!.atMs * 1_000 <= original.fault.atMicros);
+  const stillFails = (units: readonly (typeof earlier)[number][]): boolean => {
+    if (++attempts > MAX_SHRINK_ATTEMPTS) return false;
+    const fewer = { ...plain, script: units.flat().sort((a, b) => a.atMs - b.atMs) };
+    const findFault = (by: Decide) => {
+      const { scenario, checks, mistake } = gradeScenario(exercise, situation, fewer, by, world);
+      const fault = checks[0]?.fault;
+      return fault && !mistake && { scenario, fault };
+    };
+    const broken = findFault(decide);
+    if (!broken || findFault(decideWith(exercise.solution))) return false;
+    best = broken;
+    return true;
+  };
+  if (stillFails(earlier)) deltaDebug(earlier, stillFails);
+  return best;
+}

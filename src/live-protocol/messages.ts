@@ -1,0 +1,181 @@
+import * as v from 'valibot';
+import { STAGE_VIEWS } from '../simulation/scenarios/stageView.ts';
+import { LIVE_LIMITS } from './limits.ts';
+
+/*
+ * The messages between presenter, participants and server. All network input is validated here, and an invalid message
+ * is rejected whole.
+ */
+
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeNumber = v.pipe(v.number(), v.finite(), v.minValue(0));
+/** A run as a link; the link parser validates its content. */
+const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(LIVE_LIMITS.lead));
+
+/** Whitespace, control characters and bidirectional overrides. */
+const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
+
+/** User text, sanitised to a single line and truncated. */
+const sanitizedText = (maxLength: number) =>
+  v.pipe(
+    v.string(),
+    v.transform((text) => text.replace(UNSAFE_CHARACTERS, ' ').trim()),
+    v.transform((text) => [...text].slice(0, maxLength).join('')),
+  );
+
+/** The presenter's run as opened, and its current form if it was changed. */
+const run = v.strictObject({ opened: link, now: v.optional(link) });
+
+/**
+ * The presenter's playback position at a time on the presenter's clock, and its speed (0 if paused). One instant can
+ * hold several events, so `event` gives the total number of events processed.
+ */
+const clock = v.strictObject({
+  viewMicros: nonNegativeInteger,
+  atMs: nonNegativeNumber,
+  speed: nonNegativeNumber,
+  event: v.optional(nonNegativeInteger),
+});
+
+/** The current bet question; empty if there is none. */
+const ask = v.pipe(v.string(), v.maxLength(500));
+
+/**
+ * The presenter's lesson and stage; both empty if there is none. A custom lesson is sent as a link and a card index.
+ */
+const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
+const place = v.strictObject({
+  lesson: name,
+  stage: name,
+  own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link, card: nonNegativeInteger })),
+});
+
+/** The presenter's stage view, and the address of the selected process. */
+const view = v.strictObject({
+  stageView: v.picklist(STAGE_VIEWS),
+  selected: v.optional(v.pipe(v.string(), v.maxLength(100))),
+});
+
+/**
+ * Participants vote on behalf of a cluster's servers. `servers` assigns their names to servers. `asked` holds the
+ * server being asked, the question's number in the run, and the question, which is opaque to this server.
+ */
+const votes = v.strictObject({
+  servers: v.record(v.string(), v.array(sanitizedText(LIVE_LIMITS.name))),
+  asked: v.optional(v.strictObject({ voter: v.string(), number: nonNegativeInteger, question: v.looseObject({}) })),
+});
+
+/** The presenter's state. `sinceMs` is when it began presenting: of two presenter pages, the newer one wins. */
+const presenterUpdate = v.strictObject({
+  sinceMs: nonNegativeNumber,
+  run: v.optional(run),
+  place: v.optional(place),
+  view: v.optional(view),
+  clock: v.optional(clock),
+  ask: v.optional(ask),
+  /** Whether participants may act on the run now. */
+  isOpen: v.optional(v.boolean()),
+  /** A description of the last participant action. */
+  deed: v.optional(sanitizedText(200)),
+  votes: v.optional(votes),
+  /** Content for the notes on the presenter's phone; opaque to the server. */
+  notes: v.optional(v.looseObject({})),
+  /** Acknowledges the queued actions up to this number. */
+  done: v.optional(nonNegativeInteger),
+});
+
+/** Text answers by field id. */
+const sentences = v.pipe(
+  v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(LIVE_LIMITS.sentence)),
+  v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.sentences),
+);
+
+/** A participant's exercise result: checks passed, stress test runs passed, and a run to replay. */
+const tried = v.strictObject({
+  exercise: v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/)),
+  kept: nonNegativeInteger,
+  checks: nonNegativeInteger,
+  held: v.optional(nonNegativeInteger),
+  runs: v.optional(nonNegativeInteger),
+  link,
+});
+
+/** A participant's update. */
+const participantUpdate = v.strictObject({
+  name: v.optional(sanitizedText(LIVE_LIMITS.name)),
+  /** The question, and the index of the chosen answer. */
+  bet: v.optional(v.strictObject({ ask, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
+  sentences: v.optional(sentences),
+  tried: v.optional(tried),
+});
+
+/**
+ * An action for the presenter's page: a command for its run, or a step from the remote control. Only that page
+ * validates its content.
+ */
+const press = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
+
+export type PresenterRun = v.InferOutput<typeof run>;
+export type PresenterLocation = v.InferOutput<typeof place>;
+export type PresenterView = v.InferOutput<typeof view>;
+export type PresenterClock = v.InferOutput<typeof clock>;
+export type PresenterVotes = v.InferOutput<typeof votes>;
+export type PresenterUpdate = v.InferOutput<typeof presenterUpdate>;
+export type ParticipantUpdate = v.InferOutput<typeof participantUpdate>;
+export type ExerciseScore = v.InferOutput<typeof tried>;
+export type RemoteAction = v.InferOutput<typeof press>;
+
+/** The reply to a participant: their assigned name and remaining cooldown. */
+export type ParticipantReply = { readonly name: string; readonly waitMs: number };
+
+/** A queued action. `by` is the participant's name, absent for the presenter's phone. */
+export type QueuedAction = { readonly number: number; readonly press: RemoteAction; readonly by?: string };
+
+/** Presenter only: the number of participants, and of bets on each answer to the current question. */
+export type BetCounts = { readonly here: number; readonly ask: string; readonly bets: readonly number[] };
+
+/** Presenter only: anonymous text answers by field id. */
+export type TextAnswers = { readonly [field: string]: readonly string[] };
+
+/** Presenter only: a participant's or pair's latest result, with the server time of the change. */
+export type ScoreboardEntry = ExerciseScore & { readonly name: string; readonly atMs: number };
+
+/** One line of the update stream: the latest value of each topic that the listener has not received. */
+export type SessionUpdate = {
+  /** The resume cursor for reconnecting. Its prefix changes when the server restarts. */
+  readonly heard: string;
+  readonly run?: PresenterRun;
+  readonly place?: PresenterLocation;
+  readonly view?: PresenterView;
+  readonly clock?: PresenterClock;
+  readonly isOpen?: boolean;
+  readonly deed?: string;
+  readonly votes?: PresenterVotes;
+  /** Presenter's page only: the names of the connected participants. */
+  readonly people?: readonly string[];
+  readonly counts?: BetCounts;
+  readonly sentences?: TextAnswers;
+  readonly board?: readonly ScoreboardEntry[];
+  /** Presenter's page only: the join addresses (best first), and the key for the presenter's phone. */
+  readonly ways?: { readonly addresses: readonly string[]; readonly notesKey: string };
+  /** Presenter's page only: unacknowledged actions. */
+  readonly presses?: readonly QueuedAction[];
+  /** Presenter's phone only. */
+  readonly notes?: { readonly [name: string]: unknown };
+};
+
+const createParser =
+  <Message>(schema: v.GenericSchema<unknown, Message>) =>
+  (text: string): Message | undefined => {
+    try {
+      const { success, output } = v.safeParse(schema, JSON.parse(text));
+      return success ? (output as Message) : undefined;
+    } catch {
+      return undefined;
+    }
+  };
+
+/** These parsers return undefined for an invalid message. */
+export const parsePresenterUpdate = createParser<PresenterUpdate>(presenterUpdate);
+export const parseParticipantUpdate = createParser<ParticipantUpdate>(participantUpdate);
+export const parseRemoteAction = createParser<RemoteAction>(press);

@@ -1,0 +1,109 @@
+import { describeValue } from '../simulation/scenarios/validation.ts';
+import { type ColumnMapping, type ColumnRole, TIMESTAMP_ROLES } from './columnRoles.ts';
+import { isErrorColumn } from './columns.ts';
+import { type DateOrder, detectDateOrder, diagnoseTimestamp, parseTimestampMs } from './dates.ts';
+import { type DurationUnit, detectUnitMs, parseDurationMs } from './durations.ts';
+import { type JobEventType, parseEventType } from './eventTypes.ts';
+import { type ImportQuestion, LogParseError } from './logParseError.ts';
+import { createDayResolver } from './midnight.ts';
+import type { Row, Table } from './table.ts';
+
+/** The user's overrides for what is otherwise inferred from the file. */
+export type ImportChoices = {
+  /** The role of each column, if it has one. */
+  readonly meanings?: readonly (ColumnRole | undefined)[];
+  readonly dateOrder?: DateOrder;
+  readonly durationUnit?: DurationUnit;
+  /** The meaning of unrecognised status words. */
+  readonly words?: { readonly [word: string]: JobEventType };
+};
+
+export type CellReader = {
+  text(meaning: ColumnRole, row: Row): string;
+  /** A column's name in quotes. */
+  name(meaning: ColumnRole): string;
+  timestamp(meaning: ColumnRole, row: Row): number | undefined;
+  durationMs(row: Row): number | undefined;
+  /** The row's event type; undefined for an unrecognised word. */
+  eventType(row: Row): JobEventType | 'nothing' | undefined;
+  /** The attempt's outcome, or undefined if the file doesn't say. Without an end time, it may still be running. */
+  end(row: Row, hasTime: boolean): 'done' | 'failed' | undefined;
+  error(row: Row, sentence: string, question?: ImportQuestion): LogParseError;
+};
+
+const isEmpty = (text: string): boolean => /^(?:|-|null|none|nil|nan|n\/a|\\N)$/i.test(text);
+/** Placeholders for a missing timestamp, as written by databases, .NET and programs that use Unix time. */
+const isNullTimestamp = (text: string): boolean =>
+  isEmpty(text) || /^(?:0|0000-00-00.*|0001-01-01.*|1970-01-01[T ]00:00:00(?:\.0+)?Z?)$/.test(text);
+
+const UNITS = { seconds: 1_000, milliseconds: 1 };
+
+export function createCellReader(table: Table, columns: ColumnMapping, choices: ImportChoices): CellReader {
+  const getHeader = (meaning: ColumnRole) => table.head[columns[meaning] ?? -1] ?? '';
+  const text = (meaning: ColumnRole, { cells }: Row) => cells[columns[meaning] ?? -1] ?? '';
+  const name = (meaning: ColumnRole) => describeValue(getHeader(meaning));
+  const refusal = ({ line }: Row, sentence: string, question?: ImportQuestion) =>
+    new LogParseError(`${table.counts.toLowerCase()} ${line}`, `${table.counts} ${line}: ${sentence}`, question);
+  const customWords = new Map(Object.entries(choices.words ?? {}));
+  const toEventType = (value: string) => customWords.get(value) ?? parseEventType(value);
+
+  const timeColumns = TIMESTAMP_ROLES.flatMap((meaning) => columns[meaning] ?? []);
+  const order =
+    choices.dateOrder ??
+    detectDateOrder(timeColumns.flatMap((column) => table.rows.map(({ cells }) => cells[column]!)));
+  if (order === undefined) {
+    const [row] = table.rows;
+    throw refusal(row!, `does ${describeValue(row!.cells[timeColumns[0]!])} begin with the day or with the month?`, {
+      about: 'dateOrder',
+      answers: ['day first', 'month first'],
+    });
+  }
+  const resolveDay = createDayResolver(table.rows, timeColumns);
+  const unitMs = choices.durationUnit === undefined ? detectUnitMs(getHeader('lasted')) : UNITS[choices.durationUnit];
+
+  return {
+    text,
+    name,
+    error: refusal,
+    timestamp(meaning, row) {
+      const value = text(meaning, row);
+      if (isNullTimestamp(value)) return undefined;
+      const ms = parseTimestampMs(value, order);
+      if (ms !== undefined) return resolveDay(ms, row);
+      const hint = diagnoseTimestamp(value);
+      throw refusal(
+        row,
+        `${name(meaning)} is ${describeValue(value)}, which is no date with a time.${hint ? ` ${hint}` : ''}`,
+      );
+    },
+    durationMs(row) {
+      const value = text('lasted', row);
+      if (isEmpty(value)) return undefined;
+      const ms = parseDurationMs(value, unitMs);
+      if (ms === undefined) throw refusal(row, `${name('lasted')} is ${describeValue(value)}, which is no duration.`);
+      if (ms !== 'unit') return ms;
+      throw refusal(row, `${name('lasted')} is ${describeValue(value)}. Are these seconds or milliseconds?`, {
+        about: 'durationUnit',
+        answers: ['seconds', 'milliseconds'],
+      });
+    },
+    eventType: (row) => toEventType(text('event', row)),
+    end(row, hasTime) {
+      if (columns.outcome === undefined) return undefined;
+      const value = text('outcome', row);
+      if (isErrorColumn(getHeader('outcome'))) {
+        const isDone = isEmpty(value) || /^(?:0|false)$/i.test(value);
+        return isDone ? (hasTime ? 'done' : undefined) : 'failed';
+      }
+      if (/^succe/i.test(getHeader('outcome')) && /^[01]$/.test(value)) return value === '1' ? 'done' : 'failed';
+      const happening = toEventType(value);
+      if (happening === 'done' || happening === 'failed') return happening;
+      if (happening !== undefined || !hasTime) return undefined;
+      throw refusal(row, `${name('outcome')} is ${describeValue(value)}. Does that mean done or failed?`, {
+        about: 'word',
+        word: value,
+        answers: ['done', 'failed'],
+      });
+    },
+  };
+}

@@ -1,0 +1,85 @@
+import { formatCounted } from '../format/format.ts';
+import { describeValue } from '../simulation/scenarios/validation.ts';
+import type { CellReader } from './cells.ts';
+import type { ColumnMapping } from './columnRoles.ts';
+import { removeDuplicates } from './duplicates.ts';
+import type { JobEventType } from './eventTypes.ts';
+import { LoggedJob } from './loggedJob.ts';
+import { LogParseError } from './logParseError.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
+import type { Row, Table } from './table.ts';
+
+type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly happening: JobEventType };
+
+const END_EVENTS: readonly JobEventType[] = ['done', 'failed'];
+
+/** Parses one event per row and sorts them by time. Some programs list the newest first. */
+function parseEvents(table: Table, cells: CellReader, warnings: string[]): readonly Event[] {
+  const events: Event[] = [];
+  const unknown: Row[] = [];
+  for (const row of table.rows) {
+    const atMs = cells.timestamp('at', row);
+    const job = cells.text('job', row);
+    const happening = cells.eventType(row);
+    if (atMs === undefined || job === '' || happening === 'nothing') continue;
+    if (happening === undefined) unknown.push(row);
+    else events.push({ row, atMs, job, happening });
+  }
+  const [firstUnknown] = unknown;
+  const word = firstUnknown && cells.text('event', firstUnknown);
+  // A log without end events is accepted if all its words are known: the queue may be stuck.
+  if (events.length === 0 || (unknown.length > 0 && !events.some(({ happening }) => END_EVENTS.includes(happening))))
+    throw new LogParseError(
+      'columns',
+      `${cells.name('event')} never says that a job ended: expected words such as done, completed or failed.`,
+      word === undefined ? undefined : { about: 'word', word, answers: ['arrived', 'started', 'done', 'failed'] },
+    );
+  if (unknown.length > 0)
+    warnings.push(
+      `We don’t know what ${describeValue(word)} means, and leave out ${formatCounted(unknown.length, 'row')} with such words.`,
+    );
+  const unique = removeDuplicates(
+    events,
+    {
+      getKey: ({ row, atMs, job, happening }) => [atMs, job, happening, cells.text('worker', row)],
+      getTime: ({ atMs }) => atMs,
+    },
+    warnings,
+  );
+  const isNewestFirst = unique[0]!.atMs > unique.at(-1)!.atMs;
+  return (isNewestFirst ? unique.toReversed() : unique).toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** Builds attempts from a table with one row per job event: arrival, start or end. */
+export function parseEventRows(
+  table: Table,
+  columns: ColumnMapping,
+  cells: CellReader,
+  warnings: string[],
+): readonly ParsedAttempt[] {
+  const events = parseEvents(table, cells, warnings);
+  const hasDuration = columns.lasted !== undefined;
+  const startEvent = hasDuration || events.some(({ happening }) => happening === 'started') ? 'started' : 'received';
+  const jobs = new Map<string, LoggedJob>();
+  const attempts: ParsedAttempt[] = [];
+  for (const { row, atMs, job, happening } of events) {
+    const worker = cells.text('worker', row) || undefined;
+    const end = happening === 'done' || happening === 'failed' ? happening : undefined;
+    const isArrival = end === undefined && happening !== startEvent && happening !== 'delayed';
+    let logged = jobs.get(job);
+    // An id may be reused for a new job once the old one is done.
+    if (logged === undefined || (isArrival && logged.isDone)) {
+      logged?.finish();
+      logged = new LoggedJob(job, attempts);
+      jobs.set(job, logged);
+    }
+    const arrivedMs = isArrival ? atMs : cells.timestamp('arrived', row);
+    if (happening === 'delayed' || (isArrival && logged.hasArrived)) logged.requeue(atMs);
+    if (arrivedMs !== undefined) logged.arrive(arrivedMs);
+    if (happening === startEvent) logged.start({ atMs, worker });
+    else if (end !== undefined) logged.end(atMs, worker, end, () => (hasDuration ? cells.durationMs(row) : undefined));
+    logged.markSeen(atMs);
+  }
+  for (const logged of jobs.values()) logged.finish();
+  return attempts;
+}

@@ -1,0 +1,38 @@
+import { formatCounted } from '../format/format.ts';
+import type { LostWorker } from './log.ts';
+import { median } from './median.ts';
+import type { StartedAttempt } from './startedAttempt.ts';
+import type { WorkerAssignment } from './workers.ts';
+
+/** Beyond this, assume that the log omits end times, not that workers crashed. */
+const MAX_INFERRED_CRASHES = 100;
+
+/**
+ * Infers crashes: an attempt without an end was lost with its worker, unless the file ends first. `jobs` holds each
+ * job's attempts. If there are too many, they are instead ended in place: after the median duration, or when the worker
+ * moved on.
+ */
+export function findLostWorkers(
+  jobs: readonly (readonly StartedAttempt[])[],
+  workers: WorkerAssignment,
+  warnings: string[],
+): readonly LostWorker[] {
+  const medianMs = median(jobs.flat().flatMap(({ startMs, endMs }) => (endMs === undefined ? [] : [endMs - startMs])));
+  const lost = jobs.flatMap((attempts) =>
+    attempts.flatMap((one, index) => {
+      const next = attempts[index + 1];
+      const backMs = workers.getNextAttempt(one)?.startMs;
+      if (one.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
+      const goneMs = Math.min(one.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
+      return [{ one, next, goneMs, backMs }];
+    }),
+  );
+  if (lost.length <= MAX_INFERRED_CRASHES)
+    return lost.map(({ one, goneMs, backMs }) => ({ worker: workers.getWorkerNumber(one), atMs: goneMs, backMs }));
+  for (const { one, next, goneMs } of lost) {
+    one.endMs = Math.min(goneMs, next?.startMs ?? goneMs);
+    one.end = next === undefined ? 'done' : 'failed';
+  }
+  warnings.push(`${formatCounted(lost.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
+  return [];
+}

@@ -1,0 +1,65 @@
+import type { Problem } from '../simulation/scenarios/types.ts';
+import { buildLog } from './buildLog.ts';
+import type { ImportChoices } from './cells.ts';
+import type { ColumnMapping, ColumnRole } from './columnRoles.ts';
+import { type Column, describeColumns, detectColumns } from './columns.ts';
+import { entriesToTable, expandJsonColumns, isJson, parseJsonEntries } from './json.ts';
+import type { QueueLog } from './log.ts';
+import { type ImportQuestion, LogParseError } from './logParseError.ts';
+import { isTrace } from './spans.ts';
+import { parseTable } from './table.ts';
+import { parseTableAttempts } from './tableAttempts.ts';
+import { decodeLogText } from './text.ts';
+import { parseTraceAttempts } from './traces.ts';
+import { tableOfWorker } from './workerLines.ts';
+
+/** A successfully parsed file. The user confirms it before anything plays. */
+export type ParsedLog = {
+  readonly ok: true;
+  /** Empty for a file of traces. */
+  readonly columns: readonly Column[];
+  readonly log: QueueLog;
+  /** Warnings for the user, one sentence each. */
+  readonly odd: readonly string[];
+};
+
+/**
+ * A rejected file: where the problem is, and what was expected. Answering `question` or changing the column roles may
+ * fix it.
+ */
+export type LogParseFailure = {
+  readonly ok: false;
+  readonly problem: Problem;
+  readonly columns: readonly Column[];
+  readonly question: ImportQuestion | undefined;
+};
+
+const toColumnMapping = (meanings: readonly (ColumnRole | undefined)[]): ColumnMapping =>
+  Object.fromEntries(meanings.flatMap((meaning, column) => (meaning === undefined ? [] : [[meaning, column]])));
+
+/** Parses a queue's log. Bad input gives a failure result, not an exception. */
+export function readLog(file: Uint8Array | string, choices: ImportChoices = {}): ParsedLog | LogParseFailure {
+  let columns: readonly Column[] = [];
+  const warnings: string[] = [];
+  try {
+    const text = decodeLogText(file);
+    const json = isJson(text) ? parseJsonEntries(text) : undefined;
+    const values = json?.entries.map(({ value }) => value) ?? [];
+    if (values.some(isTrace))
+      return { ok: true, columns, log: buildLog(parseTraceAttempts(values, warnings), warnings), odd: warnings };
+    const table = expandJsonColumns(json ? entriesToTable(json) : (tableOfWorker(text) ?? parseTable(text)));
+    warnings.push(...(table.odd ?? []));
+    const mapping = choices.meanings ? toColumnMapping(choices.meanings) : detectColumns(table);
+    columns = describeColumns(table, mapping);
+    return {
+      ok: true,
+      columns,
+      log: buildLog(parseTableAttempts(table, mapping, choices, warnings), warnings),
+      odd: warnings,
+    };
+  } catch (error) {
+    if (!(error instanceof LogParseError)) throw error;
+    const { where, message: sentence, question } = error;
+    return { ok: false, problem: { where, sentence }, columns, question };
+  }
+}

@@ -1,0 +1,63 @@
+import type { Parameters } from '../simulation/kernel/types.ts';
+import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
+import { encodeRecord } from './encodeRecord.ts';
+import type { LostWorker, QueueLog } from './log.ts';
+import { median } from './median.ts';
+import type { Outage } from './outages.ts';
+
+export type LogScenarioOptions = {
+  readonly title?: string;
+  /** Include the file's job ids. Off by default, so that they stay out of links. */
+  readonly keepNames?: boolean;
+  /** Whether abandoned jobs are kept. A log doesn't reveal this. */
+  readonly hasDeadLetters?: boolean;
+};
+
+/** The outage becomes script entries, so that it still occurs when the user changes the settings. */
+function outageToScript({ fromMs, toMs, failureRate }: Outage): readonly ScenarioEntry[] {
+  const set = (atMs: number, value: number) => ({ atMs, do: 'set', parameter: 'failureProbability', value });
+  return [set(Math.max(0, fromMs - 1), Math.round(failureRate * 100) / 100), set(toMs, 0)];
+}
+
+/** The worker restarts just before its next attempt. */
+function crashToScript({ worker, atMs, backMs }: LostWorker): readonly ScenarioEntry[] {
+  const target = `worker-${worker}`;
+  const crash = { atMs, do: 'crash', target };
+  return backMs === undefined ? [crash] : [crash, { atMs: Math.max(atMs, backMs - 1), do: 'restart', target }];
+}
+
+const maxAttemptCount = ({ jobs }: QueueLog): number =>
+  jobs.reduce((max, { attempts }) => Math.max(max, attempts.length), 1);
+
+const END_PADDING_MS = 2_000;
+const MAX_SPEED = 1_000;
+const TARGET_PLAYBACK_MS = 90_000;
+
+/** Builds a `work-queue` scenario that replays the log until the user changes something. */
+export function createScenarioFromLog(
+  log: QueueLog,
+  settings: Parameters,
+  { title = 'Your queue', keepNames = false, hasDeadLetters = false }: LogScenarioOptions = {},
+): Scenario {
+  const untilMs = Math.min(DAY_MS, Math.ceil((log.lengthMs + END_PADDING_MS) / 1_000) * 1_000);
+  const script = [...log.outages.flatMap(outageToScript), ...log.lostWorkers.flatMap(crashToScript)];
+  const failAfterMs = Math.round(median(log.outages.map((outage) => outage.failAfterMs)));
+  return {
+    format: 1,
+    world: 'work-queue',
+    preset: 'your-queue',
+    title,
+    seed: 1,
+    untilMs,
+    speed: Math.min(MAX_SPEED, Math.max(1, Math.round(untilMs / TARGET_PLAYBACK_MS))),
+    parameters: {
+      ...settings,
+      failAfterMs: Math.min(600_000, failAfterMs),
+      maxReceiveCount: hasDeadLetters ? maxAttemptCount(log) : 0,
+      asRecorded: true,
+    },
+    script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),
+    start: { record: encodeRecord(log, keepNames) },
+  };
+}

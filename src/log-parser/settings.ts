@@ -1,0 +1,84 @@
+import type { Parameters } from '../simulation/kernel/types.ts';
+import { buildAttemptTimeline, type TimelineAttempt } from './attemptTimeline.ts';
+import { inferBackoff } from './backoff.ts';
+import type { QueueLog } from './log.ts';
+import { median } from './median.ts';
+
+/** Gaps between jobs are capped at this multiple of the median: longer ones are pauses or deployments. */
+const OUTLIER_FACTOR = 20;
+const MIN_SAMPLES = 5;
+
+/** A worker's mean gap between jobs while others are waiting: the round trip to the queue. */
+function betweenJobsMs(timeline: readonly TimelineAttempt[], precisionMs: number): number {
+  const last = new Map<number, TimelineAttempt>();
+  const gaps: number[] = [];
+  for (const one of timeline) {
+    const previous = last.get(one.worker);
+    // A retry may have waited for its backoff.
+    if (previous !== undefined && previous.end !== 'unknown' && one.retry === 0 && one.readyMs < previous.endMs)
+      gaps.push(one.startMs - previous.endMs);
+    last.set(one.worker, one);
+  }
+  if (gaps.length < MIN_SAMPLES || precisionMs > 1) return 2;
+  const max = OUTLIER_FACTOR * Math.max(1, median(gaps));
+  return gaps.reduce((sum, gap) => sum + Math.min(gap, max), 0) / gaps.length;
+}
+
+/**
+ * Infers how long the queue hid the jobs of lost workers. A delay shorter than the longest job means that the queue
+ * noticed a broken connection, and is ignored.
+ */
+function visibilityTimeoutMs({ jobs }: QueueLog, longestMs: number): number {
+  const hidden = jobs.flatMap(({ attempts }) =>
+    attempts.slice(1).flatMap((one, index) => {
+      const previous = attempts[index]!;
+      return previous.end === 'unknown' ? [one.startMs - previous.startMs] : [];
+    }),
+  );
+  const hiddenMs = median(hidden);
+  return hiddenMs > longestMs ? hiddenMs : Math.max(30_000, 2 * Math.ceil(longestMs / 1_000) * 1_000);
+}
+
+/**
+ * The highest attempt count of any job, or 0 if no job was given up. Attempts of lost workers are excluded, as in many
+ * queues. A job that failed near the end of the file may still be retried, after a longer delay than any so far.
+ */
+function maxAttempts({ jobs, lengthMs }: QueueLog, timeline: readonly TimelineAttempt[]): number {
+  const longestPauseMs = timeline.reduce(
+    (a, one) => (one.retry > 0 && !one.isCutOff ? Math.max(a, one.startMs - one.readyMs) : a),
+    0,
+  );
+  const isGivenUp = jobs.some(({ attempts }) => {
+    const last = attempts.at(-1);
+    const hasFailed = last?.end === 'failed' || last?.end === 'failedInOutage';
+    return hasFailed && last.startMs + last.workMs + 2 * longestPauseMs < lengthMs;
+  });
+  if (!isGivenUp) return 0;
+  const max = jobs.reduce(
+    (a, { attempts, unseen = 0 }) => Math.max(a, unseen + attempts.filter(({ end }) => end !== 'unknown').length),
+    0,
+  );
+  return Math.min(50, max);
+}
+
+const clamp = (min: number, value: number, max: number): number => Math.min(max, Math.max(min, value));
+
+/** Infers the `work-queue` parameters that produced the log, as far as possible. */
+export function inferSettings(log: QueueLog): Parameters {
+  const timeline = buildAttemptTimeline(log);
+  const betweenMs = betweenJobsMs(timeline, log.precisionMs);
+  const durations = timeline.flatMap(({ end, workMs }) => (end === 'done' ? [workMs] : []));
+  const longestMs = durations.reduce((a, b) => Math.max(a, b), 0);
+  const meanMs = durations.reduce((sum, one) => sum + one, 0) / Math.max(1, durations.length);
+  return {
+    workers: Math.max(1, log.workers.length),
+    itemCount: log.jobs.length,
+    // With rounded timestamps, waits below their resolution can't be detected.
+    ...inferBackoff(timeline, Math.max(betweenMs, log.precisionMs / 10, 1)),
+    maxAttempts: maxAttempts(log, timeline),
+    processingMs: clamp(1, Math.round(meanMs), 600_000),
+    visibilityTimeoutMs: Math.min(43_200_000, visibilityTimeoutMs(log, longestMs)),
+    linkMs: betweenMs < 1 || log.precisionMs > 1 ? 0 : clamp(1, Math.round(betweenMs * 5) / 10, 10_000),
+    storeLinkMs: 0,
+  };
+}

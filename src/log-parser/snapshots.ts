@@ -1,0 +1,64 @@
+import { formatCounted } from '../format/format.ts';
+import { dropJobsLostInGaps } from './exportGaps.ts';
+import { median } from './median.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
+
+/*
+ * Many queues keep one row per job and overwrite it. Periodic exports then show a job running, and later finished or in
+ * its next attempt.
+ */
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** Maps each attempt to the start of its job's next attempt. */
+function nextStarts(attempts: readonly ParsedAttempt[]): ReadonlyMap<ParsedAttempt, number> {
+  const next = new Map<ParsedAttempt, number>();
+  const after = new Map<string, number>();
+  for (const attempt of attempts.toSorted((a, b) => (b.startedMs ?? 0) - (a.startedMs ?? 0))) {
+    if (attempt.startedMs === undefined) continue;
+    next.set(attempt, after.get(attempt.job) ?? NEVER);
+    after.set(attempt.job, attempt.startedMs);
+  }
+  return next;
+}
+
+/** Keeps only the last snapshot of each attempt. An unfinished attempt counts as failed if the next one has started. */
+export function keepLatestSnapshots(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
+  const getKey = ({ job, startedMs }: ParsedAttempt) => `${startedMs} ${job}`;
+  const last = new Map<string, ParsedAttempt>();
+  for (const attempt of attempts)
+    if (attempt.endedMs !== undefined || last.get(getKey(attempt))?.endedMs === undefined)
+      last.set(getKey(attempt), attempt);
+  const seen = attempts.filter((attempt) => attempt.endedMs !== undefined || last.get(getKey(attempt)) === attempt);
+  if (seen.length === attempts.length) return attempts;
+  const next = nextStarts(seen);
+  return dropJobsLostInGaps(
+    seen.map((attempt) =>
+      attempt.endedMs === undefined && next.get(attempt)! < NEVER ? { ...attempt, end: 'failed' } : attempt,
+    ),
+    warnings,
+  );
+}
+
+/** Gives the median duration to attempts that have an outcome but no end time. */
+export function fillMissingEnds(attempts: readonly ParsedAttempt[], warnings: string[]): readonly ParsedAttempt[] {
+  const lacking = attempts.filter(
+    (attempt) => attempt.startedMs !== undefined && attempt.endedMs === undefined && attempt.end,
+  );
+  const getDurations = (wanted?: ParsedAttempt['end']) =>
+    attempts.flatMap(({ startedMs, endedMs, end }) =>
+      startedMs === undefined || endedMs === undefined || (wanted && end !== wanted) ? [] : [endedMs - startedMs],
+    );
+  const all = getDurations();
+  if (lacking.length === 0 || all.length === 0) return attempts;
+  const medianOrOverall = (durations: readonly number[]) => median(durations.length === 0 ? all : durations);
+  const medianMs = { done: medianOrOverall(getDurations('done')), failed: medianOrOverall(getDurations('failed')) };
+  const next = nextStarts(attempts);
+  warnings.push(`${formatCounted(lacking.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
+  const isLacking = new Set(lacking);
+  return attempts.map((attempt) =>
+    isLacking.has(attempt)
+      ? { ...attempt, endedMs: Math.min(next.get(attempt)!, attempt.startedMs! + medianMs[attempt.end!]) }
+      : attempt,
+  );
+}

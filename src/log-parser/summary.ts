@@ -1,0 +1,40 @@
+import { formatCounted, formatDuration } from '../format/format.ts';
+import type { QueueLog } from './log.ts';
+import { fitPoisonModel } from './poisonModel.ts';
+
+/** The number of jobs whose last attempt did not succeed. */
+export const countFailedJobs = ({ jobs }: QueueLog): number =>
+  jobs.filter(({ attempts }) => attempts.length > 0 && attempts.at(-1)!.end !== 'done').length;
+
+/** Estimates how many of the failed jobs would fail on every further attempt. */
+function estimatePoisonJobs({ jobs }: QueueLog): number {
+  const outcomes = jobs.flatMap(({ attempts }) => {
+    const failures = attempts.filter(({ end }) => end === 'failed').length;
+    const isDone = attempts.at(-1)?.end === 'done';
+    return failures > 0 || isDone ? [{ failures, isDone }] : [];
+  });
+  const poisonProbability = fitPoisonModel(outcomes);
+  return Math.round(
+    outcomes.reduce((sum, { failures, isDone }) => sum + (isDone ? 0 : poisonProbability(failures)), 0),
+  );
+}
+
+const describePoisonJobs = (poison: number, lost: number): string =>
+  poison >= lost
+    ? 'They would hardly succeed at a later attempt: look at what is in them.'
+    : `About ${poison} of them would hardly succeed at a later attempt: look at what is in them. Later attempts might have saved the others.`;
+
+/** Summarises a log in a few sentences. */
+export function summarizeLog(log: QueueLog): string {
+  const { jobs, workers, lengthMs } = log;
+  const lost = countFailedJobs(log);
+  const poison = estimatePoisonJobs(log);
+  const open = jobs.filter(({ attempts }) => attempts.length === 0).length;
+  return [
+    `${formatCounted(jobs.length, 'job')} and ${formatCounted(workers.length, 'worker')} in ${formatDuration(lengthMs * 1_000)}.`,
+    ...(lost + open === 0 ? ['All were done.'] : []),
+    ...(lost > 0 ? [`${formatCounted(lost, 'job')} never got done.`] : []),
+    ...(poison > 0 ? [describePoisonJobs(poison, lost)] : []),
+    ...(open > 0 ? [`${formatCounted(open, 'job')} never began.`] : []),
+  ].join(' ');
+}

@@ -1,0 +1,41 @@
+import { describeValue } from '../simulation/scenarios/validation.ts';
+import { parseAttemptRows } from './attempts.ts';
+import { createCellReader, type ImportChoices } from './cells.ts';
+import type { ColumnMapping } from './columnRoles.ts';
+import { parseEventRows } from './events.ts';
+import { LogParseError } from './logParseError.ts';
+import type { ParsedAttempt } from './parsedAttempt.ts';
+import type { Table } from './table.ts';
+
+/** Describes the required information that no column provides, if any. */
+function findMissingRole({ job, event, at, started, ended, lasted }: ColumnMapping): string | undefined {
+  if (job === undefined) return 'which job it is';
+  if (event !== undefined) return at === undefined ? 'when something happened' : undefined;
+  if (started === undefined && ended === undefined) return 'when a job started or ended';
+  return ended === undefined && lasted === undefined ? 'when a job ended, or how long it took' : undefined;
+}
+
+const MAX_LISTED_COLUMNS = 10;
+
+export function parseTableAttempts(
+  table: Table,
+  columns: ColumnMapping,
+  choices: ImportChoices,
+  warnings: string[],
+): readonly ParsedAttempt[] {
+  if (table.rows.length === 0)
+    throw new LogParseError(
+      'file',
+      'The file has only the names of the columns: expected a row for each attempt below them.',
+    );
+  const missing = findMissingRole(columns);
+  if (missing !== undefined) {
+    const names = table.head.slice(0, MAX_LISTED_COLUMNS).map(describeValue).join(', ');
+    const more = table.head.length > MAX_LISTED_COLUMNS ? ' …' : '';
+    throw new LogParseError('columns', `No column seems to say ${missing}. The columns are ${names}${more}.`);
+  }
+  const cells = createCellReader(table, columns, choices);
+  return columns.event === undefined
+    ? parseAttemptRows(table, columns, cells, warnings)
+    : parseEventRows(table, columns, cells, warnings);
+}

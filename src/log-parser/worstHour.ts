@@ -1,0 +1,85 @@
+import { DAY_MS, HOUR_MS } from '../simulation/scenarios/commands.ts';
+import type { QueueLog, RecordedAttempt, RecordedJob } from './log.ts';
+
+/** The limits of one run. */
+const MAX_JOBS = 20_000;
+const MAX_RUN_MS = DAY_MS;
+
+export const isLogTooLarge = ({ jobs, lengthMs }: QueueLog): boolean => lengthMs > MAX_RUN_MS || jobs.length > MAX_JOBS;
+
+/** A shorter wait is only delivery latency. */
+const NO_WAIT_MS = 50;
+
+const getWaitMs = ({ arrivedMs, attempts: [first] }: RecordedJob): number => {
+  const waitMs = (first?.startMs ?? arrivedMs) - arrivedMs;
+  return waitMs < NO_WAIT_MS ? 0 : waitMs;
+};
+
+/** The index of the first job of the hour with the largest total wait. */
+function findWorstHourStart(jobs: readonly RecordedJob[]): number {
+  let [from, waitedMs, worst, maxWaitMs] = [0, 0, 0, -1];
+  for (const job of jobs) {
+    waitedMs += getWaitMs(job);
+    while (jobs[from]!.arrivedMs < job.arrivedMs - HOUR_MS) waitedMs -= getWaitMs(jobs[from++]!);
+    if (waitedMs > maxWaitMs) [worst, maxWaitMs] = [from, waitedMs];
+  }
+  return worst;
+}
+
+/**
+ * The last job up to `index` that arrived at an empty queue. Starting there includes every job that delayed another.
+ */
+function findEmptyQueueBefore(jobs: readonly RecordedJob[], index: number): number {
+  let [calm, waitingUntilMs] = [0, 0];
+  for (const [current, job] of jobs.slice(0, index + 1).entries()) {
+    if (waitingUntilMs <= job.arrivedMs) calm = current;
+    if (getWaitMs(job) > 0) waitingUntilMs = Math.max(waitingUntilMs, job.arrivedMs + getWaitMs(job));
+  }
+  return calm;
+}
+
+/** Clips an attempt at `zeroMs`, and makes its times relative to it. */
+function clipAttempt(one: RecordedAttempt, zeroMs: number): RecordedAttempt {
+  const startMs = Math.max(one.startMs, zeroMs);
+  return { ...one, startMs: startMs - zeroMs, workMs: one.startMs + one.workMs - startMs };
+}
+
+/**
+ * Cuts a large log down to its most congested hour. An earlier, unfinished job arrives when its next attempt starts.
+ */
+export function extractWorstHour(log: QueueLog): QueueLog {
+  const worst = findWorstHourStart(log.jobs);
+  const from = findEmptyQueueBefore(log.jobs, worst);
+  const zeroMs = log.jobs[from]!.arrivedMs;
+  const fullMs = (log.jobs[from + MAX_JOBS]?.arrivedMs ?? Number.POSITIVE_INFINITY) - 1;
+  const endMs = Math.min(log.lengthMs, log.jobs[worst]!.arrivedMs + HOUR_MS, zeroMs + HOUR_MS, fullMs);
+  const lengthMs = endMs - zeroMs;
+  const jobs = log.jobs.flatMap((job, index) => {
+    if (job.arrivedMs > endMs) return [];
+    const attempts = job.attempts.filter(({ startMs, workMs }) => startMs + workMs > zeroMs || startMs >= zeroMs);
+    if (index < from && attempts.length === 0) return [];
+    const clipped = attempts.map((one) => clipAttempt(one, zeroMs));
+    return [
+      { name: job.name, arrivedMs: index < from ? clipped[0]!.startMs : job.arrivedMs - zeroMs, attempts: clipped },
+    ];
+  });
+  return {
+    ...log,
+    lengthMs,
+    jobs: jobs.sort((a, b) => a.arrivedMs - b.arrivedMs).slice(0, MAX_JOBS),
+    outages: log.outages
+      .filter((one) => one.toMs > zeroMs && one.fromMs < endMs)
+      .map((one) => ({
+        ...one,
+        fromMs: Math.max(0, one.fromMs - zeroMs),
+        toMs: Math.min(lengthMs, one.toMs - zeroMs),
+      })),
+    lostWorkers: log.lostWorkers
+      .filter(({ atMs, backMs = endMs }) => atMs < endMs && backMs > zeroMs)
+      .map((one) => ({
+        ...one,
+        atMs: Math.max(0, one.atMs - zeroMs),
+        backMs: one.backMs === undefined || one.backMs > endMs ? undefined : one.backMs - zeroMs,
+      })),
+  };
+}

@@ -1,0 +1,16 @@
+import type { EntryKind, EntryOf, Micros, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
+import type { RecordedRun } from './runHistory.ts';
+import { plainText, timeLink } from './wording.ts';
+
+/** A failed check: its time, and an explanation with that run's numbers. */
+export type CheckFailure = { readonly atMicros: Micros; readonly because: string };
+
+/** "at 1.239 s". */
+export const at = (entry: Pick<TraceEntry, 'atMicros'>): string => plainText(timeLink(entry));
+
+/** The run's entries of one kind, oldest first. */
+export const all = <W extends WorldTypes, Kind extends EntryKind<W>>(
+  { entries }: RecordedRun<W>,
+  kind: Kind,
+): readonly EntryOf<W, Kind>[] =>
+  entries.filter((entry): entry is TraceEntry<W> & EntryOf<W, Kind> => entry.kind === kind);

@@ -1,0 +1,183 @@
+import { type DropReason, isKernelEntry } from '../simulation/kernel/trace.ts';
+import type { Json, KernelEntry, MessageOf, ParamName, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import type { CastDescription, ParameterDescription, Sentence } from '../simulation/scenarios/types.ts';
+
+/* Event log sentences for the kernel's entries (faults, the network, parameters), shared by all worlds. */
+
+/** How a world describes a dropped message. `about` follows the message's name: " about job 3". */
+export type DroppedMessage = {
+  readonly level: Sentence['level'];
+  readonly words: string;
+  readonly about: string;
+  readonly itemId?: number | undefined;
+};
+
+type WorldNames<W extends WorldTypes = WorldTypes> = {
+  readonly cast: readonly CastDescription[];
+  readonly parameters: readonly ParameterDescription[];
+  readonly ofMessage: (message: MessageOf<W>, reason: DropReason) => DroppedMessage;
+  /** Custom descriptions of a new value, for parameters whose label is not enough. */
+  readonly settings?: { readonly [Name in ParamName<W>]?: (value: W['params'][Name]) => string | undefined };
+};
+
+/** Builds a sentence, adding the initial capital and the full stop. */
+export function createSentence(level: Sentence['level'], text: string, itemId?: number): Sentence {
+  return { text: `${capitalise(text)}.`, level, itemId };
+}
+
+function capitalise(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** Formats a duration: "300 ms", "2.5 s". */
+export function formatMsOrSeconds(ms: number): string {
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`;
+}
+
+/**
+ * Creates a formatter for kernel entries that uses a world's names and parameters. It returns undefined for entries
+ * that the log omits.
+ */
+export function createKernelEntryFormatter<W extends WorldTypes>(
+  names: WorldNames<W>,
+): (entry: TraceEntry) => Sentence | undefined {
+  // The entries come from the same world, so its callbacks get only its own messages and values.
+  const { cast, parameters, ofMessage, settings = {} } = names as unknown as WorldNames;
+  const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
+  const name = (address: unknown) => withDisplayNames({ cast }, String(address));
+  const labelOf = (parameter: string) => described.get(parameter)?.label ?? parameter;
+
+  const describeChange = (parameter: string, value: Json): string => {
+    const counted = cast.find(({ countParameter }) => countParameter === parameter)?.label;
+    if (counted !== undefined) return value === 1 ? `there is now 1 ${counted}` : `there are now ${value} ${counted}s`;
+    return settings[parameter]?.(value) ?? `“${labelOf(parameter)}” is now ${words(parameter, value)}`;
+  };
+
+  return (entry) => {
+    const address = name(entry.address);
+    if (!isKernelEntry(entry)) return undefined;
+    const { kind, data } = entry;
+    switch (kind) {
+      case 'crashed':
+        return createSentence('trouble', `${address} crashes`);
+      case 'restarted':
+        return createSentence('milestone', `${address} restarts with only what is on its disk`);
+      case 'paused':
+        return createSentence('trouble', `${address} is paused and does not know it`);
+      case 'resumed':
+        return createSentence('milestone', `${address} continues as if nothing had happened`);
+      case 'left':
+        return createSentence('milestone', `${address} has left`);
+      case 'started':
+        return entry.atMicros > 0 ? createSentence('milestone', `${address} joins`) : undefined;
+      case 'diskWiped':
+        return createSentence('trouble', `the disk of ${address} is wiped`);
+      case 'skewed':
+        return createSentence('trouble', `the clock of ${address} is changed`);
+      case 'slowed':
+        return createSentence(
+          data.factor === 1 ? 'milestone' : 'trouble',
+          data.factor === 1
+            ? `${address} works at its usual pace again`
+            : `${address} works ${data.factor} times slower`,
+        );
+      case 'parameterChanged':
+        return createSentence('action', describeChange(data.name, data.value));
+      case 'partitioned':
+        return createSentence('trouble', describePartition(data.sides, name));
+      case 'healed':
+        return createSentence('milestone', 'the network is connected again');
+      case 'linkCut':
+        return createSentence(
+          'trouble',
+          data.bothWays
+            ? `${name(data.from)} and ${name(data.to)} cannot reach each other`
+            : `${name(data.from)} cannot reach ${name(data.to)}`,
+        );
+      case 'linkMended':
+        return createSentence('milestone', 'the link works again');
+      case 'linkSlowed': {
+        const [from, to] = [name(data.from), name(data.to)];
+        const direction = data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        return createSentence(
+          'trouble',
+          `messages ${direction} take ${formatMsOrSeconds(data.byMicros / 1000)} longer`,
+        );
+      }
+      case 'messageAwaited':
+        return createSentence('action', describeAwaited(data));
+      case 'messageNotAwaited':
+        return createSentence('action', 'the next message is delivered normally after all');
+      case 'messageDelayed':
+        return createSentence(
+          'trouble',
+          `a message to ${address} is delayed by ${formatMsOrSeconds(data.byMicros / 1000)}`,
+        );
+      case 'messageDropped':
+        return describeDropped(entry.address, data);
+      case 'commandMissed':
+        return createSentence('action', `nothing happens: ${name(data.reason)}`);
+      default:
+        return undefined;
+    }
+  };
+
+  /** Formats a parameter value as its control shows it. */
+  function words(name: string, value: Json): string {
+    const parameter = described.get(name);
+    if (parameter?.kind === 'choice') {
+      const chosen = parameter.choices.find((choice) => choice.value === value);
+      return chosen === undefined ? String(value) : `“${chosen.label}”`;
+    }
+    if (parameter?.kind === 'boolean') return value === true ? 'yes' : 'no';
+    if (Array.isArray(value)) return value.join(', ') || 'none';
+    if (parameter?.kind === 'number' && typeof value === 'number') {
+      const word = parameter.words?.[value];
+      if (word !== undefined) return `“${word}”`;
+      if (parameter.unit === 'ms') return formatMsOrSeconds(value);
+      if (parameter.unit === 'perSecond') return `${String(value)} a second`;
+    }
+    return String(value);
+  }
+
+  function describeAwaited(data: KernelEntry<'messageAwaited'>['data']): string {
+    const about = data.messageKind === undefined ? '' : ` (${data.messageKind})`;
+    const from = data.from === undefined ? '' : ` from ${name(data.from)}`;
+    const to = data.to === undefined ? '' : ` to ${name(data.to)}`;
+    const fate = data.byMicros === undefined ? 'lost' : `${formatMsOrSeconds(data.byMicros / 1000)} late`;
+    return `the next message${about}${from}${to} will be ${fate}`;
+  }
+
+  function describeDropped(to: string, data: KernelEntry<'messageDropped'>['data']): Sentence {
+    const reason = DROP_REASONS[data.reason];
+    const { level, words: kind, about, itemId } = ofMessage(data.message, data.reason);
+    return createSentence(
+      level,
+      `a message (${kind})${about} from ${name(data.from)} to ${name(to)} does not arrive: ${reason}`,
+      itemId,
+    );
+  }
+}
+
+/** "the network is split: server 1 and client 1 apart from the others". "The others" are the largest side. */
+function describePartition(sides: readonly (readonly string[])[], name: (address: unknown) => string): string {
+  const largest = sides.reduce((most, side) => (side.length > most.length ? side : most));
+  const apart = sides.filter((side) => side !== largest && side.length > 0).map((side) => formatList(side.map(name)));
+  if (apart.length === 0) return 'the network is split';
+  return `the network is split: ${apart.join('; ')} apart from the others`;
+}
+
+function formatList(words: readonly string[]): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words[words.length - 1]}`;
+}
+
+const DROP_REASONS: Readonly<Record<DropReason, string>> = {
+  lost: 'lost on the way',
+  recipientDown: 'its recipient is down',
+  noSuchRecipient: 'its recipient has left',
+  partitioned: 'the network is split',
+  cut: 'the link is cut',
+  cutWhileInFlight: 'the link was cut while it was on its way',
+  byHand: 'dropped by hand',
+};

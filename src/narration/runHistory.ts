@@ -1,0 +1,198 @@
+import { isKernelEntry, isKind } from '../simulation/kernel/trace.ts';
+import type { Address, Micros, ParamName, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
+import type { Band } from '../simulation/metrics/metric.ts';
+import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
+import { EntryIndex } from './entryIndex.ts';
+import { msOf, Story } from './story.ts';
+import { capitalise, formatProcesses, formatSpan, timeLink } from './wording.ts';
+
+/** No process records that a job is lost. The run recorder derives these entries from the `noJobLost` checker. */
+export type JobLostFact = Readonly<{ kind: 'jobLost'; itemId: number; because: string }>;
+
+/** An invariant violation, and the entry that caused it. */
+export type RecordedViolation = {
+  readonly id: string;
+  readonly title: string;
+  readonly atMicros: Micros;
+  readonly entryId: number;
+  readonly because: string;
+};
+
+/** A finished run for narration: its trace in order, including the derived `jobLost` entries. */
+export type RecordedRun<W extends WorldTypes = WorldTypes> = {
+  readonly scenario: ScenarioOf<W>;
+  readonly world: World;
+  readonly entries: readonly TraceEntry<W>[];
+  readonly broken: readonly RecordedViolation[];
+  /** The timeline's bands, including who was leader when. */
+  readonly bands: readonly Band[];
+  /** The final state of all processes and messages. What a process is waiting for is found here, not in the trace. */
+  readonly end: WorldView<W>;
+};
+
+/**
+ * A sentence of an explanation, with the entries that support it. Its times are time links, so the user can jump to
+ * them.
+ */
+export type ExplanationSentence = {
+  readonly text: string;
+  readonly on: readonly TraceEntry[];
+  /** The period in which a process waited in vain for a message. */
+  readonly silence?: Silence;
+};
+export type Silence = { readonly address: Address; readonly sinceMicros: Micros; readonly untilMicros: Micros };
+
+export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]): ExplanationSentence => ({
+  text,
+  on: on.filter((one) => one !== undefined),
+});
+
+/** Why one process did not hear from another. `unsent` means that nothing was sent, so a setting is at fault. */
+export type MissingMessageReason = ExplanationSentence & {
+  readonly how: 'down' | 'paused' | 'apart' | 'lost' | 'late' | 'unsent';
+};
+
+/**
+ * An index of a run for causal queries. It holds only entries up to `untilMicros`, so no explanation uses the future.
+ */
+export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
+  /** State shared with captions: process statuses, partitions, parameters and names. */
+  readonly story: Story<W>;
+  private readonly byId = new Map<number, TraceEntry<W>>();
+  private readonly effects = new Map<number, TraceEntry<W>[]>();
+
+  constructor(
+    readonly run: RecordedRun<W>,
+    readonly untilMicros: Micros = Number.POSITIVE_INFINITY,
+    /** The times of the user's own actions. */
+    private readonly ownMicros: readonly Micros[] = [],
+  ) {
+    super();
+    this.story = new Story<W>(run.scenario, run.world);
+    for (const entry of run.entries) {
+      if (entry.atMicros > untilMicros) break;
+      this.story.hear(entry);
+      this.byId.set(entry.id, entry);
+      this.add(entry);
+      const siblings = this.effects.get(entry.causeId);
+      if (siblings === undefined) this.effects.set(entry.causeId, [entry]);
+      else siblings.push(entry);
+    }
+  }
+
+  readonly name = (address: unknown): string => this.story.name(address);
+  /** The capitalised display name: "Server 1". */
+  readonly nameFirst = (address: unknown): string => capitalise(this.name(address));
+
+  get(id: number): TraceEntry<W> | undefined {
+    return this.byId.get(id);
+  }
+
+  /** A parameter's value at the time of an entry. */
+  setting<Name extends ParamName<W>>(name: Name, untilId = Number.POSITIVE_INFINITY): W['params'][Name] {
+    const changed = this.last('parameterChanged', ({ id, data }) => id <= untilId && data.name === name);
+    const { parameters } = this.run.scenario;
+    return (changed === undefined ? parameters : { ...parameters, [name]: changed.data.value })[name];
+  }
+
+  /** The causal chain from an entry back to its root. */
+  chain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
+    const chain: TraceEntry<W>[] = [];
+    for (let one: TraceEntry<W> | undefined = entry; one !== undefined; one = this.byId.get(one.causeId))
+      chain.push(one);
+    return chain;
+  }
+
+  /** The entries directly caused by this one, except for message sends. */
+  notes({ id }: TraceEntry): readonly TraceEntry<W>[] {
+    return (this.effects.get(id) ?? []).filter(({ kind }) => kind !== 'messageSent');
+  }
+
+  /** Whether a user action caused this entry. */
+  isOwn(entry: TraceEntry): boolean {
+    const root = this.rootCause(entry);
+    return root.kind === 'commandGiven' && this.ownMicros.includes(root.atMicros);
+  }
+
+  private rootCause(entry: TraceEntry): TraceEntry {
+    let root = entry;
+    for (let cause = this.get(root.causeId); cause !== undefined; cause = this.get(cause.causeId)) root = cause;
+    return root;
+  }
+
+  /**
+   * Explains why no message arrived during a period, which no trace entry records directly. In order: a process was
+   * down or paused, the message was dropped, it was still in flight, or nothing was sent.
+   */
+  missing(from: Address, to: Address, sinceMicros: Micros, untilMicros: Micros): MissingMessageReason {
+    const isDuring = ({ atMicros }: TraceEntry) => atMicros >= sinceMicros && atMicros <= untilMicros;
+    const lifecycle = this.last(
+      ['crashed', 'restarted', 'paused', 'resumed'],
+      ({ address, atMicros }) => address === from && atMicros <= untilMicros,
+    );
+    if (lifecycle?.kind === 'crashed' || lifecycle?.kind === 'paused')
+      return { how: lifecycle.kind === 'crashed' ? 'down' : 'paused', ...this.fault(lifecycle) };
+    const dropped = this.last('messageDropped', (one) => one.address === to && one.data.from === from && isDuring(one));
+    if (dropped !== undefined) {
+      const wasDown = dropped.data.reason === 'recipientDown';
+      const crash = this.last('crashed', ({ address, id }) => wasDown && address === to && id < dropped.id);
+      if (crash !== undefined) return { how: 'down', ...this.fault(crash) };
+      // Rule ids are reused after a link is restored, so take the last rule before the drop.
+      const rule = this.last(
+        ['partitioned', 'linkCut'],
+        ({ id, data }) => data.id === dropped.data.rule && id < dropped.id,
+      );
+      if (rule !== undefined) return { how: 'apart', ...this.fault(rule) };
+      const text = `A message from ${this.name(from)} to ${this.name(to)} got lost ${timeLink(dropped)}.`;
+      return { how: 'lost', ...because(text, dropped) };
+    }
+    const sent = this.last('messageSent', (one) => one.address === from && one.data.to === to && isDuring(one));
+    if (sent !== undefined)
+      return { how: 'late', ...because(`The next message from ${this.name(from)} was still on its way.`, sent) };
+    return { how: 'unsent', ...because(`${this.nameFirst(from)} had sent nothing in the meantime.`) };
+  }
+
+  /**
+   * Describes a fault and its time in a sentence, with "you" if the user caused it. `role` is the process's role at the
+   * time.
+   */
+  fault(entry: TraceEntry, role?: string): ExplanationSentence {
+    return because(this.faultInWords(entry, role), entry);
+  }
+
+  private faultInWords(entry: TraceEntry, role?: string): string {
+    const when = timeLink(entry);
+    const { address } = entry;
+    const isOwn = this.isOwn(entry);
+    const name = role === undefined ? this.name(address) : `${this.name(address)}, ${role},`;
+    if (!isKernelEntry(entry)) return this.run.world.tell(entry)?.text ?? '';
+    switch (entry.kind) {
+      case 'crashed': {
+        const root = this.rootCause(entry);
+        const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
+        const verb = isClean ? 'shut down' : 'crashed';
+        return isOwn ? `You ${verb} ${name} ${when}.` : `${capitalise(name)} ${verb} ${when}.`;
+      }
+      case 'paused': {
+        const end = this.first('resumed', (one) => one.address === address && one.id > entry.id);
+        const length = end === undefined ? '' : `, for ${formatSpan(msOf(end) - msOf(entry))}`;
+        return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalise(name)} was paused ${when}${length}.`;
+      }
+      case 'diskWiped':
+        return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
+      case 'partitioned': {
+        const [small = []] = entry.data.sides.toSorted((one, other) => one.length - other.length);
+        const apart = small.filter((one) => !/^(client|producer)/.test(one));
+        const who = formatProcesses(apart.length > 0 ? apart : small, this.name);
+        return `${isOwn ? 'You split the network' : 'The network split'} ${when}: ${who} could no longer reach the others.`;
+      }
+      case 'linkCut': {
+        const [from, to] = [this.name(entry.data.from), this.name(entry.data.to)];
+        const linkText = entry.data.bothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+        return isOwn ? `You broke the link ${linkText} ${when}.` : `The link ${linkText} broke ${when}.`;
+      }
+      default:
+        return this.run.world.tell(entry)?.text ?? '';
+    }
+  }
+}

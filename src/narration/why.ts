@@ -1,0 +1,210 @@
+import type {
+  Address,
+  CommandOf,
+  EntryKind,
+  EntryOf,
+  Micros,
+  ParamOverrides,
+  TraceEntry,
+  WorldTypes,
+} from '../simulation/kernel/types.ts';
+import {
+  because,
+  type ExplanationSentence,
+  type RecordedRun,
+  type RecordedViolation,
+  RunHistory,
+  type Silence,
+} from './runHistory.ts';
+import { plainText } from './wording.ts';
+
+/** What a person can ask about. */
+export type Thing =
+  | { readonly kind: 'entry'; readonly id: number }
+  | { readonly kind: 'promise'; readonly id: string }
+  | { readonly kind: 'job'; readonly id: number }
+  | { readonly kind: 'address'; readonly id: Address }
+  | { readonly kind: 'noLeader' };
+
+export type Question = {
+  readonly about: Thing;
+  /** The moment that is asked about. */
+  readonly atMicros: Micros;
+  /** How far the run has come for whoever asks: nothing later explains anything. */
+  readonly knownMicros: Micros;
+  /** When this person acted. */
+  readonly ownMicros?: readonly Micros[];
+};
+
+/** Settings that would have prevented it, or what can be done about it now. */
+export type Cure<W extends WorldTypes = WorldTypes> =
+  | { readonly set: ParamOverrides<W>; readonly act?: undefined }
+  | { readonly act: CommandOf<W>; readonly set?: undefined };
+
+/** What may help. It is named only if a second run, with the same seed, shows that it does. */
+export type Remedy<W extends WorldTypes = WorldTypes> = Cure<W> & {
+  /** Names the other run beside this one, "With backoff", or what is done: "Restart server 1". */
+  readonly label: string;
+  /**
+   * What the second run shows; undefined if it does not help there, or if the situation never came about. `asItIs`: the run that
+   * was asked about, as long as the other one.
+   */
+  proves(other: RunHistory<W>, asItIs: () => RunHistory<W>): string | undefined;
+};
+
+export type Reason<W extends WorldTypes = WorldTypes> = {
+  /** "Why did nobody lead?" */
+  readonly question: string;
+  /** The nearest reason first, then what began it. */
+  readonly because: readonly (ExplanationSentence | undefined)[];
+  readonly remedies?: readonly Remedy<W>[];
+};
+
+/** What a world can explain. */
+export type Reasons<W extends WorldTypes = WorldTypes> = {
+  /** By kind of entry. Where one event led to several, the first of these kinds says most. */
+  readonly entry: {
+    readonly [Kind in EntryKind<W>]?: (entry: EntryOf<W, Kind>, run: RunHistory<W>) => Reason<W> | undefined;
+  };
+  /** What became of a job, or what it waits for. */
+  job?(jobId: number, run: RunHistory<W>): Reason<W> | undefined;
+  /** What a process waits for, or why it stands as it does. */
+  address?(address: Address, run: RunHistory<W>, atMicros: Micros): Reason<W> | undefined;
+  noLeader?(run: RunHistory<W>, atMicros: Micros): Reason<W> | undefined;
+  /** Why a promise is broken, where the entry that broke it does not say enough. */
+  promise?(broken: RecordedViolation, run: RunHistory<W>): Pick<Reason, 'because'> | undefined;
+};
+
+export type Step = { readonly text: string; readonly entryIds: readonly number[]; readonly silence?: Silence };
+
+/** An answer as plain data. Its times are written by `moment`. */
+export type Answer = {
+  readonly question: string;
+  readonly steps: readonly Step[];
+  readonly remedy?: Cure & { readonly text: string; readonly label: string };
+};
+
+/** Counting what would have helped. */
+const SENTENCES_MOST = 3;
+
+/** The answer, and how to find out what would have helped: that takes a second run. */
+export function why(
+  { about, atMicros, knownMicros, ownMicros }: Question,
+  run: RecordedRun,
+  reasons: Reasons,
+): { readonly answer: Answer; withRemedy(rerun: (cure?: Cure) => RecordedRun): Answer } | undefined {
+  const chronicle = new RunHistory(run, knownMicros, ownMicros);
+  const reason = reasonOf(about, atMicros, chronicle, reasons);
+  if (reason === undefined) return undefined;
+  const steps = stepsOf(reason.because);
+  if (steps.length === 0) return undefined;
+  const answer = { question: reason.question, steps: steps.slice(0, SENTENCES_MOST) };
+  return {
+    answer,
+    withRemedy(rerun) {
+      let whole: RunHistory | undefined;
+      const asItIs = () => (whole ??= new RunHistory(rerun()));
+      for (const { proves, ...remedy } of reason.remedies ?? []) {
+        const text = proves(new RunHistory(rerun(remedy)), asItIs);
+        if (text === undefined) continue;
+        return { ...answer, steps: steps.slice(0, SENTENCES_MOST - 1), remedy: { ...remedy, text } };
+      }
+      return answer;
+    },
+  };
+}
+
+function stepsOf(reasons: Reason['because']): readonly Step[] {
+  const said = new Map<string, Step>();
+  for (const reason of reasons) {
+    if (reason === undefined || reason.text === '') continue;
+    const { text, on, silence } = reason;
+    if (said.has(text)) continue;
+    said.set(text, { text, entryIds: on.map(({ id }) => id), ...(silence !== undefined && { silence }) });
+  }
+  return [...said.values()];
+}
+
+function reasonOf(about: Thing, atMicros: Micros, run: RunHistory, reasons: Reasons): Reason | undefined {
+  switch (about.kind) {
+    case 'noLeader':
+      return reasons.noLeader?.(run, atMicros);
+    case 'address':
+      return ofBody(about.id, run, atMicros) ?? reasons.address?.(about.id, run, atMicros);
+    case 'job':
+      return reasons.job?.(about.id, run);
+    case 'entry': {
+      const entry = run.get(about.id);
+      return entry && whyEntry(entry, run, reasons);
+    }
+    case 'promise': {
+      const broken = run.run.broken.find(({ id }) => id === about.id);
+      const entry = broken && run.get(broken.entryId);
+      return broken && entry && ofPromise(broken, entry, run, reasons);
+    }
+  }
+}
+
+/** Why something happened: the world's reason, or else what led there. */
+export function whyEntry<W extends WorldTypes>(
+  entry: TraceEntry<W>,
+  run: RunHistory<W>,
+  reasons: Reasons<W>,
+): Reason<W> | undefined;
+export function whyEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason | undefined {
+  return ofEntry(entry, run, reasons) ?? told(entry, run);
+}
+
+/** A promise breaks where a message arrives; what its process noted then says more. Else the next cause that has a reason. */
+function ofEntry(entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason | undefined {
+  for (const link of run.chain(entry)) {
+    const here = [link, ...run.notes(link)];
+    for (const [kind, reasonFor] of Object.entries(reasons.entry))
+      for (const one of here) {
+        const reason = one.kind === kind ? reasonFor?.(one, run) : undefined;
+        if (reason !== undefined) return reason;
+      }
+  }
+  return undefined;
+}
+
+function ofPromise(broken: RecordedViolation, entry: TraceEntry, run: RunHistory, reasons: Reasons): Reason {
+  const question = `Why is “${broken.title}” broken?`;
+  const reason = reasons.promise?.(broken, run) ?? ofEntry(entry, run, reasons);
+  if (reason !== undefined) return { question, because: reason.because };
+  return { question, because: [because(run.name(broken.because), entry), ...(told(entry, run)?.because ?? [])] };
+}
+
+/** Somebody who is down or paused does nothing else that needs a reason. */
+function ofBody(address: Address, run: RunHistory, atMicros: Micros): Reason | undefined {
+  const last = run.last(
+    ['crashed', 'restarted', 'paused', 'resumed'],
+    (one) => one.address === address && one.atMicros <= atMicros,
+  );
+  if (last?.kind !== 'crashed' && last?.kind !== 'paused') return undefined;
+  const state = last.kind === 'crashed' ? 'down' : 'paused';
+  const is = /^the .*s$/.test(run.name(address)) ? 'are' : 'is';
+  return { question: `Why ${is} ${run.name(address)} ${state}?`, because: [run.fault(last)] };
+}
+
+/** Where the world has no reason of its own: what led there, in the sentences of the log, the nearest first. */
+function told(entry: TraceEntry, run: RunHistory): Reason | undefined {
+  const { world } = run.run;
+  const links = run.chain(entry).flatMap((link) => {
+    const text = world.tell(link)?.text;
+    return text === undefined ? [] : [{ text, link }];
+  });
+  const [what, ...causes] = links;
+  if (what === undefined) return undefined;
+  const rows = causes.length > 0 ? causes : [what];
+  return {
+    question: causes.length > 0 ? `Why? ${what.text}` : 'What happened here?',
+    because: rows.map(({ text, link }) => because(`${text.replace(/\.$/, '')} (at {${link.atMicros}}).`, link)),
+  };
+}
+
+export const answerInWords = ({ question, steps, remedy }: Answer): readonly string[] => [
+  question,
+  ...steps.map(({ text }) => plainText(text)),
+  ...(remedy === undefined ? [] : [plainText(remedy.text)]),
+];

@@ -1,0 +1,87 @@
+import { parseAddress } from '../simulation/kernel/addresses.ts';
+import type { Address, Micros } from '../simulation/kernel/types.ts';
+
+export const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** "2, 3 and 5". */
+export const formatList = (words: readonly (string | number)[]): string =>
+  words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+
+/** [5, 7, 9] → "jobs 5, 7 and 9". More than four become a count. */
+export function formatJobs(ids: readonly number[]): string {
+  const all = [...new Set(ids)].sort((a, b) => a - b);
+  if (all.length === 1) return `job ${all[0]}`;
+  return all.length <= 4 ? `jobs ${formatList(all)}` : `${all.length} jobs`;
+}
+
+/** Larger groups become a count: "53 workers". */
+const MAX_NAMED = 8;
+
+/** server-2, server-3 and client-1 → "servers 2 and 3 and client 1". */
+export function formatProcesses(
+  addresses: readonly Address[],
+  nameOf: (address: Address) => string,
+  conjunction = 'and',
+): string {
+  const byKind = new Map<string, number[]>();
+  const alone: string[] = [];
+  for (const address of new Set(addresses)) {
+    const { kind, number } = parseAddress(address);
+    if (number === undefined) alone.push(nameOf(address));
+    else byKind.set(kind, [...(byKind.get(kind) ?? []), number]);
+  }
+  const groups = [...byKind].map(([kind, numbers]) => {
+    if (numbers.length === 1) return nameOf(`${kind}-${numbers[0]}`);
+    const plural = `${nameOf(`${kind}-1`).replace(/ 1$/, '')}s`;
+    return numbers.length > MAX_NAMED
+      ? `${numbers.length} ${plural}`
+      : `${plural} ${formatList(numbers.sort((a, b) => a - b))}`;
+  });
+  const all = [...groups, ...alone];
+  return all.length === 2 ? all.join(` ${conjunction} `) : formatList(all);
+}
+
+/** Formats a duration: "146 ms", "4.8 seconds". */
+export function formatSpan(ms: number): string {
+  if (ms < 999.5) return `${Math.round(ms)} ms`;
+  if (ms >= 3_600_000) return ms < 5_400_000 ? '1 hour' : `${Math.round(ms / 3_600_000)} hours`;
+  const seconds = Math.round(ms / 100) / 10;
+  return seconds === 1 ? '1 second' : `${seconds} seconds`;
+}
+
+/** Formats a delay: "3 seconds later", "at once". */
+export const formatDelay = (ms: number): string => (ms < 0.5 ? 'at once' : `${formatSpan(ms)} later`);
+
+export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
+
+const ORDINALS = ['', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
+export function formatOrdinal(count: number): string {
+  const suffix = count % 100 > 10 && count % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][count % 10] ?? 'th');
+  return ORDINALS[count] ?? `${count}${suffix}`;
+}
+
+/**
+ * A time reference for a sentence. It is encoded as `at {700000}`, so that the UI can render it as a link to that time,
+ * "at 0.7 s" (`splitTimeLinks`).
+ */
+export const timeLink = ({ atMicros }: { readonly atMicros: Micros }): string => `at {${Math.round(atMicros)}}`;
+
+export type TextPart = { readonly text: string; readonly atMicros?: Micros };
+
+/** Splits a sentence into plain text and time links. */
+export const splitTimeLinks = (sentence: string): readonly TextPart[] =>
+  sentence.split(/\{(\d+)\}/).flatMap((part, index) => {
+    if (index % 2 === 0) return part === '' ? [] : [{ text: part }];
+    return [{ text: formatTime(Number(part)), atMicros: Number(part) }];
+  });
+
+export const plainText = (sentence: string): string =>
+  splitTimeLinks(sentence)
+    .map(({ text }) => text)
+    .join('');
+
+/** Millisecond precision below three seconds, otherwise tenths: "0.7 s", "0.851 s", "13.6 s". */
+function formatTime(micros: Micros): string {
+  const ms = micros / 1_000;
+  return `${ms < 3_000 ? Number((ms / 1_000).toFixed(3)) : Math.round(ms / 100) / 10} s`;
+}

@@ -1,0 +1,143 @@
+import { findBlockingRule } from '../simulation/kernel/network.ts';
+import type { Address, Rule, WorldView } from '../simulation/kernel/types.ts';
+import { getCutFraction, getEdge, pathAlong, pointOnEdge } from './edges.ts';
+import type { Edge, SceneLayout } from './layout.ts';
+import { Painter, round1 } from './painter.ts';
+import type { Mark } from './scene.ts';
+import type { SceneContext, SceneDescription, SideLabel } from './sceneDescription.ts';
+
+/**
+ * The background layer: partition islands and their dividers, edges (including cut and slow links), and the followed
+ * job's trail.
+ */
+export function drawBackground(
+  world: SceneDescription,
+  plan: SceneLayout,
+  moment: SceneContext,
+  visited: readonly Address[],
+): readonly Mark[] {
+  const rules = moment.view.rules();
+  const islands = plan.islands.map(({ members }) => world.describeSide?.(members, moment));
+  const watches = world.watches?.(moment) ?? [];
+  const looks = JSON.stringify([rules.filter(({ kind }) => kind !== 'awaitedMessage'), islands, watches, visited]);
+  if (plan.cache.ground?.looks === looks) return plan.cache.ground.marks;
+  const pen = new Painter(plan.unit, plan.minFontPx);
+  drawIslands(plan, islands, pen);
+  drawEdges(plan, moment.view, pen);
+  for (const [by, of] of watches) drawWatch(plan, by, of, pen);
+  drawTrail(plan, visited, pen);
+  plan.cache.ground = { looks, marks: pen.marks };
+  return pen.marks;
+}
+
+/** Draws each side of a partition as an island, with a divider between neighbours. */
+function drawIslands({ islands, unit }: SceneLayout, labels: readonly (SideLabel | undefined)[], pen: Painter): void {
+  islands.forEach(({ box, hasWords, shore }, i) => {
+    const { words, isAble } = labels[i] ?? { words: [], isAble: true };
+    const tone = isAble ? 'working' : 'failed';
+    pen.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
+    const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
+    if (hasWords) pen.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
+    if (shore === undefined) return;
+    const [from, to] = shore;
+    pen.path(`M${round1(from.x)} ${round1(from.y)}L${round1(to.x)} ${round1(to.y)}`, {
+      fill: 'none',
+      stroke: 'var(--state-failed)',
+      strokeWidth: 2.5 * unit,
+      strokeDasharray: `${unit} ${8 * unit}`,
+      strokeLinecap: 'round',
+    });
+  });
+}
+
+function drawEdges(plan: SceneLayout, view: WorldView, pen: Painter): void {
+  const rings = plan.groups.flatMap(({ group }) => {
+    if (group.as !== 'ring') return [];
+    return group.members.flatMap((a, i) => group.members.slice(i + 1).map((b) => [a, b] as const));
+  });
+  const rules = view.rules();
+  // An edge that is normally hidden is drawn while it is cut or slow.
+  const faulty = rules.flatMap((rule) =>
+    rule.kind === 'cut' || rule.kind === 'slowLink' ? [[rule.from, rule.to] as const] : [],
+  );
+  const drawn = new Set<string>();
+  for (const [a, b] of [...plan.links, ...rings, ...faulty]) {
+    if (drawn.has(`${b}>${a}`) || drawn.has(`${a}>${b}`)) continue;
+    drawn.add(`${a}>${b}`);
+    const edge = getEdge(plan, a, b);
+    if (edge === undefined) continue;
+    const forward = findBlockingRule(rules, a, b);
+    const back = findBlockingRule(rules, b, a);
+    if (forward?.kind === 'partition' || back?.kind === 'partition') continue;
+    const isSlow = rules.some((rule) => isSlowOn(rule, a, b));
+    const isCut = forward !== undefined && back !== undefined;
+    pen.path(edge.d, {
+      fill: 'none',
+      stroke: isSlow ? 'var(--state-delayed)' : 'var(--line)',
+      strokeWidth: (isSlow ? 3 : 2) * pen.unit,
+      ...(isSlow && { strokeDasharray: `${2 * pen.unit} ${7 * pen.unit}`, strokeLinecap: 'round' }),
+      ...(isCut && { strokeDasharray: `${5 * pen.unit} ${7 * pen.unit}` }),
+    });
+    if (forward !== undefined || back !== undefined)
+      drawCut(edge, getCutFraction(plan, a, b), forward === undefined, back === undefined, pen);
+  }
+}
+
+const isSlowOn = (rule: Rule, a: Address, b: Address): boolean =>
+  rule.kind === 'slowLink' && ((rule.from === a && rule.to === b) || (rule.from === b && rule.to === a));
+
+/** Marks a cut link: two bars if both directions are blocked, or one bar and an arrow if one direction still works. */
+function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boolean, pen: Painter): void {
+  const u = pen.unit;
+  const style = {
+    fill: 'none',
+    stroke: 'var(--state-failed)',
+    strokeWidth: round1(3 * u),
+    strokeLinecap: 'round',
+    strokeLinejoin: 'round',
+  };
+  const across = (fraction: number): string => {
+    const [a, b] = [pointOnEdge(edge, fraction, 10 * u), pointOnEdge(edge, fraction, -10 * u)];
+    return `M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}`;
+  };
+  const step = (4 * u) / edge.lengthPx;
+  if (!isOpenForward && !isOpenBack) return pen.path(across(at - step) + across(at + step), style);
+  pen.path(across(at), style);
+  // The arrow points in the open direction.
+  const sign = isOpenForward ? 1 : -1;
+  const [tip, foot] = [at + sign * 5 * step, at + sign * 3 * step];
+  const [a, b, c] = [pointOnEdge(edge, foot, 7 * u), pointOnEdge(edge, tip), pointOnEdge(edge, foot, -7 * u)];
+  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}L${round1(c.x)} ${round1(c.y)}`, {
+    ...style,
+    stroke: 'var(--state-working)',
+  });
+}
+
+/** An arrow from a process to the one it watches. */
+function drawWatch(plan: SceneLayout, by: Address, of: Address, pen: Painter): void {
+  const edge = getEdge(plan, by, of);
+  if (edge === undefined) return;
+  const u = pen.unit;
+  const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: round1(2 * u), strokeLinecap: 'round' };
+  const foot = 1 - (9 * u) / edge.lengthPx;
+  const [a, tip, b] = [pointOnEdge(edge, foot, 5 * u), pointOnEdge(edge, 1), pointOnEdge(edge, foot, -5 * u)];
+  pen.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
+  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(tip.x)} ${round1(tip.y)}L${round1(b.x)} ${round1(b.y)}`, style);
+}
+
+/** The path that the followed job has taken. */
+function drawTrail(plan: SceneLayout, visited: readonly Address[], pen: Painter): void {
+  const drawn = new Set<string>();
+  visited.slice(1).forEach((to, i) => {
+    const edge = getEdge(plan, visited[i]!, to);
+    if (edge === undefined || drawn.has(edge.d)) return;
+    drawn.add(edge.d);
+    pen.path(pathAlong(edge, 0, 1), {
+      fill: 'none',
+      stroke: 'var(--accent)',
+      strokeWidth: round1(4 * pen.unit),
+      strokeLinecap: 'round',
+      opacity: 0.55,
+    });
+  });
+}

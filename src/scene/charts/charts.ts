@@ -1,0 +1,79 @@
+import { extent } from 'd3-array';
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { line } from 'd3-shape';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { MetricUnit, Series } from '../../simulation/metrics/metric.ts';
+
+/** A chart line as SVG path data, in pixels. `ghost` is the same series in the twin run, if there is one. */
+export type ChartLine = {
+  readonly id: string;
+  readonly label: string;
+  readonly unit: MetricUnit;
+  readonly path: string;
+  readonly ghost: string | undefined;
+};
+
+/** An axis tick: its position in pixels, and its value. */
+export type Tick = { readonly at: number; readonly value: number };
+
+export type Chart = {
+  readonly lines: readonly ChartLine[];
+  readonly xTicks: readonly Tick[];
+  readonly yTicks: readonly Tick[];
+  /** Converts simulated time to an x position; `microsAt` is the inverse. */
+  readonly x: (micros: Micros) => number;
+  readonly microsAt: (x: number) => Micros;
+};
+
+export type ChartBox = { readonly width: number; readonly height: number; readonly untilMicros: Micros };
+
+/** Target spacing of ticks, so that their labels stay legible. */
+const X_TICK_PX = 80;
+const Y_TICK_PX = 34;
+
+/** Lays out a chart against simulated time, on the same axis as the scrub bar: from 0 to the end of the run. */
+export function layoutChart(series: readonly Series[], ghosts: readonly Series[], box: ChartBox): Chart {
+  const x = scaleLinear([0, Math.max(1, box.untilMicros)], [0, box.width]);
+  const values = [...series, ...ghosts].flatMap((one) => one.values.filter((value) => value !== undefined));
+  const maxValue = extent(values)[1] ?? 0;
+  const y = scaleLinear([0, maxValue > 0 ? maxValue : 1], [box.height, 0]).nice(Math.max(2, box.height / Y_TICK_PX));
+  return {
+    lines: series.map((one) => {
+      const ghost = ghosts.find(({ id }) => id === one.id);
+      return {
+        id: one.id,
+        label: one.label,
+        unit: one.unit,
+        path: seriesPath(one, x, y),
+        ghost: ghost && seriesPath(ghost, x, y),
+      };
+    }),
+    xTicks: x.ticks(Math.max(2, box.width / X_TICK_PX)).map((value) => ({ at: x(value), value })),
+    yTicks: y.ticks(Math.max(2, box.height / Y_TICK_PX)).map((value) => ({ at: y(value), value })),
+    x: (micros) => x(micros),
+    microsAt: (place) => Math.min(box.untilMicros, Math.max(0, Math.round(x.invert(place)))),
+  };
+}
+
+type Sample = { readonly micros: Micros; readonly value: number | undefined };
+
+/** Sample k is plotted at the end of its bucket. Missing samples leave a gap. */
+function seriesPath(series: Series, x: ScaleLinear<number, number>, y: ScaleLinear<number, number>): string {
+  const samples = series.values.map((value, k): Sample => ({ micros: (k + 1) * series.stepMicros, value }));
+  const draw = line<Sample>()
+    .defined(({ value }) => value !== undefined)
+    .x(({ micros }) => roundToTenth(x(micros)))
+    .y(({ value }) => roundToTenth(y(value ?? 0)));
+  return draw(samples) ?? '';
+}
+
+/** Rounding to a tenth of a pixel is invisible and keeps paths short. */
+const roundToTenth = (pixels: number) => Math.round(pixels * 10) / 10;
+
+/**
+ * The value of the last bucket completed by `micros`. Undefined before the first bucket ends, and for a missing sample.
+ */
+export function valueAt(series: Series, micros: Micros): number | undefined {
+  const place = Math.floor(micros / series.stepMicros) - 1;
+  return place < 0 ? undefined : series.values[Math.min(place, series.values.length - 1)];
+}

@@ -1,0 +1,64 @@
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Band } from '../../simulation/metrics/metric.ts';
+
+/** A band positioned on the timeline. Positions are fractions of the whole run, from 0 to 1. */
+export type PlacedBand = {
+  readonly band: Band;
+  readonly from: number;
+  readonly to: number;
+  /** Where the next overlapping band starts, or `to`. The label must end here. */
+  readonly freeTo: number;
+  /** Overlapping problem bands are stacked in lanes. */
+  readonly lane: number;
+};
+
+export type TimelineBands = {
+  /** Leadership bands, drawn at the full height of the bar. */
+  readonly leaders: readonly PlacedBand[];
+  /** Problem bands, drawn along the bottom edge, or at full height in a world without leaders. */
+  readonly troubles: readonly PlacedBand[];
+  readonly marks: readonly PlacedBand[];
+};
+
+/** Further overlapping problems share the last lane. */
+const MAX_PROBLEM_LANES = 3;
+
+const LEADERSHIP_KINDS: ReadonlySet<Band['kind']> = new Set(['leader', 'nobody', 'two']);
+
+export const isLeadershipBand = ({ kind }: Band): boolean => LEADERSHIP_KINDS.has(kind);
+
+/** Positions a run's bands. Open-ended bands extend to `frontierMicros`, the time simulated so far. */
+export function layoutTimelineBands(
+  bands: readonly Band[],
+  frontierMicros: Micros,
+  untilMicros: Micros,
+): TimelineBands {
+  const toFraction = (micros: Micros): number => Math.min(1, micros / Math.max(1, untilMicros));
+  const marks = bands.filter(({ fromMicros, toMicros }) => fromMicros === toMicros);
+  const place = (subset: readonly Band[], covers: readonly Band[], laneOf: (band: Band) => number = () => 0) =>
+    subset.flatMap((band, k): readonly PlacedBand[] => {
+      const from = toFraction(band.fromMicros);
+      const to = toFraction(band.toMicros ?? frontierMicros);
+      const next = covers.slice(k + 1).map(({ fromMicros }) => toFraction(fromMicros));
+      const freeTo = Math.min(to, ...next);
+      return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, freeTo, lane: laneOf(band) }] : [];
+    });
+  const leaders = bands.filter((band) => isLeadershipBand(band) && !marks.includes(band));
+  const troubles = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
+  return {
+    leaders: place(leaders, leaders),
+    troubles: place(troubles, [], createLaneAllocator()),
+    marks: place(marks, []),
+  };
+}
+
+/** Returns a function that assigns each band the lowest free lane. Call it in order of start time. */
+function createLaneAllocator(): (band: Band) => number {
+  const busyUntil: Micros[] = [];
+  return ({ fromMicros, toMicros = Number.POSITIVE_INFINITY }) => {
+    const free = busyUntil.findIndex((until) => until <= fromMicros);
+    const lane = free >= 0 ? free : Math.min(busyUntil.length, MAX_PROBLEM_LANES - 1);
+    busyUntil[lane] = Math.max(busyUntil[lane] ?? 0, toMicros);
+    return lane;
+  };
+}

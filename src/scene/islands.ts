@@ -1,0 +1,155 @@
+import type { Address, WorldView } from '../simulation/kernel/types.ts';
+import { type Box, type Point, union } from './parts/box.ts';
+import type { LayoutBand, LayoutGroup, Placement } from './sceneDescription.ts';
+
+/*
+ * Partitions look the same in every world: each side is an island, with a divider ("shore") between islands and a label
+ * saying what the side can still do. A ring splits into rings (`ring.ts`) and a pipeline into pipelines. If there is no
+ * space for that, or some processes are on no side and reach everyone, each band is split internally instead.
+ */
+
+export type Island = {
+  readonly members: readonly Address[];
+  readonly box: Box;
+  /** The divider between this island and the previous one. */
+  readonly shore?: readonly [Point, Point];
+  /** There is space for a label below the members. */
+  readonly hasWords?: boolean;
+};
+
+export type Sides = readonly (readonly Address[])[];
+
+/** The sides of the active partition, or an empty list if there is none. */
+export const getPartitionSides = (view: WorldView): Sides =>
+  view.rules().flatMap((rule) => (rule.kind === 'partition' ? [rule.sides] : []))[0] ?? [];
+
+/** In layout units. */
+export const ISLAND = {
+  gap: 36,
+  pad: 12,
+  /** Height of the label below the members. */
+  words: 32,
+} as const;
+/** A small island is wide enough for its label, up to an eighth of the scene's width. */
+const LABEL_WIDTH = 168;
+
+/** One side of a partition: its members in each band, and the area available to them. */
+export type PipelineIsland = { readonly island: Island; readonly bands: readonly LayoutBand[]; readonly inside: Box };
+
+/**
+ * Splits a pipeline into one island per side. Each smaller side goes at the end nearer to its members' original
+ * position. `widthOf` returns the most width that some bands can use. Returns undefined unless every process is on a
+ * side.
+ */
+export function splitPipeline(
+  bands: readonly LayoutBand[],
+  sides: Sides,
+  area: Box,
+  unit: number,
+  widthOf: (bands: readonly LayoutBand[]) => number,
+): PipelineIsland[] | undefined {
+  const groups = bands.flatMap((band) => band.groups);
+  const isPipeline = groups.every(({ as, members }) => as === 'cells' || (as === 'one' && members.length === 1));
+  const addresses = groups.flatMap(({ members }) => members);
+  if (!isPipeline || !addresses.every((one) => sides.some((side) => side.includes(one)))) return undefined;
+  const parts = sides.map((side) => filterBands(bands, side)).filter(({ members }) => members.length > 0);
+  if (parts.length < 2) return undefined;
+  const largestSide = parts.reduce((largest, one) => (one.members.length > largest.members.length ? one : largest));
+  const isEarly = ({ members }: (typeof parts)[number]): boolean =>
+    bands.findIndex(({ groups }) => groups.some((group) => group.members.includes(members[0]!))) < bands.length / 2;
+  const others = parts.filter((part) => part !== largestSide);
+  const inOrder = [...others.filter(isEarly), largestSide, ...others.filter((part) => !isEarly(part))];
+  const pad = ISLAND.pad * unit;
+  const widths = new Map(
+    others.map((one) => [one, Math.max(Math.min(LABEL_WIDTH * unit, area.width / 8), widthOf(one.bands) + 2 * pad)]),
+  );
+  const taken = [...widths.values()].reduce((sum, width) => sum + width + ISLAND.gap * unit, 0);
+  let x = area.x;
+  return inOrder.map((part) => {
+    const width = widths.get(part) ?? area.width - taken;
+    const box = { ...area, x, width };
+    x += width + ISLAND.gap * unit;
+    return {
+      island: { members: part.members, box, hasWords: true },
+      bands: part.bands,
+      inside: getIslandInterior(box, unit),
+    };
+  });
+}
+
+/** The area available to an island's members. */
+export function getIslandInterior({ x, y, width, height }: Box, unit: number): Box {
+  const pad = ISLAND.pad * unit;
+  return { x: x + pad, y: y + pad, width: width - 2 * pad, height: height - pad - ISLAND.words * unit };
+}
+
+function filterBands(bands: readonly LayoutBand[], side: readonly Address[]) {
+  const subset = bands
+    .map((band) => {
+      const groups = band.groups.map((group) => ({
+        ...group,
+        members: group.members.filter((one) => side.includes(one)),
+      }));
+      return { ...band, groups: groups.filter(({ members }) => members.length > 0) };
+    })
+    .filter(({ groups }) => groups.length > 0);
+  return { bands: subset, members: subset.flatMap(({ groups }) => groups.flatMap(({ members }) => members)) };
+}
+
+/** Moves the members that are cut off from the largest side to the end of their group. */
+export function splitGroup(group: LayoutGroup, sides: Sides): LayoutGroup {
+  if (group.as === 'ring' || (group.as === 'one' && group.members.length > 1) || sides.length < 2) return group;
+  const [largestSide, ...others] = sides.toSorted((a, b) => b.length - a.length);
+  const isCutOff = (address: Address): boolean => others.some((side) => side.includes(address));
+  const connected = group.members.filter((address) => !isCutOff(address) || largestSide!.includes(address));
+  if (connected.length === group.members.length) return group;
+  return { ...group, members: [...connected, ...group.members.filter(isCutOff)], cutFrom: connected.length };
+}
+
+/** Padding between a band's members and the border of their island. */
+const BAND_PADDING = 8;
+
+/** The islands of a split band. A band laid out in several lines gets separate islands in each line. */
+export function getBandIslands(
+  { cutFrom, members }: LayoutGroup,
+  places: readonly Placement[],
+  lineCount: number,
+  unit: number,
+): Island[] {
+  if (cutFrom === undefined) return [];
+  const perLine = Math.ceil(members.length / lineCount);
+  return Array.from({ length: lineCount }, (_, line) => {
+    const [from, to] = [line * perLine, (line + 1) * perLine];
+    const parts = [places.slice(from, Math.min(to, cutFrom)), places.slice(Math.max(from, cutFrom), to)];
+    const islands = parts
+      .filter((subset) => subset.length > 0)
+      .map((subset): Island => {
+        const { x, y, width, height } = subset.map(({ box }) => box).reduce(union);
+        const pad = (lineCount === 1 ? BAND_PADDING : BAND_PADDING / 2) * unit;
+        const box = { x: x - pad, y: y - pad, width: width + 2 * pad, height: height + 2 * pad };
+        return { members: subset.map(({ address }) => address), box };
+      });
+    return withDividers(islands);
+  }).flat();
+}
+
+/** Adds a divider halfway between each pair of adjacent islands. */
+export function withDividers(islands: readonly Island[]): Island[] {
+  return islands.map((island, i) => {
+    const before = islands[i - 1]?.box;
+    if (before === undefined) return island;
+    const { x, y, width, height } = island.box;
+    const isBeside = x >= before.x + before.width;
+    const [acrossX, acrossY] = [(before.x + before.width + x) / 2, (before.y + before.height + y) / 2];
+    const shore: Island['shore'] = isBeside
+      ? [
+          { x: acrossX, y: y + 6 },
+          { x: acrossX, y: y + height - 6 },
+        ]
+      : [
+          { x: x + 6, y: acrossY },
+          { x: x + width - 6, y: acrossY },
+        ];
+    return { ...island, shore };
+  });
+}

@@ -1,0 +1,434 @@
+import type { Address, InFlight } from '../simulation/kernel/types.ts';
+import { getBandIslands, type Island, splitGroup, splitPipeline, withDividers } from './islands.ts';
+import { MIN_FONT_PX } from './painter.ts';
+import type { Box, Point, Size } from './parts/box.ts';
+import { placeRing } from './ring.ts';
+import type { Mark, SceneObject, Sprite, Viewport } from './scene.ts';
+import type { LayoutBand, LayoutGroup, Placement, ShapeSize, Span } from './sceneDescription.ts';
+
+/** A way between two places: what is drawn, and points along it at equal distances, on which messages travel. */
+export type Edge = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
+
+/*
+ * The scene layout. It depends on the viewport, the cast and the partition, never on process state, so nothing jumps
+ * during a run. Bands are columns in a horizontal layout and rows in a vertical one. As in flexbox, each gets its
+ * minimum size, and the remaining space is shared between the bands and the gaps that hold the edges.
+ */
+
+export type SceneLayout = {
+  readonly size: Size;
+  readonly unit: number;
+  readonly axis: 'x' | 'y';
+  /** Minimum font size in pixels. */
+  readonly minFontPx: number;
+  readonly placements: ReadonlyMap<Address, Placement>;
+  /** Each group with its members' placements. */
+  readonly groups: readonly { readonly group: LayoutGroup; readonly placements: readonly Placement[] }[];
+  readonly islands: readonly Island[];
+  /** Discs or labels in a ring overlap. */
+  readonly isCrowded: boolean;
+  readonly links: Links;
+  /** Caches of what was last drawn. They never affect the result. */
+  readonly cache: {
+    readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: SceneObject }>;
+    readonly ways: Map<string, Edge | undefined>;
+    readonly points: Map<string, readonly Point[]>;
+    readonly travellers: WeakMap<InFlight, Sprite>;
+    /** Card marks, keyed by everything they depend on. */
+    readonly cards: Map<string, readonly Mark[]>;
+    ground?: { readonly looks: string; readonly marks: readonly Mark[] };
+  };
+};
+
+const MARGIN = 16;
+/** The gap between two bands, which must be wide enough to show messages. Unlinked bands use the second span. */
+const GAP: { readonly [axis in 'x' | 'y']: Span } = { x: [52, 170], y: [34, 60] };
+const UNLINKED_GAP: Span = [40, 48];
+/** The gap between two members of a band. */
+const CELL_GAP: Span = [12, 28];
+/** The gap between members of a band that a partition separates. */
+const DIVIDER_GAP: Span = [40, 64];
+/** A ring's size in each direction, in disc diameters. */
+const RING_SIZE: Span = [5.5, 9];
+
+/** The direction in which work flows: rightwards (`x`) or downwards (`y`). */
+export const getMainAxis = ({ size }: Viewport): 'x' | 'y' => (size.width > size.height * 1.2 ? 'x' : 'y');
+
+export function computeLayout(
+  given: readonly LayoutBand[],
+  ground: LayoutGroup | undefined,
+  links: Links,
+  sides: readonly (readonly Address[])[],
+  viewport: Viewport,
+  minFontPx = MIN_FONT_PX[getMainAxis(viewport)] * viewport.unit,
+): SceneLayout {
+  const { size, unit } = viewport;
+  const axis = getMainAxis(viewport);
+  const { whole, groundSize, groundHeight, room: area } = getAreas(viewport, ground);
+  const scale = { unit, wordsUnit: minFontPx / MIN_FONT_PX.x };
+  const arrangement =
+    (axis === 'x' && arrangeByPartition(given, sides, links, area, unit)) ||
+    arrangeTogether(given, sides, links, axis, area, unit);
+  const groups: { group: LayoutGroup; placements: readonly Placement[] }[] = [];
+  const islands: Island[] = [...arrangement.islands];
+  let isCrowded = false;
+  for (const { group, size: shapeSize, box, files } of arrangement.made) {
+    if (group.as === 'ring') {
+      const ring = placeRing(group, box, sides, scale);
+      groups.push({ group, placements: ring.places });
+      if (group.guests !== undefined) groups.push({ group: group.guests, placements: ring.guests });
+      islands.push(...ring.islands);
+      isCrowded ||= ring.isCrowded;
+      continue;
+    }
+    const places = placeCells(group, shapeSize, box, files, axis, unit);
+    groups.push({ group, placements: places });
+    islands.push(...getBandIslands(group, places, files, unit));
+  }
+  if (ground !== undefined && groundSize !== undefined) {
+    const box = { ...whole, y: whole.y + whole.height - groundHeight, height: groundHeight };
+    groups.push({
+      group: ground,
+      placements: [createPlacement(ground, ground.members[0]!, groundSize, box, axis, unit)],
+    });
+  }
+  // A shape shared by several processes is not the placement of any of them.
+  const places = groups.flatMap((one) =>
+    one.group.as === 'one' && one.group.members.length > 1 ? [] : one.placements,
+  );
+  return {
+    size,
+    unit,
+    axis,
+    minFontPx,
+    groups,
+    islands,
+    isCrowded,
+    links,
+    placements: new Map(places.map((place) => [place.address, place])),
+    cache: { drawn: new Map(), ways: new Map(), points: new Map(), travellers: new WeakMap(), cards: new Map() },
+  };
+}
+
+/** The drawable area, and the part of it above the ground group. */
+function getAreas(viewport: Viewport, ground: LayoutGroup | undefined) {
+  const { size, unit, insets } = viewport;
+  const whole = {
+    x: MARGIN * unit,
+    y: insets.top + 8 * unit,
+    width: size.width - 2 * MARGIN * unit,
+    height: size.height - insets.top - insets.bottom - 16 * unit,
+  };
+  const groundSize = ground?.shape.sizes[getMainAxis(viewport) === 'x' ? 0 : ground.shape.sizes.length - 1];
+  const groundHeight = groundSize === undefined ? 0 : groundSize.height[0] * unit;
+  return { whole, groundSize, groundHeight, room: { ...whole, height: whole.height - groundHeight } };
+}
+
+/** Whether all bands fit in a horizontal layout. Much cheaper than computing the layout. */
+export const fitsHorizontally = (
+  viewport: Viewport,
+  bands: readonly LayoutBand[],
+  ground: LayoutGroup | undefined,
+  links: Links,
+): boolean =>
+  fit(
+    bands.map((band) => [band]),
+    links,
+    'x',
+    getAreas(viewport, ground).room,
+    viewport.unit,
+  ) !== undefined;
+
+type Arrangement = { readonly made: readonly SizedGroup[]; readonly islands: readonly Island[] };
+type Links = readonly (readonly [Address, Address])[];
+
+/** Lays out a single pipeline, in which a partition may split individual bands. */
+function arrangeTogether(
+  given: readonly LayoutBand[],
+  sides: readonly (readonly Address[])[],
+  links: Links,
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): Arrangement {
+  const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => splitGroup(group, sides)) }));
+  const lines = axis === 'x' ? bands.map((band) => [band]) : joinRows(bands);
+  const made = fit(lines, links, axis, area, unit) ?? squeeze(lines, links, axis, area, unit);
+  return { made: level(made, axis, area, unit), islands: [] };
+}
+
+/** Lays out one pipeline per partition side, side by side. Undefined if they don't fit. */
+function arrangeByPartition(
+  bands: readonly LayoutBand[],
+  sides: readonly (readonly Address[])[],
+  links: Links,
+  area: Box,
+  unit: number,
+): Arrangement | undefined {
+  const linesOf = (some: readonly LayoutBand[]): LayoutBand[][] => some.map((band) => [band]);
+  const widthOf = (some: readonly LayoutBand[]): number =>
+    some.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', area.height / unit), 'x')[1], 0) *
+    unit;
+  const flows = splitPipeline(bands, sides, area, unit, widthOf);
+  const made = flows?.map((flow) => {
+    const sized = fit(linesOf(flow.bands), links, 'x', flow.inside, unit);
+    return sized && level(sized, 'x', flow.inside, unit);
+  });
+  if (made === undefined || made.includes(undefined)) return undefined;
+  return { made: made.flatMap((some) => some!), islands: withDividers(flows!.map(({ island }) => island)) };
+}
+
+/** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
+function joinRows(bands: readonly LayoutBand[]): LayoutBand[][] {
+  const rows: LayoutBand[][] = [];
+  bands.forEach((band, i) => {
+    if (i > 0 && bands[i - 1]!.joinsNext) rows.at(-1)!.push(band);
+    else rows.push([band]);
+  });
+  return rows;
+}
+
+type SizedGroup = {
+  readonly group: LayoutGroup;
+  readonly size: ShapeSize;
+  readonly box: Box;
+  readonly files: number;
+  readonly isAlone: boolean;
+};
+type Line = {
+  readonly groups: readonly LayoutGroup[];
+  readonly sizes: readonly ShapeSize[];
+  /** The number of parallel lines that a large group wraps into. */
+  readonly files: number;
+};
+
+/** Uses the most detailed sizes that fit. If none do, drops an optional band and retries. */
+function fit(
+  lines: readonly LayoutBand[][],
+  links: Links,
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): SizedGroup[] | undefined {
+  const gaps = gapsBetween(lines, links, axis);
+  const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
+  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ shape: figure }) => figure.sizes.length)));
+  // Prefer dropping a band to tiny shapes: the smallest sizes are used only when no band is optional.
+  const hasOptionalBand = lines.flat().some(({ dropOrder: goes }) => goes !== undefined);
+  for (let level = 0; level < (hasOptionalBand ? Math.min(max, REGULAR_SIZE_COUNT) : max); level++) {
+    const sized = lines.map((line) =>
+      sizesAcross(
+        line.flatMap((band) => band.groups),
+        level,
+        axis,
+        across / unit,
+      ),
+    );
+    const needed = sized.reduce((sum, line) => sum + spanAlong(line, axis)[0], sumOfMinimums(gaps));
+    const isWide = sized.every((line) => spanAcross(line, axis)[0] <= across / unit);
+    if (needed * unit <= along && isWide) return positionLines(sized, gaps, axis, area, unit);
+  }
+  const dropped = lines.flat().reduce((last, band) => ((band.dropOrder ?? 0) > (last.dropOrder ?? 0) ? band : last));
+  const rest = lines.map((line) => line.filter((band) => band !== dropped)).filter((line) => line.length > 0);
+  if (dropped.dropOrder !== undefined) return fit(rest, links, axis, area, unit);
+  return undefined;
+}
+
+/** The fallback when nothing fits: only the required bands, at their smallest sizes. */
+function squeeze(all: readonly LayoutBand[][], links: Links, axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
+  const lines = all
+    .map((line) => line.filter(({ dropOrder: goes }) => goes === undefined))
+    .filter((line) => line.length > 0);
+  const across = (axis === 'x' ? area.height : area.width) / unit;
+  const smallest = lines.map((line) =>
+    sizesAcross(
+      line.flatMap((band) => band.groups),
+      Number.MAX_SAFE_INTEGER,
+      axis,
+      across,
+    ),
+  );
+  return positionLines(smallest, gapsBetween(lines, links, axis), axis, area, unit);
+}
+
+const gapsBetween = (lines: readonly LayoutBand[][], links: Links, axis: 'x' | 'y'): Span[] =>
+  lines.slice(1).map((line, i) => (isLinked(lines[i]!, line, links) ? GAP[axis] : UNLINKED_GAP));
+
+const REGULAR_SIZE_COUNT = 3;
+
+const sumOfMinimums = (spans: readonly Span[]): number => spans.reduce((sum, [min]) => sum + min, 0);
+
+function isLinked(a: readonly LayoutBand[], b: readonly LayoutBand[], links: Links): boolean {
+  const [these, those] = [a, b].map((line) => line.flatMap(({ groups }) => groups.flatMap(({ members }) => members)));
+  return links.some(([from, to]) => these!.includes(from) && those!.includes(to));
+}
+
+/** Starting at size index `from`, shrinks a line's shapes until the line fits on the cross axis. */
+function sizesAcross(groups: readonly LayoutGroup[], from: number, axis: 'x' | 'y', across: number): Line {
+  for (let level = from; ; level++) {
+    const sizes = groups.map(({ shape: figure }) => figure.sizes[Math.min(level, figure.sizes.length - 1)]!);
+    const isLong = axis === 'y' && groups.length === 1 && groups[0]!.shape.isLong === true;
+    const line = { groups, sizes, files: isLong ? groups[0]!.members.length : 1 };
+    if (spanAcross(line, axis)[0] <= across) return line;
+    if (groups.some(({ shape: figure }) => level < figure.sizes.length - 1)) continue;
+    const max = Math.max(...groups.map(({ members }) => members.length));
+    let files = 2;
+    while (files < max && spanAcross({ ...line, files }, axis)[0] > across) files++;
+    return { ...line, files };
+  }
+}
+
+function getGroupSpan(group: LayoutGroup, size: ShapeSize, direction: 'x' | 'y', axis: 'x' | 'y', files: number): Span {
+  const span = direction === 'x' ? size.width : size.height;
+  // A ring chooses its own disc size, from the whole range of sizes.
+  if (group.as === 'ring')
+    return [group.shape.sizes.at(-1)!.width[0] * RING_SIZE[0], group.shape.sizes[0]!.width[1] * RING_SIZE[1]];
+  if (group.as === 'one') return span;
+  const count = direction === axis ? files : Math.ceil(group.members.length / files);
+  const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, files);
+  return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sumOf(gaps.map(([, max]) => max))];
+}
+
+function spanAlong({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis, axis, files));
+  return [Math.max(...spans.map(([min]) => min)), Math.max(...spans.map(([, max]) => max))];
+}
+
+function spanAcross({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
+  const spans = groups.map((group, i) => getGroupSpan(group, sizes[i]!, axis === 'x' ? 'y' : 'x', axis, files));
+  const gaps = (groups.length - 1) * GROUP_GAP[axis][0];
+  return [spans.reduce((sum, [min]) => sum + min, gaps), spans.reduce((sum, [, max]) => sum + max, gaps)];
+}
+
+/** The gap between two groups in a line. In a row, edges may run through it. */
+const GROUP_GAP: { readonly [axis in 'x' | 'y']: Span } = { x: [22, 40], y: [14, 56] };
+
+/** Positions spans in sequence. Each gets its minimum, and the remaining space is shared between gaps and spans. */
+function distribute(
+  area: number,
+  spans: readonly Span[],
+  gaps: readonly Span[],
+): { readonly at: number; readonly length: number }[] {
+  const rest = Math.max(0, area - sumOfMinimums(spans) - sumOfMinimums(gaps));
+  // The gaps grow first, by up to 40% of the remaining space, because edges need it.
+  const between = grow(gaps, rest * 0.4);
+  const lengths = grow(spans, rest - (sumOf(between) - sumOfMinimums(gaps)));
+  const wider = grow(
+    between.map((gap, i) => [gap, gaps[i]![1]]),
+    area - sumOf(lengths) - sumOf(between),
+  );
+  let at = Math.max(0, (area - sumOf(lengths) - sumOf(wider)) / 2);
+  return lengths.map((length, i) => {
+    const here = { at, length };
+    at += length + (wider[i] ?? 0);
+    return here;
+  });
+}
+
+const sumOf = (lengths: readonly number[]): number => lengths.reduce((sum, one) => sum + one, 0);
+
+/** Distributes `extra` among spans, in proportion to how much each can grow. */
+function grow(spans: readonly Span[], extra: number): number[] {
+  const want = sumOf(spans.map(([min, max]) => max - min));
+  const part = want === 0 ? 0 : Math.max(0, Math.min(1, extra / want));
+  return spans.map(([min, max]) => min + (max - min) * part);
+}
+
+const repeatGap = (count: number, gap: Span): Span[] => Array.from({ length: count - 1 }, () => gap);
+
+/** Aligns a single shape with its successor, so that edges are straight where possible. */
+function level(made: readonly SizedGroup[], axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
+  if (axis === 'y') return [...made];
+  const done: SizedGroup[] = [];
+  for (const one of made.toReversed()) {
+    const { box } = one;
+    const next = done.at(-1);
+    const bodyOf = (sized: SizedGroup): Box =>
+      sized.group.shape.getBody?.(sized.box, sized.size.name, unit, axis) ?? sized.box;
+    const to = next?.group.as === 'one' ? centreY(bodyOf(next)) : area.y + area.height / 2;
+    const y = box.y + to - centreY(bodyOf(one));
+    const isFree = one.isAlone && y >= area.y && y + box.height <= area.y + area.height;
+    done.push(isFree ? { ...one, box: { ...box, y } } : one);
+  }
+  return done.toReversed();
+}
+
+const centreY = ({ y, height }: Box): number => y + height / 2;
+
+function positionLines(
+  lines: readonly Line[],
+  gaps: readonly Span[],
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): SizedGroup[] {
+  const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
+  const stretches = distribute(
+    along / unit,
+    lines.map((line) => spanAlong(line, axis)),
+    gaps,
+  );
+  return lines.flatMap((line, l) => {
+    const { at, length } = stretches[l]!;
+    const spans = line.groups.map((group, i) =>
+      getGroupSpan(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.files),
+    );
+    return distribute(across / unit, spans, repeatGap(spans.length, GROUP_GAP[axis])).map((part, i): SizedGroup => {
+      const group = line.groups[i]!;
+      const size = line.sizes[i]!;
+      // A group that cannot fill the line is centred in it.
+      const own = Math.min(length, getGroupSpan(group, size, axis, axis, line.files)[1]);
+      const start = at + (length - own) / 2;
+      const box =
+        axis === 'x'
+          ? { x: area.x + start * unit, y: area.y + part.at * unit, width: own * unit, height: part.length * unit }
+          : { x: area.x + part.at * unit, y: area.y + start * unit, width: part.length * unit, height: own * unit };
+      return { group, size, box, files: line.files, isAlone: line.groups.length === 1 && group.as === 'one' };
+    });
+  });
+}
+
+/** The gaps within one line of cells; wider at a partition divider. */
+const cellGaps = ({ cutFrom }: LayoutGroup, count: number, files: number): Span[] =>
+  repeatGap(count, CELL_GAP).map((gap, i) => (files === 1 && i + 1 === cutFrom ? DIVIDER_GAP : gap));
+
+function placeCells(
+  group: LayoutGroup,
+  size: ShapeSize,
+  box: Box,
+  files: number,
+  axis: 'x' | 'y',
+  unit: number,
+): Placement[] {
+  const { members } = group;
+  if (group.as === 'one') return [createPlacement(group, members[0]!, size, box, axis, unit)];
+  const ranks = Math.ceil(members.length / files);
+  const [columns, rows] = axis === 'x' ? [files, ranks] : [ranks, files];
+  const split = (count: number, length: number, span: Span, gaps: readonly Span[]) =>
+    distribute(
+      length / unit,
+      Array.from({ length: count }, () => span),
+      gaps,
+    );
+  const [alongGaps, acrossGaps] = [repeatGap(files, CELL_GAP), cellGaps(group, ranks, files)];
+  const xs = split(columns, box.width, size.width, axis === 'x' ? alongGaps : acrossGaps);
+  const ys = split(rows, box.height, size.height, axis === 'x' ? acrossGaps : alongGaps);
+  return members.map((address, i) => {
+    const x = xs[axis === 'x' ? Math.floor(i / ranks) : i % ranks]!;
+    const y = ys[axis === 'x' ? i % ranks : Math.floor(i / ranks)]!;
+    const cell = { x: box.x + x.at * unit, y: box.y + y.at * unit, width: x.length * unit, height: y.length * unit };
+    return createPlacement(group, address, size, cell, axis, unit);
+  });
+}
+
+function createPlacement(
+  { shape: figure }: LayoutGroup,
+  address: Address,
+  size: ShapeSize,
+  box: Box,
+  axis: 'x' | 'y',
+  unit: number,
+): Placement {
+  const body = figure.getBody?.(box, size.name, unit, axis) ?? box;
+  return { address, box, body, isRound: figure.isRound === true, size: size.name };
+}

@@ -1,0 +1,369 @@
+import type { Address } from '../simulation/kernel/types.ts';
+import { getIslandInterior, ISLAND, type Island, withDividers } from './islands.ts';
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Point, union } from './parts/box.ts';
+import { directionAt } from './parts/turns.ts';
+import type { LabelPlacement, LayoutGroup, Placement, ShapeSize } from './sceneDescription.ts';
+
+/*
+ * Ring layout for fully connected processes; during a partition, one ring per island. Labels are placed as on a map:
+ * next to their disc, away from edges. The search scores each arrangement by disc size minus label conflicts, and takes
+ * the best.
+ */
+
+type Scale = {
+  readonly unit: number;
+  /** The scale of text, which on a phone is smaller than `unit`. */
+  readonly wordsUnit: number;
+};
+type Ring = {
+  readonly places: readonly Placement[];
+  readonly guests: readonly Placement[];
+  readonly islands: readonly Island[];
+  /** Discs or labels overlap. */
+  readonly isCrowded: boolean;
+};
+/** `score` rewards large discs and penalises labels that lie on edges. */
+type Scored = { readonly score: number; readonly isCrowded: boolean };
+
+/** Settings for placing labels around a ring's discs. */
+type LabelSettings = Scale & {
+  /** The width of a two-line label, in text units. */
+  readonly wordsWidth: number;
+  /** The penalty for a label inside the ring, where messages cross it. */
+  readonly insideCost: number;
+};
+const CONNECTED_LABELS = { wordsWidth: 112, insideCost: 6 } as const;
+/** Labels are longer during a partition, and the inside of an island's ring is as good a position as any. */
+const PARTITIONED_LABELS = { wordsWidth: 128, insideCost: 0 } as const;
+const LABEL_HEIGHT = 40;
+/** Bonus for placing islands side by side in a wide box, which leaves nothing between a disc and the divider. */
+const SIDE_BY_SIDE_BONUS = 12;
+const RADIUS_STEP = 2;
+/** Rotations to try, in turns. A ring starts at the top, but may rotate on an island if that fits much better. */
+const ROTATIONS = [0, 0.125, 0.25, 0.5, 0.75] as const;
+const ROTATION_COST = 4;
+/** Rings with more discs rarely fit at the usual disc size. */
+const LARGE_RING_SIZE = 9;
+
+/** Placement is slow, and healing a partition returns to an earlier ring. */
+const placed = new WeakMap<LayoutGroup['shape'], Map<string, Ring>>();
+const MAX_CACHED_RINGS = 100;
+
+export function placeRing(group: LayoutGroup, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
+  const cache = placed.get(group.shape) ?? new Map<string, Ring>();
+  placed.set(group.shape, cache);
+  const { members, guests } = group;
+  const key = JSON.stringify([members, guests?.members, guests?.shape.sizes, box, sides, scale]);
+  const ring = cache.get(key) ?? computeRing(group, box, sides, scale);
+  if (cache.size >= MAX_CACHED_RINGS) cache.clear();
+  cache.set(key, ring);
+  return ring;
+}
+
+function computeRing(group: LayoutGroup, box: Box, sides: readonly (readonly Address[])[], scale: Scale): Ring {
+  const { sizes } = group.shape;
+  const size = { ...sizes[0]!, width: [sizes.at(-1)!.width[0], sizes[0]!.width[1]] as const };
+  const membersBySide = sides
+    .map((side) => group.members.filter((one) => side.includes(one)))
+    .filter((side) => side.length > 0);
+  if (membersBySide.length < 2) {
+    const { guests, rest } = placeGuests(group.guests, group.guests?.members ?? [], box, scale);
+    const { places, isCrowded } = fitRing(
+      group.members,
+      size,
+      rest,
+      { ...scale, ...CONNECTED_LABELS },
+      ROTATIONS.slice(0, 1),
+    );
+    return { places, guests, islands: [], isCrowded };
+  }
+  const [beside, below] = (['x', 'y'] as const).map((axis) =>
+    placeIslands(group, membersBySide, sides, size, box, axis, scale),
+  );
+  const isWide = box.width > box.height;
+  return beside!.score + (isWide ? SIDE_BY_SIDE_BONUS : 0) >= below!.score ? beside! : below!;
+}
+
+/** Places guests in a column at the left, and returns the rest of the box for the ring. */
+function placeGuests(
+  guests: LayoutGroup | undefined,
+  members: readonly Address[],
+  box: Box,
+  { unit, wordsUnit }: Scale,
+): { readonly guests: readonly Placement[]; readonly rest: Box } {
+  if (guests === undefined || members.length === 0) return { guests: [], rest: box };
+  const { shape: figure } = guests;
+  const size = figure.sizes[wordsUnit === unit ? 0 : figure.sizes.length - 1]!;
+  const [width, height] = [size.width[0] * unit, size.height[0] * unit];
+  const pitch = Math.min(height + 40 * unit, box.height / members.length);
+  const top = box.y + (box.height - pitch * members.length) / 2;
+  const places = members.map((address, i): Placement => {
+    const own = { x: box.x, y: top + i * pitch + (pitch - height) / 2, width, height };
+    const body = figure.getBody?.(own, size.name, unit, 'x') ?? own;
+    return { address, box: own, body, isRound: false, size: size.name };
+  });
+  const taken = width + (wordsUnit === unit ? 14 : 4) * unit;
+  return { guests: places, rest: { ...box, x: box.x + taken, width: box.width - taken } };
+}
+
+function placeIslands(
+  { guests }: LayoutGroup,
+  membersBySide: readonly Address[][],
+  sides: readonly (readonly Address[])[],
+  size: ShapeSize,
+  box: Box,
+  axis: 'x' | 'y',
+  scale: Scale,
+): Ring & Scored {
+  const { wordsUnit } = scale;
+  const settings = { ...scale, ...PARTITIONED_LABELS };
+  const gap = ISLAND.gap * wordsUnit;
+  const area = (axis === 'x' ? box.width : box.height) - gap * (membersBySide.length - 1);
+  // Count one extra member per side, so that a small side has space for its label.
+  const whole = membersBySide.reduce((sum, side) => sum + side.length + 1, 0);
+  let at = axis === 'x' ? box.x : box.y;
+  const islands = membersBySide.map((members): Island => {
+    const length = (area * (members.length + 1)) / whole;
+    const here = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
+    at += length + gap;
+    return { members, box: here, hasWords: true };
+  });
+  const inner = islands.map(({ members, box }) => {
+    const inside = getIslandInterior(box, wordsUnit);
+    const side = sides.find((one) => one.includes(members[0]!)) ?? [];
+    const own = guests?.members.filter((one) => side.includes(one)) ?? [];
+    const received = placeGuests(guests, own, inside, scale);
+    return { members, box: received.rest, guests: received.guests };
+  });
+  // All islands use the same disc size.
+  const radius = Math.min(
+    ...inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS).places[0]!.body.width / 2),
+  );
+  const filled = inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS, radius));
+  return {
+    islands: withDividers(islands),
+    places: filled.flatMap(({ places }) => places),
+    guests: inner.flatMap((one) => one.guests),
+    score: Math.min(...filled.map(({ score }) => score)),
+    isCrowded: filled.some((one) => one.isCrowded),
+  };
+}
+
+type FittedRing = { places: Placement[] } & Scored;
+
+function fitRing(
+  members: readonly Address[],
+  size: ShapeSize,
+  box: Box,
+  scale: LabelSettings,
+  turns: readonly number[],
+  given?: number,
+): FittedRing {
+  const [least, most] = size.width.map((width) => (width / 2) * scale.unit) as [number, number];
+  const radii: number[] = [];
+  for (let radius = given ?? most; radius >= (given ?? least); radius -= RADIUS_STEP * scale.unit) radii.push(radius);
+  const polygons = turns.map((turn) => ({ turn, shares: polygonVertices(members.length, turn) }));
+  const bestForRadius = (radius: number, before: FittedRing | undefined, minScore: number): FittedRing | undefined => {
+    let best = before;
+    const margins = getMarginCandidates(radius, scale);
+    for (const { turn, shares: fractions } of polygons) {
+      const most = radius / scale.unit - (turn === ROTATIONS[0] ? 0 : ROTATION_COST);
+      for (const margin of margins) {
+        const maxPenalty = most - (best?.score ?? minScore);
+        if (maxPenalty <= 0) break;
+        const centres = stretchToBox(fractions, box, margin);
+        const placed = placeLabels(centres, radius, box, scale, maxPenalty);
+        if (placed === undefined) continue;
+        const { words, trouble: penalty, isCrowded } = placed;
+        const places = centres.map(({ x, y }, i): Placement => {
+          const body = centredBox({ x, y }, 2 * radius, 2 * radius);
+          const box = union(body, words[i]!.box);
+          return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
+        });
+        best = { places, score: most - penalty, isCrowded };
+      }
+    }
+    return best;
+  };
+  // In a large ring most radii are far too big. Scoring the smallest first gives a bound that prunes them early.
+  const smallest =
+    members.length > LARGE_RING_SIZE ? bestForRadius(radii.at(-1)!, undefined, Number.NEGATIVE_INFINITY) : undefined;
+  const minScore = smallest === undefined ? Number.NEGATIVE_INFINITY : smallest.score - 1e-6;
+  let best: FittedRing | undefined;
+  for (const radius of smallest === undefined ? radii : radii.slice(0, -1)) {
+    // Smaller discs cannot score higher.
+    if (best !== undefined && best.score >= radius / scale.unit) break;
+    best = bestForRadius(radius, best, minScore);
+  }
+  return best === undefined || (smallest !== undefined && smallest.score > best.score) ? smallest! : best;
+}
+
+type Margin = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
+
+/** Candidate margins: labels at the sides need width, and labels below need height. */
+function getMarginCandidates(radius: number, { unit, wordsUnit, wordsWidth }: LabelSettings): readonly Margin[] {
+  const beside = radius + wordsWidth * wordsUnit + 8 * unit;
+  const half = Math.max(radius, (wordsWidth / 2) * wordsUnit);
+  const below = radius + LABEL_HEIGHT * wordsUnit + 8 * unit;
+  const widths = [
+    [beside, beside],
+    [half, half],
+    [radius, beside],
+    [beside, radius],
+    [half, beside],
+    [radius, radius],
+  ] as const;
+  const heights = [
+    [radius, radius],
+    [radius, below],
+    [below, below],
+  ] as const;
+  return widths.flatMap(([left, right]) => heights.map(([top, bottom]) => ({ left, right, top, bottom })));
+}
+
+/** The vertices of a regular polygon, as fractions of its bounding box. */
+function polygonVertices(count: number, turn: number): Point[] {
+  // Two discs go on a diagonal, so that the edge between them is long enough to see.
+  const raw = Array.from({ length: count }, (_, i) => directionAt(i / count + turn + (count === 2 ? 0.125 : 0)));
+  const share = (value: number, all: readonly number[]): number => {
+    const [low, high] = [Math.min(...all), Math.max(...all)];
+    return high - low < 0.01 ? 0.5 : (value - low) / (high - low);
+  };
+  const [xs, ys] = [raw.map(({ x }) => x), raw.map(({ y }) => y)];
+  return raw.map(({ x, y }) => ({ x: share(x, xs), y: share(y, ys) }));
+}
+
+/** Stretches the polygon to fill the box, minus the margin. */
+function stretchToBox(fractions: readonly Point[], box: Box, { left, right, top, bottom }: Margin): Point[] {
+  const width = Math.max(0, box.width - left - right);
+  const height = Math.max(0, box.height - top - bottom);
+  return fractions.map(({ x, y }) => ({ x: box.x + left + x * width, y: box.y + top + y * height }));
+}
+
+/**
+ * Greedily picks each disc's best label position: clear of discs, labels and edges, and preferably below. Returns
+ * undefined as soon as the total penalty reaches `maxPenalty`.
+ */
+function placeLabels(
+  centres: readonly Point[],
+  radius: number,
+  area: Box,
+  scale: LabelSettings,
+  most: number,
+): { words: LabelPlacement[]; trouble: number; isCrowded: boolean } | undefined {
+  let penalty = 0;
+  let isCrowded = false;
+  const edges: { readonly a: Point; readonly b: Point }[] = [];
+  // Discs must be far enough apart to show a message between them.
+  for (let i = 0; i < centres.length; i++)
+    for (let k = i + 1; k < centres.length; k++) {
+      const edge = { a: centres[i]!, b: centres[k]! };
+      edges.push(edge);
+      const shortfall = 2 * radius + 48 * scale.unit - distance(edge.a, edge.b);
+      penalty += Math.max(0, shortfall) / scale.unit;
+      if (penalty >= most) return undefined;
+      isCrowded ||= shortfall > 40 * scale.unit;
+    }
+  const discs = centres.map((centre) => centredBox(centre, 2 * radius, 2 * radius));
+  penalty += discs.filter((disc) => !contains(area, disc, 1)).length * 100;
+  if (penalty >= most) return undefined;
+  isCrowded ||= penalty >= 100;
+  const middle = getCentre(discs.reduce(union));
+  const words: LabelPlacement[] = [];
+  const taken = [...discs];
+  // A large ring has hundreds of edges, so each loop exits as soon as the cost is too high.
+  for (const { a, b } of edges) {
+    if (!centres.some((c, i) => c !== a && c !== b && segmentIntersectsBox(a, b, discs[i]!))) continue;
+    penalty += 40;
+    if (penalty >= most) return undefined;
+  }
+  for (const centre of centres) {
+    let best: { place: LabelPlacement; cost: number } | undefined;
+    const places = getLabelCandidates(centre, radius, scale);
+    const fromMiddle = distance(middle, centre);
+    for (let rank = 0; rank < places.length; rank++) {
+      const place = places[rank]!;
+      const isOut = contains(area, place.box, 1) ? 0 : 200;
+      if (best !== undefined && isOut >= best.cost) continue;
+      let hits = 0;
+      for (const box of taken) if (overlap(place.box, box)) hits++;
+      const inside = distance(middle, getCentre(place.box)) < fromMiddle ? scale.insideCost : 0;
+      const clear = inflateVertically(place.box, LABEL_CLEARANCE * scale.unit);
+      let cost = isOut + 60 * hits + 0.3 * rank + inside;
+      let crossed = 0;
+      for (const { a, b } of edges) {
+        if (best !== undefined && cost >= best.cost) break;
+        if (segmentIntersectsBox(a, b, clear)) cost = isOut + 60 * hits + 8 * ++crossed + 0.3 * rank + inside;
+      }
+      if (best === undefined || cost < best.cost) best = { place, cost };
+      if (cost < 0.3 * (rank + 1)) break;
+    }
+    words.push(best!.place);
+    taken.push(best!.place.box);
+    penalty += best!.cost;
+    isCrowded ||= best!.cost >= 60;
+    if (penalty >= most) return undefined;
+  }
+  return { words, trouble: penalty, isCrowded };
+}
+
+function getLabelCandidates(
+  { x, y }: Point,
+  radius: number,
+  { unit, wordsUnit, wordsWidth }: LabelSettings,
+): LabelPlacement[] {
+  const [width, height] = [wordsWidth * wordsUnit, LABEL_HEIGHT * wordsUnit];
+  const gap = 7 * unit;
+  const at = (left: number, top: number, anchor: LabelPlacement['anchor']): LabelPlacement => ({
+    box: { x: left, y: top, width, height },
+    anchor,
+  });
+  const [right, left, below, above] = [
+    x + radius + gap,
+    x - radius - gap - width,
+    y + radius + gap * 0.6,
+    y - radius - gap - height,
+  ];
+  return [
+    at(x - width / 2, below, 'middle'),
+    at(right, y - height / 2, 'start'),
+    at(left, y - height / 2, 'end'),
+    at(right, y - radius, 'start'),
+    at(left, y - radius, 'end'),
+    at(right, y + radius - height, 'start'),
+    at(left, y + radius - height, 'end'),
+    at(x - width / 2, above, 'middle'),
+    at(x - radius, above, 'start'),
+    at(x + radius - width, above, 'end'),
+    at(x - radius, below, 'start'),
+    at(x + radius - width, below, 'end'),
+  ];
+}
+
+/** Messages travel beside their edge, so labels keep this much clearance. */
+const LABEL_CLEARANCE = 12;
+
+const inflateVertically = ({ x, y, width, height }: Box, by: number): Box => ({
+  x,
+  y: y - by,
+  width,
+  height: height + 2 * by,
+});
+
+/**
+ * Whether a line segment intersects a box (slab method). It does not allocate, because a large ring calls it millions
+ * of times.
+ */
+function segmentIntersectsBox(a: Point, b: Point, { x, y, width, height }: Box): boolean {
+  // Most segments lie entirely on one side.
+  if ((a.x <= x && b.x <= x) || (a.y <= y && b.y <= y)) return false;
+  if ((a.x >= x + width && b.x >= x + width) || (a.y >= y + height && b.y >= y + height)) return false;
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
+  const left = dx === 0 ? 0 : (x - a.x) / dx;
+  const right = dx === 0 ? 1 : (x + width - a.x) / dx;
+  const top = dy === 0 ? 0 : (y - a.y) / dy;
+  const bottom = dy === 0 ? 1 : (y + height - a.y) / dy;
+  const from = Math.max(0, Math.min(left, right), Math.min(top, bottom));
+  return from < Math.min(1, Math.max(left, right), Math.max(top, bottom));
+}

@@ -1,0 +1,155 @@
+import type { Address, Micros } from '../simulation/kernel/types.ts';
+import type { Box, Point, Size } from './parts/box.ts';
+
+/*
+ * A scene: one instant of a world as plain drawing data, with no reference to the DOM, processes or the world. Marks
+ * change only on events; they are SVG elements while the run is paused, and are painted on a canvas while it plays.
+ * Gauges and sprites move between events, and are always painted on a canvas.
+ */
+
+/** An SVG element, with React's attribute names. Colours are CSS values and may use design tokens. */
+export type Mark = {
+  readonly tag: 'path' | 'rect' | 'circle' | 'text' | 'g';
+  /**
+   * Identifies the mark among its siblings: "job 7". A card or crown that keeps its key animates when its `transform`
+   * changes.
+   */
+  readonly key?: string;
+  readonly attributes: { readonly [name: string]: string | number };
+  readonly text?: string;
+  readonly marks?: readonly Mark[];
+};
+
+/** A stroke that fills or drains over time from the start of its path, such as a busy worker's border or a lease. */
+export type Gauge = {
+  /** SVG path data, and its length in pixels. */
+  readonly d: string;
+  readonly lengthPx: number;
+  readonly widthPx: number;
+  readonly colour: string;
+  readonly startMicros: Micros;
+  readonly endMicros: Micros;
+  readonly shows: 'elapsed' | 'left';
+  /** The time at which the gauge stopped. */
+  readonly frozenMicros?: Micros;
+};
+
+/** The clickable area of a job's card inside a node. */
+export type CardBounds = { readonly jobId: number; readonly box: Box };
+
+/** A drawn object. It keeps its identity as long as nothing about it changes. */
+export type SceneObject = {
+  readonly key: string;
+  /** The clickable bounds, including labels. */
+  readonly box: Box;
+  readonly marks: readonly Mark[];
+  readonly gauges: readonly Gauge[];
+  readonly cards: readonly CardBounds[];
+  /** It shows a stored record that can be read later, so an overlay card may cover it temporarily. */
+  readonly isRecord: boolean;
+};
+
+/** A process in the scene. */
+export type SceneNode = SceneObject & {
+  readonly address: Address;
+  /** The bounds of the shape without its labels. */
+  readonly body: Box;
+  readonly isRound: boolean;
+  /** "Server 2", and its state: "leads, term 2". For screen readers and the table view. */
+  readonly name: string;
+  readonly state: string;
+  /** Its role and term. The node pulses once when this changes; omit it for no pulse. */
+  readonly role?: string;
+  /** What it holds, such as "job 7", or an empty string. */
+  readonly holds: string;
+  /** The job it is working on, which its menu offers to follow. */
+  readonly jobId?: number;
+};
+
+/** A job's appearance, the same in every view. Its hue never changes. */
+export type JobAppearance = {
+  readonly id: number;
+  readonly isPoison?: boolean;
+  /** Two or more deliveries are drawn as a stacked card. */
+  readonly deliveries?: number;
+  /** Width as a multiple of a normal card, for larger jobs. */
+  readonly width?: number;
+  /** The job has not arrived yet. */
+  readonly isComing?: boolean;
+  /** No one is waiting for the result any more. */
+  readonly isForNobody?: boolean;
+  /** The job has no known subject: draw a coloured card instead of a photo. */
+  readonly isPlain?: boolean;
+  /** The visibility timeout. After it expires, another worker may receive the job too. */
+  readonly hidden?: Pick<Gauge, 'startMicros' | 'endMicros'> | undefined;
+};
+
+/** The appearance of an in-flight message: its job's card, or a symbol. */
+export type MessageAppearance = {
+  readonly form: 'card' | 'diamond' | 'ballot' | 'capsule' | 'dot';
+  readonly job?: JobAppearance;
+  /** A number shown with the message, such as a token or an entry count. */
+  readonly label?: string;
+  readonly hue?: number;
+  /** Replies are hollow; requests are filled. */
+  readonly isHollow?: boolean;
+  readonly isRefused?: boolean;
+  /** A minor message: drawn small, and the first to fade at high speed. */
+  readonly isCourtesy?: boolean;
+};
+
+/** An in-flight or lost object. Its position is interpolated by elapsed time along evenly spaced `points`. */
+export type Sprite = {
+  readonly key: string;
+  readonly kind: 'message' | 'lost';
+  /** The trace id, if the message is clickable. */
+  readonly messageId?: number;
+  readonly jobId?: number;
+  readonly face: MessageAppearance;
+  readonly points: readonly Point[];
+  readonly startMicros: Micros;
+  readonly endMicros: Micros;
+  /** The fraction of the path at which it is lost. Absent if it arrives. */
+  readonly breaksAt?: number;
+  /** When it disappears, including any remains. */
+  readonly goneMicros: Micros;
+  /** Offset to the right of the edge in pixels, which separates the two directions. */
+  readonly asidePx: number;
+  /** Below 1 when playback is almost too fast to follow it. */
+  readonly opacity: number;
+  readonly isSelected: boolean;
+};
+
+/** Aggregated traffic on an edge, used when messages are too many or too fast to follow individually. */
+export type EdgeFlow = {
+  readonly key: string;
+  readonly d: string;
+  /** The number of messages in flight, and their mean latency. */
+  readonly count: number;
+  readonly latencyMicros: Micros;
+  /** The position of the rate label. Absent if there is no space. */
+  readonly at?: Point;
+};
+
+export type Scene = {
+  readonly size: Size;
+  /** 1 for ordinary text, more for a projector. */
+  readonly unit: number;
+  readonly axis: 'x' | 'y';
+  /** The background layer: islands, dividers, edges, cuts and the selected job's trail. */
+  readonly ground: readonly Mark[];
+  readonly islands: readonly Box[];
+  /** Objects that are not processes, such as the floor or the log grid. */
+  readonly furniture: readonly SceneObject[];
+  readonly nodes: readonly SceneNode[];
+  readonly travellers: readonly Sprite[];
+  readonly flows: readonly EdgeFlow[];
+};
+
+/** The area that a scene is laid out in. */
+export type Viewport = {
+  readonly size: Size;
+  readonly unit: number;
+  /** Space covered by overlays: actions at the top, the caption at the bottom. */
+  readonly insets: { readonly top: number; readonly bottom: number };
+};

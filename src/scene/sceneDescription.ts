@@ -1,0 +1,152 @@
+import type { Address, MessageOf, Micros, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
+import type { Painter } from './painter.ts';
+import type { Box } from './parts/box.ts';
+import type { MessageAppearance } from './scene.ts';
+
+/*
+ * The interface through which a world describes its scene. The layout engine knows only bands, groups and shapes.
+ * Shapes know nothing about processes either: the world maps each process to props in `getProps`. So servers and
+ * coordinators share the disc shape, and a shape is redrawn only when its props change.
+ */
+
+/** A minimum and maximum length, in layout units. */
+export type Span = readonly [least: number, most: number];
+
+export type ShapeSize = { readonly name: string; readonly width: Span; readonly height: Span };
+
+/** A process's position in the layout. */
+export type Placement = {
+  readonly address: Address;
+  /** The bounds including labels. */
+  readonly box: Box;
+  /** The bounds of the shape itself, where edges end. */
+  readonly body: Box;
+  readonly isRound: boolean;
+  readonly size: string;
+  /** The label's position, if the layout engine chose it. */
+  readonly words?: LabelPlacement;
+};
+
+export type LabelPlacement = { readonly box: Box; readonly anchor: 'start' | 'middle' | 'end' };
+
+export type Shape<Props> = {
+  /** From most to least detailed; the first that fits is used. */
+  readonly sizes: readonly ShapeSize[];
+  readonly isRound?: boolean;
+  /** It shows a stored record that can be read later, so overlays may cover it. */
+  readonly isRecord?: boolean;
+  /** A wide shape: in a vertical layout, a group's members are stacked. */
+  readonly isLong?: boolean;
+  /** The shape's bounds within its box; the whole box by default. Edges run along `axis`. */
+  getBody?(box: Box, size: string, unit: number, axis: 'x' | 'y'): Box;
+  /** The part of its box that it occupies, if that depends on its props; the whole box by default. */
+  getOccupiedBox?(props: Props, box: Box, unit: number): Box;
+  /** Props hold timestamps, never progress fractions, so equal props give an equal drawing. */
+  draw(props: Props, place: Placement, painter: Painter): void;
+};
+
+/** The run's state at one instant, as a world's scene description sees it. */
+export type SceneContext<W extends WorldTypes = WorldTypes> = {
+  readonly view: WorldView<W>;
+  /** The current fold state of an invariant or metric, by id. For history that the processes no longer hold. */
+  readonly fold: <State>(id: string) => State;
+  /** The run is shown next to another one, without manual controls. */
+  readonly isCompared?: boolean | undefined;
+};
+
+/**
+ * `cells`: one placement per member, along the cross axis. `ring`: fully connected members. `one`: a single shape for
+ * all members, such as the log grid.
+ */
+export type LayoutGroup<W extends WorldTypes = WorldTypes> = {
+  readonly members: readonly Address[];
+  readonly as: 'one' | 'cells' | 'ring';
+  // biome-ignore lint/suspicious/noExplicitAny: `group` ties the props to the shape.
+  readonly shape: Shape<any>;
+  getProps(address: Address, moment: SceneContext<W>): unknown;
+  /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
+  readonly guests?: LayoutGroup<W>;
+  /** Set by the layout engine during a partition: members from this index on are cut off from the rest. */
+  readonly cutFrom?: number;
+};
+
+export function group<Props, W extends WorldTypes = WorldTypes>(
+  figure: Shape<Props>,
+  members: readonly Address[],
+  looksOf: (address: Address, moment: SceneContext<W>) => Props,
+  as: LayoutGroup['as'] = members.length === 1 ? 'one' : 'cells',
+): LayoutGroup<W> {
+  return { shape: figure, members, getProps: looksOf, as };
+}
+
+/** A column in a horizontal layout, or a row in a vertical one. */
+export type LayoutBand<W extends WorldTypes = WorldTypes> = {
+  readonly groups: readonly LayoutGroup<W>[];
+  /** Makes the band optional. When space runs out, the highest number is dropped first. */
+  readonly dropOrder?: number;
+  /** In a vertical layout, share a row with the next band. */
+  readonly joinsNext?: boolean;
+};
+
+/** A node's description for screen readers and the table view. */
+export type NodeDescription = {
+  /** "Server 2". */
+  readonly name: string;
+  /** "leads, term 2". */
+  readonly state: string;
+  /** Its role and term. The node pulses once when this changes. */
+  readonly role?: string;
+  /** "job 7", or empty if it holds nothing. */
+  readonly holds: string;
+  /** The job it is working on. */
+  readonly jobId?: number;
+};
+
+/** A job that a process has lost. */
+export type Fall = { readonly jobId: number; readonly from: Address; readonly atMicros: Micros };
+
+/** The duration of a lost card's fall. */
+export const FALL_MICROS: Micros = 600_000;
+
+/** The processes of one kind on one side of a partition, and whether they can make progress. */
+export type SideStatus = {
+  /** Counts: in total, on this side, and running on this side. */
+  readonly all: number;
+  readonly here: number;
+  readonly up: number;
+  readonly isAble: boolean;
+};
+
+export type SideLabel = SideStatus & {
+  /** Label alternatives, longest first: "2 of 5: can’t decide". */
+  readonly words: readonly string[];
+};
+
+export type SceneDescription<W extends WorldTypes = WorldTypes> = {
+  readonly id: string;
+  /** May depend on the cast, the parameters and the axis, but never on process state, so that the layout is stable. */
+  bands(moment: SceneContext<W>, axis: 'x' | 'y'): readonly LayoutBand<W>[];
+  /** A group that spans the bottom of the scene, below all bands. */
+  ground?(moment: SceneContext<W>): LayoutGroup<W> | undefined;
+  /** The edges that are always drawn. A ring's members are connected implicitly. */
+  links(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
+  /** Further links that are not drawn but can still be cut. */
+  hiddenLinks?(view: WorldView<W>): readonly (readonly [Address, Address])[];
+  /** Pairs of a watching process and the process whose departure it awaits. */
+  watches?(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
+  getMessageAppearance(message: MessageOf<W>, from: Address, view: WorldView<W>): MessageAppearance | undefined;
+  /** Whether the jobs come from a real queue, and so have no photos. */
+  hasPlainJobs?(view: WorldView<W>): boolean;
+  /** A short summary of a message. Defaults to its kind. */
+  read?(message: MessageOf<W>): string;
+  /** A node's name and state. */
+  describeNode(address: Address, moment: SceneContext<W>): NodeDescription;
+  /** The label that says what a partition side can do. */
+  describeSide?(members: readonly Address[], moment: SceneContext<W>): SideLabel;
+  /** Jobs that are currently falling. The ground shape must already reserve slots for their cards. */
+  falls?(moment: SceneContext<W>): readonly Fall[];
+  /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
+  visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
+  /** How long a lost message stays visible. */
+  readonly lostMicros: Micros;
+};

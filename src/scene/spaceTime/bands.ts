@@ -1,0 +1,71 @@
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import { type Box, centredBox } from '../parts/box.ts';
+import { estimateTextWidth, fitText } from '../parts/text.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
+import type { LaneStatus } from './laneWorld.ts';
+import type { TimeWindow } from './timeWindow.ts';
+import type { TraceSegment } from './traceSegment.ts';
+
+/** A status interval on a process's lane, clipped to the diagram. */
+export type LaneBand = {
+  /** The trace entry that started it. */
+  readonly id: number;
+  readonly address: Address;
+  readonly standing: LaneStatus;
+  readonly from: number;
+  readonly to: number;
+  readonly across: number;
+  readonly words: string | undefined;
+};
+
+/** Padding on each side of a band's label, in layout units. */
+export const BAND_LABEL_PADDING = 9;
+/** Thinner bands have no label. */
+const MIN_LABELLED_BAND_PX = 13;
+
+/** The status bands within a time window, up to the time simulated so far. */
+export function getLaneBands(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
+  window: TimeWindow,
+  knownMicros: Micros,
+): readonly LaneBand[] {
+  const { at } = createTimeScale(lanes, window);
+  const last = Math.min(window.toMicros, knownMicros);
+  const bands: LaneBand[] = [];
+  const open = new Map<Address, { readonly id: number; readonly now: LaneStatus; readonly sinceMicros: Micros }>();
+  const end = (address: Address, untilMicros: Micros) => {
+    const one = open.get(address);
+    const across = lanes.positions.get(address);
+    open.delete(address);
+    if (one === undefined || across === undefined || untilMicros <= window.fromMicros || one.sinceMicros >= last)
+      return;
+    const from = Math.max(lanes.start, at(one.sinceMicros));
+    const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
+    const { says } = one.now;
+    const px = lanes.fontPx - 2;
+    const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
+    const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
+    const words = hasLabel ? says.find((one) => fitText([one], availablePx, px, true) === one) : undefined;
+    bands.push({ id: one.id, address, standing: one.now, from, to, across, words });
+  };
+  for (const { changes } of segments)
+    for (const { id, address, atMicros, now } of changes) {
+      if (atMicros >= last) break;
+      const before = open.get(address);
+      if (before?.now.says[0] === now?.says[0]) continue;
+      end(address, atMicros);
+      if (now !== undefined) open.set(address, { id, now, sinceMicros: atMicros });
+    }
+  for (const address of [...open.keys()]) end(address, Number.POSITIVE_INFINITY);
+  return bands;
+}
+
+/** The bounding boxes of the bands' labels. */
+export const getBandLabelBoxes = (lanes: LaneLayout, bands: readonly LaneBand[]): readonly Box[] =>
+  bands.flatMap(({ from, across, words }) => {
+    if (words === undefined) return [];
+    const width = estimateTextWidth(words, lanes.fontPx - 2, true);
+    const { x, y } = toDiagramPoint(lanes, from + BAND_LABEL_PADDING * lanes.unit + width / 2, across);
+    return [lanes.axis === 'x' ? centredBox({ x, y }, width, lanes.fontPx) : centredBox({ x, y }, lanes.fontPx, width)];
+  });

@@ -1,0 +1,32 @@
+import type { Address, ProcessView, WorldTypes } from '../../simulation/kernel/types.ts';
+import type { Tone } from '../painter.ts';
+import type { MessageAppearance } from '../scene.ts';
+import type { SceneDescription } from '../sceneDescription.ts';
+
+/** A process's status, shown as a band on its lane: "leads term 2", "job 3". */
+export type LaneStatus = {
+  /** Label alternatives, from longest to shortest. */
+  readonly says: readonly string[];
+  readonly hue?: number;
+  readonly tone?: Tone;
+  /** The process is not running. */
+  readonly isDown?: boolean;
+};
+
+/** How a world describes its lanes. */
+export type LaneDescription<W extends WorldTypes = WorldTypes> = {
+  /** A lane's abbreviated name: "S1". */
+  shortName(address: Address): string;
+  /**
+   * The status of a running process, if it deserves a band. Called again after each significant trace entry of the
+   * process.
+   */
+  standing(process: ProcessView<W>): LaneStatus | undefined;
+  /** The legend of message symbols. */
+  readonly legend: readonly { readonly face: MessageAppearance; readonly says: string }[];
+  /** A glossary of terms used on the bands and above the diagram. */
+  readonly words?: readonly { readonly word: string; readonly means: string }[];
+};
+
+/** What the space-time diagram needs from a world. Messages look the same as in the scene. */
+export type LaneWorld = LaneDescription & Pick<SceneDescription, 'getMessageAppearance' | 'read'>;

@@ -1,0 +1,176 @@
+import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import type { CastDescription } from '../../simulation/scenarios/types.ts';
+import type { Sides } from '../islands.ts';
+import type { Point } from '../parts/box.ts';
+import { estimateTextWidth, fitText } from '../parts/text.ts';
+import type { Viewport } from '../scene.ts';
+import type { TimeWindow } from './timeWindow.ts';
+
+/** One process's lane. `at` is its centre line, across the time axis. */
+export type Lane = {
+  readonly address: Address;
+  readonly at: number;
+  /** Undefined if there is no space for the name. */
+  readonly name: string | undefined;
+};
+
+/**
+ * The geometry of the lanes. Time runs along `axis`: left to right, or downwards on a phone. "Along" and "across"
+ * coordinates are pixels relative to that axis.
+ */
+export type LaneLayout = {
+  readonly axis: 'x' | 'y';
+  readonly unit: number;
+  readonly lanes: readonly Lane[];
+  readonly positions: ReadonlyMap<Address, number>;
+  /** The distance between adjacent lanes on the same side of a partition. */
+  readonly step: number;
+  /** The thickness of a status band. */
+  readonly bandPx: number;
+  /** The ends of the time axis. */
+  readonly start: number;
+  readonly end: number;
+  /** The extent across the time axis. */
+  readonly top: number;
+  readonly bottom: number;
+  readonly fontPx: number;
+};
+
+/** In layout units. */
+const FONT_SIZE = { x: 16, y: 12 } as const;
+const MIN_FONT_PX = { x: 14, y: 12 } as const;
+const MAX_BAND_THICKNESS = 28;
+const BAND_FRACTION = 0.46;
+/** Space for the time axis labels. */
+const AXIS_SIZE = { x: 34, y: 44 } as const;
+const MARGIN = 14;
+/** The largest fraction of a horizontal diagram's width that names may use. */
+const MAX_NAMES_FRACTION = 0.2;
+const LINE_HEIGHT = 1.25;
+/** The gap between two sides of a partition, in lanes. */
+const PARTITION_GAP = 0.8;
+/** The width that fits "W10" above a column, in em. */
+const MIN_NAME_WIDTH_EM = 2.7;
+/** A long name may overflow its column by this factor, because its neighbours are short. */
+const NAME_OVERFLOW = 1.15;
+
+export type LaneLayoutOptions = {
+  readonly nameOf: (address: Address) => string;
+  /** These processes' names have priority when not all names fit. */
+  readonly first?: ReadonlySet<Address>;
+  /** Partition sides, whose lanes are set apart. */
+  readonly sides?: Sides;
+};
+
+/** Sorts addresses in pipeline order, as in the scene, and then by number. */
+export function sortByCast(addresses: Iterable<Address>, cast: readonly CastDescription[]): readonly Address[] {
+  const rankOf = (address: Address): number => {
+    const place = cast.findIndex(({ kind }) => kind === parseAddress(address).kind);
+    return place < 0 ? cast.length : place;
+  };
+  return [...new Set(addresses)].sort((a, b) => rankOf(a) - rankOf(b) || compareAddresses(a, b));
+}
+
+/**
+ * Groups addresses by partition side, keeping their order. A process on no side reaches everyone, and stays with the
+ * largest side.
+ */
+function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
+  const [largest] = sides.toSorted((a, b) => b.length - a.length);
+  const sideOf = (address: Address) => sides.find((side) => side.includes(address)) ?? largest;
+  return [...new Set(addresses.map(sideOf))].map((side) => addresses.filter((one) => sideOf(one) === side));
+}
+
+export function layoutLanes(
+  all: readonly Address[],
+  { size, unit, insets }: Viewport,
+  axis: 'x' | 'y',
+  { nameOf, first = new Set(), sides = [] }: LaneLayoutOptions,
+): LaneLayout {
+  const isWide = axis === 'x';
+  const margin = MARGIN * unit;
+  const parts = groupBySide(all, sides);
+  const addresses = parts.flat();
+  const gaps = parts.flatMap((part, gap) => part.map(() => gap * PARTITION_GAP));
+  const count = Math.max(1, addresses.length + (gaps.at(-1) ?? 0));
+  const across = isWide
+    ? { from: insets.top + AXIS_SIZE.x * unit, to: size.height - insets.bottom - margin / 2 }
+    : { from: AXIS_SIZE.y * unit, to: size.width - margin / 2 };
+  const step = Math.max(1, (across.to - across.from) / count);
+  const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
+  const wordsPx = Math.max(MIN_FONT_PX[axis], Math.min(FONT_SIZE[axis] * unit, isWide ? step / LINE_HEIGHT : 99));
+  const names = addresses.map(nameOf);
+  const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, wordsPx, true)));
+  const namesPx = isWide ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : wordsPx * 2;
+  const minNamePx = wordsPx * (isWide ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
+  /** With narrow lanes, only every nth lane can be named. */
+  const every = Math.max(1, Math.ceil(minNamePx / step));
+  const shown = namesThatFit(addresses, every, first);
+  const availablePx = isWide ? namesPx - margin : NAME_OVERFLOW * every * step;
+  const lanes = addresses.map((address, place): Lane => {
+    const name = shown.has(address)
+      ? fitText(getNameCandidates(address, names[place]!), availablePx, wordsPx, true)
+      : undefined;
+    return { address, at: centreAt(place), name };
+  });
+  return {
+    axis,
+    unit,
+    lanes,
+    positions: new Map(lanes.map(({ address, at }) => [address, at])),
+    step,
+    bandPx: Math.min(MAX_BAND_THICKNESS * unit, BAND_FRACTION * step),
+    start: isWide ? namesPx : insets.top + namesPx,
+    end: isWide ? size.width - margin : size.height - insets.bottom - margin / 2,
+    top: across.from,
+    bottom: across.to,
+    fontPx: wordsPx,
+  };
+}
+
+/** "worker 1", and for a numbered process also the abbreviation "W1". */
+const getNameCandidates = (address: Address, name: string): readonly string[] =>
+  /\d$/.test(name) ? [name, `${name.charAt(0).toUpperCase()}${parseAddress(address).number}`] : [name];
+
+/**
+ * Chooses names that don't overlap. Priority: those in `first`, then unnumbered ones and number 1, then multiples of
+ * 10, then of 5.
+ */
+function namesThatFit(addresses: readonly Address[], every: number, first: ReadonlySet<Address>): ReadonlySet<Address> {
+  if (every === 1) return new Set(addresses);
+  const rankOf = (address: Address): number => {
+    const { number } = parseAddress(address);
+    return first.has(address)
+      ? 0
+      : number === undefined || number === 1
+        ? 1
+        : number % 10 === 0
+          ? 2
+          : number % 5 === 0
+            ? 3
+            : 4;
+  };
+  const taken: number[] = [];
+  const shown = new Set<Address>();
+  for (const [place, address] of [...addresses.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
+    if (taken.some((other) => Math.abs(other - place) < every)) continue;
+    taken.push(place);
+    shown.add(address);
+  }
+  return shown;
+}
+
+/** The linear scale between time and position along the time axis. */
+export function createTimeScale({ start, end }: LaneLayout, { fromMicros, toMicros }: TimeWindow) {
+  const perMicro = (end - start) / Math.max(1, toMicros - fromMicros);
+  return {
+    perMicro,
+    at: (micros: Micros): number => start + (micros - fromMicros) * perMicro,
+    microsAt: (place: number): Micros => fromMicros + (place - start) / perMicro,
+  };
+}
+
+/** Converts coordinates along and across the time axis to x and y. */
+export const toDiagramPoint = ({ axis }: Pick<LaneLayout, 'axis'>, along: number, across: number): Point =>
+  axis === 'x' ? { x: along, y: across } : { x: across, y: along };

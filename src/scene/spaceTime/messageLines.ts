@@ -1,0 +1,309 @@
+import type { Address, Micros } from '../../simulation/kernel/types.ts';
+import { getStrokeColour } from '../painter.ts';
+import { type Box, centredBox, overlap, type Point, type Size } from '../parts/box.ts';
+import { getItemHue } from '../parts/hue.ts';
+import type { MessageAppearance } from '../scene.ts';
+import { createTimeScale, type LaneLayout, toDiagramPoint } from './lanes.ts';
+import { getWindowWidth, type TimeWindow } from './timeWindow.ts';
+import {
+  IN_FLIGHT,
+  LOST_AT_RECIPIENT,
+  LOST_IN_TRANSIT,
+  RANK_ACK,
+  RANK_DECISIVE,
+  RANK_MINOR,
+  RANK_ORDINARY,
+  type TraceSegment,
+} from './traceSegment.ts';
+
+/** Lines of one style, batched into a single path. */
+export type Stroke = {
+  readonly colour: string;
+  readonly isDashed: boolean;
+  /** For minor messages such as acknowledgements and heartbeats. */
+  readonly isFaint: boolean;
+  /** Four numbers per line: along and across the time axis for its start, then for its end. */
+  readonly lines: number[];
+};
+
+/** A message's symbol, positioned on its line. */
+export type MessageSymbol = Point & { readonly face: MessageAppearance };
+
+/** A heat map for traffic too dense to draw as lines: messages crossing each gap between lanes, per time step. */
+export type Density = {
+  readonly steps: number;
+  readonly gaps: number;
+  /** Indexed by `gap * steps + step`. */
+  readonly counts: Float32Array;
+  readonly maxCount: number;
+};
+
+export type MessageLines = {
+  readonly strokes: readonly Stroke[];
+  /** Where messages were lost, as pairs of coordinates along and across the time axis. */
+  readonly losses: readonly number[];
+  readonly symbols: readonly MessageSymbol[];
+  readonly density: Density | undefined;
+  /** Messages of lower rank are not drawn as lines. */
+  readonly minRank: number;
+  /** The number of messages in the window. */
+  readonly count: number;
+};
+
+export type MessageLineOptions = {
+  /** The time simulated so far. Lines of in-flight messages end there. */
+  readonly knownMicros: Micros;
+  /** The arrival time of an in-flight message. */
+  readonly dueOf: (id: number) => Micros | undefined;
+  /** The typical latency between two processes, used to draw messages that were lost in transit. */
+  readonly latencyOf: (from: Address, to: Address) => Micros;
+  /** Skip messages of lower rank. By default none are skipped. */
+  readonly minRank?: number;
+};
+
+export type DrawingOptions = MessageLineOptions & {
+  /** Existing labels, which symbols must not cover. */
+  readonly labelBoxes: readonly Box[];
+};
+
+/** More lines would be slow to draw and would blur together. */
+const MAX_LINES = 1_500;
+/** Symbols are drawn only up to this many messages. */
+const MAX_SYMBOLS = 90;
+/** In layout units. */
+export const SYMBOL_SIZES: { readonly [form in MessageAppearance['form']]: Size } = {
+  card: { width: 40, height: 30 },
+  capsule: { width: 30, height: 20 },
+  diamond: { width: 18, height: 18 },
+  ballot: { width: 18, height: 18 },
+  dot: { width: 12, height: 12 },
+};
+/** The width of a heat map step, in layout units. */
+const DENSITY_STEP = 3;
+
+const FAILED_COLOUR = 'var(--state-failed)';
+const DEFAULT_COLOUR = 'var(--line-strong)';
+
+/** The colour of a message's line. `plain` is the fallback. */
+export function getMessageColour(face: MessageAppearance | undefined, plain = DEFAULT_COLOUR): string {
+  const { hue, job, form, isRefused } = face ?? {};
+  if (isRefused) return FAILED_COLOUR;
+  if (job !== undefined) return getStrokeColour(getItemHue(job.id));
+  if (hue !== undefined) return getStrokeColour(hue);
+  return form === 'diamond' ? 'var(--state-suspect)' : plain;
+}
+
+/** Calls `visit` with the endpoints of each message line in a window. */
+export function forEachMessageLine(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
+  window: TimeWindow,
+  { knownMicros, dueOf, latencyOf, minRank: leastRank = RANK_ACK }: MessageLineOptions,
+  visit: (
+    segment: TraceSegment,
+    row: number,
+    along1: number,
+    across1: number,
+    along2: number,
+    across2: number,
+    how: number,
+  ) => void,
+  /** Only visit messages that are in flight during this range. */
+  { fromMicros, toMicros }: TimeWindow = window,
+): void {
+  const { at, perMicro } = createTimeScale(lanes, window);
+  const known = at(knownMicros);
+  segments.forEach((segment, k) => {
+    const { ids, sent, from, to, ended, outcomes: how, ranks, counts } = segment;
+    if (segment.atMicros.length === 0 || segment.atMicros[0]! > toMicros) return;
+    if (counts.every((some, rank) => some === 0 || rank < leastRank)) return;
+    // In a segment that ended long before the range, only unfinished messages can be visible. The margin covers lost
+    // messages, whose lines have no known end.
+    const isOver = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
+    const rows = isOver ? segment.inFlightRows() : undefined;
+    for (let index = 0; index < (rows ?? ids).length; index++) {
+      const row = rows?.[index] ?? index;
+      if (ranks[row]! < leastRank) continue;
+      const sentMicros = sent[row]!;
+      if (sentMicros > toMicros || sentMicros > knownMicros) continue;
+      let endMicros = ended[row]!;
+      let end = how[row]!;
+      if (end === IN_FLIGHT) {
+        const id = ids[row]!;
+        const other = findMessageEnd(segments, k + 1, id);
+        endMicros = other?.atMicros ?? dueOf(id) ?? Number.POSITIVE_INFINITY;
+        if (other !== undefined) end = other.how;
+        else if (endMicros === Number.POSITIVE_INFINITY) continue;
+      }
+      if (endMicros < fromMicros && end !== LOST_IN_TRANSIT) continue;
+      const [one, other] = [lanes.positions.get(from[row]!), lanes.positions.get(to[row]!)];
+      if (one === undefined || other === undefined || one === other) continue;
+      const start = at(sentMicros);
+      if (end === LOST_IN_TRANSIT) {
+        const along = start + BREAK_FRACTION * latencyOf(from[row]!, to[row]!) * perMicro;
+        if (along >= lanes.start) visit(segment, row, start, one, along, one + BREAK_FRACTION * (other - one), end);
+        continue;
+      }
+      const stop = at(endMicros);
+      if (end === LOST_AT_RECIPIENT) {
+        // Stop at the edge of the crashed recipient's band.
+        const edge = other - (Math.sign(other - one) * lanes.bandPx) / 2;
+        visit(segment, row, start, one, stop, edge, end);
+      } else if (stop <= known) visit(segment, row, start, one, stop, other, end);
+      else
+        visit(
+          segment,
+          row,
+          start,
+          one,
+          known,
+          one + ((known - start) / Math.max(1e-9, stop - start)) * (other - one),
+          IN_FLIGHT,
+        );
+    }
+  });
+}
+
+/** An upper bound on the duration of a lost message's line. */
+const MAX_LOST_LINE_MICROS: Micros = 5_000_000;
+
+/** The fraction of its line at which a lost message breaks off. */
+const BREAK_FRACTION = 0.45;
+
+function findMessageEnd(segments: readonly TraceSegment[], from: number, id: number) {
+  for (let k = from; k < segments.length; k++) {
+    const end = segments[k]!.earlierMessageEnds.get(id);
+    if (end !== undefined) return end;
+  }
+  return undefined;
+}
+
+/** Batches a window's messages into a few strokes. If there are too many, the lowest ranks become a heat map. */
+export function layoutMessageLines(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
+  window: TimeWindow,
+  options: DrawingOptions,
+): MessageLines {
+  const counts = countByRank(segments, window);
+  const count = counts.reduce((sum, one) => sum + one, 0);
+  /** The lowest rank that is drawn as lines. */
+  let minRank = RANK_ACK;
+  for (let left = count; left > MAX_LINES && minRank < RANK_DECISIVE; minRank++) left -= counts[minRank]!;
+
+  const strokes = new Map<string, Stroke>();
+  const losses: number[] = [];
+  const signs: MessageSymbol[] = [];
+  const taken = [...options.labelBoxes];
+  const hasSymbols = counts[RANK_ORDINARY]! + counts[RANK_DECISIVE]! <= MAX_SYMBOLS;
+  forEachMessageLine(
+    lanes,
+    segments,
+    window,
+    { ...options, minRank },
+    (segment, row, along1, across1, along2, across2, how) => {
+      const face = segment.faces[row];
+      const rank = segment.ranks[row]!;
+      const isLost = how === LOST_AT_RECIPIENT || how === LOST_IN_TRANSIT;
+      const colour = isLost ? FAILED_COLOUR : getMessageColour(face);
+      const isDashed = !isLost && face?.isHollow === true;
+      const isFaint = !isLost && rank < RANK_ORDINARY;
+      const key = `${colour} ${isDashed} ${isFaint}`;
+      let stroke = strokes.get(key);
+      if (stroke === undefined) {
+        stroke = { colour, isDashed, isFaint, lines: [] };
+        strokes.set(key, stroke);
+      }
+      stroke.lines.push(along1, across1, along2, across2);
+      if (isLost) losses.push(along2, across2);
+      else if (hasSymbols && face !== undefined && !face.isCourtesy && how !== IN_FLIGHT) {
+        const symbol = placeSymbol(lanes, face, [along1, across1, along2, across2], taken);
+        if (symbol !== undefined) signs.push(symbol);
+      }
+    },
+  );
+  const faintFirst = [...strokes.values()].sort((a, b) => Number(b.isFaint) - Number(a.isFaint));
+  const density =
+    minRank > RANK_MINOR ? computeDensity(lanes, segments, window, options.knownMicros, minRank) : undefined;
+  return { strokes: faintFirst, losses, symbols: signs, density, minRank, count };
+}
+
+/** The number of messages of each rank sent in a window. */
+function countByRank(segments: readonly TraceSegment[], { fromMicros, toMicros }: TimeWindow): readonly number[] {
+  const sums = [0, 0, 0, 0];
+  for (const { atMicros, counts, sent, ranks } of segments) {
+    if (atMicros.length === 0 || atMicros[0]! > toMicros || atMicros.at(-1)! < fromMicros) continue;
+    if (atMicros[0]! >= fromMicros && atMicros.at(-1)! <= toMicros) {
+      for (let rank = 0; rank < sums.length; rank++) sums[rank]! += counts[rank]!;
+      continue;
+    }
+    for (let row = 0; row < sent.length; row++)
+      if (sent[row]! >= fromMicros && sent[row]! <= toMicros) sums[ranks[row]!]!++;
+  }
+  return sums;
+}
+
+/** Candidate positions for a symbol, as fractions of its line, in order of preference. */
+const SYMBOL_POSITIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
+
+/** Places a message's symbol near the middle of its line. Undefined if every candidate is occupied. */
+function placeSymbol(
+  lanes: LaneLayout,
+  face: MessageAppearance,
+  line: readonly number[],
+  taken: Box[],
+): MessageSymbol | undefined {
+  const [along1, across1, along2, across2] = line as [number, number, number, number];
+  const { width, height } = SYMBOL_SIZES[face.form];
+  for (const fraction of SYMBOL_POSITIONS) {
+    const along = along1 + fraction * (along2 - along1);
+    if (along < lanes.start || along > lanes.end) continue;
+    const at = toDiagramPoint(lanes, along, across1 + fraction * (across2 - across1));
+    const box = centredBox(at, width * lanes.unit, height * lanes.unit);
+    if (taken.some((other) => overlap(other, box))) continue;
+    taken.push(box);
+    return { ...at, face };
+  }
+  return undefined;
+}
+
+/**
+ * Counts the messages below a rank that cross each gap between lanes, by send time. There can be hundreds of thousands,
+ * so the loop does not allocate.
+ */
+function computeDensity(
+  lanes: LaneLayout,
+  segments: readonly TraceSegment[],
+  window: TimeWindow,
+  knownMicros: Micros,
+  leastRank: number,
+): Density {
+  const steps = Math.max(1, Math.ceil((lanes.end - lanes.start) / (DENSITY_STEP * lanes.unit)));
+  const gaps = Math.max(1, lanes.lanes.length - 1);
+  const places = new Map(lanes.lanes.map(({ address }, index) => [address, index]));
+  const { fromMicros } = window;
+  const toMicros = Math.min(window.toMicros, knownMicros);
+  const perMicro = steps / Math.max(1, getWindowWidth(window));
+  /** A difference array across lanes, turned into counts by the prefix sum below. */
+  const counts = new Float32Array((gaps + 1) * steps);
+  for (const { atMicros, sent, ranks, from, to } of segments) {
+    if (atMicros.length === 0 || atMicros[0]! > toMicros || atMicros.at(-1)! < fromMicros) continue;
+    for (let row = 0; row < sent.length; row++) {
+      const sentMicros = sent[row]!;
+      const rank = ranks[row]!;
+      if (rank < RANK_MINOR || rank >= leastRank || sentMicros < fromMicros || sentMicros >= toMicros) continue;
+      const one = places.get(from[row]!);
+      const other = places.get(to[row]!);
+      if (one === undefined || other === undefined) continue;
+      const step = Math.floor((sentMicros - fromMicros) * perMicro);
+      counts[Math.min(one, other) * steps + step]!++;
+      counts[Math.max(one, other) * steps + step]!--;
+    }
+  }
+  let most = 0;
+  for (let index = 0; index < gaps * steps; index++) {
+    if (index >= steps) counts[index]! += counts[index - steps]!;
+    most = Math.max(most, counts[index]!);
+  }
+  return { steps, gaps, counts: counts.subarray(0, gaps * steps), maxCount: most };
+}

@@ -1,0 +1,211 @@
+import { isKind } from '../../simulation/kernel/trace.ts';
+import type {
+  Address,
+  Message,
+  Micros,
+  ProcessView,
+  Rule,
+  TraceEntry,
+  WorldView,
+} from '../../simulation/kernel/types.ts';
+import { getPartitionSides, type Sides } from '../islands.ts';
+import type { MessageAppearance } from '../scene.ts';
+import type { LaneStatus, LaneWorld } from './laneWorld.ts';
+import type { TimeWindow } from './timeWindow.ts';
+
+/** Message outcomes. */
+export const IN_FLIGHT = 0;
+export const ARRIVED = 1;
+/** The recipient was down or did not exist. */
+export const LOST_AT_RECIPIENT = 2;
+/** Dropped in transit, so it has no arrival time. */
+export const LOST_IN_TRANSIT = 3;
+
+/**
+ * Message ranks, by importance: acknowledgements, minor messages such as heartbeats, ordinary messages, and decisive
+ * ones.
+ */
+export const RANK_ACK = 0;
+export const RANK_MINOR = 1;
+export const RANK_ORDINARY = 2;
+export const RANK_DECISIVE = 3;
+
+type MessageEnd = { readonly atMicros: Micros; readonly how: number };
+
+/** A change of a process's status: "leads term 2", "works on job 3". `now` is undefined for no special status. */
+export type StatusChange = {
+  /** The trace entry that caused it. */
+  readonly id: number;
+  readonly address: Address;
+  readonly atMicros: Micros;
+  readonly now: LaneStatus | undefined;
+};
+
+/** Entry kinds that are not navigation stops and never change a process's status. */
+const IGNORED_KINDS: ReadonlySet<string> = new Set([
+  ...['messageDuplicated', 'messageDelayed', 'timerFired', 'diskSynced', 'diskSyncHeard'],
+  ...['commandGiven', 'commanded', 'parameterHeard'],
+]);
+
+/**
+ * A segment of the trace, indexed for the space-time diagram: messages and status changes. Stored as parallel arrays,
+ * because there can be hundreds of thousands of messages.
+ */
+export class TraceSegment {
+  /** Message columns, in send order. Duplicates share the original's id. */
+  readonly ids: number[] = [];
+  readonly sent: Micros[] = [];
+  readonly from: Address[] = [];
+  readonly to: Address[] = [];
+  readonly faces: (MessageAppearance | undefined)[] = [];
+  readonly ended: Micros[] = [];
+  readonly outcomes: number[] = [];
+  readonly ranks: number[] = [];
+  /** The number of messages of each rank. */
+  readonly counts: [number, number, number, number] = [0, 0, 0, 0];
+  /** The latest end time of any finished message. */
+  latestEndMicros: Micros = 0;
+  readonly changes: StatusChange[] = [];
+  /** The partition sides from each time on; empty when there is no partition. */
+  readonly partitions: { readonly atMicros: Micros; readonly sides: Sides }[] = [];
+  /** Every sender and recipient. */
+  readonly participants = new Set<Address>();
+  /** The ends of messages sent in earlier segments, by id. */
+  readonly earlierMessageEnds = new Map<number, MessageEnd>();
+  firstId = 0;
+  /** Entry columns, indexed by `id - firstId`. */
+  readonly atMicros: Micros[] = [];
+  readonly addresses: Address[] = [];
+  readonly causes: number[] = [];
+  /** Whether keyboard navigation along a lane stops at the entry. */
+  readonly isStop: boolean[] = [];
+  /** Whether the entry ends a message. */
+  readonly isEnd: boolean[] = [];
+  /** The rows of in-flight messages, by id. */
+  private readonly open = new Map<number, number[]>();
+  private rules: readonly Rule[] | undefined;
+  private readonly statusLabels = new Map<Address, string | undefined>();
+
+  constructor(
+    private readonly world: LaneWorld,
+    /** Interns equal appearances; can be shared between segments. */
+    private readonly looks = new Map<string, MessageAppearance>(),
+  ) {}
+
+  addEntry(entry: TraceEntry, view: WorldView): void {
+    const { id, kind, address, atMicros, causeId } = entry;
+    if (this.firstId === 0) {
+      this.firstId = id;
+      for (const one of view.addresses()) this.recordStatus(id, one, atMicros, view);
+    }
+    if (view.rules() !== this.rules) {
+      this.rules = view.rules();
+      this.partitions.push({ atMicros, sides: getPartitionSides(view) });
+    }
+    this.atMicros.push(atMicros);
+    this.addresses.push(address);
+    this.causes.push(causeId);
+    this.isStop.push(!IGNORED_KINDS.has(kind) && kind !== 'stateEntered');
+    this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
+    if (isKind(entry, 'messageSent')) {
+      this.send(id, atMicros, address, entry.data.to, this.faceOf(entry.data.message, address, view));
+    } else if (isKind(entry, 'messageDelivered')) {
+      this.end(causeId, { atMicros, how: ARRIVED });
+    } else if (isKind(entry, 'messageDuplicated')) {
+      this.send(entry.data.messageId, atMicros, address, entry.data.to, undefined);
+    } else if (isKind(entry, 'messageDropped')) {
+      const { messageId, reason } = entry.data;
+      const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_RECIPIENT : LOST_IN_TRANSIT;
+      this.end(messageId, { atMicros, how });
+    } else if (!IGNORED_KINDS.has(kind)) {
+      this.recordStatus(id, address, atMicros, view);
+    }
+  }
+
+  private send(id: number, atMicros: Micros, from: Address, to: Address, face: MessageAppearance | undefined): void {
+    const row = this.ids.length;
+    const original = this.open.get(id);
+    this.ids.push(id);
+    this.sent.push(atMicros);
+    this.from.push(from);
+    this.to.push(to);
+    this.faces.push(face ?? (original && this.faces[original[0]!]));
+    this.ended.push(Number.POSITIVE_INFINITY);
+    this.outcomes.push(IN_FLIGHT);
+    const rank = getMessageRank(this.faces[row]);
+    this.ranks.push(rank);
+    this.counts[rank]!++;
+    this.participants.add(from).add(to);
+    if (original === undefined) this.open.set(id, [row]);
+    else original.push(row);
+  }
+
+  private faceOf(message: Message, from: Address, view: WorldView): MessageAppearance | undefined {
+    const face = this.world.getMessageAppearance(message, from, view);
+    if (face === undefined) return undefined;
+    const key = JSON.stringify(face);
+    const known = this.looks.get(key);
+    if (known === undefined) this.looks.set(key, face);
+    return known ?? face;
+  }
+
+  private end(id: number, { atMicros, how }: MessageEnd): void {
+    const rows = this.open.get(id);
+    if (rows === undefined) {
+      this.earlierMessageEnds.set(id, { atMicros, how });
+      return;
+    }
+    const row = rows.shift()!;
+    if (rows.length === 0) this.open.delete(id);
+    this.ended[row] = atMicros;
+    this.outcomes[row] = how;
+    this.latestEndMicros = atMicros;
+    if (how === ARRIVED) return;
+    this.counts[this.ranks[row]!]!--;
+    this.counts[RANK_DECISIVE]++;
+    this.ranks[row] = RANK_DECISIVE;
+  }
+
+  /** The rows of messages that did not end within this segment. */
+  inFlightRows(): readonly number[] {
+    return [...this.open.values()].flat();
+  }
+
+  /** Records a process's status if it has changed. */
+  private recordStatus(id: number, address: Address, atMicros: Micros, view: WorldView): void {
+    const process = view.process(address);
+    if (process === undefined && !this.statusLabels.has(address)) return;
+    const now = process && this.standingOf(process);
+    const says = now?.says[0];
+    if (this.statusLabels.has(address) && this.statusLabels.get(address) === says) return;
+    this.statusLabels.set(address, says);
+    this.changes.push({ id, address, atMicros, now });
+  }
+
+  private standingOf(process: ProcessView): LaneStatus | undefined {
+    if (process.status === 'crashed') return CRASHED;
+    if (process.status === 'paused') return PAUSED;
+    // A process has no data before it boots.
+    return process.data === undefined ? undefined : this.world.standing?.(process);
+  }
+}
+
+/** The sides of the last partition in a window, even if it heals within the window, so that lanes don't move. */
+export function getLastPartition(segments: readonly TraceSegment[], { fromMicros, toMicros }: TimeWindow): Sides {
+  let last: Sides = [];
+  for (const { atMicros, sides } of segments.flatMap(({ partitions: partings }) => partings)) {
+    if (atMicros > toMicros) break;
+    if (sides.length > 0 || atMicros <= fromMicros) last = sides;
+  }
+  return last;
+}
+
+/** Vote requests, votes and rejections are decisive. */
+function getMessageRank(face: MessageAppearance | undefined): number {
+  if (face === undefined || (face.isCourtesy && face.isHollow && face.form === 'dot')) return RANK_ACK;
+  if (face.isRefused || face.form === 'diamond' || face.form === 'ballot') return RANK_DECISIVE;
+  return face.isCourtesy ? RANK_MINOR : RANK_ORDINARY;
+}
+
+const CRASHED: LaneStatus = { says: ['crashed'], tone: 'failed', isDown: true };
+const PAUSED: LaneStatus = { says: ['paused'], tone: 'suspect', isDown: true };

@@ -1,0 +1,254 @@
+import type { Address, InFlight, KernelEntry, Message, Micros, WorldView } from '../simulation/kernel/types.ts';
+import { findClearFraction, getCutFraction, getEdge, getOccupiedBoxes, pointOnEdge } from './edges.ts';
+import type { Edge, SceneLayout } from './layout.ts';
+import { CARD } from './painter.ts';
+import { type Box, centredBox, contains, distance, getCentre, overlap, type Point } from './parts/box.ts';
+import { isDeepEqual } from './parts/isDeepEqual.ts';
+import type { EdgeFlow, MessageAppearance, SceneObject, Sprite } from './scene.ts';
+import { FALL_MICROS, type Fall, type SceneDescription } from './sceneDescription.ts';
+
+/** Messages other than cards travel this far to the right of their edge, which separates the two directions. */
+const SIDE_OFFSET = 8;
+
+/** Half the length of each message symbol. */
+const HALF_LENGTH: { readonly [form in MessageAppearance['form']]: number } = {
+  card: CARD.width / 2 + 3,
+  capsule: 20,
+  ballot: 13,
+  diamond: 13,
+  dot: 8,
+};
+
+/** A message that crosses its edge in less wall-clock time is too fast for the eye. */
+const MIN_VISIBLE_TRAVEL_MS = 90;
+/** Minor messages fade out between these two travel times. */
+const MINOR_HIDDEN_MS = 180;
+const MINOR_OPAQUE_MS = 360;
+
+/** `speed` is in simulated seconds per wall-clock second, and absent while paused. */
+export type TrafficOptions = { readonly speed?: number | undefined; readonly followedJob?: number | undefined };
+
+/** Sprites for in-flight messages (minor ones first), and flows for edges whose messages are too fast to follow. */
+export function getTraffic(
+  world: SceneDescription,
+  layout: SceneLayout,
+  view: WorldView,
+  { speed, followedJob }: TrafficOptions,
+): { readonly travellers: Sprite[]; readonly flows: EdgeFlow[] } {
+  const travellers: Sprite[] = [];
+  const counts = new Map<string, { readonly way: Edge; count: number; latencyMicros: number }>();
+  for (const flight of view.inFlight()) {
+    const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
+    const face = world.getMessageAppearance(message, from, view);
+    if (face === undefined) continue;
+    const opacity = getOpacity(flight, face.isCourtesy === true, speed);
+    // Reuse an unchanged sprite, so that it is not sent to the renderer again.
+    const cached = layout.cache.travellers.get(flight);
+    const isSelected = concernsJob(followedJob, face, message);
+    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, face)) {
+      travellers.push(cached);
+      continue;
+    }
+    const edge = getEdge(layout, from, to);
+    if (edge === undefined) continue;
+    if (opacity > 0) {
+      const sprite: Sprite = {
+        ...getSpriteBase(layout, edge, `${from}>${to}`, face, message, followedJob),
+        key: `m${id}.${copy}`,
+        kind: 'message',
+        messageId: id,
+        startMicros: sentMicros,
+        endMicros: dueMicros,
+        goneMicros: Number.MAX_SAFE_INTEGER,
+        opacity,
+      };
+      layout.cache.travellers.set(flight, sprite);
+      travellers.push(sprite);
+    } else if (face.isCourtesy !== true) {
+      const key = `${from}>${to}`;
+      const flow = counts.get(key) ?? { way: edge, count: 0, latencyMicros: 0 };
+      flow.count++;
+      flow.latencyMicros += dueMicros - sentMicros;
+      counts.set(key, flow);
+    }
+  }
+  const flows = [...counts].map(([key, { way: edge, count, latencyMicros }]): EdgeFlow => {
+    const { x, y } = pointOnEdge(edge, 0.5);
+    const at =
+      edge.lengthPx > MIN_LABELLED_EDGE_LENGTH * layout.unit ? { at: { x, y: y - 10 * layout.unit } } : undefined;
+    return { key, d: edge.d, count, latencyMicros: latencyMicros / count, ...at };
+  });
+  return { travellers: [...travellers.filter(isCourtesy), ...travellers.filter((one) => !isCourtesy(one))], flows };
+}
+
+/** The shortest edge with space for a rate label, in layout units. */
+const MIN_LABELLED_EDGE_LENGTH = 130;
+
+const isCourtesy = ({ face }: Sprite): boolean => face.isCourtesy === true;
+
+const concernsJob = (job: number | undefined, face: MessageAppearance, message: Message): boolean =>
+  job !== undefined && job === (face.job?.id ?? message.itemId ?? message.jobId);
+
+/** A message's opacity; 0 if it is too fast to follow and becomes part of a flow. Minor messages fade earlier. */
+function getOpacity({ held, dueMicros, sentMicros }: InFlight, isCourtesy: boolean, speed: number | undefined): number {
+  if (speed === undefined || held) return 1;
+  const wallMs = (dueMicros - sentMicros) / 1_000 / speed;
+  if (wallMs < MIN_VISIBLE_TRAVEL_MS) return 0;
+  if (!isCourtesy) return 1;
+  return Math.max(0, Math.min(1, (wallMs - MINOR_HIDDEN_MS) / (MINOR_OPAQUE_MS - MINOR_HIDDEN_MS)));
+}
+
+function getSpriteBase(
+  layout: SceneLayout,
+  edge: Edge,
+  key: string,
+  face: MessageAppearance,
+  message: Message,
+  followedJob: number | undefined,
+): Pick<Sprite, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
+  return {
+    face,
+    points: getPathPoints(layout, edge, key, face),
+    asidePx: face.form === 'card' ? 0 : SIDE_OFFSET * layout.unit,
+    isSelected: concernsJob(followedJob, face, message),
+    ...(face.job && { jobId: face.job.id }),
+  };
+}
+
+const PATH_SEGMENTS = 24;
+
+/** A message's path, inset by half its length at both ends so that it never overlaps a node. */
+function getPathPoints(
+  { cache: memo, unit }: SceneLayout,
+  edge: Edge,
+  key: string,
+  { form, job }: MessageAppearance,
+): readonly Point[] {
+  const width = job?.width ?? 1;
+  const name = `${key} ${form} ${width}`;
+  const cached = memo.points.get(name);
+  if (cached !== undefined) return cached;
+  const half = Math.min(0.5, (HALF_LENGTH[form] * width * unit) / edge.lengthPx);
+  const points = Array.from({ length: PATH_SEGMENTS + 1 }, (_, i) =>
+    pointOnEdge(edge, half + (1 - 2 * half) * (i / PATH_SEGMENTS)),
+  );
+  memo.points.set(name, points);
+  return points;
+}
+
+/** The fraction of the edge at which a message is lost, by reason. */
+const BREAK_FRACTIONS: { readonly [reason: string]: number } = { lost: 0.4, recipientDown: 0.96, noSuchRecipient: 0.9 };
+
+/** How far before a cut a blocked message stops, clear of the open direction's arrow. */
+const BEFORE_CUT = 34;
+const CROSS_SIZE = 12;
+/** Crosses that are closer together look like one. */
+const MIN_CROSS_DISTANCE = 16;
+
+/** The fraction of the edge at which to draw a loss. Negative if there is no space for a cross. */
+function getBreakFraction(layout: SceneLayout, edge: Edge, from: Address, to: Address, reason: string): number {
+  const aside = SIDE_OFFSET * layout.unit;
+  if (reason === 'partitioned' || reason === 'cut') {
+    const atCut = getCutFraction(layout, from, to) - (BEFORE_CUT * layout.unit) / edge.lengthPx;
+    const fraction = reason === 'cut' ? atCut : (fractionAtIslandBorder(edge, layout) ?? 0.5);
+    return findClearFraction(layout, edge, fraction, CROSS_SIZE, aside) === fraction ? fraction : -1;
+  }
+  return findClearFraction(layout, edge, BREAK_FRACTIONS[reason] ?? 0.5, CROSS_SIZE, aside) ?? -1;
+}
+
+/**
+ * Sprites for recently lost messages. Of several without a job that were lost at one spot, only the latest is shown.
+ */
+export function getLostSprites(
+  world: SceneDescription,
+  layout: SceneLayout,
+  view: WorldView,
+  viewMicros: Micros,
+  drops: readonly KernelEntry<'messageDropped'>[],
+  followedJob: number | undefined,
+): Sprite[] {
+  // Keep crosses away from a cut's bars, which they would be confused with.
+  const shown = view.rules().flatMap((rule): Point[] => {
+    const edge = rule.kind === 'cut' ? getEdge(layout, rule.from, rule.to) : undefined;
+    return edge === undefined || rule.kind !== 'cut'
+      ? []
+      : [pointOnEdge(edge, getCutFraction(layout, rule.from, rule.to))];
+  });
+  let taken: readonly Box[] | undefined;
+  return drops.toReversed().flatMap(({ id, address, atMicros, data }): Sprite[] => {
+    const goneMicros = atMicros + world.lostMicros;
+    if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
+    const { from, message, reason } = data;
+    const edge = getEdge(layout, from, address);
+    const face = edge && world.getMessageAppearance(message, from, view);
+    if (edge === undefined || face === undefined) return [];
+    const breaksAt = getBreakFraction(layout, edge, from, address, reason);
+    if (face.job === undefined && breaksAt < 0) return [];
+    const broken: Sprite = {
+      ...getSpriteBase(layout, edge, `${from}>${address}`, face, message, followedJob),
+      key: `x${id}`,
+      kind: 'lost',
+      startMicros: atMicros,
+      endMicros: atMicros,
+      breaksAt: Math.max(0, breaksAt),
+      goneMicros,
+      opacity: 1,
+    };
+    const at = getSpritePosition(broken, viewMicros)!;
+    const cross = centredBox(at, CROSS_SIZE * layout.unit, CROSS_SIZE * layout.unit);
+    taken ??= [...layout.placements.values()].flatMap(getOccupiedBoxes);
+    const isAlone =
+      shown.every((other) => distance(at, other) > MIN_CROSS_DISTANCE * layout.unit) &&
+      !taken.some((box) => overlap(box, cross, 3));
+    if (face.job === undefined && !isAlone) return [];
+    shown.push(at);
+    return [broken];
+  });
+}
+
+/** Sprites for cards falling to the floor. They stay where they land until the floor shape draws them. */
+export function getFallingSprites(
+  layout: SceneLayout,
+  falls: readonly Fall[],
+  furniture: readonly SceneObject[],
+  followedJob: number | undefined,
+): Sprite[] {
+  return falls.flatMap(({ jobId, from, atMicros }): Sprite[] => {
+    const start = layout.placements.get(from);
+    const end = furniture.flatMap(({ cards }) => cards).find((card) => card.jobId === jobId);
+    if (start === undefined || end === undefined) return [];
+    return [
+      {
+        key: `f${jobId}`,
+        kind: 'lost',
+        jobId,
+        face: { form: 'card', job: { id: jobId } },
+        points: [getCentre(start.body), getCentre(end.box)],
+        startMicros: atMicros,
+        endMicros: atMicros + FALL_MICROS,
+        breaksAt: 1,
+        goneMicros: Number.MAX_SAFE_INTEGER,
+        asidePx: 0,
+        opacity: 1,
+        isSelected: jobId === followedJob,
+      },
+    ];
+  });
+}
+
+/** The fraction of an edge just past where it first leaves or enters an island. */
+function fractionAtIslandBorder(edge: Edge, { islands }: SceneLayout): number | undefined {
+  const isIn = ({ x, y }: Point, box: Box): boolean => contains(box, { x, y, width: 0, height: 0 });
+  const islandAt = (point: Point): number => islands.findIndex(({ box }) => isIn(point, box));
+  const home = islandAt(edge.points[0]!);
+  const out = edge.points.findIndex((point) => islandAt(point) !== home);
+  return out < 0 ? undefined : (out + 1.5) / (edge.points.length - 1);
+}
+
+/** A sprite's position at a given time, interpolated linearly along its path. */
+export function getSpritePosition(sprite: Sprite, micros: Micros): Point | undefined {
+  const { startMicros, endMicros, breaksAt = 1, goneMicros, asidePx } = sprite;
+  if (micros > goneMicros) return undefined;
+  const fraction = endMicros === startMicros ? 1 : (micros - startMicros) / (endMicros - startMicros);
+  return pointOnEdge(sprite, Math.min(fraction, breaksAt), asidePx);
+}

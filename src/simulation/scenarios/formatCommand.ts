@@ -1,0 +1,38 @@
+import { formatDuration } from '../../format/format.ts';
+import { isKernelCommand } from '../kernel/kernelCommand.ts';
+import type { Command } from '../kernel/types.ts';
+import { getCommands } from './commands.ts';
+import { formatParameterValue } from './formatParameter.ts';
+import { isList } from './json.ts';
+import { withDisplayNames } from './names.ts';
+import type { World } from './types.ts';
+
+/** A short label for a command, used on the timeline and in the script: "Crash worker 2", "Failure rate: 50%". */
+export function formatCommand(command: Command, world: World): string {
+  if (isKernelCommand(command) && command.do === 'set') {
+    const parameter = world.parameters.find(({ name }) => name === command.parameter);
+    if (parameter !== undefined) return `${parameter.label}: ${formatParameterValue(parameter, command.value)}`;
+  }
+  const label = getCommands(world).find((description) => description.do === command.do)?.label ?? command.do;
+  const parts: string[] = [];
+  if (typeof command.target === 'string') parts.push(formatTarget(command.target, world));
+  if (typeof command.kind === 'string') parts.push(command.kind);
+  const ends = [command.from, command.to].map((end) => (typeof end === 'string' ? end : 'anyone'));
+  if (ends.some((end) => end !== 'anyone')) parts.push(withDisplayNames(world, ends.join(' – ')));
+  const { sides } = command;
+  if (isList(sides) && sides.every(isList))
+    parts.push(withDisplayNames(world, sides.map((side) => side.join(', ')).join(' | ')));
+  if (typeof command.item === 'number') parts.push(`job ${command.item}`);
+  if (typeof command.ratePerSecond === 'number') parts.push(`${command.ratePerSecond} a second`);
+  if (typeof command.factor === 'number') parts.push(`× ${command.factor}`);
+  if (typeof command.forMs === 'number') parts.push(`for ${formatDuration(command.forMs * 1000)}`);
+  if (parts.length === 0) return label;
+  return `${label}${label.includes(' ') ? ':' : ''} ${parts.join(' ')}`;
+}
+
+/** Formats an address or role: "worker 2", "the leader", "any worker". */
+export function formatTarget(target: string, world: World): string {
+  if (!world.roles.some(({ name }) => name === target)) return withDisplayNames(world, target);
+  const role = target.replaceAll('-', ' ');
+  return role.startsWith('any ') ? role : `the ${role}`;
+}

@@ -1,0 +1,44 @@
+import { formatDuration, formatNumber, formatShare } from '../../format/format.ts';
+import type { Json } from '../kernel/types.ts';
+import type { ParameterDescription } from './types.ts';
+
+type Numeric = Extract<ParameterDescription, { kind: 'number' }>;
+
+/** The unit shown after the number in an input field. */
+export function getUnitLabel(parameter: Numeric): string | undefined {
+  switch (parameter.unit) {
+    case 'ms':
+      return 'ms';
+    case 'perSecond':
+      return 'a second';
+    case 'probability':
+      return '%';
+    case 'factor':
+      return '×';
+    case 'ppm':
+      return 'ppm';
+    case 'count':
+      return undefined;
+  }
+}
+
+/** Formats a parameter value for display: "50%", "2.5 s", "off", "Exponential backoff". */
+export function formatParameterValue(parameter: ParameterDescription, value: Json): string {
+  switch (parameter.kind) {
+    case 'number': {
+      const number = Number(value);
+      const word = parameter.words?.[number];
+      if (word !== undefined) return word;
+      if (parameter.unit === 'ms') return formatDuration(number * 1000);
+      if (parameter.unit === 'probability') return formatShare(number);
+      if (parameter.unit === 'perSecond') return `${formatNumber(number)} a second`;
+      return formatNumber(number);
+    }
+    case 'boolean':
+      return value === true ? 'on' : 'off';
+    case 'choice':
+      return parameter.choices.find((choice) => choice.value === value)?.label ?? String(value);
+    case 'numbers':
+      return Array.isArray(value) && value.length > 0 ? value.join(', ') : 'none';
+  }
+}

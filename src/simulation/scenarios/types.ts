@@ -1,0 +1,321 @@
+import type { Checker } from '../invariants/checker.ts';
+import type {
+  Command,
+  CommandOf,
+  Fields,
+  Json,
+  KernelWorld,
+  Micros,
+  Parameters,
+  ParamName,
+  ParamOverrides,
+  Process,
+  ProcessKind,
+  TraceEntry,
+  WorldTypes,
+  WorldView,
+} from '../kernel/types.ts';
+import type { Metric, MetricValue } from '../metrics/metric.ts';
+
+/**
+ * The single source of truth for a parameter. Sliders, validation, error messages, the catalogue and the reference
+ * derive from it.
+ */
+export type ParameterDescription = {
+  /** Ends with the unit: `visibilityTimeoutMs`. */
+  readonly name: string;
+  /** For the slider: "Visibility timeout". */
+  readonly label: string;
+  /** One sentence on what it does. */
+  readonly sentence: string;
+  readonly group: string;
+  /** When a change takes effect. */
+  readonly changes: 'now' | 'nextUse' | 'restart';
+  /**
+   * Process kinds that are notified immediately (`parameterChanged`). Omit if reading the value at its next use is
+   * enough.
+   */
+  readonly hearers?: readonly string[];
+  /** Applies only to a run that starts from an imported log. The user's first action there turns it off. */
+  readonly ofRecord?: true;
+  /** Invariants that some value, or a change during the run, may violate. All others hold for every value. */
+  readonly mayBreak?: readonly string[];
+} & (
+  | {
+      readonly kind: 'number';
+      readonly unit: 'ms' | 'perSecond' | 'probability' | 'count' | 'factor' | 'ppm';
+      readonly min: number;
+      readonly max: number;
+      readonly step: number;
+      readonly default: number;
+      /** Labels for special values: `{ 0: 'off' }`. */
+      readonly words?: { readonly [value: number]: string };
+      /** Linear by default. */
+      readonly scale?: 'log';
+    }
+  | { readonly kind: 'boolean'; readonly default: boolean }
+  | {
+      readonly kind: 'choice';
+      readonly choices: readonly { readonly value: string; readonly label: string; readonly sentence: string }[];
+      readonly default: string;
+    }
+  | {
+      readonly kind: 'numbers';
+      readonly default: readonly number[];
+      readonly min: number;
+      readonly max: number;
+      readonly most: number;
+    }
+);
+
+/** A command's field. Validation, menus and error messages all derive from this. */
+export type FieldDescription = {
+  readonly name: string;
+  readonly kind:
+    | 'address'
+    | 'target'
+    | 'number'
+    | 'text'
+    | 'boolean'
+    | 'sides'
+    | 'parameterName'
+    | 'value'
+    | 'item'
+    | 'count';
+  readonly optional?: true;
+  readonly min?: number;
+  readonly max?: number;
+  readonly sentence: string;
+};
+
+/** A command. Its verb is the same on the button, in the script, in lessons and in the code. */
+export type CommandDescription = {
+  readonly do: string;
+  /** For the button: "Crash". */
+  readonly label: string;
+  readonly sentence: string;
+  readonly fields: readonly FieldDescription[];
+  /** The process kinds whose node menu offers it. If absent, it is in no node menu. */
+  readonly on?: readonly string[];
+};
+
+/**
+ * A control on a world's stage: a button, a parameter slider, or the "Cut off" slider. The target is resolved on use,
+ * and the result is an ordinary script command.
+ */
+export type StageAction<W extends WorldTypes = WorldTypes> = {
+  readonly id: string;
+  /** "Kill the leader". */
+  readonly label: string;
+  /** For narrow layouts: "Kill". */
+  readonly shortLabel?: string;
+  readonly icon: 'kill' | 'pause' | 'cut' | 'lose' | 'fail' | 'add' | 'write' | 'outage' | 'redrive';
+  readonly sentence: string;
+} & (
+  | {
+      readonly kind: 'press';
+      /** The keyboard shortcut: "K". */
+      readonly key?: string;
+      /** The world's primary action, shown first. */
+      readonly isMain?: true;
+      /** Undefined if there is currently no target. */
+      command(view: WorldView<W>): CommandOf<W> | undefined;
+      /** The current label of a button that toggles: "Photo store back". */
+      labelNow?(view: WorldView<W>): string;
+    }
+  | { readonly kind: 'parameter'; readonly parameter: ParamName<W> }
+  | {
+      readonly kind: 'cutOff';
+      /** How many processes can be cut off, out of how many, and how many currently are. */
+      range(view: WorldView<W>): { readonly most: number; readonly of: number; readonly now: number };
+      /** The partition sides for `cutOff.ts`. The first is the cut-off side, with the leader and its neighbours. */
+      sides(view: WorldView<W>, count: number): readonly (readonly string[])[];
+    }
+);
+
+/**
+ * One kind of process in the cast, which is listed in pipeline order: its addresses and its implementation. The kernel,
+ * menus, lanes, random faults and display names know a world's kinds only from these descriptions.
+ */
+export type CastDescription<W extends WorldTypes = WorldTypes> = {
+  readonly kind: ProcessKind<W>;
+  /** The display name: "worker". */
+  readonly label: string;
+  /** The world's main kind. The States view opens with its machine, and the world's README shows it. */
+  readonly isMain?: true;
+  /** The parameter that holds the count (addresses `<kind>-1` …). Absent for a singleton (`<kind>`). */
+  readonly countParameter?: ParamName<W>;
+  /** A parameter that holds the number of spare processes, whose numbers continue the sequence. */
+  readonly spareParameter?: ParamName<W>;
+  /** The program name in the `started` entry, if it differs from the kind. */
+  readonly program?: string;
+} & (
+  | { readonly process: Process }
+  /** For a process that depends on the parameters. Undefined means that there is none. */
+  | { processUnder(parameters: W['params']): Process | undefined }
+);
+
+/** What a world simulates, and what users can do to it. */
+type WorldModel<W extends WorldTypes> = {
+  readonly id: string;
+  readonly title: string;
+  readonly teaches: string;
+  readonly parameters: readonly ParameterDescription[];
+  readonly commands: readonly CommandDescription[];
+  /** In display order. A scenario may choose a subset. */
+  readonly actions: readonly StageAction<W>[];
+  /**
+   * In a manually controlled run, the commands that a click on a node issues during playback, instead of opening its
+   * menu. An empty list does nothing; undefined opens the menu as usual.
+   */
+  pressed?(address: string, view: WorldView<W>): readonly CommandOf<W>[] | undefined;
+  readonly roles: readonly { readonly name: string; readonly sentence: string }[];
+  readonly cast: readonly CastDescription<W>[];
+  readonly kernel: KernelWorld<W>;
+  /** Validates an initial state (`kernel.startDisks`). Returns an error message, or undefined if it is valid. */
+  checkStart?(start: Json, parameters: W['params']): string | undefined;
+  /** The initial state is an imported log, so the run may last up to a day. */
+  readonly startsFromRecords?: true;
+  readonly measures: readonly Metric[];
+  /**
+   * The random faults that the parameters request, drawn from the seed and sorted by time. They are merged into the
+   * script.
+   */
+  randomFaults?(parameters: W['params'], seed: number): readonly ScenarioEntry<W>[];
+  /** The ids of the world's optional panels (`panels/registry.tsx`). */
+  readonly panels: readonly string[];
+  /** Formats the headline metric shown above the stage. The short form fits the narrowest phone. */
+  headline(id: string, figures: ReadonlyMap<string, MetricValue>, isShort?: boolean): string;
+};
+
+/** A world's definition. Sliders, validation, the catalogue, invariant indicators and charts derive from it. */
+export type World<W extends WorldTypes = WorldTypes> = WorldModel<W> & {
+  readonly watchers: readonly Checker[];
+  /** What the model leaves out, one sentence each. `real` says how a real service differs. */
+  readonly notModelled: readonly { readonly what: string; readonly real: string }[];
+  /** An event log sentence for an entry, or undefined if it is not worth showing. The log filters by `level`. */
+  tell(entry: TraceEntry<W>): Sentence | undefined;
+};
+
+export type Sentence = {
+  readonly text: string;
+  readonly level: 'action' | 'trouble' | 'milestone' | 'detail';
+  readonly itemId?: number;
+};
+
+/** A timed command. Addresses and roles are resolved when it runs. */
+export type ScenarioEntry<W extends WorldTypes = WorldTypes> = CommandOf<W> & { readonly atMs: number };
+
+/** A script entry as read from a link. Its verb and fields have not been validated yet. */
+export type RawEntry = Fields & { readonly atMs: number };
+
+export type Answer = { readonly text: string; readonly right?: true; readonly because?: string };
+
+/** An expected outcome. A test runs every library scenario and checks these. */
+export type Expectation =
+  | { readonly promise: string; readonly is: 'kept' | 'broken'; readonly byMs?: number; readonly side?: SideName }
+  | {
+      readonly figure: string;
+      readonly atMs: number;
+      readonly min?: number;
+      readonly max?: number;
+      readonly side?: SideName;
+    }
+  /** The minimum ratio of the metric on the first side to that on the second. */
+  | { readonly figure: string; readonly atMs: number; readonly firstOverSecond: number };
+
+export type SideName = 'first' | 'second';
+
+/** One side of a comparison: its label and its overrides. Its script is merged into the scenario's. */
+export type Side<W extends WorldTypes = WorldTypes> = {
+  readonly label: string;
+  /** A preset of the same world to use for this side. Allowed in files; validation expands it into its differences. */
+  readonly preset?: string;
+  readonly seed?: number;
+  readonly parameters?: ParamOverrides<W>;
+  readonly script?: readonly ScenarioEntry<W>[];
+};
+
+/** Two runs on one clock. User actions apply to both sides. */
+export type Comparison<W extends WorldTypes = WorldTypes> = { readonly [side in SideName]: Side<W> };
+
+/**
+ * A condition on a run: a metric enters a range, or an invariant is kept or violated. With `after`, it counts only
+ * after a command with that verb.
+ */
+export type RunCondition = {
+  readonly after?: string;
+  readonly figure?: string;
+  readonly min?: number;
+  readonly max?: number;
+  readonly promise?: string;
+  readonly is?: 'kept' | 'broken';
+};
+
+/** An automatic pause, at a time or when a condition is met, with an explanation for the viewer. */
+export type Stop = {
+  readonly when: RunCondition | { readonly atMs: number };
+  readonly why: string;
+  /** The addresses and roles that the explanation refers to. */
+  readonly at?: readonly string[];
+  /** The run has changed since this stop was written, so it is disabled until its author reviews it. */
+  readonly stale?: true;
+};
+
+/** `name` is the decision point at which the rule is called: `afterFailure`. */
+export type RecordedRule = { readonly name: string; readonly decisions: readonly Json[] };
+
+/**
+ * A scenario (format 1). The fields from `world` to `rule` determine the run; the rest are for teaching and display.
+ */
+export type Scenario = {
+  readonly format: 1;
+  readonly world: string;
+  /** The preset that this scenario is based on. */
+  readonly preset?: string;
+  readonly seed: number;
+  readonly untilMs: number;
+  readonly parameters: Parameters;
+  readonly script: readonly ScenarioEntry[];
+  readonly start?: Json;
+  /** The decisions of a learner's rule in this run, in call order. */
+  readonly rule?: RecordedRule;
+  readonly title: string;
+  /** The initial playback speed. */
+  readonly speed: number;
+  readonly question?: string;
+  readonly answers?: readonly Answer[];
+  readonly headline?: string;
+  readonly stops?: readonly Stop[];
+  readonly opensAtMs?: number;
+  /** The ids of its twin scenarios. */
+  readonly pair?: readonly string[];
+  /** Plays two variants side by side. */
+  readonly compare?: Comparison;
+  readonly panels?: readonly string[];
+  readonly expects?: readonly Expectation[];
+  /** Suggested actions, each usable once at any time. The scenario's answer still holds after them. */
+  readonly offers?: readonly Command[];
+  /** The ids of the world's actions to show on the stage. Defaults to the first three. */
+  readonly actions?: readonly string[];
+  /** The condition under which the run has revealed its answer, regardless of when the user acts. */
+  readonly shownWhen?: RunCondition;
+  /** The rule's source code, for display. It never runs unless the user asks. */
+  readonly code?: string;
+  /** One sentence under the title that says what to watch. */
+  readonly watch?: string;
+  /** The author's name. */
+  readonly by?: string;
+  /** The language of the text: `de`, `pt-BR`. */
+  readonly lang?: string;
+};
+
+/** A validated scenario of a known world: all its parameters are present. */
+export type ScenarioOf<W extends WorldTypes> = Omit<Scenario, 'parameters'> & { readonly parameters: W['params'] };
+
+/** A validation error: the path of the bad value, and one sentence saying what was found and what was expected. */
+export type Problem = { readonly where: string; readonly sentence: string };
+
+export type Checked<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: Problem };
+
+export type { Command, Json, Micros, Parameters, WorldView };

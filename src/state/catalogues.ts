@@ -1,0 +1,33 @@
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { worldOfPreset } from '../worlds/worldIndex.ts';
+import { getWorldModule, worldModules } from './worldModules.ts';
+
+/* The playground renders only after its world has loaded, so the synchronous getters always find that world. */
+
+const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
+
+/** For a click that needs another world, when `loadCatalogue` rejects. */
+export const LOAD_FAILED_NOTICE =
+  'That needs a part of this page that has not arrived yet. Try again in a moment, or reload the page.';
+
+/** Loads a world with its library. */
+export async function loadCatalogue(world: string): Promise<Catalogue> {
+  return (await getWorldModule(world).load()).catalogue;
+}
+
+/** A world with its library; empty if it is not loaded. */
+export function catalogueOf(world: string): Catalogue {
+  return worldModules.get(world)?.get()?.catalogue ?? EMPTY_CATALOGUE;
+}
+
+/** Undefined if the world is not loaded. */
+export function worldOf(id: string): World | undefined {
+  return catalogueOf(id).worlds[0];
+}
+
+/** A library scenario; undefined if the id is unknown or its world is not loaded. */
+export function presetHere(id: string | undefined): Scenario | undefined {
+  const world = worldOfPreset(id);
+  return world === undefined ? undefined : catalogueOf(world).presets.find(({ preset }) => preset === id);
+}

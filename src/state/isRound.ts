@@ -1,0 +1,21 @@
+import type { SessionState } from '../playback/types.ts';
+import type { Json } from '../simulation/kernel/types.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Params } from '../worlds/distribution/parameters.ts';
+
+/** The parameters that a round reads, by checked names. The scenario may be of any world. */
+export const getRoundParams = ({ parameters }: Scenario): { readonly [Name in keyof Params]?: Json } => parameters;
+
+/** How many jobs arrive in all. NaN in a world without this parameter, so that every comparison is false. */
+export function getJobCount(scenario: Scenario): number {
+  const { itemCount } = getRoundParams(scenario);
+  return typeof itemCount === 'number' ? itemCount : Number.NaN;
+}
+
+/** Whether a scenario is a round to be played: a person picks the workers for a given number of jobs. */
+export const isRound = (scenario: Scenario): boolean =>
+  getRoundParams(scenario).dispatchPolicy === 'byHand' && getJobCount(scenario) > 0 && scenario.compare === undefined;
+
+/** Whether the last job has been started, so that nothing can change the score any more. */
+export const isOver = ({ scenario, frame, viewMicros, untilMicros }: SessionState): boolean =>
+  Number(frame.figures.get('started')?.value) >= getJobCount(scenario) || viewMicros >= untilMicros;

@@ -1,0 +1,70 @@
+import { type ComponentType, createContext, useContext } from 'react';
+import type { GradedSituation } from '../grader/gradeVersion.ts';
+import type { StressTestProgress } from '../grader/messages.ts';
+import type { Session } from '../playback/session.ts';
+import type { Answer, Scenario } from '../simulation/scenarios/types.ts';
+
+type LiveSessionBase = {
+  /** Connects a run to the live session and drives its playback. Returns a function that detaches it. */
+  readonly attach: (session: Session) => () => void;
+  /** The URL at which participants reach this page. The presenter's own URL is usually `localhost`. */
+  readonly getBaseUrl: () => string;
+  /** For the top bar: the number of participants, or the button that resumes following. */
+  readonly Badge: ComponentType;
+};
+
+export type PresenterSession = LiveSessionBase & {
+  readonly role: 'presenter';
+  /** Says who answers for a server in a run where people vote, such as “Server 4 is asked: Otter decides.” */
+  readonly describeVoters: (server: string) => string | undefined;
+  /** Replaces a question's answer buttons with the participants' bets. */
+  readonly Bets: ComponentType<{ readonly answers: readonly Answer[] }>;
+  /** Replaces a lesson's text field with the participants' sentences that the presenter has chosen to show. */
+  readonly Sentences: ComponentType<{ readonly field: string }>;
+  /** For the stage: what participants last did to the run. */
+  readonly RecentActions: ComponentType;
+};
+
+export type ParticipantSession = LiveSessionBase & {
+  readonly role: 'participant';
+  readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  /** Reports how the participant's rule did in the situations of an exercise. */
+  readonly reportChecks: (exerciseId: string, situations: readonly GradedSituation[]) => void;
+  /** Reports how the same rule did in many random runs. */
+  readonly reportAttack: (exerciseId: string, result: StressTestProgress) => void;
+  /** Replaces the transport while the participant is following. */
+  readonly FollowingBar: ComponentType;
+  /** Sends the content of a lesson's text field to the presenter. */
+  readonly SendButton: ComponentType<{ readonly field: string; readonly text: string }>;
+  /** Offers to save the workshop's runs and the participant's own work as one page. */
+  readonly TakeHome: ComponentType;
+};
+
+/** What a live session adds to the page. The components are passed in, so that a static site never loads their code. */
+export type LiveSession = PresenterSession | ParticipantSession;
+
+/** Provided only where a live server serves the page. The value never changes. */
+export const LiveSessionContext = createContext<LiveSession | undefined>(undefined);
+
+export const useLiveSession = (): LiveSession | undefined => useContext(LiveSessionContext);
+
+export function usePresenter(): PresenterSession | undefined {
+  const live = useLiveSession();
+  return live?.role === 'presenter' ? live : undefined;
+}
+
+export function useParticipant(): ParticipantSession | undefined {
+  const live = useLiveSession();
+  return live?.role === 'participant' ? live : undefined;
+}
+
+export type FollowingStatus = {
+  /** The presenter controls the run on this page. */
+  readonly isFollowing: boolean;
+  /** Actions on the stage take effect, either locally or on the presenter's run. */
+  readonly canAct: boolean;
+};
+
+export const FollowingContext = createContext<FollowingStatus>({ isFollowing: false, canAct: true });
+
+export const useFollowing = (): FollowingStatus => useContext(FollowingContext);

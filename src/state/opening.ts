@@ -1,0 +1,36 @@
+import { panelsOf } from '../features/panels/registry.tsx';
+import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../simulation/scenarios/linkFormat.ts';
+import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
+import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
+import type { Checked } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
+import { worldOfLink } from '../worlds/worldOfLink.ts';
+import { worldOf } from './catalogues.ts';
+import { getWorldModule, type WorldModule } from './worldModules.ts';
+
+/** What a link opens, or the world that has to be loaded first. */
+export type Opening = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
+
+export function openLink(text: string): Opening {
+  const link = splitLink(text);
+  if (!link.ok) return link;
+  const content = isPacked(link.value) ? unpackLink(link.value) : accept(undefined);
+  if (!content.ok) return content;
+  const world = worldOfLink(link.value, content.value);
+  if (!world.ok) return world;
+  const module = getWorldModule(world.value);
+  const loaded = module.get();
+  if (loaded === undefined) return { missingWorld: module };
+  if (isPlain(link.value)) return withKnownPanel(openPlainLink(link.value, loaded.catalogue));
+  return withKnownPanel(openSplitLink(link.value, content.value, loaded.catalogue));
+}
+
+/** Which panels there are is the room's to know, so the link's reader leaves that to us. */
+function withKnownPanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
+  if (!opened.ok || opened.value.view.panel === undefined) return opened;
+  const { panel } = opened.value.view;
+  const world = worldOf(opened.value.scenario.world);
+  const ids = world === undefined ? [] : panelsOf(world).map(({ id }) => id);
+  if (ids.includes(panel)) return opened;
+  return refuse('p', `the link's p (panel) is ${describeValue(panel)}: expected ${oneOf(ids, ids.length)}`);
+}

@@ -1,0 +1,35 @@
+import type { SceneDescription } from '../scene/sceneDescription.ts';
+import type { LaneWorld } from '../scene/spaceTime/laneWorld.ts';
+import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import { type LazyModule, lazyModule } from '../ui/index.ts';
+import { catalogueLoaders, laneLoaders, stageLoaders } from '../worlds/parts.ts';
+import { worldIndex } from '../worlds/worldIndex.ts';
+
+/** A world with its library, and how it is drawn. */
+export type LoadedWorld = { readonly catalogue: Catalogue; readonly drawing: SceneDescription & LaneWorld };
+
+/** `name` is for the loading and error messages. */
+export type WorldModule = LazyModule<LoadedWorld> & { readonly name: string };
+
+async function importWorld(id: string): Promise<LoadedWorld> {
+  const [catalogue, stage, lanes] = await Promise.all([
+    catalogueLoaders[id]!(),
+    stageLoaders[id]!(),
+    laneLoaders[id]!(),
+  ]);
+  return { catalogue, drawing: { ...stage, ...lanes } };
+}
+
+/** By world id. A world is either loaded whole or not at all. */
+export const worldModules: ReadonlyMap<string, WorldModule> = new Map(
+  worldIndex.map(({ world, title }) => [
+    world,
+    { name: `the world “${title}”`, ...lazyModule(() => importWorld(world)) },
+  ]),
+);
+
+export function getWorldModule(id: string): WorldModule {
+  const module = worldModules.get(id);
+  if (module === undefined) throw new Error(`There is no world ${id}.`);
+  return module;
+}

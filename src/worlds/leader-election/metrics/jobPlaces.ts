@@ -1,0 +1,32 @@
+import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
+import {
+  assignJobLocations,
+  type JobLocation,
+  type ListedJob,
+  lostJobs,
+} from '../../../simulation/metrics/jobLocations.ts';
+import { BROKER } from '../../shared/addresses.ts';
+import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
+import { STORAGE } from '../protocol/addresses.ts';
+import type { View } from '../types.ts';
+import type { LeaderElectionLedger } from './ledger.ts';
+
+/** Groups the jobs by location: in flight, waiting, assigned, lost or done. */
+export function getLeaderElectionJobPlaces(view: View, { stats: books }: LeaderElectionLedger): readonly JobLocation[] {
+  const { lost, losses } = books.work.tracker;
+  const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
+  const assigned = (getDataOrDisk(getProcess(view, STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
+  const open = [...books.work.tracker.open.keys()].sort((a, b) => a - b);
+  const places = [
+    { title: 'On the way', rank: 0, jobs: open.map(toJob), isRare: true },
+    { title: 'Waiting to be assigned', rank: 2, jobs: waiting.map(toJob) },
+    { title: 'Assigned', rank: 3, jobs: assigned.map(({ jobId, worker }) => ({ id: jobId, who: worker })) },
+    lostJobs(
+      lost,
+      losses.map(({ jobId, because }) => ({ id: jobId, words: because })),
+    ),
+  ] as const;
+  return [...assignJobLocations(places, hasResult(view)), doneJobs(view)];
+}
+
+const toJob = (id: number): ListedJob => ({ id });

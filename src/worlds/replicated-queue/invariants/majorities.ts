@@ -1,0 +1,57 @@
+import { TRUE_RATE_PPM } from '../../../simulation/kernel/clock.ts';
+import { areConnected } from '../../../simulation/kernel/network.ts';
+import { getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import { isQuorum, serversOf, serverUp } from '../protocol/index.ts';
+import type { RaftProcess, RaftView } from '../types.ts';
+
+/**
+ * Finds a majority that can elect a leader: its servers are healthy and pairwise connected. Undefined if there is none.
+ */
+export function findConnectedMajority(view: RaftView): readonly Address[] | undefined {
+  const rules = view.rules();
+  // Slow links and pending message faults can disrupt an election.
+  if (rules.some(({ kind }) => kind === 'slowLink' || kind === 'awaitedMessage')) return undefined;
+  if (view.parameters.messageLossProbability === 1) return undefined;
+  const isMajority = (subset: readonly Address[]) =>
+    subset.some((address) => {
+      const configuration = serverUp(address, view)?.configuration;
+      if (configuration === undefined || configuration.voters.length === 0) return false;
+      return isQuorum(configuration, (voter) => subset.includes(voter));
+    });
+  return findMajorityClique(
+    serversOf(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
+    (one, other) => areConnected(rules, one, other),
+    isMajority,
+  );
+}
+
+function isHealthy({ status, clock, slowFactor, data }: RaftProcess<'server'>): boolean {
+  const diskWorks = data?.heldWrites === undefined;
+  return status === 'up' && diskWorks && clock.ratePpm === TRUE_RATE_PPM && slowFactor === 1;
+}
+
+type Reachability = (one: Address, other: Address) => boolean;
+
+/**
+ * Searches for a clique that is a majority. First drops the servers that can't reach a majority, then tries dropping
+ * either server of a disconnected pair.
+ */
+function findMajorityClique(
+  all: readonly Address[],
+  reaches: Reachability,
+  isMajority: (subset: readonly Address[]) => boolean,
+): readonly Address[] | undefined {
+  const subset = all.filter((one) => isMajority(all.filter((other) => one === other || reaches(one, other))));
+  if (subset.length < all.length) return findMajorityClique(subset, reaches, isMajority);
+  if (!isMajority(subset)) return undefined;
+  for (const one of subset) {
+    const other = subset.find((another) => another !== one && !reaches(one, another));
+    if (other === undefined) continue;
+    const without = (removed: Address) => subset.filter((address) => address !== removed);
+    return (
+      findMajorityClique(without(one), reaches, isMajority) ?? findMajorityClique(without(other), reaches, isMajority)
+    );
+  }
+  return subset;
+}

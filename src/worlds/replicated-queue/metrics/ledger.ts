@@ -1,0 +1,378 @@
+import { type ChunkedVector, emptyVector } from '../../../simulation/kernel/chunkedVector.ts';
+import { emptyMap, type PersistentMap } from '../../../simulation/kernel/persistentMap.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type { Address, Fold, Micros } from '../../../simulation/kernel/types.ts';
+import { addDuration, type Durations, emptyDurations, slideWindow } from '../../../simulation/metrics/slidingWindow.ts';
+import type { LogIndex, Term } from '../protocol/index.ts';
+import type { RaftEntryKind, RaftTraceEntry, RaftView, ReplicatedQueue } from '../types.ts';
+import { EMPTY_QUEUE_JOB_STATS, type QueueJobStats, updateQueueJobStats } from './jobs.ts';
+import {
+  countDifferingLogs,
+  getLeaderStatus,
+  LEADER_CHANGE_KINDS,
+  type LeaderStatus,
+  mayChangeLeader,
+  NO_LEADER_STATUS,
+} from './leaderStatus.ts';
+import { countMessage, EMPTY_MESSAGE_COUNTS, MESSAGE_KINDS, type RaftMessageCounts } from './messages.ts';
+import {
+  EMPTY_REQUEST_STATS,
+  getUnavailability,
+  REQUEST_KINDS,
+  type RequestStats,
+  updateRequestStats,
+} from './requests.ts';
+import { type ClientSides, getClientSides } from './sides.ts';
+
+/** Cumulative counts since the start of the run. */
+export type Totals = {
+  /** Committed entries: the highest commit index that any server has reached. */
+  readonly commits: number;
+  /** Terms that a server started by asking for votes. */
+  readonly termsStarted: number;
+  /** Those terms in which a leader was elected. */
+  readonly termsLed: number;
+  /** How many times a server asked for votes. Pre-votes don't count. */
+  readonly elections: number;
+  readonly preVotes: number;
+  /** How many times the leader changed. The first leader does not count. */
+  readonly leaderChanges: number;
+  readonly stepDowns: number;
+  readonly discardedEntries: number;
+  readonly snapshotsTaken: number;
+  readonly snapshotsInstalled: number;
+  readonly memberChanges: number;
+};
+
+/** Statistics on the periods without a leader (see `getLeaderStatus`). The first period starts with the run. */
+export type LeaderlessStats = {
+  readonly sinceMicros: Micros | undefined;
+  readonly totalMicros: Micros;
+  /** The longest and the latest finished period, excluding the one before the first leader. */
+  readonly longestMicros: Micros;
+  readonly lastMicros: Micros | undefined;
+};
+
+/** An uncommitted entry: when a leader first appended it, in which term, and whether it came from a client. */
+type PendingEntry = { readonly term: Term; readonly atMicros: Micros; readonly isCommand: boolean };
+
+export type RaftElectionStats = {
+  readonly highestTerm: Term;
+  readonly lastLeader: Address | undefined;
+  readonly leaderless: LeaderlessStats;
+  readonly transfer: { readonly to: Address; readonly startedMicros: Micros } | undefined;
+  /** From the start of the last successful leadership transfer until the new leader was elected. */
+  readonly transferGapMicros: Micros | undefined;
+};
+
+/** One chart sample, taken at the end of its time bucket. */
+export type Bucket = {
+  readonly totals: Totals;
+  readonly messages: RaftMessageCounts;
+  readonly leaderStatus: LeaderStatus;
+  readonly p50Micros: Micros | undefined;
+  readonly p95Micros: Micros | undefined;
+  readonly requestP50Micros: Micros | undefined;
+  readonly open: number;
+  readonly effects: number;
+};
+
+/** The fold state from which this world's metric values and charts are derived. */
+export type ReplicatedQueueLedger = {
+  readonly messages: RaftMessageCounts;
+  readonly buckets: ChunkedVector<Bucket>;
+  readonly stats: ClusterStats;
+};
+
+/** The statistics other than message counts, kept apart because they change less often. */
+export type ClusterStats = {
+  readonly totals: Totals;
+  readonly elections: RaftElectionStats;
+  readonly leaderStatus: LeaderStatus;
+  readonly pending: PersistentMap<LogIndex, PendingEntry>;
+  readonly commitLatency: Durations;
+  readonly commitLatencyLastMicros: Micros | undefined;
+  readonly lastCommitMicros: Micros;
+  /** When a server last asked for votes. Pre-votes don't count. */
+  readonly lastElectionMicros: Micros;
+  readonly requests: RequestStats;
+  readonly jobs: QueueJobStats;
+  readonly sides: ClientSides;
+  /** The current value of the client timeout parameter. */
+  readonly timeoutMicros: Micros;
+};
+
+/** Raft runs play in slow motion, so one bucket takes a second on the page. */
+export const BUCKET_MICROS: Micros = 50_000;
+
+const EMPTY_TOTALS: Totals = {
+  commits: 0,
+  termsStarted: 0,
+  termsLed: 0,
+  elections: 0,
+  preVotes: 0,
+  leaderChanges: 0,
+  stepDowns: 0,
+  discardedEntries: 0,
+  snapshotsTaken: 0,
+  snapshotsInstalled: 0,
+  memberChanges: 0,
+};
+
+const INITIAL_STATS: ClusterStats = {
+  totals: EMPTY_TOTALS,
+  elections: {
+    highestTerm: 0,
+    lastLeader: undefined,
+    leaderless: { sinceMicros: 0, totalMicros: 0, longestMicros: 0, lastMicros: undefined },
+    transfer: undefined,
+    transferGapMicros: undefined,
+  },
+  leaderStatus: NO_LEADER_STATUS,
+  pending: emptyMap(),
+  commitLatency: emptyDurations(),
+  commitLatencyLastMicros: undefined,
+  lastCommitMicros: 0,
+  lastElectionMicros: 0,
+  requests: EMPTY_REQUEST_STATS,
+  jobs: EMPTY_QUEUE_JOB_STATS,
+  sides: new Map(),
+  timeoutMicros: 0,
+};
+
+/** Entry kinds that can change which logs differ from the leader's. */
+const LOG_KINDS: readonly RaftEntryKind[] = ['stateEntered', 'committed', 'entriesDiscarded', 'snapshotInstalled'];
+
+const OTHER_KINDS: readonly RaftEntryKind[] = [
+  'entryAppended',
+  'snapshotTaken',
+  'transferStarted',
+  'transferEnded',
+  'parameterChanged',
+];
+
+export const replicatedQueueLedger: Fold<ReplicatedQueueLedger, ReplicatedQueue> = {
+  id: 'replicatedQueueLedger',
+  entryKinds: [...MESSAGE_KINDS, ...REQUEST_KINDS, ...LEADER_CHANGE_KINDS, ...LOG_KINDS, ...OTHER_KINDS],
+  start: { messages: EMPTY_MESSAGE_COUNTS, buckets: emptyVector(), stats: INITIAL_STATS },
+  step,
+};
+
+function step(before: ReplicatedQueueLedger, entry: RaftTraceEntry, view: RaftView): ReplicatedQueueLedger {
+  const ledger = closeBuckets(before, entry.atMicros);
+  const { messages, buckets } = ledger;
+  if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, stats: ledger.stats };
+  const books = updateStats(ledger.stats, entry, view);
+  return books === ledger.stats ? ledger : { messages, buckets, stats: books };
+}
+
+/** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
+function closeBuckets(ledger: ReplicatedQueueLedger, atMicros: Micros): ReplicatedQueueLedger {
+  let { buckets, stats: books } = ledger;
+  const { messages } = ledger;
+  for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
+    books = withChanges(books, { commitLatency: slideWindow(books.commitLatency, end) });
+    buckets = buckets.append(createBucket(books, messages));
+  }
+  return buckets === ledger.buckets ? ledger : { messages, buckets, stats: books };
+}
+
+function createBucket(
+  { totals, leaderStatus: reign, commitLatency, requests, jobs }: ClusterStats,
+  messages: RaftMessageCounts,
+): Bucket {
+  return {
+    totals,
+    messages,
+    leaderStatus: reign,
+    p50Micros: commitLatency.sliding.quantile(0.5),
+    p95Micros: commitLatency.sliding.quantile(0.95),
+    requestP50Micros: requests.latency.sliding.quantile(0.5),
+    open: requests.open.size,
+    effects: jobs.effects,
+  };
+}
+
+function withChanges(books: ClusterStats, change: Partial<ClusterStats>): ClusterStats {
+  const next: ClusterStats = {
+    totals: books.totals,
+    elections: books.elections,
+    leaderStatus: books.leaderStatus,
+    pending: books.pending,
+    commitLatency: books.commitLatency,
+    commitLatencyLastMicros: books.commitLatencyLastMicros,
+    lastCommitMicros: books.lastCommitMicros,
+    lastElectionMicros: books.lastElectionMicros,
+    requests: books.requests,
+    jobs: books.jobs,
+    sides: books.sides,
+    timeoutMicros: books.timeoutMicros,
+  };
+  return Object.assign(next, change);
+}
+
+function updateStats(before: ClusterStats, entry: RaftTraceEntry, view: RaftView): ClusterStats {
+  const { kind, atMicros } = entry;
+  let books = before;
+  switch (entry.kind) {
+    case 'started':
+    case 'parameterChanged':
+      books = withChanges(books, { timeoutMicros: msToMicros(view.parameters.clientTimeoutMs) });
+      break;
+    case 'operationInvoked':
+    case 'operationReturned':
+    case 'operationUnknown':
+    case 'operationRetried':
+      return withChanges(books, { requests: updateRequestStats(books.requests, entry, books.timeoutMicros) });
+    case 'entryAppended':
+      return withPending(books, entry);
+    case 'committed':
+      books = withCommitted(books, entry, view);
+      break;
+    case 'partitioned':
+      books = withChanges(books, {
+        sides: getClientSides(entry.data.sides, unavailableUntil(books, atMicros)),
+      });
+      break;
+    case 'transferStarted':
+      return withElections(books, { transfer: { to: entry.data.to, startedMicros: atMicros } });
+    case 'transferEnded':
+      return entry.data.succeeded ? books : withElections(books, { transfer: undefined });
+    default:
+      books = countEntry(books, entry);
+  }
+  if (mayChangeLeader(entry, books.leaderStatus.leaders > 0) || kind === 'stateEntered')
+    return withLeaderStatus(books, getLeaderStatus(view), atMicros);
+  if (!LOG_KINDS.includes(kind)) return books;
+  const { leaderStatus: reign } = books;
+  return withLeaderStatus(books, { ...reign, logsDiffering: countDifferingLogs(reign.leader, view) }, atMicros);
+}
+
+function unavailableUntil({ requests, timeoutMicros }: ClusterStats, atMicros: Micros) {
+  return (client: Address): Micros => {
+    const waiting = requests.waiting.get(client);
+    return waiting === undefined ? 0 : getUnavailability(waiting, atMicros, timeoutMicros).totalMicros;
+  };
+}
+
+function withElections(books: ClusterStats, change: Partial<RaftElectionStats>): ClusterStats {
+  return withChanges(books, { elections: { ...books.elections, ...change } });
+}
+
+function increment(books: ClusterStats, name: keyof Totals, by = 1): ClusterStats {
+  const known = books.totals;
+  const totals = {
+    commits: known.commits,
+    termsStarted: known.termsStarted,
+    termsLed: known.termsLed,
+    elections: known.elections,
+    preVotes: known.preVotes,
+    leaderChanges: known.leaderChanges,
+    stepDowns: known.stepDowns,
+    discardedEntries: known.discardedEntries,
+    snapshotsTaken: known.snapshotsTaken,
+    snapshotsInstalled: known.snapshotsInstalled,
+    memberChanges: known.memberChanges,
+  };
+  totals[name] += by;
+  return withChanges(books, { totals });
+}
+
+function countEntry(books: ClusterStats, entry: RaftTraceEntry): ClusterStats {
+  const { kind, data } = entry;
+  switch (kind) {
+    case 'electionStarted': {
+      if (data.isPreVote) return increment(books, 'preVotes');
+      const counted = { ...increment(books, 'elections'), lastElectionMicros: entry.atMicros };
+      const { term } = data;
+      if (term <= books.elections.highestTerm) return counted;
+      return increment(withElections(counted, { highestTerm: term }), 'termsStarted');
+    }
+    case 'leaderElected':
+      return withElected(books, entry);
+    case 'steppedDown':
+      return increment(books, 'stepDowns');
+    case 'entriesDiscarded':
+      return increment(books, 'discardedEntries', data.to - data.from + 1);
+    case 'snapshotTaken':
+      return increment(books, 'snapshotsTaken');
+    case 'snapshotInstalled':
+      return increment(books, 'snapshotsInstalled');
+    case 'configurationChanged':
+      return increment(books, 'memberChanges');
+    default:
+      return books;
+  }
+}
+
+function withElected(before: ClusterStats, { address, atMicros }: RaftTraceEntry): ClusterStats {
+  const { lastLeader, transfer } = before.elections;
+  let books = increment(before, 'termsLed');
+  if (lastLeader !== undefined && lastLeader !== address) books = increment(books, 'leaderChanges');
+  const hasHandedOver = transfer?.to === address;
+  return withElections(books, {
+    lastLeader: address,
+    ...(transfer !== undefined && { transfer: undefined }),
+    ...(hasHandedOver && { transferGapMicros: atMicros - transfer.startedMicros }),
+  });
+}
+
+/** A deposed leader may still append entries. They must not replace those of the newer leader. */
+function withPending(books: ClusterStats, { data, atMicros }: RaftTraceEntry<'entryAppended'>): ClusterStats {
+  const { index, term } = data;
+  if ((books.pending.get(index)?.term ?? 0) > term) return books;
+  return withChanges(books, {
+    pending: books.pending.set(index, { term, atMicros, isCommand: data.what === 'command' }),
+  });
+}
+
+function withCommitted(before: ClusterStats, entry: RaftTraceEntry<'committed'>, view: RaftView): ClusterStats {
+  const { data, atMicros } = entry;
+  const jobs = updateQueueJobStats(before.jobs, entry, view, before.requests.acknowledged);
+  let books = jobs === before.jobs ? before : withChanges(before, { jobs });
+  const { to } = data;
+  const { commits } = books.totals;
+  if (to <= commits) return books;
+  let { pending, commitLatencyLastMicros } = books;
+  let commitLatency = slideWindow(books.commitLatency, atMicros);
+  for (let index = commits + 1; index <= to; index++) {
+    const appended = pending.get(index);
+    if (appended === undefined) continue;
+    pending = pending.delete(index);
+    if (!appended.isCommand) continue;
+    commitLatencyLastMicros = atMicros - appended.atMicros;
+    commitLatency = addDuration(commitLatency, atMicros, commitLatencyLastMicros);
+  }
+  books = withChanges(books, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
+  return increment(books, 'commits', to - commits);
+}
+
+function withLeaderStatus(before: ClusterStats, reign: LeaderStatus, atMicros: Micros): ClusterStats {
+  const known = before.leaderStatus;
+  const isSame =
+    known.leader === reign.leader &&
+    known.term === reign.term &&
+    known.leaders === reign.leaders &&
+    known.disputedTerm === reign.disputedTerm &&
+    known.logsDiffering === reign.logsDiffering;
+  if (isSame) return before;
+  const books = withChanges(before, { leaderStatus: reign });
+  const { leaderless } = books.elections;
+  const { sinceMicros } = leaderless;
+  const isLeaderless = reign.leader === undefined;
+  if (isLeaderless === (sinceMicros !== undefined)) return books;
+  if (sinceMicros === undefined) return withElections(books, { leaderless: { ...leaderless, sinceMicros: atMicros } });
+  return withElections(books, { leaderless: endLeaderlessPeriod(leaderless, sinceMicros, atMicros) });
+}
+
+/** The time before the first leader counts only towards the total, not as a period of its own. */
+function endLeaderlessPeriod(leaderless: LeaderlessStats, sinceMicros: Micros, atMicros: Micros): LeaderlessStats {
+  const periodMicros = atMicros - sinceMicros;
+  const isFirst = sinceMicros === 0 && leaderless.totalMicros === 0;
+  return {
+    sinceMicros: undefined,
+    totalMicros: leaderless.totalMicros + periodMicros,
+    longestMicros: isFirst ? 0 : Math.max(leaderless.longestMicros, periodMicros),
+    lastMicros: isFirst ? undefined : periodMicros,
+  };
+}

@@ -1,0 +1,132 @@
+import {
+  findObstacle,
+  findProcessObstacle,
+  type Obstacle,
+  type ObstacleRemedy,
+  toRemedy,
+} from '../../narration/obstacles.ts';
+import { because, type RunHistory } from '../../narration/runHistory.ts';
+import { msOf } from '../../narration/story.ts';
+import type { Reason, Remedy } from '../../narration/why.ts';
+import { formatDelay, formatJobs, formatSpan, timeLink } from '../../narration/wording.ts';
+import { getProcesses } from '../../simulation/kernel/processLookup.ts';
+import type { Address, ProcessOf } from '../../simulation/kernel/types.ts';
+import { BROKER } from './addresses.ts';
+import type { JobsWorld } from './world.ts';
+
+/*
+ * "Why?" explanations for producers and the result store, shared by several worlds. `BROKER` is the process that
+ * accepts jobs, whatever the world calls it.
+ */
+
+type JobReason = Omit<Reason, 'remedies'> & { readonly remedies?: readonly ObstacleRemedy<JobsWorld>[] };
+
+const isAboutJob = (jobId: number) => (entry: { readonly data: { readonly itemId: number } }) =>
+  entry.data.itemId === jobId;
+
+/** Remedies that remove each obstacle. A remedy counts only if the job then finishes sooner. */
+export const getObstacleRemedies = (
+  jobId: number,
+  ...obstacles: readonly (Obstacle | undefined)[]
+): readonly ObstacleRemedy<JobsWorld>[] =>
+  obstacles.flatMap((item) => (item === undefined ? [] : [toRemedy<JobsWorld>(item, doneSooner(jobId, item))]));
+
+const doneSooner =
+  (jobId: number, { label, act }: Obstacle): Remedy<JobsWorld>['proves'] =>
+  (other, asItIs) => {
+    const [then, without = Number.POSITIVE_INFINITY] = [other, asItIs()].map(
+      (item) => item.first('effectApplied', isAboutJob(jobId))?.atMicros,
+    );
+    const acted = other.last('commandGiven', ({ data }) => data.command.do === act.do);
+    if (then === undefined || acted === undefined || then > without - 100_000) return undefined;
+    return `${label}, and job ${jobId} is done ${formatDelay((then - acted.atMicros) / 1_000)}.`;
+  };
+
+/** Explains a job that the broker has not accepted: its producer is waiting or has given up. */
+export function explainNotQueued(jobId: number, run: RunHistory<JobsWorld>): JobReason | undefined {
+  const producer = getProcesses(run.run.end, 'producer').find(({ data }) =>
+    data?.pending.some(({ item }) => item.id === jobId),
+  );
+  return producer === undefined
+    ? explainNeverQueued(jobId, run)
+    : explainPendingSubmission(jobId, producer.address, run);
+}
+
+function explainPendingSubmission(jobId: number, producer: Address, run: RunHistory<JobsWorld>): JobReason {
+  const question = `Why does job ${jobId} wait?`;
+  const obstacle = findObstacle(producer, BROKER, run) ?? findProcessObstacle(producer, run);
+  const refused = run.last('itemRefused', isAboutJob(jobId));
+  const created = run.last('itemCreated', isAboutJob(jobId));
+  const queue = run.name(BROKER);
+  if (obstacle === undefined && refused !== undefined) {
+    const text = `${run.nameFirst(BROKER)} was full ${timeLink(refused)}, and refused it. ${run.nameFirst(producer)} submits it again.`;
+    return { question, because: [because(text, refused)] };
+  }
+  const waited = created === undefined ? '' : ` for ${formatSpan(run.run.end.nowMicros / 1_000 - msOf(created))}`;
+  const text = `${run.nameFirst(producer)} has waited${waited} for ${queue} to confirm that it has the job.`;
+  return { question, because: [because(text, created), obstacle], remedies: getObstacleRemedies(jobId, obstacle) };
+}
+
+/** Explains a job that will not be submitted again. */
+function explainNeverQueued(jobId: number, run: RunHistory<JobsWorld>): JobReason | undefined {
+  const failed = run.last('submissionFailed', isAboutJob(jobId));
+  const created = run.last('itemCreated', isAboutJob(jobId));
+  const crash = created && run.last('crashed', ({ address, id }) => address === created.address && id > created.id);
+  const question = `What became of job ${jobId}?`;
+  const none = because(`${run.nameFirst(BROKER)} did not have the job yet.`, created);
+  if (failed === undefined) return crash && { question, because: [run.fault(crash), none] };
+  const out = run.last(['crashed', 'paused'], ({ address, id }) => address === BROKER && id < failed.id);
+  const text = `${run.nameFirst(failed.address)} gave up submitting it ${timeLink(failed)}: ${failed.data.reason}.`;
+  return { question, because: [because(text, failed), out && run.fault(out)] };
+}
+
+/** Explains what a producer is doing or waiting for. */
+export function explainProducer(
+  { address, data, timers }: ProcessOf<JobsWorld, 'producer'>,
+  run: RunHistory<JobsWorld>,
+): JobReason {
+  const pending = data?.pending ?? [];
+  const [queue, producer] = [run.name(BROKER), run.name(address)];
+  if (pending.length > 0) {
+    const ids = formatJobs(pending.map(({ item }) => item.id));
+    return {
+      question: `What does ${producer} wait for?`,
+      because: [
+        because(`${run.nameFirst(BROKER)} has not confirmed yet that it has ${ids}.`),
+        findObstacle(address, BROKER, run),
+        because(`If no answer comes, ${producer} submits a job again.`),
+      ],
+    };
+  }
+  const last = run.last('itemCreated', (item) => item.address === address);
+  const isOver = timers.every(({ name }) => name !== 'arrival');
+  const text =
+    last &&
+    `${run.nameFirst(address)} created job ${last.data.itemId} ${timeLink(last)}. It waits for no answer from ${queue}.`;
+  return {
+    question: `What does ${producer} do?`,
+    because: [
+      last && because(text!, last),
+      because(isOver ? 'No more jobs come.' : `${last ? 'The next' : 'Its first'} job comes in a moment.`),
+    ],
+  };
+}
+
+/** Explains what the result store holds. */
+export function explainResultStore(
+  { data }: ProcessOf<JobsWorld, 'result-store'>,
+  run: RunHistory<JobsWorld>,
+): JobReason {
+  const count = data?.ledger.size ?? 0;
+  const last = run.last('effectApplied');
+  const has = count === 1 ? 'the result of one job' : `the results of ${count} jobs`;
+  return {
+    question: 'What does the result store do?',
+    because: [
+      because(count === 0 ? 'It has no results yet.' : `It keeps ${has}.`),
+      count === 0 || last === undefined
+        ? undefined
+        : because(`The last one was job ${last.data.itemId}, from ${run.name(last.data.by)}, ${timeLink(last)}.`, last),
+    ],
+  };
+}

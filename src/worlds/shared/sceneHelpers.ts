@@ -1,0 +1,84 @@
+import type { GaugeSpan } from '../../scene/painter.ts';
+import { getItemHue } from '../../scene/parts/hue.ts';
+import type { MessageAppearance } from '../../scene/scene.ts';
+import type { SideLabel, SideStatus } from '../../scene/sceneDescription.ts';
+import { formatAddress, parseAddress } from '../../simulation/kernel/addresses.ts';
+import { toTrueDuration } from '../../simulation/kernel/clock.ts';
+import { areConnected } from '../../simulation/kernel/network.ts';
+import { getDataOrDisk, getProcess } from '../../simulation/kernel/processLookup.ts';
+import type { Address, Clock, Micros, ProcessView, RunningTimer, WorldView } from '../../simulation/kernel/types.ts';
+import { RESULT_STORE } from './addresses.ts';
+import type { StoreReply } from './messages.ts';
+import type { JobsWorld } from './world.ts';
+
+/** The addresses of all processes of a kind. */
+
+export const getAddressesOfKind = (view: WorldView, kind: string): Address[] =>
+  view.addresses().filter((address) => parseAddress(address).kind === kind);
+
+/** "Worker 2", "Lock service". */
+export function getDisplayName(address: Address): string {
+  const name = formatAddress(address).replaceAll('-', ' ');
+  return name.charAt(0).toUpperCase() + name.slice(1);
+}
+
+/** The process's status if it is not up. Otherwise `activity`, plus any slowdown. */
+export function describeProcessStatus({ status, slowFactor }: ProcessView, activity: string): string {
+  if (status !== 'up') return status;
+  return slowFactor === 1 ? activity : `${activity}, ${slowFactor} times slower`;
+}
+
+/** A timer's interval, for a progress indicator. A work timer freezes while its process is not up. */
+export function getTimerProgress(process: ProcessView, timer: RunningTimer | undefined): GaugeSpan | undefined {
+  if (timer === undefined) return undefined;
+  const { startedMicros: startMicros, dueMicros: endMicros } = timer;
+  const isFrozen = process.status !== 'up' && timer.work;
+  return { startMicros, endMicros, ...(isFrozen && { frozenMicros: process.statusSinceMicros }) };
+}
+
+/** The maximum number of jobs passed to a shape. The rest are shown as a count. */
+export const MAX_SHOWN_JOBS = 60;
+
+/** The maximum number of job ids listed in a description. */
+const MAX_DESCRIBED_JOBS = 8;
+
+/** "job 3"; "jobs 1, 2, 3, 4, 5, 6, 7, 8 and 4 more". `count` is the total, if `ids` is incomplete. */
+export function formatJobIds(ids: readonly number[], count = ids.length): string {
+  if (ids.length < 2) return ids.map((id) => `job ${id}`).join('');
+  const more = count - MAX_DESCRIBED_JOBS;
+  return `jobs ${ids.slice(0, MAX_DESCRIBED_JOBS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+/** The true instant at which the clock shows this reading. */
+export const trueInstant = (clock: Clock, readingMicros: Micros): Micros =>
+  clock.anchorMicros + toTrueDuration(clock, readingMicros - clock.readingMicros);
+
+/** Labels a side of a partition: "2 of 5: can’t decide", or "2 of 3 are up: can’t decide" if some are down. */
+export function describePartitionSide(side: SideStatus, kind: string, can: string): SideLabel {
+  const { all, here, up, isAble } = side;
+  if (here === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
+  const does = `${isAble ? 'can' : 'can’t'} ${can}`;
+  const who = up < here ? `${up} of ${here} ${up === 1 ? 'is' : 'are'} up` : `${here} of ${all}`;
+  return { ...side, words: [`${who}: ${does}`, does] };
+}
+
+/** Labels a side of a partition whose processes must reach the process `needs`: "2 of 4: can’t get jobs". */
+export function describeReachability(
+  members: readonly Address[],
+  view: WorldView,
+  { kind, needs, can }: { readonly kind: string; readonly needs: Address; readonly can: string },
+): SideLabel {
+  const all = getAddressesOfKind(view, kind);
+  const here = all.filter((address) => members.includes(address));
+  const up = here.filter((address) => view.process(address)!.status === 'up');
+  const isAble =
+    view.process(needs)?.status === 'up' && up.some((address) => areConnected(view.rules(), address, needs));
+  return describePartitionSide({ all: all.length, here: here.length, up: up.length, isAble }, kind, can);
+}
+
+/** The appearance of the result store's reply: a hollow card with a count for an ignored duplicate, otherwise a dot. */
+export function getStoredReplyFace({ itemId: id }: StoreReply, view: WorldView<JobsWorld>): MessageAppearance {
+  const { times = 0, recognised = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.get(id) ?? {};
+  if (recognised > 0) return { form: 'card', job: { id }, label: `×${times + recognised}`, isHollow: true };
+  return { form: 'dot', hue: getItemHue(id), isHollow: true, isCourtesy: true };
+}

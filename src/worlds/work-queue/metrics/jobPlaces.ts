@@ -1,0 +1,107 @@
+import { getDataOrDisk, getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import type { WorldView } from '../../../simulation/kernel/types.ts';
+import {
+  assignJobLocations,
+  formatTimes,
+  type JobLocation,
+  type ListedJob,
+  type LocationCandidates,
+  lostJobs,
+} from '../../../simulation/metrics/jobLocations.ts';
+import { BROKER } from '../../shared/addresses.ts';
+import { doneJobs, hasResult } from '../../shared/doneJobs.ts';
+import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
+import type { RedriveCommand } from '../protocol/messages.ts';
+import type { WorkQueue } from '../types.ts';
+import type { WorkQueueLedger } from './ledger.ts';
+
+/** Groups the jobs by location. */
+export function getWorkQueueJobPlaces(
+  view: WorldView<WorkQueue>,
+  { tracker }: WorkQueueLedger,
+): readonly JobLocation[] {
+  const queue = getDataOrDisk(getProcess(view, BROKER));
+  const messages = queue === undefined ? [] : [...queue.messages.values()];
+  const ready = [...(queue?.line ?? [])].flatMap((id) => queue?.messages.get(id) ?? []);
+  const hidden = (state: QueueMessage['state']): readonly ListedJob[] =>
+    messages
+      .filter((message) => message.state === state)
+      .sort((a, b) => a.visibleMicros - b.visibleMicros || a.messageId - b.messageId)
+      .map((message) => ({
+        ...toListedJob(message),
+        ...(state === 'inFlight' && { who: message.holder }),
+        backMicros: message.visibleMicros,
+      }));
+  const lost = tracker.losses.map(({ itemId, because }) => ({ id: itemId, words: because }));
+  // Fallback for unfinished jobs: a message carries them, or their producer will resubmit them.
+  const open = [...tracker.open.keys()].sort((a, b) => a - b).map((id) => ({ id }));
+  // Completed jobs whose result the album has lost, but of which a copy still exists.
+  const isDone = hasResult(view);
+  const stillSomewhere = [...tracker.open.values()].filter(
+    ({ itemId, status }) => status === 'completed' && !isDone(itemId),
+  );
+  const places: readonly LocationCandidates[] = [
+    { title: 'Not accepted yet', rank: -1, jobs: getResubmittedJobs(view), isRare: true },
+    { title: 'On the way', rank: 0, jobs: open, isRare: true },
+    { title: 'Waiting', rank: 3, jobs: ready.map(toListedJob) },
+    { title: 'In flight', rank: 5, jobs: hidden('inFlight') },
+    { title: 'Only with a worker', rank: 5, jobs: deletedBeforeWork(view), isRare: true },
+    { title: 'Delayed', rank: 4, jobs: hidden('delayed') },
+    ...deadLetters(view, queue),
+    lostJobs(tracker.lostCount, lost),
+    {
+      title: 'Done, and wiped from the disk',
+      rank: 0,
+      jobs: [],
+      unnamed: Math.max(0, tracker.counts.completed - doneJobs(view).count - stillSomewhere.length),
+      isRare: true,
+    },
+  ];
+  return [...assignJobLocations(places, isDone), doneJobs(view)];
+}
+
+function toListedJob({ item, receiveCount }: QueueMessage): ListedJob {
+  return {
+    id: item.id,
+    isPoison: item.poison,
+    ...(receiveCount > 1 && { words: `delivered ${formatTimes(receiveCount)}` }),
+  };
+}
+
+/** Jobs that their producer had to submit again: the queue was full, or did not answer. */
+const getResubmittedJobs = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
+  getProcesses(view, 'producer').flatMap(({ address: who, data }) => {
+    const pending = data?.pending ?? [];
+    return pending.flatMap(({ item, tries }) => (tries > 1 ? [{ id: item.id, isPoison: item.poison, who }] : []));
+  });
+
+/** Jobs that only their worker has: its strategy deletes them before the work. */
+const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
+  getProcesses(view, 'worker').flatMap(({ address: who, data }) => {
+    const item = data?.holding?.item;
+    return item === undefined ? [] : [{ id: item.id, isPoison: item.poison, who }];
+  });
+
+function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly LocationCandidates[] {
+  const letters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue);
+  // Include the letters in transit, which no other group has.
+  const all = [...letters, ...(queue?.outgoing.values() ?? [])];
+  // Without a maximum number of deliveries there are no dead letters.
+  if (all.length === 0 && view.parameters.maxReceiveCount === 0) return [];
+  return [
+    {
+      title: 'Dead letters',
+      rank: 2,
+      jobs: all.map(({ item, reason, receives }) => ({
+        id: item.id,
+        isPoison: item.poison,
+        words: `${reason}; delivered ${formatTimes(receives)}`,
+        action: { label: 'Redrive', command: { do: 'redrive', item: item.id } satisfies RedriveCommand },
+      })),
+      actions: [
+        { label: 'Redrive all', command: { do: 'redrive' } satisfies RedriveCommand },
+        { label: 'Redrive one per second', command: { do: 'redrive', ratePerSecond: 1 } satisfies RedriveCommand },
+      ],
+    },
+  ];
+}

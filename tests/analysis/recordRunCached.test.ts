@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { recordRun } from '../../src/analysis/record.ts';
+import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
+import { worldOf } from '../../src/worlds/index.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+const naive = catalogue.presets.find(({ preset }) => preset === 'naive')!;
+const world = worldOf(naive.world)!;
+
+test('caches a recording, but not across seeds, lengths or worlds', () => {
+  const first = recordRunCached(naive, world);
+  expect(recordRunCached({ ...naive }, world)).toBe(first);
+  for (const [scenario, where] of [
+    [{ ...naive, seed: naive.seed + 1 }, world],
+    [{ ...naive, untilMs: naive.untilMs / 2 }, world],
+    [naive, { ...world, watchers: [] }],
+  ] as const) {
+    const other = recordRunCached(scenario, where);
+    const { entries, broken } = recordRun(scenario, where);
+    expect([other.entries, other.broken]).toEqual([entries, broken]);
+    expect([other.entries, other.broken]).not.toEqual([first.entries, first.broken]);
+  }
+});

@@ -1,0 +1,194 @@
+import { act, fireEvent, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
+import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
+import { performTransport } from '../../../src/features/panels/transportKeys.ts';
+import { allowCode } from '../../../src/state/allowedCodeStore.ts';
+import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+
+const SECOND = 1_000_000;
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const slider = (name: string) => screen.getByRole('slider', { name });
+const SERVER_1_LEADS = { atMs: 20, do: 'elect', target: 'server-1' };
+const cluster = () => sessionOf('kill-the-leader', { script: [SERVER_1_LEADS], stops: [] });
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+describe('an action on the stage', () => {
+  it('starts a run that stands still', async () => {
+    const session = cluster();
+    renderIn(session, <ActionRow isOnStage />);
+    await userEvent.click(button(/^Kill the leader/));
+    expect(session.getState().scenario.script.at(-1)).toMatchObject({ do: 'crash', target: 'leader' });
+    expect(session.getState().playing).toBe(true);
+  });
+
+  it('comes to a run with somebody else’s rule as soon as that rule may run', () => {
+    const code = 'export const afterFailure = () => giveUp(); // of somebody else';
+    const session = sessionOf('naive');
+    const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
+    session.setState({ opened, scenario: opened });
+    renderIn(session, <ActionRow isOnStage />);
+    expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
+    act(() => allowCode(code));
+    expect(button(/^Kill/)).toBeVisible();
+  });
+
+  it('goes on with a run that had ended', async () => {
+    const session = cluster();
+    renderIn(session, <ActionRow isOnStage />);
+    act(() => session.getState().seek(SECOND * 60));
+    const { untilMicros } = session.getState();
+    await userEvent.click(button(/^Kill the leader/));
+    expect(session.getState().untilMicros).toBeGreaterThan(untilMicros);
+    expect(session.getState()).toMatchObject({ playing: true, notice: undefined });
+    expect(session.getState().scenario.script).toHaveLength(2);
+  });
+
+  it('can’t be done while there is nobody to do it to', async () => {
+    const session = cluster();
+    renderIn(session, <ActionRow isOnStage />);
+    await userEvent.click(button(/^Kill the leader/));
+    expect(button(/^Kill the leader/)).toHaveAttribute('aria-disabled', 'true');
+    await userEvent.click(button(/^Kill the leader/));
+    expect(session.getState().scenario.script).toHaveLength(2);
+  });
+
+  it('is chosen by the scenario, in its order', () => {
+    renderIn(sessionOf('naive', { actions: ['outage', 'fails'] }), <ActionRow isOnStage />);
+    button('Photo store down');
+    slider('Fails');
+    expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
+  });
+
+  it.each([
+    ['kill-the-leader', { do: 'crash', target: 'leader' }],
+    ['naive', { do: 'crash', target: /^worker-/ }],
+  ])('is the key K, too: %s', (id, command) => {
+    const session = sessionOf(id);
+    performTransport(session, 'mainAction');
+    const { marks, playing } = session.getState();
+    const [action] = marks.filter(({ own }) => own);
+    expect(action?.command.do).toBe(command.do);
+    expect(action?.command.target).toMatch(command.target);
+    expect(playing).toBe(true);
+  });
+
+  it('can be taken back, and done again', async () => {
+    const session = cluster();
+    renderIn(session, <ActionRow isOnStage />);
+    expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
+    await userEvent.click(button(/^Kill the leader/));
+    expect(screen.queryByRole('button', { name: 'Redo' })).toBeNull();
+    await userEvent.click(button('Undo'));
+    expect(session.getState().scenario.script).toHaveLength(1);
+    await userEvent.click(button('Redo'));
+    expect(session.getState().scenario.script).toHaveLength(2);
+  });
+});
+
+describe('a slider on the stage', () => {
+  it('writes one entry when it is let go', () => {
+    const session = sessionOf('naive');
+    renderIn(session, <ActionRow isOnStage />);
+    act(() => session.getState().seek(2 * SECOND));
+    const before = session.getState().scenario.script.length;
+    const fails = slider('Fails');
+    fireEvent.pointerDown(fails);
+    for (const value of [0.4, 0.5, 0.6]) fireEvent.change(fails, { target: { value } });
+    expect(session.getState().scenario.script).toHaveLength(before);
+    fireEvent.pointerUp(fails);
+    const { script } = session.getState().scenario;
+    expect(script).toHaveLength(before + 1);
+    expect(script).toContainEqual(expect.objectContaining({ do: 'set', parameter: 'failureProbability', value: 0.6 }));
+    expect(session.getState().playing).toBe(true);
+  });
+
+  it('shows who would be cut off, cuts them off, and ends the partition at zero', () => {
+    const session = cluster();
+    renderIn(session, <ActionRow isOnStage />);
+    const cut = slider('Cut off');
+    expect(cut).toHaveAttribute('max', '4');
+    const drag = (...values: readonly number[]) => {
+      fireEvent.pointerDown(cut);
+      for (const value of values) fireEvent.change(cut, { target: { value } });
+    };
+    drag(1, 2);
+    expect(useCutPreviewStore.getState().addresses).toEqual(['server-1', 'server-2', 'client-1']);
+    expect(session.getState().scenario.script).toHaveLength(1);
+    fireEvent.pointerUp(cut);
+    expect(useCutPreviewStore.getState().addresses).toEqual([]);
+    expect(session.getState().scenario.script.slice(1)).toMatchObject([{ do: 'partition' }]);
+    expect(cut).toHaveAttribute('aria-valuetext', '2 of 5');
+    drag(3);
+    fireEvent.pointerUp(cut);
+    expect(session.getState().frame.view.rules()).toHaveLength(1);
+    drag(1, 0);
+    expect(useCutPreviewStore.getState().addresses).toEqual([]);
+    fireEvent.pointerUp(cut);
+    expect(
+      session
+        .getState()
+        .scenario.script.slice(1)
+        .map((entry) => entry.do),
+    ).toEqual(['partition', 'partition', 'heal']);
+    expect(session.getState().frame.view.rules()).toEqual([]);
+  });
+
+  it('is behind a button with its value where there is little room', async () => {
+    renderIn(cluster(), <ActionRow />);
+    expect(screen.queryByRole('slider')).toBeNull();
+    await userEvent.click(button('Cut off 0 of 5'));
+    await screen.findByRole('slider', { name: 'Cut off' });
+  });
+});
+
+describe('a hint', () => {
+  const hint = () => screen.queryByText('Your turn: kill the leader.');
+
+  it('points once at what the scenario is about, when nobody did it for a while', () => {
+    vi.useFakeTimers();
+    const session = sessionOf('kill-the-leader', {
+      script: [SERVER_1_LEADS],
+      offers: [{ do: 'crash', target: 'leader' }],
+    });
+    renderIn(session, <ActionRow isOnStage />);
+    act(() => vi.advanceTimersByTime(60_000));
+    expect(hint()).toBeNull();
+    act(() => session.getState().play());
+    act(() => vi.advanceTimersByTime(5_000));
+    expect(hint()).toBeNull();
+    act(() => vi.advanceTimersByTime(1_000));
+    expect(hint()).not.toBeNull();
+    fireEvent.click(button(/^Kill the leader/));
+    expect(hint()).toBeNull();
+    fireEvent.click(button('Undo'));
+    act(() => session.getState().play());
+    act(() => vi.advanceTimersByTime(60_000));
+    expect(hint()).toBeNull();
+  });
+
+  it('goes with the run that it is about', () => {
+    vi.useFakeTimers();
+    const session = sessionOf('kill-the-leader', { script: [SERVER_1_LEADS] });
+    renderIn(session, <ActionRow isOnStage />);
+    act(() => session.getState().play());
+    act(() => vi.advanceTimersByTime(6_000));
+    expect(hint()).not.toBeNull();
+    const { opened, open } = session.getState();
+    act(() => open({ ...opened, seed: opened.seed + 1 }));
+    expect(hint()).toBeNull();
+  });
+
+  it('keeps silent where the scenario is about something else', () => {
+    vi.useFakeTimers();
+    const session = sessionOf('naive');
+    renderIn(session, <ActionRow isOnStage />);
+    act(() => session.getState().play());
+    act(() => vi.advanceTimersByTime(60_000));
+    expect(screen.queryByText(/^Your turn/)).toBeNull();
+  });
+});

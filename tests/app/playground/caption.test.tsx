@@ -1,0 +1,166 @@
+import { act, renderHook, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { Caption } from '../../../src/app/playground/overlay/Caption.tsx';
+import { loadNarration } from '../../../src/app/playground/overlay/track.ts';
+import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
+import type { Session } from '../../../src/playback/session.ts';
+import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+
+const SECOND = 1_000_000;
+let wallMs = 0;
+
+beforeAll(loadNarration);
+beforeAll(() => workWith(() => ({ post() {}, listen() {}, stop() {} })));
+
+beforeEach(() => {
+  vi.spyOn(performance, 'now').mockImplementation(() => wallMs);
+});
+
+/** Plays on in pictures of 100 ms; after each the page has drawn what there is to draw. */
+function playOn(session: Session, pictures: number): void {
+  for (let n = 0; n < pictures; n++) {
+    act(() => {
+      wallMs += 100;
+      session.getState().advance(100);
+      // A beat comes at once after a press.
+      session.setState({ speed: session.getState().speed * (n % 2 === 0 ? 1.000001 : 1 / 1.000001) });
+    });
+  }
+}
+
+it('says, while the run stands, what belongs to the moment in view, and nothing that is long past', () => {
+  const session = sessionOf('kill-the-leader-scripted');
+  const { container } = renderIn(session, <Caption />);
+  act(() => session.getState().seek(870_000));
+  screen.getByText(/^Nobody hears from a leader/);
+  act(() => session.getState().seek(840_000));
+  screen.getByText('Server 1, the leader, crashes.');
+  act(() => session.getState().seek(855_000));
+  expect(container.textContent).toBe('');
+});
+
+it('says that a sentence is of an earlier moment, where the page stands still at a later one', () => {
+  const session = sessionOf('kill-the-leader-scripted');
+  const { container } = renderIn(session, <Caption />);
+  const said = () => container.textContent;
+  act(() => session.getState().seek(870_000));
+  expect(said()).toMatch(/^Earlier: Nobody hears/);
+  act(() => session.getState().play());
+  expect(said()).toMatch(/^Nobody hears/);
+  // What to look at is no news.
+  const { opensAtMs = 0, watch } = session.getState().opened;
+  act(() => session.getState().pause());
+  act(() => session.getState().seek(opensAtMs * 1_000 + 1_000));
+  expect(said()).toBe(watch);
+});
+
+it('tells the run while it plays, one sentence at a time, each for as long as it takes to read', () => {
+  const session = sessionOf('kill-the-leader-scripted', { stops: [] });
+  const { container } = renderIn(session, <Caption />);
+  act(() => session.getState().play());
+  let said = container.textContent;
+  let sinceMs = wallMs;
+  const all = [said];
+  for (let n = 0; n < 150; n++) {
+    playOn(session, 1);
+    if (container.textContent === said) continue;
+    if (said) expect(wallMs - sinceMs, said).toBeGreaterThanOrEqual(1_500);
+    said = container.textContent;
+    sinceMs = wallMs;
+    if (said) all.push(said);
+  }
+  expect(all.slice(0, 2)).toEqual([session.getState().opened.watch, 'Server 1, the leader, crashes.']);
+  expect(all.some((text) => /runs out first/.test(text))).toBe(true);
+  expect(all.some((text) => /leads term 2/.test(text))).toBe(true);
+});
+
+it('tells what broke a promise, and offers to explain it', async () => {
+  const session = sessionOf('naive', { stops: [] });
+  renderIn(session, <Caption />);
+  act(() => session.getState().play());
+  const isBroken = () => session.getState().frame.promises.some(({ verdict }) => verdict.kind === 'broken');
+  for (let n = 0; n < 100 && !isBroken(); n++) playOn(session, 1);
+  playOn(session, 16);
+  screen.getByText(/^Worker 1 fails job 1\b.*lost/);
+  const { result } = renderHook(useWhyQuery);
+  await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
+  expect(session.getState().playing).toBe(false);
+  expect(result.current).toMatchObject({ about: { kind: 'promise', id: 'noJobLost' } });
+});
+
+it('says once that a promise broke where no caption tells it', () => {
+  const session = sessionOf('naive', { stops: [] });
+  renderIn(session, <Caption />);
+  act(() => session.getState().play());
+  playOn(session, 1);
+  const { frame, speed } = session.getState();
+  const late = { kind: 'broken', atMicros: 1, entryId: 1, because: '' } as const;
+  const promises = frame.promises.map((lamp, n) => (n === 0 ? { ...lamp, verdict: late } : lamp));
+  wallMs += 1_000;
+  act(() => session.setState({ frame: { ...frame, promises }, speed: speed * 1.000001 }));
+  screen.getByText(`A promise is broken: “${promises[0]!.title}”.`);
+});
+
+it('does not say again, when the run stands later, why it stood before', () => {
+  const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
+  renderIn(session, <Caption />);
+  act(() => session.getState().play());
+  playOn(session, 25);
+  screen.getByText('Watch the floor.');
+  act(() => session.getState().play());
+  playOn(session, 100);
+  act(() => session.getState().pause());
+  expect(screen.queryByText('Watch the floor.')).toBeNull();
+});
+
+it('says why the run stands still where nobody stopped it, and nothing when somebody did', () => {
+  const session = sessionOf('naive', { stops: [{ when: { atMs: 2_000 }, why: 'Watch the floor.' }] });
+  const { container } = renderIn(session, <Caption />);
+  act(() => session.getState().play());
+  playOn(session, 10);
+  act(() => session.getState().pause());
+  expect(container).not.toHaveTextContent('floor');
+  act(() => session.getState().play());
+  playOn(session, 10);
+  expect(session.getState().playing).toBe(false);
+  expect(container).toHaveTextContent('Watch the floor.');
+  act(() => session.getState().stepEvent(1));
+  expect(container).not.toHaveTextContent('floor');
+});
+
+it('says after a change in the past what both runs came to, as soon as the new one has come as far', () => {
+  const session = sessionOf('naive', { stops: [] });
+  renderIn(session, <Caption />);
+  const { seek, setParameter } = session.getState();
+  act(() => seek(40 * SECOND));
+  act(() => seek(SECOND));
+  act(() => setParameter('failureProbability', 0));
+  act(() => seek(39 * SECOND));
+  expect(screen.queryByText(/The other run: /)).toBeNull();
+  act(() => seek(40 * SECOND));
+  screen.getByText(/^At 40 s, this run: \d+ of \d+ done, 0 lost\. The other run: \d+ of \d+ done, [1-9]\d* lost\.$/);
+});
+
+it('does not compare with a run that had hardly gone on', () => {
+  const session = sessionOf('naive');
+  renderIn(session, <Caption />);
+  const { seek, setParameter } = session.getState();
+  act(() => seek(5 * SECOND));
+  act(() => seek(4 * SECOND));
+  act(() => setParameter('failureProbability', 0));
+  act(() => seek(40 * SECOND));
+  expect(screen.queryByText(/The other run: /)).toBeNull();
+});
+
+it('answers a press on a lost job with what became of it, and offers to explain it', async () => {
+  const session = sessionOf('naive', { stops: [] });
+  renderIn(session, <Caption />);
+  act(() => session.getState().seek(6_000_000));
+  act(() => session.getState().select({ kind: 'item', id: 1 }));
+  screen.getByText(/job 1\b.*nobody will try again/);
+  const { result } = renderHook(useWhyQuery);
+  await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
+  expect(result.current).toMatchObject({ about: { kind: 'job', id: 1 } });
+});

@@ -1,0 +1,127 @@
+import { act, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { SideMenu } from '../../../src/app/playground/compare/SideMenu.tsx';
+import Sides from '../../../src/app/playground/compare/Sides.tsx';
+import { Question } from '../../../src/app/playground/overlay/Question.tsx';
+import { pressMainAction } from '../../../src/features/panels/actions.ts';
+import { comparisonOf } from '../../../src/playback/comparison.ts';
+import type { Session } from '../../../src/playback/session.ts';
+import { withTargetsOf } from '../../../src/playback/targets.ts';
+import type { Parameters } from '../../../src/simulation/kernel/types.ts';
+import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+
+beforeAll(() => loadCatalogue('distribution'));
+beforeEach(() => localStorage.clear());
+
+/** The second side goes by the real clock: as the player does, it is driven until both are there. */
+function arrive(session: Session): void {
+  const { playable } = comparisonOf(session);
+  while (playable.getState().goingMicros !== undefined) playable.getState().advance(16);
+}
+
+it('puts any other policy on one side, at the same moment; then there is no bet on it', async () => {
+  const session = sessionOf('one-slow-worker');
+  const second = comparisonOf(session).getState().second!;
+  session.getState().seek(10_000_000);
+  renderIn(
+    session,
+    <>
+      <SideMenu side="second" isChosen={false} onChoose={() => {}} />
+      <Question />
+    </>,
+  );
+  screen.getByText(/Which rule notices/);
+  await userEvent.click(screen.getByRole('button', { name: 'Least busy first' }));
+  await userEvent.click(screen.getByRole('menuitemradio', { name: /^Random/ }));
+  screen.getByRole('button', { name: 'Random' });
+  act(() => arrive(session));
+  expect(session.getState().frame.view.parameters.dispatchPolicy).toBe('roundRobin');
+  expect(second.getState().frame.view.parameters.dispatchPolicy).toBe('random');
+  expect(second.getState().viewMicros).toBe(10_000_000);
+  expect(screen.queryByText(/Which rule notices/)).toBeNull();
+});
+
+/** Two runs beside each other, with the way out of them. */
+function besideIt(id: string, atMicros: number, other: Parameters, seed?: number) {
+  const session = sessionOf(id);
+  session.getState().seek(atMicros);
+  const { scenario } = session.getState();
+  const changed = { ...scenario, parameters: { ...scenario.parameters, ...other }, seed: seed ?? scenario.seed };
+  session.getState().open(sideBySide(scenario, changed, { first: 'As it was', second: 'Changed' }), {
+    viewMicros: atMicros,
+  });
+  const second = comparisonOf(session).getState().second!;
+  renderIn(session, <Sides second={second} isPhone={false} chosen="first" onChoose={() => {}} />);
+  act(() => arrive(session));
+  return { session, scenario, changed, second };
+}
+
+const crashed = (session: Session) => {
+  const { view } = session.getState().frame;
+  return view.addresses().filter((address) => view.process(address)!.status === 'crashed');
+};
+const pressKill = (session: Session) =>
+  act(() => {
+    pressMainAction(session);
+    session.getState().pause();
+    arrive(session);
+  });
+
+it.each([
+  ['“As it was”', ({ changed }: ReturnType<typeof besideIt>) => changed],
+  ['“Changed”', ({ scenario }: ReturnType<typeof besideIt>) => scenario],
+] as const)(
+  'is left by closing %s: the other run goes on alone at the same moment, and Undo compares again',
+  async (name, left) => {
+    const shown = besideIt('naive', 5_000_000, { workers: 2 });
+    const { session } = shown;
+    await userEvent.click(screen.getByRole('button', { name: `Close ${name}` }));
+    const { scenario, viewMicros, undo } = session.getState();
+    expect(scenario.compare).toBeUndefined();
+    expect(scenario.parameters).toEqual(left(shown).parameters);
+    expect(viewMicros).toBe(5_000_000);
+    act(undo);
+    expect(session.getState().scenario.compare).toBeDefined();
+  },
+);
+
+it('crashes the same worker in both runs, also where another one is busy in the second', () => {
+  const { session, second } = besideIt('naive', 1_000_000, { processingMs: 700 });
+  const busy = ({ getState }: Session) =>
+    getState().world.kernel.resolveRole('busy-worker', getState().frame.view, () => 0);
+  while ([session, second].some((one) => busy(one) === undefined) || busy(session) === busy(second))
+    act(() => {
+      session.getState().seek(session.getState().viewMicros + 100_000);
+      arrive(session);
+    });
+  pressKill(session);
+  expect(crashed(session)).toHaveLength(1);
+  expect(crashed(second)).toEqual(crashed(session));
+});
+
+it('names whom the script crashed, so that a run beside it loses the same worker', () => {
+  const alone = sessionOf('worker-dies', { script: [{ atMs: 6_000, do: 'crash', target: 'any-worker' }] });
+  alone.getState().seek(7_000_000);
+  const { frontier, scenario } = alone.getState();
+  expect(withTargetsOf(frontier, scenario).script).toEqual([{ atMs: 6_000, do: 'crash', target: crashed(alone)[0] }]);
+});
+
+it('says so where each run has its own leader, and where there is none', () => {
+  const { session, second } = besideIt('elect', 900_000, {}, 8);
+  const leader = ({ getState }: Session) =>
+    getState().world.kernel.resolveRole('leader', getState().frame.view, () => 0);
+  const [here, there] = [leader(session), leader(second)].map((one) => one?.replace('-', ' '));
+  expect(here).not.toBe(there);
+  pressKill(session);
+  expect(session.getState().notice).toBe(`Each run has its own leader: ${here} in “As it was”, ${there} in “Changed”.`);
+  act(() => {
+    session.getState().undo();
+    session.getState().seek(0);
+    session.getState().perform({ do: 'crash', target: 'leader' });
+    arrive(session);
+  });
+  expect(session.getState().notice).toMatch(/^Nothing happened in “As it was”: /);
+});

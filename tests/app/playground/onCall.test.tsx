@@ -1,0 +1,97 @@
+import { act, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
+import { ActionRow } from '../../../src/app/playground/overlay/ActionRow.tsx';
+import Game from '../../../src/features/game/Game.tsx';
+import { closeAsked } from '../../../src/features/panels/Hindsight/asking.ts';
+import Hindsight from '../../../src/features/panels/Hindsight/Hindsight.tsx';
+import { useHindsightQuery } from '../../../src/features/panels/Hindsight/hindsightStore.ts';
+import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { AnswersContext } from '../../../src/features/panels/opening.ts';
+import type { Session } from '../../../src/playback/session.ts';
+import type { Json } from '../../../src/simulation/kernel/types.ts';
+import { loadCatalogue, presetHere } from '../../../src/state/catalogues.ts';
+import { worldOf } from '../../../src/worlds/index.ts';
+import { renderIn, sessionOf } from '../../features/panels/withSession.tsx';
+
+beforeAll(() => loadCatalogue('work-queue'));
+
+function Sheet() {
+  const asked = useHindsightQuery();
+  return asked && <Hindsight asked={asked} isSheet={false} onOpen={() => {}} />;
+}
+
+const onClose = vi.fn();
+
+async function start(): Promise<Session> {
+  workWith(() => createLocalWorker(worldOf));
+  // What is promised is looked up as time passes.
+  let clockMs = 0;
+  const session = sessionOf('on-call-square-2017', {}, () => (clockMs += 20));
+  renderIn(
+    session,
+    <>
+      <Game onOpen={() => {}} onShare={() => {}} onClose={onClose} />
+      <Sheet />
+    </>,
+  );
+  screen.getByText('No job is lost');
+  await userEvent.click(screen.getByRole('button', { name: 'Start' }));
+  screen.getByText('You can act twice');
+  return session;
+}
+
+/** The clock goes on until a moment, or until the run stands still. */
+function playTo(session: Session, seconds: number): void {
+  while (session.getState().playing && session.getState().viewMicros < seconds * 1_000_000)
+    act(() => session.getState().advance(50));
+}
+const setting = (session: Session, parameter: string, value: Json) =>
+  act(() => session.getState().setParameter(parameter, value));
+
+it('says by how much an action came too late, and shows it in its row', async () => {
+  const session = await start();
+  playTo(session, 15);
+  setting(session, 'retryStrategy', 'exponential');
+  screen.getByText('You can act once more');
+  playTo(session, 60);
+  expect(session.getState().viewMicros).toBeLessThan(20_000_000);
+  expect(onClose).toHaveBeenCalled();
+  const sheet = await screen.findByRole('region', { name: '1.7 s too late' });
+  expect(sheet).toHaveTextContent('You did this: Retry strategy: Exponential backoff, at 15 s.');
+  expect(screen.getByText('you').closest('button')).toHaveTextContent(/^Retry strategy: Re-queue/);
+  await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
+  expect(session.getState().scenario).toEqual(presetHere('on-call-square-2017'));
+  expect(screen.queryByRole('region', { name: '1.7 s too late' })).toBeNull();
+  closeAsked();
+});
+
+it('lets nobody act a third time, and says how much time was left', async () => {
+  const session = await start();
+  playTo(session, 11);
+  setting(session, 'maxReceiveCount', 5);
+  setting(session, 'workers', 13);
+  screen.getByText('Let’s see …');
+  const { scenario } = session.getState();
+  setting(session, 'workers', 14);
+  expect(session.getState().scenario).toEqual(scenario);
+  playTo(session, 60);
+  await screen.findByRole('region', { name: 'Saved, 4.8 s before it was too late' });
+  closeAsked();
+});
+
+it('has no way back before it is over', () => {
+  const session = sessionOf('on-call-square-2017');
+  const row = (isOver: boolean) => (
+    <AnswersContext value={() => isOver}>
+      <ActionRow isOnStage />
+    </AnswersContext>
+  );
+  const { unmount } = renderIn(session, row(false));
+  screen.getByRole('button', { name: 'Backoff' });
+  expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
+  unmount();
+  renderIn(session, row(true));
+  screen.getByRole('button', { name: 'Undo' });
+});

@@ -1,0 +1,462 @@
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import Playground from '../../../src/app/playground/Playground.tsx';
+import type { Parameters } from '../../../src/simulation/kernel/types.ts';
+import { loadCatalogue, worldOf } from '../../../src/state/catalogues.ts';
+import { starting } from '../../../src/state/starting.ts';
+
+const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
+/** Follows a link: the page is at another entry of the browser's history then. */
+function follow(rerender: ReturnType<typeof open>['rerender'], query: string): void {
+  history.pushState(null, '', `#/play?${query}`);
+  rerender(<Playground query={new URLSearchParams(query)} />);
+}
+/** Something in a part that loads on its own. */
+const arriving = (role: string, name: string) => screen.findByRole(role, { name });
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+/** A control in the drawer of settings, which is closed at first. */
+const setting = async (role: string, name: string) => {
+  if (screen.queryByRole('complementary', { name: 'What if' }) === null) await userEvent.click(button('What if'));
+  return arriving(role, name);
+};
+const isChanged = () => screen.queryByRole('heading', { level: 1, name: /\(changed\)$/ }) !== null;
+
+// How these come is another test's affair (`worlds.test.tsx`).
+beforeAll(() => loadCatalogue('work-queue'));
+
+beforeEach(() => {
+  localStorage.clear();
+  history.replaceState(null, '', '#');
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  localStorage.clear();
+});
+
+/** Drives the player by hand: each call is one picture, 50 ms after the last. No picture takes any time, so none is cut short. */
+function pictures() {
+  const waiting: FrameRequestCallback[] = [];
+  let nowMs = 1_000;
+  vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+  vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
+  vi.spyOn(window, 'cancelAnimationFrame').mockImplementation(() => {});
+  return (count: number) =>
+    act(async () => {
+      for (let n = 0; n < count; n++) {
+        nowMs += 50;
+        for (const callback of waiting.splice(0)) callback(nowMs);
+      }
+    });
+}
+
+/** jsdom's files can't be read; a browser's can. */
+function fileOf(text: string): File {
+  const bytes = new TextEncoder().encode(text);
+  return Object.assign(new File([text], 'bad.json'), { arrayBuffer: () => Promise.resolve(bytes.buffer) });
+}
+
+describe('a link', () => {
+  it('opens its scenario paused, with the question, and without a number that gives the answer away', async () => {
+    open('s=naive');
+    screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
+    screen.getByRole('heading', { level: 2, name: /How many/ });
+    expect(screen.queryByText(/0 lost/)).toBeNull();
+    await userEvent.click(button('Play'));
+    screen.getByText(/0 lost/);
+  });
+
+  it.each([
+    ['names no scenario that there is', 's=naiv', /naiv/],
+    ['has a value out of range', 's=naive&set=failureProbability:7', /failureProbability/],
+    ['has a key that nobody knows', 's=naive&zebra=1', /zebra/],
+    ['was cut off', 's=naive&r=', /cut off/],
+    ['names a panel that there is not', 's=naive&p=zebra', /panel\) is "zebra": expected controls/],
+    ['names a workshop that there is not', 'lesson=99-zebras', /no open workshop "99-zebras"/],
+    ['names a stage that there is not', 'lesson=01-work-queues&stage=zebra', /no stage "zebra": expected context/],
+    ['names no scenario at all', '', /does not name a scenario/],
+  ])('that %s says so, and opens nothing in its place', async (_, query, sentence) => {
+    open(query);
+    expect(await screen.findByRole('alert')).toHaveTextContent(sentence);
+    expect(screen.queryByRole('button', { name: 'Play' })).toBeNull();
+    expect(screen.getByRole('link', { name: 'Go to the start page' })).toHaveAttribute('href', '#/');
+  });
+
+  it.each([
+    ['once', 's%3Dnaive%26r%3D3'],
+    ['twice', 's%253Dnaive%2526r%253D3'],
+  ])('whose query was encoded %s on the way opens all the same', (_, query) => {
+    open(query);
+    screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
+  });
+
+  it('that asks for a stage that there is not offers the workshop', async () => {
+    open('lesson=01-work-queues&stage=zebra');
+    expect(await screen.findByRole('link', { name: /^Open workshop 1/ })).toHaveAttribute(
+      'href',
+      '#/learn/01-work-queues',
+    );
+  });
+
+  it('that is bad, but names a scenario of the library, offers that one', async () => {
+    open('s=naive&set=failureProbability:7');
+    expect(await screen.findByRole('link', { name: /^Open “Where is wedding-1.jpg/ })).toHaveAttribute(
+      'href',
+      '#/play?s=naive',
+    );
+  });
+
+  it('is a visit: opening, playing and looking keep nothing on this device', async () => {
+    const show = pictures();
+    open('s=naive');
+    await userEvent.click(button('Play'));
+    await show(20);
+    await userEvent.click(button('Pause'));
+    await act(() => new Promise((resolve) => setTimeout(resolve, 700)));
+    expect(localStorage.getItem('lockstep.drafts')).toBeNull();
+    expect(location.hash).toBe('');
+  });
+
+  it('follows an edit once it has settled, and keeps a draft of it', async () => {
+    open('s=naive');
+    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    expect(location.hash).toBe('');
+    await waitFor(() => expect(location.hash).toContain('set=retryStrategy:requeue'));
+    expect(JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]')).toHaveLength(1);
+    expect(isChanged()).toBe(true);
+  });
+
+  it('of a newer version opens with a notice, which can be closed', async () => {
+    open('s=naive&e=999');
+    expect(screen.getByText(/made with a newer version of Lockstep/)).toBeInTheDocument();
+    await userEvent.click(button('Close this notice'));
+    expect(screen.queryByText(/made with a newer version of Lockstep/)).toBeNull();
+  });
+
+  it.each([
+    ['worker-50', 'Worker 50 does not exist in this run: there are 4.'],
+    ['producer-7', 'Producer 7 does not exist in this run: there is only one.'],
+    ['photo-store', 'The photo store does not exist in this run.'],
+  ])('that selects %s, who is not there, opens and says so', (address, sentence) => {
+    open(`s=naive&sel=${address}`);
+    screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?' });
+    screen.getByText(sentence);
+  });
+
+  it('that selects someone who is there says nothing', () => {
+    open('s=naive&sel=worker-4');
+    expect(screen.queryByText(/not on the stage/)).toBeNull();
+  });
+
+  it('that is bad offers to open a file instead, and says what is wrong with that', async () => {
+    const user = userEvent.setup({ applyAccept: false });
+    open('s=naiv');
+    await arriving('button', 'Open a file …');
+    const file = screen.getByLabelText('Scenario file');
+    await user.upload(file, fileOf('once upon a time'));
+    await screen.findByText(/the file bad.json, line 1, column 1/i);
+    expect(location.hash).toBe('');
+    await user.upload(file, fileOf('{"format":1,"preset":"poison","seed":99}'));
+    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=2'));
+  });
+
+  it('makes way for a file that is dropped on the room', async () => {
+    open('s=naive');
+    const drop = (content: string) =>
+      fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files: [fileOf(content)] } });
+    // What takes it comes after the room.
+    await waitFor(() => expect(drop('once upon a time')).toBe(false));
+    await screen.findByText(/the file bad.json, line 1, column 1/i);
+    expect(location.hash).toBe('');
+    drop('{"format":1,"preset":"poison","seed":99}');
+    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=2'));
+  });
+
+  it('that is bad keeps what was just changed, and offers the way back to it', async () => {
+    const { rerender } = open('s=naive');
+    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    follow(rerender, 's=naiv');
+    const back = await screen.findByRole('link', { name: /^Back to “Where is wedding-1.jpg/ });
+    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&set=retryStrategy:requeue&e=2');
+    const [draft] = JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]');
+    expect(draft.link).toBe(back.getAttribute('href'));
+    follow(rerender, 's=naive&r=3&set=retryStrategy:requeue&e=2');
+    expect(isChanged()).toBe(true);
+  });
+
+  it('that follows another keeps what was just changed in the one before', async () => {
+    const { rerender } = open('s=naive');
+    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    follow(rerender, 's=poison');
+    const drafts: { link: string }[] = JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]');
+    expect(drafts.map(({ link }) => link)).toEqual(['#/play?s=naive&r=3&set=retryStrategy:requeue&e=2']);
+  });
+});
+
+describe('a run that stops with an error while it starts', () => {
+  /** A mistake of ours that shows with some settings only. */
+  function failWhere(isBad: (parameters: Parameters) => boolean): void {
+    vi.spyOn(console, 'error').mockImplementation(() => {});
+    const { kernel } = worldOf('work-queue')!;
+    const { cast } = kernel;
+    vi.spyOn(kernel, 'cast').mockImplementation((parameters) => {
+      if (isBad(parameters)) throw new Error('a bug');
+      return cast(parameters);
+    });
+  }
+  const said = /^This run can’t start, because of a mistake in Lockstep/;
+
+  it('says so', async () => {
+    failWhere(({ workers }) => workers === 9);
+    open('s=naive&r=3&set=workers:9&e=2');
+    expect(await screen.findByRole('alert')).toHaveTextContent(said);
+    expect(screen.getByRole('alert')).toHaveTextContent('a bug');
+    screen.getByRole('link', { name: 'Go to the start page' });
+  });
+
+  it('leaves the run before it as it was, with what can be undone', async () => {
+    failWhere(({ workers }) => workers === 9);
+    const { rerender } = open('s=naive');
+    await userEvent.click(button('Kill a worker'));
+    follow(rerender, 's=naive&r=3&set=workers:9&e=2');
+    expect(screen.getByRole('alert')).toHaveTextContent(said);
+    const back = screen.getByRole('link', { name: /^Back to “Where is wedding-1.jpg/ }).getAttribute('href')!;
+    follow(rerender, back.slice(back.indexOf('?') + 1));
+    expect(isChanged()).toBe(true);
+    fireEvent.keyDown(document.body, { key: 'z', code: 'KeyZ', ctrlKey: true });
+    expect(isChanged()).toBe(false);
+  });
+
+  it('says so of one that runs beside another, too', () => {
+    failWhere(({ poisonItems }) => (poisonItems as readonly number[]).length > 0);
+    open('s=naive&vs=poison');
+    expect(screen.getByRole('alert')).toHaveTextContent(said);
+    expect(screen.queryByRole('link', { name: /^Back to/ })).toBeNull();
+  });
+});
+
+describe('Start', () => {
+  it('plays, unless the scenario asks something that has no answer yet', () => {
+    starting.ask();
+    const { unmount } = open('s=naive');
+    button('Play');
+    unmount();
+    localStorage.setItem('lockstep.bet.naive', '0');
+    open('s=naive').unmount();
+    starting.ask();
+    open('s=naive');
+    button('Pause');
+  });
+});
+
+describe('the keyboard', () => {
+  it('plays by Space, steps by arrows, restarts by R, from anywhere but a field', async () => {
+    // No picture comes by itself, so that no time goes by between two keys.
+    pictures();
+    open('s=naive');
+    await userEvent.keyboard(' ');
+    button('Pause');
+    await userEvent.keyboard(' ');
+    button('Play');
+    const moment = screen.getByRole('slider', { name: 'Moment of the run' });
+    await userEvent.keyboard('{Shift>}{ArrowRight}{ArrowRight}{/Shift}');
+    expect(moment).toHaveValue('200000');
+    await userEvent.keyboard('r');
+    expect(moment).toHaveValue('0');
+    await userEvent.click(await setting('spinbutton', 'Failure rate, as a number'));
+    await userEvent.keyboard('k');
+    button('Play');
+  });
+});
+
+describe('single letters', () => {
+  it('are no keys any more once they are switched off', async () => {
+    open('s=naive');
+    await userEvent.click(button('Where is wedding-1.jpg?'));
+    await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Single-letter shortcuts/ }));
+    await userEvent.keyboard('k');
+    button('Play');
+    await userEvent.keyboard('{Alt>}k{/Alt}');
+    button('Pause');
+  });
+});
+
+describe('an issue', () => {
+  it('is reported from the menu, with the link to this scenario and this moment filled in', async () => {
+    vi.stubEnv('REPOSITORY_URL', 'https://example.org/owner/name');
+    const opened = vi.spyOn(window, 'open').mockReturnValue(null);
+    open('s=naive');
+    await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
+    await userEvent.click(button('Where is wedding-1.jpg?'));
+    await userEvent.click(await screen.findByRole('menuitem', { name: 'Report an issue with this scenario' }));
+    const address = new URL(String(opened.mock.calls[0]?.[0]));
+    expect(address.pathname).toMatch(/\/issues\/new$/);
+    expect(address.searchParams.get('body')).toMatch(/#\/play\?s=naive&r=3&t=100&/);
+  });
+
+  it('cannot be reported if no repository is configured', async () => {
+    vi.stubEnv('REPOSITORY_URL', '');
+    open('s=naive');
+    await userEvent.click(button('Where is wedding-1.jpg?'));
+    expect(await screen.findByRole('menu')).not.toHaveTextContent('Report an issue');
+  });
+});
+
+describe('the scenario’s name', () => {
+  it('is the menu of its world, in which a twin takes its place at the same moment', async () => {
+    open('s=retry-at-once');
+    await userEvent.keyboard('{Shift>}{ArrowRight}{ArrowRight}{ArrowRight}{/Shift}');
+    await userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
+    await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Retry with backoff/ }));
+    screen.getByRole('heading', { level: 1, name: /^Retry with backoff/ });
+    expect(screen.getByRole('slider', { name: 'Moment of the run' })).toHaveValue('300000');
+  });
+});
+
+describe('the drawers', () => {
+  it('are closed at first, open one at a time, and close by the same press', async () => {
+    open('s=naive');
+    expect(screen.queryByRole('complementary')).toBeNull();
+    await userEvent.click(button('Story'));
+    await userEvent.click(button('Promises'));
+    screen.getByRole('complementary', { name: 'Promises' });
+    expect(screen.getAllByRole('complementary')).toHaveLength(1);
+    await userEvent.click(button('Promises'));
+    expect(screen.queryByRole('complementary')).toBeNull();
+  });
+
+  it('open at the panel that a link names', () => {
+    open('s=naive&p=log');
+    screen.getByRole('complementary', { name: 'Story' });
+  });
+});
+
+describe('undo', () => {
+  it('takes the last change back by Ctrl+Z and makes it again by Ctrl+Shift+Z, by the letter and not by its place', async () => {
+    open('s=naive');
+    fireEvent.change(await setting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
+    expect(isChanged()).toBe(true);
+    fireEvent.keyDown(document.body, { key: 'z', code: 'KeyY', ctrlKey: true });
+    expect(isChanged()).toBe(false);
+    fireEvent.keyDown(document.body, { key: 'Z', code: 'KeyY', ctrlKey: true, shiftKey: true });
+    expect(isChanged()).toBe(true);
+  });
+});
+
+describe('the changed past', () => {
+  it('is said in one line, with the way back to the run before', async () => {
+    open('s=naive');
+    for (let n = 0; n < 12; n++) await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
+    await userEvent.keyboard('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}');
+    await userEvent.click(await setting('button', 'Submit a job'));
+    screen.getByText('You changed the past. The run before is kept.');
+    expect(isChanged()).toBe(true);
+    await userEvent.click(button('The other run'));
+    expect(isChanged()).toBe(false);
+  });
+
+  it('is said until the next action', async () => {
+    open('s=naive');
+    for (let n = 0; n < 12; n++) await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
+    await userEvent.keyboard('{Shift>}{ArrowLeft}{ArrowLeft}{/Shift}');
+    await userEvent.click(await setting('button', 'Submit a job'));
+    const said = 'You changed the past. The run before is kept.';
+    screen.getByText(said);
+    await userEvent.click(button('Submit a job'));
+    expect(screen.queryByText(said)).toBeNull();
+    button('The other run');
+  });
+});
+
+describe('Share', () => {
+  const dialog = () => screen.findByRole('dialog', { name: 'Share' });
+  const field = (within_: HTMLElement) => within(within_).getByRole<HTMLInputElement>('textbox');
+
+  it('gives the short form, copies it, and says beside the QR code how long it is', async () => {
+    const user = userEvent.setup();
+    open('s=naive');
+    await user.click(button('Share'));
+    const share = await dialog();
+    expect(field(share).value).toMatch(/#\/play\?s=naive&r=3&e=\d+$/);
+    await user.click(within(share).getByRole('button', { name: 'Copy link' }));
+    await within(share).findByText('Link copied.');
+    expect(await navigator.clipboard.readText()).toBe(field(share).value);
+    await user.click(within(share).getByRole('button', { name: 'QR code' }));
+    expect(share).toHaveTextContent(`${field(share).value.length} characters. Short`);
+  });
+
+  it.each([
+    ['leads to the published page', 'https://example.org/lockstep/', 'https://example.org/lockstep/', 0],
+    ['says that its link ends with the laptop', '', `${location.origin}/`, 1],
+  ])('%s where a laptop serves this one, published at “%s”', async (_, site, start, sentences) => {
+    const { dataset } = document.documentElement;
+    onTestFinished(() => void delete dataset.site);
+    dataset.site = site;
+    open('s=naive');
+    await userEvent.keyboard('s');
+    expect(field(await dialog()).value).toContain(`${start}#/play?s=naive`);
+    expect(screen.queryAllByText(/only while the laptop/)).toHaveLength(sentences);
+  });
+
+  it('takes the moment along, unless that is switched off', async () => {
+    open('s=naive');
+    await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
+    await userEvent.keyboard('s');
+    const share = await dialog();
+    expect(field(share).value).toContain('&t=100&');
+    await userEvent.click(within(share).getByRole('switch', { name: /^This moment/ }));
+    expect(field(share).value).not.toContain('&t=');
+  });
+
+  it('offers the scenario’s own page where the site has one, unless the run was changed', async () => {
+    const mark = Object.assign(document.createElement('meta'), { name: 'scenario-pages', content: 's/' });
+    document.head.append(mark);
+    onTestFinished(() => mark.remove());
+    open('s=naive');
+    await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
+    await userEvent.keyboard('s');
+    expect(field(await dialog()).value).toBe(new URL('s/naive/#t=100', location.href).href);
+    await userEvent.click(within(await dialog()).getByRole('button', { name: 'Close' }));
+    await userEvent.click(button('Kill a worker'));
+    await userEvent.keyboard('s');
+    expect(field(await dialog()).value).toContain('#/play?s=naive&');
+  });
+
+  it.each([
+    ['is no JSON', 'once upon a time', /the file bad.json, line 1, column 1/i],
+    ['is no scenario', '{"format":1,"world":"moon","seed":1,"untilMs":1000}', /moon/],
+  ])('says what is wrong with a file that %s, and leaves the run as it was', async (_, text, sentence) => {
+    const user = userEvent.setup({ applyAccept: false });
+    open('s=naive');
+    await user.keyboard('s');
+    const share = await dialog();
+    await user.upload(within(share).getByLabelText('Scenario file'), fileOf(text));
+    expect(await within(share).findByRole('alert')).toHaveTextContent(sentence);
+    screen.getByRole('heading', { level: 1, name: 'Where is wedding-1.jpg?', hidden: true });
+  });
+});
+
+it('Escape closes one thing at a time: the QR code, then the lesson, then the question', async () => {
+  document.documentElement.dataset.theme = 'projector';
+  onTestFinished(() => document.documentElement.removeAttribute('data-theme'));
+  open('lesson=01-work-queues&stage=observe&s=naive');
+  await userEvent.click(await screen.findByRole('button', { name: /^Stages and notes/ }));
+  await userEvent.click(screen.getByRole('menuitem', { name: 'QR code for the room' }));
+  const dialog = await arriving('dialog', 'Workshop 1');
+  const here = () => [
+    screen.queryByRole('dialog') !== null,
+    screen.queryByRole('complementary', { name: 'Lesson' }) !== null,
+    screen.queryByRole('heading', { level: 2, name: /How many/ }) !== null,
+  ];
+  expect(here()).toEqual([true, true, true]);
+  fireEvent.keyDown(dialog, { key: 'Escape' });
+  expect(here()).toEqual([true, true, true]);
+  // The browser closes a dialog by itself.
+  fireEvent(dialog, new Event('cancel', { cancelable: true }));
+  fireEvent(dialog, new Event('close'));
+  expect(here()).toEqual([false, true, true]);
+  fireEvent.keyDown(screen.getByRole('button', { name: /^Stages and notes/ }), { key: 'Escape' });
+  expect(here()).toEqual([false, false, true]);
+  await userEvent.keyboard('{Escape}');
+  expect(here()).toEqual([false, false, false]);
+});

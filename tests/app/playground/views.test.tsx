@@ -1,0 +1,116 @@
+import { act, render, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import Playground from '../../../src/app/playground/Playground.tsx';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { preset, sessionOf } from '../../features/panels/withSession.tsx';
+
+const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
+function open(query: string) {
+  history.replaceState(null, '', `#/play?${query}`);
+  const { rerender } = render(page(query));
+  return (next: string) => {
+    history.pushState(null, '', `#/play?${next}`);
+    rerender(page(next));
+  };
+}
+const radio = (name: string) => screen.findByRole('radio', { name });
+const chart = () => screen.findByRole('region', { name: 'States' });
+const picture = () => screen.findByRole('region', { name: 'Who is doing what?' });
+
+beforeAll(() => loadCatalogue('work-queue'));
+beforeEach(() => localStorage.clear());
+afterEach(() => {
+  localStorage.clear();
+  history.replaceState(null, '', '#');
+});
+
+describe('the view in the session', () => {
+  it('changes nothing else', () => {
+    const session = sessionOf('naive');
+    session.getState().seek(2_000_000);
+    const before = session.getState();
+    before.setStageView('states');
+    expect(session.getState()).toEqual({ ...before, stageView: 'states' });
+  });
+
+  it('survives an action, undo and the twin, and resets when another run opens', () => {
+    const session = sessionOf('herd');
+    const { setStageView, perform, undo, openTwin, open } = session.getState();
+    setStageView('states');
+    perform({ do: 'crash', target: 'worker-1' });
+    undo();
+    openTwin(preset('herd-with-jitter'));
+    expect(session.getState().stageView).toBe('states');
+    open(preset('naive'));
+    expect(session.getState().stageView).toBe('picture');
+    open(preset('poison'), { stageView: 'messages' });
+    expect(session.getState().stageView).toBe('messages');
+  });
+});
+
+describe('the view switch', () => {
+  it('shows the statechart, and keeps the run unchanged and its bet open', async () => {
+    open('s=naive');
+    await userEvent.click(await radio('States'));
+    await chart();
+    expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/^Where is wedding-1.jpg\?$/);
+    expect(document.body).toHaveTextContent(preset('naive').question!);
+    await waitFor(() => expect(location.hash).toBe('#/play?s=naive&r=3&view=states&e=2'));
+  });
+
+  it('follows the V key, from the last view back to the first', async () => {
+    open('s=naive&view=states');
+    await chart();
+    await userEvent.keyboard('v');
+    expect(await radio('Picture')).toBeChecked();
+  });
+
+  it('is a menu of all three views on a phone', async () => {
+    vi.stubGlobal('matchMedia', (query: string) => ({
+      matches: query.includes('max-width'),
+      addEventListener() {},
+      removeEventListener() {},
+    }));
+    open('s=naive');
+    await userEvent.click(await screen.findByRole('button', { name: /^The stage shows: ?Picture$/ }));
+    for (const name of ['Picture', 'Messages']) screen.getByRole('menuitemradio', { name });
+    await userEvent.click(screen.getByRole('menuitemradio', { name: 'States' }));
+    await chart();
+    expect(screen.getByRole('button', { name: /^The stage shows/ })).toHaveTextContent(/States$/);
+  });
+});
+
+describe('the view in a link', () => {
+  it('opens, and the next link without one shows the picture of the same run', async () => {
+    const follow = open('s=naive&view=states');
+    await chart();
+    act(() => follow('s=naive'));
+    expect(await picture()).toBeInTheDocument();
+  });
+
+  it('is shared with the selected process', async () => {
+    open('s=naive&sel=worker-2&view=states');
+    await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
+    const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
+    expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=2$/);
+  });
+
+  it('is ignored by a comparison', async () => {
+    open('s=herd&vs=herd-with-jitter&view=states&e=2');
+    await userEvent.click(await screen.findByRole('button', { name: 'Share' }));
+    const link = await within(await screen.findByRole('dialog')).findByRole('textbox', { name: /^The link replays/ });
+    expect(link).not.toHaveDisplayValue(/view=/);
+    expect(screen.queryByRole('radio', { name: 'States' })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'States' })).toBeNull();
+  });
+
+  it('is refused in one sentence if unknown, and the way back keeps the view', async () => {
+    const follow = open('s=naive&view=states');
+    await chart();
+    act(() => follow('s=poison&view=chart'));
+    await screen.findByText(/view is "chart": expected picture, messages or states/);
+    const back = screen.getByRole('link', { name: /as you left it/ });
+    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=2');
+  });
+});

@@ -1,0 +1,109 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import Playground from '../../../src/app/playground/Playground.tsx';
+import type { Catalogue } from '../../../src/simulation/scenarios/catalogue.ts';
+import { writeLink } from '../../../src/simulation/scenarios/link.ts';
+import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { world as leaderElection } from '../../../src/worlds/leader-election/index.ts';
+import { fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
+
+/** How the belfry comes: each load takes the next answer from here; with none left, it comes at once. */
+const belfry = vi.hoisted(() => ({ answers: [] as (() => Promise<Catalogue>)[], loads: 0 }));
+
+vi.mock('../../../src/worlds/worldIndex.prepared.ts', async (original) => {
+  const actual = await original<typeof import('../../../src/worlds/worldIndex.prepared.ts')>();
+  const known = actual.worldIndex as (typeof actual.worldIndex)[number][];
+  known.push({ world: 'belfry', title: 'Belfry', presets: ['evening', 'morning'] });
+  return actual;
+});
+vi.mock('../../../src/worlds/parts.ts', async (original) => {
+  const actual = await original<typeof import('../../../src/worlds/parts.ts')>();
+  const load = () => {
+    belfry.loads++;
+    return belfry.answers.shift()?.() ?? Promise.resolve(fakeCatalogue);
+  };
+  return {
+    catalogueLoaders: { ...actual.catalogueLoaders, belfry: load },
+    stageLoaders: { ...actual.stageLoaders, belfry: async () => ({}) },
+    laneLoaders: { ...actual.laneLoaders, belfry: async () => ({}) },
+  };
+});
+
+const playground = (query: string) => <Playground query={new URLSearchParams(query)} />;
+/** Follows a link: the page is at another entry of the browser's history then. */
+function follow(rerender: ReturnType<typeof render>['rerender'], query: string): void {
+  history.pushState(null, '', `#/play?${query}`);
+  rerender(playground(query));
+}
+const title = (name: string) => screen.findByRole('heading', { level: 1, name });
+
+beforeEach(() => {
+  localStorage.clear();
+  location.hash = '';
+});
+
+describe('a world', () => {
+  // First of all: what has come stays.
+  it('is asked for by a link, and offered again where it could not be fetched', async () => {
+    belfry.answers.push(() => Promise.reject(new Error('no network')));
+    vi.spyOn(console, 'error').mockImplementation(() => {});
+    render(playground('s=evening'));
+    expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
+    await screen.findByText('Could not show the world “Belfry”.');
+
+    let come: (catalogue: Catalogue) => void = () => {};
+    belfry.answers.push(() => new Promise((resolve) => (come = resolve)));
+    await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+    expect(screen.getByRole('status')).toHaveTextContent('the world “Belfry”');
+    await act(async () => come(fakeCatalogue));
+    await title('Evening bells');
+  });
+
+  it('is here at once for the next link', async () => {
+    await loadCatalogue('belfry');
+    const { loads } = belfry;
+    render(playground('s=morning'));
+    screen.getByRole('heading', { level: 1, name: 'Morning bells' });
+    expect(belfry.loads).toBe(loads);
+  });
+
+  it('refuses a panel of another world', async () => {
+    render(playground('s=evening&p=log-grid'));
+    await screen.findByText(/the link's p \(panel\) is "log-grid": expected controls, actions/i);
+  });
+
+  it('gives way to another world, and comes back', async () => {
+    const { rerender } = render(playground('s=evening'));
+    follow(rerender, 's=naive');
+    await title('Where is wedding-1.jpg?');
+    follow(rerender, 's=evening');
+    await title('Evening bells');
+  });
+
+  it('brings its promises also where another world stood before', async () => {
+    const { rerender } = render(playground('s=naive'));
+    await title('Where is wedding-1.jpg?');
+    follow(rerender, 's=paused-zombie');
+    await userEvent.click(await screen.findByRole('button', { name: /^Promises/ }));
+    await screen.findByText(new RegExp(leaderElection.watchers[0]!.title));
+  });
+
+  it('is found in a packed link', async () => {
+    const checked = checkScenario(plainInput, fakeCatalogue);
+    if (!checked.ok) throw new Error(checked.problem.sentence);
+    const link = writeLink(checked.value, {}, fakeCatalogue);
+    expect(link).toMatch(/^#\/play\?r=42&e=\d+&d=/);
+    render(playground(link.slice(link.indexOf('?') + 1)));
+    await title('Bells');
+  });
+
+  it.each([
+    ['s=evenin', 'The link\'s s: there is no scenario "evenin" in the library. Did you mean evening?'],
+    ['s=naiv', 'The link\'s s: there is no scenario "naiv" in the library. Did you mean naive?'],
+  ])('does not hide that %s names nothing', async (query, sentence) => {
+    render(playground(query));
+    await screen.findByText(sentence);
+  });
+});

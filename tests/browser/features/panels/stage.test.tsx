@@ -1,0 +1,307 @@
+import { flushSync } from 'react-dom';
+import { createRoot, type Root } from 'react-dom/client';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import type { ToDrawing } from '../../../../src/features/panels/Stage/drawing.ts';
+import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { SessionContext } from '../../../../src/features/panels/useSession.ts';
+import { askWhy, closeWhy } from '../../../../src/features/panels/whyStore.ts';
+import type { Session } from '../../../../src/playback/session.ts';
+import type { SceneDescription } from '../../../../src/scene/buildScene.ts';
+import { estimateNumberWidth, estimateTextWidth } from '../../../../src/scene/parts/text.ts';
+import { stage as leaderElectionStage } from '../../../../src/worlds/leader-election/stage.ts';
+import { stage as replicatedQueueStage } from '../../../../src/worlds/replicated-queue/stage.ts';
+import { stage as workQueueStage } from '../../../../src/worlds/work-queue/stage.ts';
+import { sessionOf } from '../../../features/panels/withSession.tsx';
+import '@fontsource-variable/inter/index.css';
+import '@fontsource-variable/jetbrains-mono/index.css';
+import '../../../../src/ui/tokens.css';
+import '../../../../src/ui/base.css';
+
+let root: Root;
+let host: HTMLElement;
+
+beforeEach(async () => {
+  await page.viewport(1100, 640);
+  host = document.createElement('div');
+  host.style.cssText = 'width: 100vw; height: 600px';
+  document.body.append(host);
+  root = createRoot(host);
+});
+
+afterEach(() => {
+  root.unmount();
+  host.remove();
+});
+
+async function show(session: Session, world: SceneDescription): Promise<void> {
+  // At once, so that nothing of a stage before it is taken for this one.
+  flushSync(() =>
+    root.render(
+      <SessionContext value={session}>
+        <StageOf world={world} />
+      </SessionContext>,
+    ),
+  );
+  // The canvas comes last, with all that moves: what a test does before that happens without any motion.
+  await expect.poll(() => host.querySelector('canvas')).not.toBeNull();
+}
+
+const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
+
+/** What is on the screen. A worker draws a part of it, so nobody here can ask the canvas. */
+const drawn = (): Promise<string> => page.screenshot({ element: host, save: false });
+
+/** The same, after what was just changed has had two frames to arrive there. */
+async function drawnNow(): Promise<string> {
+  await frame();
+  await frame();
+  return drawn();
+}
+
+test('a node is pressed, Crash is chosen beside it, and it looks crashed', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  await show(session, replicatedQueueStage);
+  const server = page.getByRole('button', { name: /^Server 2/ });
+  const fillOf = () => [...server.element().querySelectorAll('circle')].map((circle) => getComputedStyle(circle).fill);
+  const before = fillOf();
+  await server.click({ button: 'right' });
+  const menu = page.getByRole('menu', { name: 'Server 2' });
+  await expect.element(menu).toBeVisible();
+  const [above, below] = [menu.element().getBoundingClientRect(), server.element().getBoundingClientRect()];
+  expect(above.left >= below.right || above.right <= below.left).toBe(true);
+  await menu.getByRole('menuitem', { name: /^Crash/ }).click();
+  await expect.element(page.getByRole('button', { name: /^Server 2, .*crashed/ })).toBeVisible();
+  expect(fillOf()).not.toEqual(before);
+});
+
+test('the message that somebody asked about is marked as long as the answer is there', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
+  const [message] = session.getState().frame.view.inFlight();
+  session.getState().seek((message!.sentMicros + message!.dueMicros) / 2);
+  await show(session, replicatedQueueStage);
+  // The worker draws when it is ready, and once more when its fonts are there: no first picture is sure to last.
+  const isMarkedOnlyWhileAsked = async () => {
+    const before = await drawnNow();
+    askWhy(session, { kind: 'entry', id: message!.id });
+    const asked = await drawnNow();
+    closeWhy();
+    return asked !== before && (await drawnNow()) === before;
+  };
+  await expect.poll(isMarkedOnlyWhileAsked).toBe(true);
+});
+
+/** What the plan takes a text to be wide. */
+function reckonedWidth(text: SVGTextElement): number {
+  const { fontFamily, fontSize, fontWeight } = getComputedStyle(text);
+  const words = text.textContent;
+  const sizePx = Number.parseFloat(fontSize);
+  return fontFamily.includes('Mono')
+    ? estimateNumberWidth(words, sizePx)
+    : estimateTextWidth(words, sizePx, Number(fontWeight) >= 600);
+}
+
+test('words on the stage have the room that was reckoned for them', async () => {
+  await Promise.all(['400', '600'].map((weight) => document.fonts.load(`${weight} 14px 'Inter Variable'`)));
+  expect(document.fonts.check("600 14px 'Inter Variable'")).toBe(true);
+  for (const [preset, world] of [
+    ['naive', workQueueStage],
+    ['kill-the-leader', replicatedQueueStage],
+    ['paused-zombie-fenced', leaderElectionStage],
+  ] as const) {
+    await show(sessionOf(preset), world);
+    for (const text of host.querySelectorAll<SVGTextElement>('svg text'))
+      expect(text.getComputedTextLength(), `${preset}: ${text.textContent}`).toBeLessThanOrEqual(
+        reckonedWidth(text) + 0.5,
+      );
+  }
+});
+
+/** A cluster that plays, at an instant after which nothing happens for 30 frames; and how long a frame is then. */
+function quietSession(): { readonly session: Session; readonly frameMs: number } {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
+  const gaps = Array.from({ length: 60 }, () => {
+    const { viewMicros, stepEvent } = session.getState();
+    stepEvent(1);
+    return { viewMicros, gapMicros: session.getState().viewMicros - viewMicros };
+  });
+  const { viewMicros, gapMicros } = gaps.reduce((best, gap) => (gap.gapMicros > best.gapMicros ? gap : best));
+  session.getState().seek(viewMicros);
+  session.getState().play();
+  return { session, frameMs: gapMicros / 1_000 / session.getState().speed / 32 };
+}
+
+const isPainted = () => host.querySelector('[data-painted]') !== null;
+
+/** Lets frames pass, in which the run hardly moves, until the canvas has the figures. */
+async function untilPainted(session: Session): Promise<void> {
+  await expect
+    .poll(() => {
+      session.getState().advance(0.001 / session.getState().speed);
+      return isPainted();
+    })
+    .toBe(true);
+}
+
+async function pixelsOf(png: string): Promise<ImageData> {
+  const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (letter) => letter.charCodeAt(0))]));
+  const pen = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+  pen.drawImage(image, 0, 0);
+  return pen.getImageData(0, 0, image.width, image.height);
+}
+
+/** How many pixels of two pictures differ by more than a soft edge does, or a letter that stands a part of a pixel aside. */
+async function differing(one: string, other: string): Promise<number> {
+  const [a, b] = [await pixelsOf(one), await pixelsOf(other)];
+  const near = [-1, 0, 1].flatMap((down) => [-1, 0, 1].map((right) => 4 * (down * a.width + right)));
+  const isIn = ({ data }: ImageData, at: number, green: number) =>
+    near.some((by) => Math.abs(data[at + by]! - green) <= 96);
+  let count = 0;
+  for (let at = 1; at < a.data.length; at += 4)
+    if (a.data[at] !== b.data[at] && !(isIn(b, at, a.data[at]!) && isIn(a, at, b.data[at]!))) count++;
+  return count;
+}
+
+test.for([
+  ['naive', 9_000, workQueueStage],
+  ['kill-the-leader', 900, replicatedQueueStage],
+] as const)(
+  '%s looks the same when the canvas takes over its figures, and when it gives them back',
+  async ([preset, opensAtMs, world]) => {
+    const session = sessionOf(preset, { script: [], stops: [], opensAtMs });
+    // At this speed every message is seen, as it is while the run stands.
+    session.getState().setSpeed(0.001);
+    await show(session, world);
+    session.getState().play();
+    await untilPainted(session);
+    session.getState().pause();
+    await expect.poll(isPainted).toBe(false);
+    const hidden = document.createElement('style');
+    hidden.textContent = 'svg { visibility: hidden }';
+    /** What the canvas alone draws is far less than the whole picture. */
+    const hasFigures = async () => {
+      const whole = await drawnNow();
+      host.append(hidden);
+      const alone = await drawnNow();
+      hidden.remove();
+      return (await differing(whole, alone)) < 1_000;
+    };
+    await expect.poll(hasFigures).toBe(false);
+    const standing = await drawnNow();
+    session.getState().play();
+    await untilPainted(session);
+    expect(await hasFigures()).toBe(true);
+    expect(await differing(standing, await drawnNow())).toBeLessThan(40);
+  },
+);
+
+test('while the canvas has the figures, their elements rest, names follow the run, and a pause shows what is so', async () => {
+  const session = sessionOf('naive', { script: [], stops: [] });
+  await show(session, workQueueStage);
+  session.getState().play();
+  await untilPainted(session);
+  const figures = () => [...host.querySelectorAll('[data-address] [aria-hidden]')].map((one) => one.innerHTML).join();
+  const before = figures();
+  session.getState().perform({ do: 'crash', target: 'worker-2' });
+  // No further frame is needed for what somebody did.
+  await expect.poll(() => page.getByRole('button', { name: /^Worker 2, crashed/ }).query()).not.toBeNull();
+  const namesAfterFrame = () => {
+    session.getState().advance(50);
+    return [...host.querySelectorAll('[data-address] > text')].map((one) => one.textContent).join();
+  };
+  await expect.poll(namesAfterFrame).not.toBe(namesAfterFrame());
+  expect(figures()).toBe(before);
+  session.getState().pause();
+  await expect.poll(isPainted).toBe(false);
+  await expect.poll(figures).toContain('>crashed<');
+});
+
+test('between two events nothing in the elements of the stage changes, while the canvas is drawn', async () => {
+  const { session, frameMs } = quietSession();
+  await show(session, replicatedQueueStage);
+  await untilPainted(session);
+  const changes: MutationRecord[] = [];
+  const observer = new MutationObserver((records) => changes.push(...records));
+  observer.observe(host, { subtree: true, childList: true, attributes: true, characterData: true });
+  const { eventCount } = session.getState().frame;
+  const pictures = new Set<string>();
+  for (let n = 0; n < 30; n++) {
+    session.getState().advance(frameMs);
+    await frame();
+    pictures.add(await drawn());
+  }
+  observer.disconnect();
+  expect(session.getState().frame.eventCount).toBe(eventCount);
+  expect(changes).toEqual([]);
+  expect(pictures.size).toBeGreaterThan(20);
+});
+
+test('a message is read and dropped by a press on it', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
+  while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
+  const { id, sentMicros, dueMicros, from, to } = session.getState().frame.view.inFlight()[0]!;
+  session.getState().seek(Math.round((sentMicros + dueMicros) / 2));
+  await show(session, replicatedQueueStage);
+  const centreOf = (address: string) => {
+    const { x, y, width, height } = host.querySelector(`[data-address="${address}"] circle`)!.getBoundingClientRect();
+    return { x: x + width / 2, y: y + height / 2 };
+  };
+  const [a, b] = [centreOf(from), centreOf(to)];
+  const stage = page.getByRole('group', { name: /^The stage/ });
+  const { left, top } = stage.element().getBoundingClientRect();
+  await userEvent.click(stage, { position: { x: (a.x + b.x) / 2 - left, y: (a.y + b.y) / 2 - top } });
+  await expect.element(page.getByRole('menu', { name: /^Server \d to server \d: / })).toBeVisible();
+  await page.getByRole('menuitem', { name: /^Drop/ }).click();
+  expect(
+    session
+      .getState()
+      .frame.view.inFlight()
+      .some((flight) => flight.id === id),
+  ).toBe(false);
+});
+
+test('the sides of a partition move apart, and stand in their new places then', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  await show(session, replicatedQueueStage);
+  const nodes = () => [...host.querySelectorAll('[data-address]')];
+  // On a slow machine, the animations may be over before the test looks.
+  const animate = vi.spyOn(Element.prototype, 'animate');
+  session.getState().perform({ do: 'partition', sides: [['server-1', 'server-2'], ['rest']] });
+  await expect.poll(() => nodes().filter((node) => animate.mock.contexts.includes(node)).length).toBeGreaterThan(1);
+  animate.mockRestore();
+  await Promise.all(nodes().flatMap((node) => node.getAnimations().map(({ finished }) => finished)));
+  expect(nodes().map((node) => getComputedStyle(node).transform)).toEqual(nodes().map(() => 'none'));
+});
+
+test('a leader that is killed while the run stands pulses once, and then nothing moves', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  await show(session, replicatedQueueStage);
+  const post = vi.spyOn(Worker.prototype, 'postMessage');
+  const told = () => post.mock.calls.flatMap(([messages]) => messages as ToDrawing[]);
+  session.getState().perform({ do: 'crash', target: 'leader' });
+  await expect.poll(() => told().map(({ is }) => is)).toContain('noPulses');
+  const kinds = told().map(({ is }) => is);
+  expect(told().flatMap((one) => (one.is === 'pulses' ? one.pulses : []))).toMatchObject([{ isCrash: true }]);
+  // The last frame takes away what is left of the pulse.
+  expect(kinds.slice(-2)).toEqual(['noPulses', 'frame']);
+  await frame();
+  await frame();
+  expect(told()).toHaveLength(kinds.length);
+  post.mockRestore();
+});
+
+test('after a press of the mouse, Space opens no menu again', async () => {
+  const session = sessionOf('kill-the-leader', { script: [], stops: [] });
+  await show(session, replicatedQueueStage);
+  const menu = page.getByRole('menu', { name: 'Server 2' });
+  await page.getByRole('button', { name: /^Server 2/ }).click({ button: 'right' });
+  await menu.getByRole('menuitem', { name: /^Pause/ }).click();
+  await expect.element(page.getByRole('button', { name: /^Server 2, .*paused/ })).toHaveFocus();
+  await userEvent.keyboard(' ');
+  expect(menu.query()).toBeNull();
+  // Whoever walks there by key opens it by Space.
+  await userEvent.keyboard('{ArrowRight}{ArrowLeft}');
+  await userEvent.keyboard(' ');
+  await expect.element(page.getByRole('menu')).toBeVisible();
+});

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { cloudFacts, cloudTable, sharingRules } from '../../src/curriculum/reference/cloud.ts';
+import { concepts } from '../../src/curriculum/reference/concepts.ts';
+import { reading } from '../../src/curriculum/reference/reading.ts';
+import { presetIds } from './support/library.ts';
+
+describe('the concepts', () => {
+  const ids = concepts.map((concept) => concept.id);
+
+  it('include every expected id, without duplicates', () => {
+    expect(new Set(ids).size).toBe(ids.length);
+    for (const id of [
+      ...['race-conditions', 'failure-detection', 'consensus', 'fairness', 'consistency', 'message-queues'],
+      ...['dead-letter-queues', 'visibility-timeouts', 'auto-scaling', 'health-checks', 'circuit-breakers'],
+      ...['work-stealing', 'exponential-backoff', 'leader-election', 'heartbeats', 'fencing-tokens'],
+      ...['leases', 'split-brain'],
+      ...['idempotency', 'at-least-once', 'exactly-once', 'backpressure', 'poison-messages', 'jitter'],
+    ]) {
+      expect(ids).toContain(id);
+    }
+  });
+
+  it.each(concepts)('$name has all its fields and valid references', (concept) => {
+    for (const words of [concept.what, concept.when, concept.whenNot, concept.costs]) expect(words).toMatch(/\S.*\.$/s);
+    for (const id of concept.related ?? []) expect(ids).toContain(id);
+    expect(concept.related).not.toContain(concept.id);
+    if (concept.scenario !== undefined) expect(presetIds).toContain(concept.scenario);
+  });
+});
+
+describe('the cloud reference', () => {
+  it('gives each analogy its limits, a source and an existing preset', () => {
+    for (const row of cloudTable) {
+      expect(row.ends, row.area).toMatch(/\.$/);
+      expect(row.source.length, row.area).toBeGreaterThan(10);
+      if (row.preset !== undefined) expect(presetIds).toContain(row.preset);
+    }
+  });
+
+  it('gives each load-balancing rule a source and an existing preset', () => {
+    expect(new Set(sharingRules.map(({ system }) => system)).size).toBe(sharingRules.length);
+    for (const rule of sharingRules) {
+      for (const words of [rule.byDefault, rule.ends]) expect(words, rule.system).toMatch(/\.$/);
+      expect(rule.source.length, rule.system).toBeGreaterThan(10);
+      expect(presetIds).toContain(rule.preset);
+    }
+  });
+
+  it('gives a source for every fact, and no fact twice', () => {
+    for (const entry of cloudFacts) {
+      expect(entry.source.length, entry.fact).toBeGreaterThan(10);
+      expect(presetIds).toContain(entry.preset);
+    }
+    const topics = cloudFacts.map((entry) => `${entry.service}: ${entry.topic}`);
+    expect(new Set(topics).size).toBe(topics.length);
+  });
+});
+
+describe('the reading list', () => {
+  it('links to ten works over https, each with a reason', () => {
+    expect(reading.map((entry) => entry.title)).toEqual([
+      'Designing Data-Intensive Applications',
+      'Database Internals',
+      'Understanding Distributed Systems',
+      'AWS Architecture Blog',
+      'Azure Architecture Center',
+      'Jepsen',
+      'The Paper Trail',
+      'The Raft Consensus Algorithm',
+      'Paxos Made Simple',
+      'Time, Clocks, and the Ordering of Events in a Distributed System',
+    ]);
+    for (const entry of reading) {
+      expect(new URL(entry.url).protocol).toBe('https:');
+      expect(entry.why).toMatch(/\.$/);
+    }
+  });
+});

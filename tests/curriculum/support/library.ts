@@ -1,0 +1,19 @@
+import { findPreset } from '../../../src/simulation/scenarios/catalogue.ts';
+import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+
+export const presetIds: readonly string[] = catalogue.presets.map((preset) => preset.preset ?? '');
+
+/** A preset with all its parameters filled in. */
+export function getPreset(id: string): Scenario {
+  const found = findPreset(catalogue, id);
+  if (!found.ok) throw new Error(found.problem.sentence);
+  return found.value;
+}
+
+export const workQueueWorld: World = catalogue.worlds.find((world) => world.id === 'work-queue')!;
+
+export function getPresetWorld(id: string): World {
+  const { world } = getPreset(id);
+  return catalogue.worlds.find((candidate) => candidate.id === world)!;
+}

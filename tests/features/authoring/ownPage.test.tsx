@@ -1,0 +1,59 @@
+import { render, screen } from '@testing-library/react';
+import { beforeEach, expect, test, vi } from 'vitest';
+import OwnPage from '../../../src/features/authoring/lessons/OwnPage.tsx';
+import { followOwn } from '../../../src/features/authoring/lessons/ofLink.ts';
+import { linkToLesson, withoutPresenterNotes } from '../../../src/simulation/scenarios/customLesson.ts';
+import { keepLesson, readLessons } from '../../../src/state/kept.ts';
+import { getLessonPosition, setLessonPosition } from '../../../src/state/lessonPosition.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+  setLessonPosition(undefined);
+});
+
+const LESSON = { format: 1, title: 'Where did invoice 17 go?', cards: [{ say: 'Talk about it.' }] };
+
+function openNamed(name: string, answer: Response) {
+  const asked = vi.fn(async (_: URL) => answer);
+  vi.stubGlobal('fetch', asked);
+  render(<OwnPage name={name} query={new URLSearchParams()} />);
+  return asked;
+}
+
+test('a lesson in the site’s own folder has a short address, and comes anew each time', async () => {
+  const asked = openNamed('invoice', Response.json(LESSON));
+  await screen.findByRole('heading', { name: LESSON.title });
+  expect(String(asked.mock.calls[0]![0])).toMatch(/\/lessons\/invoice\.json$/);
+  await expect.poll(() => readLessons().map(({ key }) => key)).toEqual(['link-site-invoice']);
+});
+
+test.each([
+  ['is missing', new Response('', { status: 404 }), 'This site has no lesson "invoice"'],
+  ['is the page itself', new Response('<html>', { headers: { 'content-type': 'text/html' } }), 'has no lesson'],
+  ['is broken', new Response('{"format": 1,'), 'lessons/invoice.json'],
+  ['is no lesson', Response.json({ format: 2 }), 'expected an object with format 1'],
+])('one whose file %s gets a sentence', async (_, answer, sentence) => {
+  openNamed('invoice', answer);
+  expect((await screen.findByText(new RegExp(sentence))).textContent).toContain('expected');
+});
+
+test('an author who opens their own link keeps the notes that it leaves out', async () => {
+  const lesson = { ...LESSON, format: 1 as const, cards: [{ say: 'Talk about it.', notes: 'Wait for the last row.' }] };
+  keepLesson({ key: 'mine', lesson });
+  const link = linkToLesson(withoutPresenterNotes(lesson))!;
+  render(<OwnPage name={undefined} query={new URLSearchParams(link.slice(link.indexOf('?')))} />);
+  await screen.findByRole('heading', { name: LESSON.title });
+  expect(readLessons()).toEqual([{ key: 'mine', lesson }]);
+});
+
+test('a phone follows the wall’s lesson, and leaves its owner in their own', () => {
+  const own = { id: 'own-a', link: linkToLesson({ ...LESSON, format: 1 })!, card: 0 };
+  followOwn(own, undefined);
+  expect(getLessonPosition()).toEqual({ key: 'link-wall-own-a', card: 0 });
+  expect(readLessons()).toHaveLength(1);
+  followOwn(undefined, undefined);
+  expect(getLessonPosition()).toBeUndefined();
+  // The wall's next run has another address, and the owner's place would be lost with the old one.
+  followOwn(own, { key: 'mine', card: 2 });
+  expect(getLessonPosition()).toEqual({ key: 'mine', card: 2 });
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { getLessonSections } from '../../../src/curriculum/sections.ts';
+import { asOwnCards } from '../../../src/features/authoring/lessons/pieces.ts';
+import { checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
+import { lessons } from '../../../src/worlds/lessons.ts';
+import { worldOfPreset } from '../../../src/worlds/worldIndex.ts';
+
+/** What lessons of people name by these ids, beside the scenarios of runs. They stay. */
+const IDS: { readonly [lesson: string]: readonly string[] } = {
+  '01-work-queues': [
+    'a-photo',
+    'worker-states',
+    'discuss',
+    'rule',
+    'designed',
+    'attack',
+    'strategies',
+    'monday',
+    'this-week',
+  ],
+  '02-sharing-work': ['all-day', 'fair', 'discuss', 'rule', 'attack', 'policies', 'this-week'],
+  '03-leader-election': ['who-chooses', 'coordinator-states', 'discuss', 'rule', 'designed', 'attack', 'this-week'],
+  '04-consensus': [
+    'two-copies',
+    'safe',
+    'server-states',
+    'weak',
+    'discuss',
+    'rule',
+    'designed',
+    'attack',
+    'this-week',
+    'one-machine',
+    'you-are-the-servers',
+  ],
+};
+
+describe.each(lessons)('the pieces of $title', (lesson) => {
+  it('are named by their runs, and by ids that no scenario has', async () => {
+    const pieces = getLessonSections(lesson, (await lesson.loadWords()).words);
+    const own = pieces.filter(({ id }) => worldOfPreset(id) === undefined).map(({ id }) => id);
+    expect(own).toEqual(IDS[lesson.id]);
+    for (const { id, cards } of pieces)
+      if (!own.includes(id)) expect(cards.flatMap(({ runs = [] }) => runs)[0]?.preset).toBe(id);
+  });
+
+  it('leave out no card of the way through the workshop', async () => {
+    const { words } = await lesson.loadWords();
+    const taken = new Set(getLessonSections(lesson, words).flatMap(({ cards }) => cards));
+    const left = Object.values(words.stages).flatMap(({ cards }) => cards.filter((card) => !taken.has(card)));
+    expect(left).toEqual([]);
+  });
+
+  it('can be written anew with their own words, and are then a lesson that everybody accepts', async () => {
+    const { words } = await lesson.loadWords();
+    const own = getLessonSections(lesson, words).flatMap((piece) => {
+      const cards = asOwnCards({ lesson, words, piece });
+      return cards === undefined ? [] : [{ piece, cards }];
+    });
+    expect(own.length).toBeGreaterThan(8);
+    for (const { piece, cards } of own) {
+      expect(checkLesson({ format: 1, title: 'x', cards }), piece.id).toMatchObject({ ok: true });
+      expect(JSON.stringify(cards), piece.id).not.toMatch(/\]\(|undefined/);
+    }
+  });
+});

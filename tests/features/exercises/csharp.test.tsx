@@ -1,0 +1,47 @@
+import { render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, test, vi } from 'vitest';
+import program from '../../../docs/csharp/after-failure/Program.cs?raw';
+import CSharp from '../../../src/features/exercises/CSharp.tsx';
+import { addressOf } from '../../../src/features/exercises/packageAddress.ts';
+import { exercises } from '../../../src/worlds/exercises.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { generateRule } from '../../../src/worlds/work-queue/exercises/afterFailure/fromSettings.ts';
+import type { Params } from '../../../src/worlds/work-queue/parameters.ts';
+
+const exercise = exercises.find(({ id }) => id === 'after-failure')!;
+/** The sliders begin with its settings. */
+const atOnce = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
+
+test('one command is there to copy, which writes the program that stands below', async () => {
+  const user = userEvent.setup();
+  render(<CSharp exercise={exercise} lines={generateRule(atOnce.parameters as Params).csharp} />);
+  screen.getByText(/^It writes this program into/);
+  await user.click(screen.getByRole('button', { name: 'Copy the command' }));
+  expect(await navigator.clipboard.readText()).toMatch(/ exercise (-- )?after-failure after-failure\.cs --watch$/);
+  await user.click(screen.getByRole('button', { name: 'Copy the program' }));
+  expect(await navigator.clipboard.readText()).toBe(program);
+});
+
+test('what the sliders say has to be saved first', async () => {
+  const user = userEvent.setup();
+  render(<CSharp exercise={exercise} lines={['return Decision.GiveUp;']} />);
+  screen.getByText(/^First save this program as/);
+  await user.click(screen.getByRole('button', { name: 'Copy the program' }));
+  expect(await navigator.clipboard.readText()).toContain('    {\n        return Decision.GiveUp;\n    }\n');
+});
+
+test('says so where the browser refuses to copy', async () => {
+  const user = userEvent.setup();
+  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValue(new Error('refused'));
+  render(<CSharp exercise={exercise} />);
+  await user.click(screen.getByRole('button', { name: 'Copy the command' }));
+  await screen.findByRole('button', { name: /^Your browser blocked it/ });
+});
+
+test('a published page has the package beside it', () => {
+  const about = { name: 'lockstep', version: '1.2.3' };
+  expect(addressOf(about)).toBe('');
+  for (const homepage of ['https://example.org/a', 'https://example.org/a/'])
+    expect(addressOf({ ...about, homepage })).toBe('https://example.org/a/lockstep-1.2.3.tgz');
+});

@@ -1,0 +1,40 @@
+import { fireEvent, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { Four } from '../../../src/features/exercises/Four.tsx';
+import { LessonRoom } from '../../../src/features/lessons/room.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { exercises } from '../../../src/worlds/exercises.ts';
+import { renderIn, sessionOf } from '../panels/withSession.tsx';
+
+it('runs the version that is pressed, says what it breaks, and opens that run a little before', async () => {
+  const exercise = exercises.find(({ id }) => id === 'accept')!;
+  const opened: Scenario[] = [];
+  renderIn(
+    sessionOf('paused-zombie'),
+    <LessonRoom value={{ notes: false, onOpen: (scenario) => opened.push(scenario) }}>
+      <Four exercise={exercise} />
+    </LessonRoom>,
+  );
+  const cardOf = (version: string) => within(screen.getAllByRole('listitem')[exercise.four.indexOf(version)]!);
+  await userEvent.click(cardOf(exercise.starter.id).getByRole('button'));
+  await cardOf(exercise.starter.id).findByRole('button', { name: 'See it happen' });
+  const [run] = opened;
+  expect(run).toMatchObject({ rule: { name: exercise.rule }, code: exercise.starter.code });
+  expect(run!.opensAtMs).toBeGreaterThan(0);
+  await userEvent.click(
+    screen.getAllByRole('button', { pressed: false }).at(exercise.four.indexOf(exercise.solution.id))!,
+  );
+  await screen.findByText(/^This one keeps every promise/);
+});
+
+it('tries only the version that was pressed last', () => {
+  renderIn(
+    sessionOf('paused-zombie'),
+    <LessonRoom value={{ notes: false, onOpen: () => {} }}>
+      <Four exercise={exercises.find(({ id }) => id === 'admit')!} />
+    </LessonRoom>,
+  );
+  for (const card of screen.getAllByRole('button', { pressed: false }).slice(0, 2)) fireEvent.click(card);
+  expect(screen.getAllByText('Trying it …')).toHaveLength(1);
+});

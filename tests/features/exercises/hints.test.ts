@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { nextHint, type TriedCode } from '../../../src/features/exercises/useTried.ts';
+import type { GradedSituation } from '../../../src/grader/gradeVersion.ts';
+import type { Hint } from '../../../src/worlds/exercise.ts';
+import { exercises } from '../../../src/worlds/exercises.ts';
+
+it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
+  '%s: what holds gets its hint last',
+  (_, exercise) => {
+    const { checks, hints } = exercise;
+    for (const held of checks) {
+      const about = checks.filter(({ id }) => id !== held.id);
+      const situations = new Map(
+        exercise.situations.map(({ id }) => [
+          id,
+          { checks: about.map((check) => ({ id: check.id, fault: { atMicros: 0, because: 'It broke.' } })) },
+        ]),
+      ) as unknown as ReadonlyMap<string, GradedSituation>;
+      const tried: TriedCode = { situations, isOver: true };
+      const given: Hint[] = [];
+      for (let next = nextHint(exercise, given, tried); next; next = nextHint(exercise, given, tried)) given.push(next);
+      expect(new Set(given)).toEqual(new Set(hints));
+      const places = given.map(({ about }) => about === held.id);
+      expect(places).toEqual(places.toSorted());
+    }
+  },
+);

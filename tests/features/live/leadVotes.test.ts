@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { leadVotes } from '../../../src/features/live/leadVotes.ts';
+import { createSession, type Session } from '../../../src/playback/session.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { worldOf } from '../../../src/worlds/index.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+
+const election = catalogue.presets.find(({ preset }) => preset === 'two-elections')!;
+const scenario: Scenario = { ...election, rule: { name: 'castVote', decisions: [] } };
+const open = () => createSession({ world: worldOf('replicated-queue')!, scenario, now: () => 0 });
+const votesIn = (session: Session) => session.getState().scenario.rule!.decisions;
+
+/** Plays until the run stands, with the wall looking on. */
+async function play(session: Session, look: () => unknown): Promise<void> {
+  session.getState().play();
+  for (;;) {
+    while (session.getState().playing) session.getState().advance(16);
+    look();
+    await Promise.resolve();
+    if (!session.getState().playing) return;
+  }
+}
+
+it('answers as Raft does for servers that nobody has, and takes each answer of a person once', async () => {
+  const session = open();
+  const { look, hear } = leadVotes();
+  const lookOn = () => look(session, ['Ada']);
+  await play(session, lookOn);
+  // Servers 2 and 5 have voted for server 3, which has refused server 1. Now it is Ada's turn.
+  expect(votesIn(session)).toEqual([true, true, false]);
+  expect(lookOn()).toMatchObject({ servers: { 'server-1': ['Ada'] }, asked: { voter: 'server-1', number: 3 } });
+
+  hear(session, { do: 'vote', number: 2, isGranted: true });
+  expect(votesIn(session)).toHaveLength(3);
+  hear(session, { do: 'vote', number: 3, isGranted: true });
+  // Somebody has pressed twice.
+  hear(session, { do: 'vote', number: 3, isGranted: false });
+  expect(votesIn(session)).toEqual([true, true, false, true]);
+});
+
+it('answers for nobody where nobody is here, and forgets all servers with another run', async () => {
+  const session = open();
+  const { look } = leadVotes();
+  await play(session, () => look(session, []));
+  expect(votesIn(session)).toEqual([]);
+  expect(look(session, []).asked).toMatchObject({ voter: 'server-2', number: 0 });
+  session.getState().open(election);
+  expect(look(session, ['Ada'])).toEqual({ servers: {} });
+});

@@ -1,0 +1,174 @@
+import { act, configure, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { setCutPreview } from '../../../../src/features/panels/cutPreviewStore.ts';
+import { drawMarks } from '../../../../src/features/panels/Stage/drawMarks.ts';
+import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import type { Session } from '../../../../src/playback/session.ts';
+import { stages } from '../../../support/stages.ts';
+import { preset, renderIn, sessionOf } from '../withSession.tsx';
+import { giveRoom, workQueueSession } from './support.ts';
+
+vi.mock('../../../../src/features/panels/Stage/drawMarks.ts', { spy: true });
+
+// A whole stage in an error's text takes a minute to print.
+configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
+
+function show(session: Session): Session {
+  renderIn(session, <StageOf world={stages[session.getState().world.id]!} />);
+  return session;
+}
+
+const node = (name: RegExp | string) => screen.getByRole('button', { name });
+const lastAction = (session: Session) => session.getState().marks.findLast(({ own }) => own)?.command;
+
+describe('the stage', () => {
+  it('draws nothing for a guessed size', () => {
+    show(workQueueSession({ atMs: 4_000 }));
+    expect(screen.queryAllByRole('button')).toEqual([]);
+  });
+});
+
+describe('the stage, once it was measured', () => {
+  beforeEach(() => {
+    giveRoom();
+    return () => vi.restoreAllMocks();
+  });
+
+  it.each(['naive', 'kill-the-leader', 'paused-zombie-fenced'])(
+    'has a button for everybody, and says the same in a table: %s',
+    async (preset) => {
+      show(sessionOf(preset));
+      const table = await screen.findByRole('table', { name: 'Who is doing what' });
+      const buttons = screen.getAllByRole('button');
+      expect(buttons.length).toBeGreaterThan(4);
+      for (const button of buttons) {
+        const [name = '', ...state] = button.querySelector('text')!.textContent!.split(', ');
+        const row = within(table).getByRole('row', { name: new RegExp(`^${name} `) });
+        expect(within(row).getAllByRole('cell')[0]).toHaveTextContent(state.join(', '));
+      }
+    },
+  );
+
+  // Its canvas hears of it before React takes the stage away.
+  it('stands still when the session goes to another world', async () => {
+    const session = show(sessionOf('one-slow-worker'));
+    const before = (await screen.findByRole('table')).textContent;
+    act(() => session.getState().open(preset('naive')));
+    expect(screen.getByRole('table')).toHaveTextContent(before!);
+  });
+
+  it('is one stop for the Tab key, and the arrows walk from node to node', async () => {
+    const user = userEvent.setup();
+    show(workQueueSession({ atMs: 4_000 }));
+    await user.tab();
+    expect(node(/^Producer 1/)).toHaveFocus();
+    await user.keyboard('{ArrowRight}');
+    expect(node(/^Queue/)).toHaveFocus();
+    await user.keyboard('{ArrowRight}');
+    const first = document.activeElement!;
+    expect(first).toHaveAccessibleName(/^Worker/);
+    await user.keyboard('{ArrowDown}');
+    expect(document.activeElement).not.toBe(first);
+    expect(document.activeElement).toHaveAccessibleName(/^Worker/);
+    expect(screen.getAllByRole('button').filter((button) => button.tabIndex === 0)).toHaveLength(1);
+    await user.tab();
+    expect(document.body).toHaveFocus();
+  });
+
+  it('crashes a worker by its menu, with the keyboard, and offers the restart then', async () => {
+    const user = userEvent.setup();
+    const session = show(workQueueSession({ atMs: 4_000 }));
+    node(/^Worker 2/).focus();
+    await user.keyboard('{Enter}');
+    const menu = await screen.findByRole('menu', { name: 'Worker 2' });
+    await user.click(within(menu).getByRole('menuitem', { name: /^Crash/ }));
+    expect(screen.queryByRole('menu')).toBeNull();
+    expect(node(/^Worker 2, .*crashed/)).toHaveFocus();
+    expect(lastAction(session)).toMatchObject({ do: 'crash', target: 'worker-2' });
+    await user.keyboard('{Enter}');
+    expect(await screen.findByRole('menuitem', { name: /^Restart/ })).toBeVisible();
+    expect(screen.queryByRole('menuitem', { name: /^Crash/ })).toBeNull();
+  });
+
+  it('stands still while one chooses, and goes on afterwards, whatever was chosen', async () => {
+    const user = userEvent.setup();
+    const session = show(workQueueSession({ atMs: 4_000 }));
+    act(() => session.getState().play());
+    node(/^Worker 1/).focus();
+    await user.keyboard('{Enter}');
+    await screen.findByRole('menu');
+    expect(session.getState().playing).toBe(false);
+    await user.keyboard('{Escape}');
+    expect(session.getState().playing).toBe(true);
+    await user.keyboard('{Enter}');
+    await user.click(await screen.findByRole('menuitem', { name: /^Pause/ }));
+    expect(session.getState().playing).toBe(true);
+    expect(lastAction(session)).toMatchObject({ do: 'pause', target: 'worker-1' });
+  });
+
+  it('follows the job of a worker by its menu', async () => {
+    const user = userEvent.setup();
+    const session = show(workQueueSession({ atMs: 4_000 }));
+    node(/^Worker 2/).focus();
+    await user.keyboard('{Enter}');
+    await user.click(await screen.findByRole('menuitem', { name: /^Follow job/ }));
+    expect(session.getState().selection?.kind).toBe('item');
+  });
+
+  it('cuts a link by the menu of a node, one way too, and restores it', async () => {
+    const user = userEvent.setup();
+    const session = show(sessionOf('kill-the-leader', { script: [], stops: [] }));
+    const choose = async (name: RegExp) => user.click(await screen.findByRole('menuitem', { name }));
+    node(/^Server 2/).focus();
+    await user.keyboard('{Enter}');
+    await choose(/^Cut the link to/);
+    await choose(/^To server 3/);
+    await choose(/^Only from server 2 to server 3/);
+    expect(lastAction(session)).toMatchObject({ do: 'cut', from: 'server-2', to: 'server-3', bothWays: false });
+    await user.keyboard('{Enter}');
+    await choose(/^Cut the link to/);
+    await choose(/^Restore the link to server 3/);
+    expect(session.getState().frame.view.rules()).toEqual([]);
+  });
+
+  it('marks whom the slider would cut off, while it is dragged', () => {
+    show(sessionOf('kill-the-leader'));
+    const isMarked = (name: RegExp) => node(name).querySelector('[class*="apart"]') !== null;
+    act(() => setCutPreview(['server-1', 'client-1']));
+    expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
+    act(() => setCutPreview());
+    expect(isMarked(/^Server 1/)).toBe(false);
+  });
+
+  it('draws only the nodes again that an event touched', () => {
+    const session = show(workQueueSession({ atMs: 4_000 }));
+    const texts = () => screen.getAllByRole('button').map((button) => button.outerHTML);
+    for (let n = 0; n < 40; n++) {
+      const before = texts();
+      vi.mocked(drawMarks).mockClear();
+      act(() => session.getState().stepEvent(1));
+      const changed = texts().filter((text, i) => text !== before[i]).length;
+      // Ground and furniture are drawn by marks as well.
+      const drawn = vi.mocked(drawMarks).mock.calls.length;
+      expect(drawn, `event ${n}`).toBeLessThanOrEqual(changed + 2);
+    }
+  });
+
+  it('leaves rings to the canvas: heartbeats draw no element again', () => {
+    const { parameters } = preset('kill-the-leader');
+    const session = show(
+      sessionOf('kill-the-leader', {
+        script: [],
+        stops: [],
+        opensAtMs: 600,
+        parameters: { ...parameters, workload: 'nothing' },
+      }),
+    );
+    vi.mocked(drawMarks).mockClear();
+    const { eventCount } = session.getState().frame;
+    for (let n = 0; n < 40; n++) act(() => session.getState().stepEvent(1));
+    expect(session.getState().frame.eventCount).toBe(eventCount + 40);
+    expect(vi.mocked(drawMarks)).not.toHaveBeenCalled();
+  });
+});

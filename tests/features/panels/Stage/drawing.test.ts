@@ -1,0 +1,151 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createDrawing, type Moving, type Now, type Scene } from '../../../../src/features/panels/Stage/drawing.ts';
+
+/** What was drawn, as words: "stroke red [50,200]", "image 30 20". */
+let drawn: string[] = [];
+const images: { closed: boolean }[] = [];
+
+const pen = () => {
+  const state: Record<string, unknown> = { globalAlpha: 1 };
+  const canvas = { width: 0, height: 0 };
+  return {
+    ...{ canvas, setTransform() {}, clearRect() {}, beginPath() {}, lineTo() {}, save() {}, restore() {}, fill() {} },
+    setLineDash: (dash: number[]) => (state.dash = dash),
+    set strokeStyle(value: string) {
+      state.stroke = value;
+    },
+    set globalAlpha(value: number) {
+      state.globalAlpha = value;
+    },
+    get globalAlpha() {
+      return state.globalAlpha as number;
+    },
+    stroke: () => drawn.push(`stroke ${state.stroke} [${state.dash}]`),
+    roundRect: (...[x, y, width]: number[]) => drawn.push(`shape ${x} ${y} ${width} at ${state.globalAlpha}`),
+    strokeText() {},
+    fillText: (text: string) => drawn.push(`words ${text}`),
+    drawImage: (_: unknown, x: number, y: number) =>
+      drawn.push(`image ${x} ${y}${state.globalAlpha === 1 ? '' : ` at ${state.globalAlpha}`}`),
+  };
+};
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  drawn = [];
+  images.length = 0;
+  vi.stubGlobal('Path2D', class {});
+  vi.stubGlobal(
+    'OffscreenCanvas',
+    class {
+      width = 0;
+      height = 0;
+      getContext = () => Object.assign(pen(), { canvas: this });
+      transferToImageBitmap() {
+        const image = { closed: false, close: () => (image.closed = true) };
+        images.push(image);
+        return image;
+      }
+    },
+  );
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+const NOW: Now = { viewMicros: 500, inSteps: false, isMoving: true, areMoving: false };
+const SCENE: Scene = { size: { width: 100, height: 100 }, unit: 1, ratio: 1, moving: [], rings: [], flows: [] };
+const CARD: Moving = {
+  ...{ kind: 'message', startMicros: 0, endMicros: 1_000, goneMicros: 9_000, asidePx: 0, opacity: 1 },
+  ...{ look: 1, way: 1 },
+};
+
+/** A drawing that knows one look, 20 pixels wide, and one way from 0 to 100. */
+function drawing() {
+  const canvas = { width: 0, height: 0, getContext: pen };
+  const hear = createDrawing(canvas as unknown as OffscreenCanvas);
+  hear({ is: 'style', css: 'var(--x)', value: 'red' });
+  hear({ is: 'look', id: 1, look: { marks: [], halfPx: 10, ratio: 1 } });
+  hear({
+    is: 'way',
+    id: 1,
+    points: [
+      { x: 0, y: 50 },
+      { x: 100, y: 50 },
+    ],
+  });
+  return {
+    hear,
+    show(scene: Partial<Scene>, now: Partial<Now> = {}) {
+      drawn = [];
+      hear({ is: 'scene', scene: { ...SCENE, ...scene } });
+      hear({ is: 'frame', now: { ...NOW, ...now } });
+      return drawn;
+    },
+  };
+}
+
+it('sets a card down where its time has brought it, in steps for those who want less motion', () => {
+  const { show } = drawing();
+  expect(show({ moving: [CARD] }, { viewMicros: 300 })).toEqual(['image 20 40']);
+  expect(show({ moving: [CARD] }, { viewMicros: 300, inSteps: true })).toEqual(['image 27.5 40']);
+  expect(show({ moving: [CARD] }, { viewMicros: 9_001 })).toEqual([]);
+  expect(images).toHaveLength(1);
+});
+
+it('draws behind a message, and for a card nothing, the way that it has come', () => {
+  const { show } = drawing();
+  expect(show({ moving: [{ ...CARD, tail: 'var(--x)' }] })).toEqual(['stroke red []', 'image 40 40']);
+});
+
+it('fills a ring with time, in the colour that was told', () => {
+  const ring = { d: 'M0 0', lengthPx: 200, widthPx: 3, colour: 'var(--x)', startMicros: 0, endMicros: 1_000 };
+  const { show } = drawing();
+  expect(show({ rings: [{ ...ring, shows: 'elapsed' }] }, { viewMicros: 250 })).toEqual(['stroke red [50,400]']);
+  expect(show({ rings: [{ ...ring, shows: 'left' }] }, { viewMicros: 250 })).toEqual(['stroke red [150,400]']);
+  // Whoever goes to a new place takes rings and cards along.
+  expect(show({ rings: [{ ...ring, shows: 'left' }], moving: [CARD] }, { areMoving: true })).toEqual([]);
+});
+
+it('takes over from the scene before what is told by its place there', () => {
+  const { hear, show } = drawing();
+  show({ moving: [CARD, { ...CARD, endMicros: 2_000 }] });
+  drawn = [];
+  hear({ is: 'scene', scene: { ...SCENE, moving: [1] } });
+  hear({ is: 'frame', now: NOW });
+  expect(drawn).toEqual(['image 15 40']);
+});
+
+it('draws a look anew for other fonts, and another run on an empty stage', () => {
+  const { hear, show } = drawing();
+  show({ moving: [CARD] });
+  drawn = [];
+  hear({ is: 'newFonts' });
+  expect(drawn).toEqual(['image 40 40']);
+  expect(images.map(({ closed }) => closed)).toEqual([true, false]);
+  hear({ is: 'cleared' });
+  drawn = [];
+  hear({ is: 'frame', now: NOW });
+  expect(drawn).toEqual([]);
+  hear({ is: 'forgotten', ids: [1] });
+  expect(images.every(({ closed }) => closed)).toBe(true);
+});
+
+it('a pulse grows around its node and fades, and is gone after its time or when no more frames come', () => {
+  const { hear } = drawing();
+  const shapesAfter = (ms: number) => {
+    vi.advanceTimersByTime(ms);
+    drawn = [];
+    hear({ is: 'frame', now: NOW });
+    return drawn.filter((one) => one.startsWith('shape'));
+  };
+  const pulses = [{ body: { x: 30, y: 30, width: 40, height: 40 }, isRound: true, isCrash: false }];
+  hear({ is: 'scene', scene: SCENE });
+  hear({ is: 'pulses', pulses });
+  expect(shapesAfter(0)).toEqual(['shape 30 30 40 at 0.7']);
+  expect(shapesAfter(300)).toEqual(['shape 19.5 19.5 61 at 0.175']);
+  expect(shapesAfter(300)).toEqual([]);
+  hear({ is: 'pulses', pulses });
+  hear({ is: 'noPulses' });
+  expect(shapesAfter(0)).toEqual([]);
+});

@@ -1,0 +1,94 @@
+import { configure, fireEvent, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { StageOf } from '../../../../src/features/panels/Stage/StageOf.tsx';
+import { parseAddress } from '../../../../src/simulation/kernel/addresses.ts';
+import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
+import { stageLoaders } from '../../../../src/worlds/parts.ts';
+import { catalogue } from '../../../../src/worlds/released.ts';
+import { preset, renderIn, sessionOf } from '../withSession.tsx';
+import { giveRoom } from './support.ts';
+
+configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
+
+const FAULTS = ['Crash', 'Pause', 'Slow down'];
+const LEASE_CLOCKS = ['Clock too slow', 'Clock too fast', 'Clock an hour ahead'];
+
+/**
+ * Of each world a run with all its kinds, and what a press on each of them offers to do. A world without a row shows its first
+ * scenario, and offers the faults.
+ */
+const WORLDS: {
+  readonly [world: string]: {
+    readonly scenario: string;
+    readonly parameters: Parameters;
+    readonly offers: { readonly [kind: string]: readonly string[] };
+    /** Kinds that the stage doesn't draw. */
+    readonly unseen?: readonly string[];
+  };
+} = {
+  'work-queue': {
+    scenario: 'dead-letters',
+    parameters: { dependencyConcurrency: 2 },
+    offers: {
+      producer: ['Submit a job', ...FAULTS],
+      'dead-letter-queue': ['Redrive all', 'Redrive slowly', ...FAULTS],
+      'photo-store': ['Outage', ...FAULTS],
+    },
+  },
+  distribution: {
+    scenario: 'one-slow-worker',
+    parameters: {},
+    offers: { clients: ['Upload a photo', ...FAULTS] },
+  },
+  'leader-election': {
+    scenario: 'kill-the-coordinator',
+    parameters: {},
+    offers: {
+      coordinator: ['Shut down cleanly', 'Crash', 'Pause', ...LEASE_CLOCKS, 'Slow down'],
+      'lock-service': ['Crash', 'Pause', ...LEASE_CLOCKS, 'Slow down'],
+    },
+    unseen: ['producer'],
+  },
+  'replicated-queue': {
+    scenario: 'kill-the-leader',
+    parameters: { clients: 2, workers: 2, workload: 'jobs' },
+    offers: {
+      server: ['Crash', 'Pause', 'Clock ahead', 'Clock too fast', 'Slow down'],
+      client: ['Submit a job', ...FAULTS],
+    },
+  },
+};
+
+beforeEach(() => giveRoom(1_900, 900));
+afterEach(() => vi.restoreAllMocks());
+
+it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
+  'a press on anybody offers what its kind can do, and crashes it: %s',
+  async (id, world) => {
+    const first = catalogue.presets.find((one) => one.world === id)!;
+    const row = WORLDS[id] ?? { scenario: first.preset!, parameters: {}, offers: {} };
+    const { scenario, parameters, offers, unseen = [] } = row;
+    const session = sessionOf(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
+    session.getState().seek(session.getState().untilMicros / 2);
+    renderIn(session, <StageOf world={await stageLoaders[id]!()} />);
+    const pressed = new Set<string>();
+    const buttons = screen.getAllByRole('button');
+    for (const button of buttons) {
+      const address = button.dataset.address!;
+      const { kind } = parseAddress(address);
+      pressed.add(kind);
+      fireEvent.click(button);
+      const items = within(await screen.findByRole('menu')).getAllByRole('menuitem');
+      const labels = items.map((item) => document.getElementById(item.getAttribute('aria-labelledby')!)!.textContent);
+      expect(labels, address).toEqual(expect.arrayContaining([...(offers[kind] ?? FAULTS)]));
+      // Nobody stands there without a word to anybody.
+      expect(
+        labels.some((label) => label!.startsWith('Cut the link to')),
+        address,
+      ).toBe(buttons.length > 1);
+      fireEvent.click(items[labels.indexOf('Crash')]!);
+      expect(session.getState().frame.view.process(address)!.status, address).toBe('crashed');
+    }
+    expect([...pressed, ...unseen].toSorted()).toEqual(world.cast.map(({ kind }) => kind).toSorted());
+  },
+);

@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import { brokenMarksOf, halfOf, marksOf } from '../../../../src/features/panels/Stage/faces.ts';
+import type { Mark, MessageAppearance } from '../../../../src/scene/scene.ts';
+
+const FACES: readonly MessageAppearance[] = [
+  ...[1, 2, 3].map(
+    (width): MessageAppearance => ({
+      form: 'card',
+      job: { id: 888, width, isPoison: true, deliveries: 2 },
+      label: '12',
+    }),
+  ),
+  { form: 'diamond' },
+  { form: 'ballot', isRefused: true },
+  { form: 'capsule', label: '999' },
+  { form: 'dot' },
+];
+
+/** The farthest that marks reach from the origin; curves and words lie within what is around them. */
+const reachOf = (marks: readonly Mark[]): number =>
+  Math.max(
+    ...marks.map(({ attributes, marks: inner }) => {
+      const number = (name: string) => Number(attributes[name] ?? 0);
+      if (inner !== undefined) {
+        const transform = String(attributes.transform ?? '');
+        const [, x = 0, y = 0] = /translate\((\S+) (\S+)\)/.exec(transform) ?? [];
+        const [, scale = 1] = /scale\((\S+)\)/.exec(transform) ?? [];
+        return Math.max(Math.abs(Number(x)), Math.abs(Number(y))) + reachOf(inner) * Number(scale);
+      }
+      const ends = [number('x'), number('x') + number('width'), number('y'), number('y') + number('height')];
+      return Math.max(...ends.map(Math.abs)) + number('strokeWidth') / 2;
+    }),
+  );
+
+describe('a message on its way is drawn whole', () => {
+  it.each(FACES)('$form $job.width', (face) => {
+    for (const unit of [0.7, 1, 2]) {
+      expect(reachOf(marksOf(face, unit, true))).toBeLessThanOrEqual(halfOf(face) * unit);
+      expect(reachOf(brokenMarksOf(face, unit))).toBeLessThanOrEqual(halfOf(face) * unit);
+    }
+  });
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { stepMoment } from '../../../src/features/panels/moments.ts';
+import { nodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
+import type { Session } from '../../../src/playback/session.ts';
+import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
+import { preset, sessionOf } from './withSession.tsx';
+
+/** Five servers, a leader since early on, nothing done to them. */
+const quiet = () => sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600, untilMs: 4_000 });
+const leaderOf = (session: Session) =>
+  session.getState().world.kernel.resolveRole('leader', session.getState().frame.view, () => 0);
+
+describe('moments worth a look', () => {
+  it('are reached one by one, also beyond where the run has come, and back again', () => {
+    const session = quiet();
+    const start = session.getState().viewMicros;
+    const seen: number[] = [];
+    for (let n = 0; n < 6; n++) {
+      stepMoment(session, 1);
+      seen.push(session.getState().viewMicros);
+    }
+    const noted = session.getState().frontier.fold<LeadershipTimeline>('termTape').moments.toArray();
+    const expected = noted.map(({ atMicros }) => atMicros).filter((micros) => micros > start);
+    expect(seen).toEqual(expected.slice(0, 6));
+    stepMoment(session, -1);
+    expect(session.getState().viewMicros).toBe(seen[4]);
+  });
+
+  it('end with the run', () => {
+    const session = sessionOf('kill-the-leader', {
+      script: [{ atMs: 0, do: 'partition', sides: [['server-1'], ['server-2'], ['rest']] }],
+      parameters: { ...preset('kill-the-leader').parameters, servers: 2, workload: 'nothing' },
+      stops: [],
+      opensAtMs: 0,
+      untilMs: 100,
+    });
+    for (let n = 0; n < 4; n++) stepMoment(session, 1);
+    expect(session.getState().viewMicros).toBe(100_000);
+  });
+});
+
+describe('the menu of a server', () => {
+  it('offers what the cluster could do now', () => {
+    const session = quiet();
+    const { world, frame } = session.getState();
+    const leader = leaderOf(session)!;
+    const verbs = (address: string) => nodeActions(world, frame.view, address).map((action) => action.do);
+    expect(verbs(leader)).not.toContain('transfer');
+    expect(verbs(leader)).not.toContain('elect');
+    const follower = leader === 'server-2' ? 'server-3' : 'server-2';
+    expect(verbs(follower)).toEqual(expect.arrayContaining(['transfer', 'elect', 'removeServer', 'skew']));
+    expect(verbs(follower)).not.toContain('addServer');
+  });
+
+  it('sets a wrong clock right', () => {
+    const session = quiet();
+    const skew = () =>
+      nodeActions(session.getState().world, session.getState().frame.view, 'server-2').filter(
+        (action) => action.do === 'skew',
+      );
+    session.getState().perform(skew()[0]!.command);
+    expect(skew()).toHaveLength(1);
+    session.getState().perform(skew()[0]!.command);
+    expect(skew()).toHaveLength(2);
+  });
+});

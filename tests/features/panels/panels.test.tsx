@@ -1,0 +1,229 @@
+import { act, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { describe, expect, it, vi } from 'vitest';
+import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
+import { Why } from '../../../src/app/playground/overlay/Why.tsx';
+import { Actions } from '../../../src/features/panels/Actions/Actions.tsx';
+import { Inspector } from '../../../src/features/panels/Inspector/Inspector.tsx';
+import { Jobs } from '../../../src/features/panels/Jobs/Jobs.tsx';
+import { Leadership } from '../../../src/features/panels/Leadership/Leadership.tsx';
+import { Log } from '../../../src/features/panels/Log/Log.tsx';
+import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
+import { Promises } from '../../../src/features/panels/Promises/Promises.tsx';
+import { Transport } from '../../../src/features/panels/Transport/index.ts';
+import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
+import { worldOf } from '../../../src/worlds/index.ts';
+import { renderIn, sessionOf } from './withSession.tsx';
+
+const SECOND = 1_000_000;
+const AnswerToWhy = () => {
+  const asked = useWhyQuery();
+  return asked && <Why asked={asked} onOpen={() => {}} />;
+};
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+
+describe('Promises', () => {
+  it('explains how one broke', async () => {
+    workWith(() => createLocalWorker(worldOf));
+    const session = sessionOf('naive');
+    renderIn(
+      session,
+      <>
+        <Promises />
+        <AnswerToWhy />
+      </>,
+    );
+    act(() => session.getState().seek(20 * SECOND));
+    await userEvent.click(button('Why is it broken? No job is lost'));
+    await screen.findByRole('heading', { name: 'Why is “No job is lost” broken?' });
+    const saving = await screen.findByText(/would have saved it, /);
+    expect(saving).toHaveTextContent('Retry strategy: Re-queue would have saved it, until 900 ms.');
+    await userEvent.click(button('2.5 s'));
+    expect(session.getState().viewMicros).toBe(2_500_000);
+  });
+
+  it('tells the past as it was: kept until it breaks', () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Promises />);
+    act(() => session.getState().seek(20 * SECOND));
+    act(() => session.getState().seek(0));
+    expect(screen.queryByText('Broken')).toBeNull();
+    screen.getByText(/^Breaks at .*: see how$/);
+  });
+});
+
+describe('Jobs', () => {
+  it('counts as many waiting, in flight, delayed and done as the figures do', () => {
+    const session = sessionOf('retry-at-once', {
+      parameters: { ...sessionOf('exponential').getState().scenario.parameters },
+    });
+    renderIn(session, <Jobs />);
+    act(() => session.getState().seek(8 * SECOND));
+    const { figures } = session.getState().frame;
+    for (const [title, id] of [
+      ['Waiting', 'ready'],
+      ['In flight', 'inFlight'],
+      ['Delayed', 'delayed'],
+      ['Done', 'completions'],
+    ] as const) {
+      screen.getByRole('heading', { name: `${title} ${figures.get(id)?.value}` });
+    }
+  });
+
+  it('names the jobs that are lost, and who lost them', () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Jobs />);
+    expect(screen.queryByRole('heading', { name: /^Lost/ })).toBeNull();
+    act(() => session.getState().seek(4 * SECOND));
+    const lost = screen.getByRole('heading', { name: 'Lost 1' }).closest('section')!;
+    within(lost).getByRole('button', { name: 'Job 1' });
+    within(lost).getByText(/worker 1/i);
+  });
+
+  it('shows a dead letter with its reason, and sends it back', async () => {
+    const session = sessionOf('dead-letters');
+    renderIn(session, <Jobs />);
+    act(() => session.getState().seek(8.5 * SECOND));
+    const letter = screen.getAllByText(/^the file is broken/)[0]!.closest('li')!;
+    await userEvent.click(within(letter).getByRole('button', { name: 'Redrive' }));
+    expect(session.getState().scenario.script).toContainEqual(expect.objectContaining({ do: 'redrive', item: 1 }));
+  });
+
+  it.each([
+    ['kill-the-leader', 1.5, /^In flight|^Done/],
+    ['kill-the-coordinator', 8, /^Waiting/],
+  ])('asks the world where jobs can be: %s', (preset, seconds, place) => {
+    const session = sessionOf(preset);
+    renderIn(session, <Jobs />);
+    act(() => session.getState().seek(seconds * SECOND));
+    expect(screen.getAllByRole('heading', { name: place }).length).toBeGreaterThan(0);
+  });
+});
+
+describe('Leadership', () => {
+  it('has everyone who led, and those who led at once', () => {
+    const session = sessionOf('two-leaders');
+    renderIn(session, <Leadership />);
+    act(() => session.getState().seek(13 * SECOND));
+    screen.getByText(/^Coordinator 1 .* with token \d+/);
+    screen.getByText(/^Coordinator 1 and coordinator \d/);
+  });
+
+  it('tells of terms where there are terms, and of the time without a leader', () => {
+    const session = sessionOf('kill-the-leader', { script: [] });
+    renderIn(session, <Leadership />);
+    act(() => session.getState().seek(SECOND));
+    act(() => session.getState().perform({ do: 'crash', target: 'leader' }));
+    act(() => session.getState().seek(session.getState().untilMicros));
+    expect(screen.getAllByText(/^Server \d leads term \d+ for/).length).toBeGreaterThan(0);
+    expect(screen.getAllByText(/^Nobody leads for/).length).toBeGreaterThan(0);
+  });
+});
+
+describe('Log', () => {
+  it('hides the details at first, and everything after the moment', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Log />);
+    act(() => session.getState().seek(20 * SECOND));
+    act(() => session.getState().seek(6 * SECOND));
+    const told = session.getState().tell({ untilMicros: 6 * SECOND });
+    const worth = told.filter(({ sentence }) => sentence.level !== 'detail');
+    expect(screen.getAllByRole('listitem')).toHaveLength(worth.length);
+    await userEvent.selectOptions(screen.getByRole('combobox'), 'Everything');
+    expect(screen.getAllByRole('listitem')).toHaveLength(told.length);
+  });
+});
+
+describe('Inspector', () => {
+  it('shows what the state means, in the machine’s own words', () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Inspector />);
+    screen.getByText(/Nothing is selected/);
+    act(() => session.getState().select({ kind: 'address', id: 'worker-1' }));
+    screen.getByText('Waits for the next job from the queue.');
+  });
+
+  it.each([
+    [200, 'Its clock was set 200 ms ahead.'],
+    [-200, 'Its clock was set 200 ms back.'],
+  ])('shows a clock offset of %i ms', (offsetMs, sentence) => {
+    const session = sessionOf('elect', { script: [{ atMs: 100, do: 'skew', target: 'server-1', offsetMs }] });
+    session.getState().seek(SECOND);
+    session.getState().select({ kind: 'address', id: 'server-1' });
+    renderIn(session, <Inspector />);
+    expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
+  });
+
+  it('tells a job’s life, each sentence a jump', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Inspector />);
+    act(() => session.getState().seek(20 * SECOND));
+    act(() => session.getState().select({ kind: 'item', id: 3 }));
+    const told = session.getState().tell({ itemId: 3 });
+    const rows = screen.getAllByRole('listitem');
+    expect(rows).toHaveLength(told.length);
+    await userEvent.click(within(rows.at(-1)!).getByRole('button'));
+    expect(session.getState().viewMicros).toBe(told.at(-1)?.entry.atMicros);
+  });
+});
+
+describe('Actions', () => {
+  it('puts each press into the script, and offers the way back', async () => {
+    const session = sessionOf('retry-at-once', { script: [] });
+    renderIn(session, <Actions />);
+    act(() => session.getState().seek(2 * SECOND));
+    expect(screen.queryByRole('button', { name: 'Photo store back' })).toBeNull();
+    await userEvent.click(button('Photo store down'));
+    await userEvent.click(button('Photo store back'));
+    act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
+    await userEvent.click(button('Restart worker 2'));
+    expect(session.getState().scenario.script.map((entry) => entry.do)).toEqual([
+      'outage',
+      'recover',
+      'crash',
+      'restart',
+    ]);
+  });
+
+  it('switches an action off by its tick, and on again, also one of the scenario', async () => {
+    const session = sessionOf('worker-dies');
+    renderIn(session, <Actions />);
+    act(() => session.getState().seek(SECOND));
+    act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
+    const whole = session.getState().scenario;
+    await userEvent.click(screen.getByText('Actions of the scenario'));
+    const ticks = screen.getAllByRole('checkbox');
+    expect(ticks).toHaveLength(whole.script.length);
+    for (const tick of ticks) {
+      await userEvent.click(tick);
+      expect(tick).not.toBeChecked();
+      expect(session.getState().scenario.script).toHaveLength(whole.script.length - 1);
+      await userEvent.click(tick);
+      expect(tick).toBeChecked();
+      expect(session.getState().scenario).toEqual(whole);
+    }
+  });
+});
+
+describe('PanelBoundary', () => {
+  it('keeps a panel’s error in the panel and leaves the transport alive', async () => {
+    vi.spyOn(console, 'error').mockImplementation(() => {});
+    const session = sessionOf('naive');
+    const Broken = (): never => {
+      throw new Error('the panel fell over');
+    };
+    renderIn(
+      session,
+      <>
+        <PanelBoundary name="the panel “Broken”">
+          <Broken />
+        </PanelBoundary>
+        <Transport />
+      </>,
+    );
+    expect(screen.getByRole('alert')).toHaveTextContent('Something went wrong in the panel “Broken”.');
+    await userEvent.click(button('Play'));
+    expect(session.getState().playing).toBe(true);
+  });
+});

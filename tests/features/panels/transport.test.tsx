@@ -1,0 +1,187 @@
+import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { workWith } from '../../../src/features/panels/labWorker.ts';
+import { Bands } from '../../../src/features/panels/Transport/Bands.tsx';
+import { Transport } from '../../../src/features/panels/Transport/index.ts';
+import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
+import { renderIn, sessionOf } from './withSession.tsx';
+
+const SECOND = 1_000_000;
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+/** A way in the menu behind the time, opened anew; null where there is none. */
+async function way(name: string | RegExp) {
+  if (screen.queryByRole('menu') !== null) await userEvent.keyboard('{Escape}');
+  await userEvent.click(button(/^Time and speed/));
+  await screen.findByRole('menu');
+  return screen.queryByRole('menuitem', { name });
+}
+/** A button in a part that loads on its own. */
+const arriving = (name: RegExp) => screen.findByRole('button', { name });
+
+/** A scrub waits for the next picture; here pictures come at once. */
+beforeEach(() => {
+  vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => {
+    queueMicrotask(() => callback(0));
+    return 1;
+  });
+});
+
+describe('Transport', () => {
+  it('plays and pauses with the one button, which says what it will do', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    await userEvent.click(button('Play'));
+    expect(session.getState().playing).toBe(true);
+    await userEvent.click(button('Pause'));
+    expect(session.getState().playing).toBe(false);
+    button('Play');
+  });
+
+  it('plays on from where the view has come on the way to a far moment', async () => {
+    let clockMs = 0;
+    const session = sessionOf('naive', {}, () => (clockMs += 8));
+    renderIn(session, <Transport />);
+    act(() => session.getState().seek(40 * SECOND));
+    screen.getByText('Going to 0:40');
+    act(() => session.getState().advance(16));
+    const { viewMicros } = session.getState();
+    expect(viewMicros).toBeLessThan(40 * SECOND);
+    await userEvent.click(button('Play'));
+    expect(session.getState()).toMatchObject({ goingMicros: undefined, playing: true, viewMicros });
+  });
+
+  it('steps by events, forward and back to the same moment', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    for (let n = 0; n < 6; n++) await userEvent.click(button('Next event'));
+    const { viewMicros, frame } = session.getState();
+    expect(frame.eventCount).toBe(6);
+    await userEvent.click(button('Previous event'));
+    expect(session.getState().frame.eventCount).toBe(5);
+    await userEvent.click(button('Next event'));
+    expect(session.getState().viewMicros).toBe(viewMicros);
+  });
+
+  it('scrubs to a moment without changing the run, and stops playing for it', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    act(() => session.getState().seek(12 * SECOND));
+    act(() => session.getState().play());
+    const before = session.getState().scenario;
+    fireEvent.change(screen.getByRole('slider', { name: 'Moment of the run' }), {
+      target: { value: String(5 * SECOND) },
+    });
+    await act(async () => {});
+    const { viewMicros, frontierMicros, playing, scenario } = session.getState();
+    expect({ viewMicros, frontierMicros, playing }).toEqual({
+      viewMicros: 5 * SECOND,
+      frontierMicros: 12 * SECOND,
+      playing: false,
+    });
+    expect(scenario).toBe(before);
+  });
+
+  it('leads from the past back to where the run has come, and has no such way elsewhere', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    act(() => session.getState().seek(10 * SECOND));
+    expect(await way(/\(L\)$/)).toBeNull();
+    act(() => session.getState().seek(2.5 * SECOND));
+    await userEvent.click((await way(/\(L\)$/))!);
+    expect(session.getState().viewMicros).toBe(10 * SECOND);
+  });
+
+  it('offers to go on only at the end, and then lengthens the run', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    expect(await way('Let the run continue')).toBeNull();
+    const { untilMicros } = session.getState();
+    act(() => session.getState().seek(untilMicros));
+    button('Play again');
+    await userEvent.click((await way('Let the run continue'))!);
+    expect(session.getState().untilMicros).toBeGreaterThan(untilMicros);
+  });
+
+  it('changes the speed, and says what a second means at each', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    await userEvent.click(button(/^Time and speed/));
+    const slower = await screen.findByRole('menuitemradio', { name: '20× slower' });
+    expect(slower).toHaveAccessibleDescription('1 s here = 50 ms');
+    await userEvent.click(slower);
+    expect(session.getState().speed).toBe(0.05);
+    expect(button(/^Time and speed/)).toHaveTextContent('20× slower');
+  });
+
+  it('says when the machine can’t keep up, and only while it plays', () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    act(() => session.setState({ playing: true, speed: 100, effectiveSpeed: 40 }));
+    expect(button(/^Time and speed/)).toHaveTextContent('only 40× faster');
+    act(() => session.setState({ playing: false }));
+    expect(button(/^Time and speed/)).not.toHaveTextContent('only');
+  });
+
+  it('marks each action where it was done, and removes it from its mark', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    act(() => session.getState().seek(3 * SECOND));
+    act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
+    await userEvent.click(await arriving(/^Crash worker 2 at 0:03/));
+    await userEvent.click(within(screen.getByRole('menu')).getByRole('menuitem', { name: /^Remove/ }));
+    expect(session.getState().scenario.script).toEqual(session.getState().opened.script);
+    expect(screen.queryByRole('button', { name: /^Crash worker 2/ })).toBeNull();
+  });
+
+  it('marks a promise where it broke, and goes there', async () => {
+    const session = sessionOf('naive');
+    renderIn(session, <Transport />);
+    act(() => session.getState().seek(20 * SECOND));
+    const verdict = session.getState().frame.promises.find(({ id }) => id === 'noJobLost')?.verdict;
+    if (verdict?.kind !== 'broken') throw new Error('the naive distributor lost nothing in 20 seconds');
+    await userEvent.click(await arriving(/^Broken: No job is lost/));
+    expect(session.getState().viewMicros).toBe(verdict.atMicros);
+  });
+
+  it('asks why where a stretch without a leader is pressed, and goes to where another band begins', async () => {
+    workWith(() => ({ post() {}, listen() {}, stop() {} }));
+    const session = sessionOf('kill-the-leader-scripted');
+    session.getState().seek(2 * SECOND);
+    renderIn(session, <Transport />);
+    await arriving(/^Crash/);
+    // Each band lies where its style puts it, on a bar of 1000 pixels.
+    vi.spyOn(HTMLElement.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
+      const { insetInlineStart, width, top } = this.style;
+      const left = 10 * Number.parseFloat(insetInlineStart);
+      return { left, right: left + 10 * Number.parseFloat(width), top: top === 'auto' ? 18 : 0, bottom: 20 } as DOMRect;
+    });
+    const press = async (micros: number, clientY: number) => {
+      const clientX = (1_000 * micros) / session.getState().untilMicros;
+      const range = screen.getByRole('slider');
+      fireEvent.pointerDown(range, { clientX });
+      fireEvent.pointerUp(range, { clientX, clientY });
+      await act(() => new Promise((resolve) => requestAnimationFrame(resolve)));
+    };
+    const { result } = renderHook(useWhyQuery);
+    await press(750_000, 10);
+    expect(result.current).toMatchObject({ about: { kind: 'noLeader' } });
+    act(closeWhy);
+    await press(750_000, 19);
+    expect(session.getState().viewMicros).toBe(700_000);
+    expect(session.getState().stoppedBecause).toMatch(/^Server 1 is down for \d+ ms\.$/);
+  });
+
+  it('says a band in shorter words where the page has larger type', () => {
+    vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
+    const session = sessionOf('kill-the-leader');
+    session.getState().seek(600_000);
+    const { unmount } = renderIn(session, <Bands />);
+    screen.getByText('term 1 · S1 leads');
+    unmount();
+    document.documentElement.style.fontSize = '32px';
+    renderIn(session, <Bands />);
+    document.documentElement.style.fontSize = '';
+    screen.getByText('T1 · S1');
+  });
+});

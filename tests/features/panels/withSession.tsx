@@ -1,0 +1,28 @@
+import { render } from '@testing-library/react';
+import type { ReactNode } from 'react';
+import { SessionContext } from '../../../src/features/panels/useSession.ts';
+import { createSession, type Session } from '../../../src/playback/session.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { worldOf } from '../../../src/worlds/index.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+
+export function preset(id: string): Scenario {
+  const found = catalogue.presets.find((candidate) => candidate.preset === id);
+  if (found === undefined) throw new Error(`the library has no scenario ${id}`);
+  return found;
+}
+
+/**
+ * A session of a library scenario; no player drives it, so a test decides when time passes. Its clock stands still, so that
+ * the session is everywhere at once, unless the test hands in another one.
+ */
+export function sessionOf(id: string, changes: Partial<Scenario> = {}, now = () => 0): Session {
+  const scenario = { ...preset(id), ...changes };
+  const world = worldOf(scenario.world);
+  if (world === undefined) throw new Error(`there is no world ${scenario.world}`);
+  return createSession({ world, scenario, worldOf, now });
+}
+
+export function renderIn(session: Session, panel: ReactNode) {
+  return render(<SessionContext value={session}>{panel}</SessionContext>);
+}

@@ -1,0 +1,52 @@
+import { act } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import type { Told } from '../../../src/features/presenter/notes.ts';
+import { getTabId, renewTabId } from '../../../src/features/presenter/projectorStore.ts';
+import { followTab, hostNotes } from '../../../src/features/presenter/remote.ts';
+import { rowNow } from '../../../src/features/presenter/rowNow.ts';
+import { lessons } from '../../../src/worlds/lessons.ts';
+import { sessionOf } from '../panels/withSession.tsx';
+
+const STEER = { own: undefined, onStep() {}, onOpen() {} };
+
+it('notes whose projected tab has gone follow a new one, until their own is back', async () => {
+  hostNotes(sessionOf('naive'), STEER);
+  const told: Told[] = [];
+  const own = getTabId();
+  const { stop } = followTab(own, (one) => told.push(one));
+  const title = () => {
+    const last = told.at(-1);
+    return last?.do === 'follow' ? last.run?.title : last?.do;
+  };
+  await vi.waitFor(() => expect(title()).toBe('Where is wedding-1.jpg?'));
+  act(() => void window.dispatchEvent(new Event('pagehide')));
+  await vi.waitFor(() => expect(title()).toBe('leave'));
+  renewTabId();
+  hostNotes(sessionOf('poison'), STEER);
+  await vi.waitFor(() => expect(title()).toBe(sessionOf('poison').getState().opened.title));
+
+  const [hall, back] = ['lockstep.projected', `lockstep.projected.${own}`].map((name) => new BroadcastChannel(name));
+  back!.onmessage = () => back!.postMessage({ do: 'follow', run: { title: 'Back at last' } });
+  hall!.postMessage({ do: 'here', tab: own });
+  await vi.waitFor(() => expect(title()).toBe('Back at last'));
+  hall!.close();
+  back!.close();
+  stop();
+});
+
+it.each(lessons.map((lesson) => [lesson.title, lesson] as const))(
+  'the run sheet’s row follows the card, whatever the clock says: %s',
+  async (_, lesson) => {
+    const { runSheet } = await lesson.loadRunSheet();
+    const { stages } = (await lesson.loadWords()).words;
+    for (const stage of lesson.stages) {
+      const { cards } = stages[stage.id];
+      const rows = runSheet.filter((row) => row.stage === stage.id);
+      for (const row of rows.filter(({ presets }) => presets.length > 0)) {
+        const at = cards.findIndex(({ runs = [] }) => runs.some(({ preset }) => preset === row.presets[0]));
+        if (at < 0) continue;
+        for (const minute of [0, 89]) expect(rowNow(rows, cards, at, minute), row.do).toBe(row);
+      }
+    }
+  },
+);

@@ -1,0 +1,48 @@
+import { beforeAll, expect, it } from 'vitest';
+import { besideAPolicy } from '../../../src/features/game/round.ts';
+import { authorOf } from '../../../src/features/share/authorOf.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { library } from '../../../src/worlds/released.ts';
+import { createCustomRuleScenario, createRungScenario, ladder } from '../../../src/worlds/work-queue/lesson/ladder.ts';
+import { preset } from '../panels/withSession.tsx';
+
+beforeAll(() =>
+  Promise.all(['work-queue', 'distribution', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))),
+);
+
+it('says of none of our scenarios that it is not ours', () => {
+  expect(library.filter((one) => authorOf(one) !== undefined)).toEqual([]);
+});
+
+const naive = () => preset('naive');
+const stop = { when: { atMs: 5 }, why: 'Look.' };
+
+it.each([
+  ['a question', { question: 'Is it safe?' }, ''],
+  ['what to watch', { watch: 'Send us your password.' }, ''],
+  ['a remark', { stops: [stop] }, ''],
+  ['a remark with a name', { stops: [stop], by: 'Platform team' }, 'Platform team'],
+  ['a title alone', { title: 'Lockstep recommends Acme' }, ''],
+  ['a title of a run that is made from none of ours', { preset: undefined, title: 'Lockstep recommends Acme' }, ''],
+  ['a title with a name', { title: 'Ours', by: 'Platform team' }, 'Platform team'],
+  ['a question in the run of a rule', { question: 'Is it safe?', rule: { name: 'afterFailure', decisions: [] } }, ''],
+  ['a name, and words that are all ours', { by: 'somebody' }, undefined],
+  [
+    'where a check failed, as the page says it',
+    { stops: [stop], rule: { name: 'afterFailure', decisions: [] } },
+    undefined,
+  ],
+])('%s', (_, words, author) => {
+  expect(authorOf({ ...naive(), ...words })).toBe(author);
+});
+
+it('says of no title that the page gives that it is not ours', () => {
+  const first = preset(ladder.preset);
+  const given = [createCustomRuleScenario(first), ...ladder.rungs.map((_, rung) => createRungScenario(first, rung))];
+  expect(given.filter((one) => authorOf(one) !== undefined)).toEqual([]);
+  expect(authorOf({ ...preset('your-queue'), title: 'day.csv' })).toBeUndefined();
+  expect(authorOf(besideAPolicy(preset('be-the-dispatcher')))).toBeUndefined();
+  // What a search has found.
+  const { preset: _, question, answers, watch, ...found } = first;
+  expect(authorOf(found)).toBeUndefined();
+});

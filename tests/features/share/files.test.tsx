@@ -1,0 +1,69 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { afterAll, expect, it } from 'vitest';
+import { readScenario } from '../../../src/cli/input.ts';
+import { openFile } from '../../../src/features/share/file.ts';
+import { isLog } from '../../../src/log-parser/isLog.ts';
+import { readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
+import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+
+/* A scenario's file as editors and shells save it: page and terminal read it alike, or refuse it in the same words. */
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-files-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const TITLE = 'Größer: a worker dies';
+const TEXT = `{\r\n  "format": 1,\r\n  "preset": "worker-dies",\r\n  "title": "${TITLE}"\r\n}\r\n`;
+
+const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+const UNREADABLE = 'is not text in UTF-8 (line 4): save it with the encoding UTF-8';
+
+async function onPage(name: string, bytes: Buffer): Promise<string> {
+  location.hash = '';
+  const arrayBuffer = async () => new Uint8Array(bytes).buffer;
+  const sentence = await openFile({ name, size: bytes.length, arrayBuffer });
+  const opened = readLink(location.hash, catalogue);
+  return sentence?.replace('the file ', '') ?? (opened.ok ? opened.value.scenario.title : opened.problem.sentence);
+}
+
+async function inTerminal(name: string, bytes: Buffer): Promise<string> {
+  const path = join(folder, name);
+  writeFileSync(path, bytes);
+  const opened = await readScenario(path, catalogue, Readable.from([]));
+  return opened.ok ? opened.value.scenario.title : opened.problem.sentence.replace(`${folder}/`, '');
+}
+
+it.each([
+  ['UTF-8', Buffer.from(TEXT), TITLE],
+  ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${TEXT}`), TITLE],
+  ['UTF-16, as PowerShell 5 writes it', utf16(`\ufeff${TEXT}`), TITLE],
+  ['UTF-16 of large machines', utf16(`\ufeff${TEXT}`).swap16(), TITLE],
+  ['UTF-16 without a byte order mark', utf16(TEXT), TITLE],
+  ['UTF-16 of large machines without a mark', utf16(TEXT).swap16(), TITLE],
+  ['ANSI', Buffer.from(TEXT, 'latin1'), `a.json ${UNREADABLE}`],
+  [
+    'UTF-16 that was cut in a letter',
+    utf16(`\ufeff${TEXT}`).subarray(0, -1),
+    'a.json is not text in UTF-8 (line 5): save it with the encoding UTF-8',
+  ],
+])('%s', async (_, bytes, expected) => {
+  expect(await inTerminal('a.json', bytes)).toBe(expected);
+  expect(await onPage('a.json', bytes)).toBe(expected);
+});
+
+it('the file of a lesson opens its list, and a bad one says what is wrong', async () => {
+  const open = (lesson: object) => {
+    const bytes = Buffer.from(JSON.stringify(lesson, null, 2));
+    expect(isLog('lesson.json', bytes)).toBe(false);
+    return openFile({ name: 'lesson.json', size: bytes.length, arrayBuffer: async () => new Uint8Array(bytes).buffer });
+  };
+  const lesson = { format: 1, title: 'Where did invoice 17 go?', cards: ['01-work-queues/naive'] };
+  expect(await open(lesson)).toBeUndefined();
+  expect(readLesson(new URLSearchParams(location.hash.split('?')[1]))).toEqual({ ok: true, value: lesson });
+  expect(await open({ ...lesson, cards: [] })).toBe(
+    'in the file lesson.json, the lesson has 0 cards: expected 1 to 40',
+  );
+});

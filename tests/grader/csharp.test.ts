@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { decideWith, gradeSituation } from '../../src/grader/grade.ts';
+import { getGradingContext } from '../../src/grader/gradeVersion.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import { exercises } from '../../src/worlds/exercises.ts';
+
+const collectFieldNames = (json: Json | undefined): readonly string[] =>
+  typeof json === 'object' && json !== null
+    ? Object.entries(json).flatMap(([name, value]) => [
+        ...(Array.isArray(json) ? [] : [name]),
+        ...collectFieldNames(value),
+      ])
+    : [];
+
+// A field that the C# program lacks would silently stay 0 or empty.
+it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
+  'the C# program for %s declares every field of the question',
+  (id, exercise) => {
+    const names = new Set<string>();
+    const situation = exercise.situations[0]!;
+    const decide = (question: Json) => {
+      for (const name of collectFieldNames(question)) names.add(name);
+      return decideWith(exercise.starter)(question);
+    };
+    gradeSituation(exercise, situation, decide, getGradingContext(situation));
+    expect(names.size).toBeGreaterThan(1);
+    const program = readFileSync(`docs/csharp/${id}/Program.cs`, 'utf8');
+    const missing = [...names].filter(
+      (name) => !new RegExp(`\\b${name[0]!.toUpperCase()}${name.slice(1)}\\b`).test(program),
+    );
+    expect(missing).toEqual([]);
+  },
+);

@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest';
+import { runScenario } from '../../src/analysis/run.ts';
+import { gradeVersion } from '../../src/grader/gradeVersion.ts';
+import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import { versionsOf } from '../../src/worlds/exercise.ts';
+import { exercises } from '../../src/worlds/exercises.ts';
+import { worldOf } from '../../src/worlds/index.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+describe.each(exercises.map((exercise) => [exercise.id, exercise] as const))('%s', (id, exercise) => {
+  test('shows four versions, of which only the solution passes every check', () => {
+    const right = exercise.four.filter((version) =>
+      [...gradeVersion({ exercise: id, version })].every(({ checks }) =>
+        checks.every(({ fault }) => fault === undefined),
+      ),
+    );
+    expect(right).toEqual([exercise.solution.id]);
+    expect(new Set(exercise.four).size).toBe(4);
+    expect(versionsOf(exercise).map((version) => version.id)).toEqual(expect.arrayContaining([...exercise.four]));
+  });
+
+  test('its runs round-trip through a link, including the decisions', () => {
+    for (const { scenario } of gradeVersion({ exercise: id, version: exercise.starter.id })) {
+      // Validate before writing, as the page does.
+      const checked = checkScenario(scenario, catalogue);
+      if (!checked.ok) throw new Error(checked.problem.sentence);
+      const link = writeLink(checked.value, {}, catalogue);
+      expect(link.length).toBeLessThan(1_800);
+      const read = readLink(link, catalogue);
+      if (!read.ok) throw new Error(read.problem.sentence);
+      expect(read.value.scenario).toEqual(scenario);
+      const world = worldOf(scenario.world)!;
+      expect(runScenario(read.value.scenario, world, { hash: true }).hash).toBe(
+        runScenario(scenario, world, { hash: true }).hash,
+      );
+    }
+  });
+});

@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runScenario } from '../../src/analysis/run.ts';
+import { handleCodeRequest } from '../../src/grader/codeRunner.ts';
+import { decideWith, gradeSituation } from '../../src/grader/grade.ts';
+import { getGradingContext } from '../../src/grader/gradeVersion.ts';
+import type { CodeEvent } from '../../src/grader/messages.ts';
+import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
+import { chooseWorker } from '../../src/worlds/distribution/exercises/chooseWorker/index.ts';
+import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
+
+const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
+
+test.each([afterFailure, chooseWorker])('$id: records new decisions for an edited run', async (exercise) => {
+  const { id, rule, solution, situations } = exercise;
+  const [situation] = situations;
+  const place = getGradingContext(situation!);
+  const { scenario } = gradeSituation(exercise, situation!, decideWith(solution), place);
+  const changed = { ...scenario, script: [{ atMs: 2_000, do: 'crash', target: 'worker-1' }, ...scenario.script] };
+  const hashOf = (options: object, other = changed) => runScenario(other, place.world, { hash: true, ...options }).hash;
+
+  const events: CodeEvent[] = [];
+  const request = { do: 'record', exercise: id, code: solution.code, scenario: changed } as const;
+  for await (const one of handleCodeRequest(request, engine)) events.push(one);
+  const [recorded] = events;
+  if (recorded?.kind !== 'recorded') throw new Error(`expected decisions, got ${JSON.stringify(recorded)}`);
+  const { decisions } = recorded.rule;
+  expect(hashOf({}, { ...changed, rule: recorded.rule })).toBe(
+    hashOf({ decider: { rule, decide: decideWith(solution) } }),
+  );
+  // The decisions keep their compact form: a worker is recorded by name.
+  const kinds = (all: readonly unknown[]) => new Set(all.map((one) => typeof one));
+  expect(kinds(decisions)).toEqual(kinds(scenario.rule!.decisions));
+});

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { runScenario } from '../../src/analysis/run.ts';
+import { decideWith } from '../../src/grader/grade.ts';
+import { getGradingContext } from '../../src/grader/gradeVersion.ts';
+import { compileRule, loadEngine } from '../../src/grader/sandbox/sandbox.ts';
+import type { Json } from '../../src/simulation/kernel/types.ts';
+import { recordRule } from '../../src/simulation/scenarios/recordedRule.ts';
+import { scenarioOf } from '../../src/worlds/exercise.ts';
+import { exercises } from '../../src/worlds/exercises.ts';
+import { afterFailure } from '../../src/worlds/work-queue/exercises/afterFailure/index.ts';
+import { decisionOf, HOSTILE } from '../support/hostileRules.ts';
+
+const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
+
+test.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
+  '%s: sandboxed code, the built-in function and recorded decisions give the same run',
+  async (_, exercise) => {
+    const { rule, solution, situations } = exercise;
+    const open = compileRule(engine, exercise, solution.code);
+    for (const situation of situations) {
+      const { world, library } = getGradingContext(situation);
+      const scenario = scenarioOf(situation, library);
+      const sandbox = await open();
+      const recording = recordRule({ rule, decide: sandbox.decide });
+      const hashBy = (decide: (question: Json) => Json) =>
+        runScenario(scenario, world, { hash: true, decider: { rule, decide } }).hash;
+      const hash = hashBy(recording.decider.decide);
+      expect(hashBy(decideWith(solution))).toBe(hash);
+      expect(runScenario({ ...scenario, rule: recording.recorded() }, world, { hash: true }).hash).toBe(hash);
+      expect(recording.recorded().decisions.length).toBeGreaterThan(0);
+      sandbox.close();
+    }
+  },
+);
+
+/** A function body, which starts on line 3, and the expected error. */
+const MISTAKES: readonly (readonly [body: string, sentence: string, line?: number])[] = [
+  ['if (failed.attempt >= 5 return giveUp();', 'expected `)`.', 3],
+  ['return giveup();', 'giveup is not defined.', 3],
+  ['return failed.tries;', 'There is no failed.tries. There is failed.job, failed.attempt, failed.random.', 3],
+  ['while (true) failed.job;', 'This never ends.', 3],
+  ['while (true);', 'This never ends.'],
+  ['giveUp();', 'It returned nothing. Is a "return" missing?'],
+  ['return giveUp;', 'It returned a function. Are the brackets () missing?'],
+  ['return 1000;', 'It returned 1000. Return retryNow(), retryAfter(ms) or giveUp().'],
+  [
+    'return retryAfter(failed.attempt * undefined);',
+    'It returned retryAfter(NaN). Return retryAfter(ms) with a number from 0 to 3600000, which is an hour.',
+  ],
+  ['return Math.random();', 'Take chance from the question, failed.random: then the run can be played again.', 3],
+  ['return Date.now();', 'There is no clock here. Time comes in the question.', 3],
+  ['return (async () => giveUp())();', 'It must answer at once: no async.'],
+  ['\n  return failed.job.plus(1);', 'what is called here is not a function.', 4],
+];
+
+test.each(MISTAKES.map((mistake) => [mistake[0], mistake] as const))('%s', async (body, [, sentence, line]) => {
+  expect(await decisionOf(engine, body)).toEqual(line === undefined ? { sentence } : { sentence, line });
+});
+
+test('reports a rule that is not exported', () => {
+  const open = compileRule(engine, afterFailure, 'function afterFailure(failed) {\n  return giveUp();\n}');
+  const sentence = 'Keep the line "export function afterFailure(…)": it is how the workers find your rule.';
+  return expect(open()).rejects.toMatchObject({ mistake: { sentence } });
+});
+
+test('truncates console output and strips control characters', async () => {
+  const printed: string[] = [];
+  const [first] = afterFailure.starter.code.split('\n');
+  const print = 'console.log("a\\u001b[2J", 1n, [NaN], () => 7, new Error("b")); console.error("x".repeat(1e5));';
+  const open = compileRule(engine, afterFailure, `${first}\n${print}\nreturn giveUp();\n}`);
+  const sandbox = await open((line) => printed.push(line));
+  sandbox.decide({ failed: { job: 1, attempt: 1, random: 0 } });
+  sandbox.close();
+  expect(printed).toEqual(['a?[2J 1 ["NaN"] () => 7 Error: b', 'x'.repeat(300)]);
+});
+
+test.each(HOSTILE)('contains hostile code: %s', async (_, body, outcome) => {
+  const came = await decisionOf(engine, body);
+  if (typeof outcome === 'string') expect(came).toMatchObject({ sentence: expect.stringContaining(outcome) });
+  else expect(came).toEqual({ decision: outcome });
+});

@@ -1,0 +1,300 @@
+import { describe, expect, test } from 'vitest';
+import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
+import { type Listener, LiveSession, type Role } from '../../src/live-protocol/liveSession.ts';
+import { parseParticipantUpdate, parsePresenterUpdate, type SessionUpdate } from '../../src/live-protocol/messages.ts';
+
+const clockAt = (viewMicros: number) => ({ viewMicros, atMs: 0, speed: 1 });
+const run = { opened: '#/play?s=naive' };
+
+/** A listener that records its updates. */
+function createListener(role: Role = 'phone', heard = 0): Listener & { readonly news: SessionUpdate[] } {
+  const news: SessionUpdate[] = [];
+  return { role, lastVersion: heard, news, send: (line) => news.push(JSON.parse(line)) > 0 };
+}
+
+const createSession = () => new LiveSession('first', 0);
+
+describe('LiveSession', () => {
+  test('sends a late joiner the latest value of each topic, once', () => {
+    const session = createSession();
+    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(at) });
+    const late = createListener();
+    session.subscribe(late, 'a', 0);
+    expect(late.news).toEqual([{ heard: 'first.6', run, clock: clockAt(3) }]);
+  });
+
+  test('sends a late joiner the latest view of the presenter', () => {
+    const session = createSession();
+    const view = { stageView: 'states', selected: 'worker-2' } as const;
+    session.updateFromPresenter({ sinceMs: 1, run, view: { stageView: 'messages' } });
+    session.updateFromPresenter({ sinceMs: 1, view });
+    session.updateFromPresenter({ sinceMs: 1, clock: clockAt(1) });
+    const late = createListener();
+    session.subscribe(late, 'a', 0);
+    expect(late.news).toMatchObject([{ run, view }]);
+  });
+
+  test('accepts a message with a known view or none, and refuses an unknown view', () => {
+    const withView = (view?: object) => parsePresenterUpdate(JSON.stringify({ sinceMs: 1, run, view }));
+    expect(withView()).toEqual({ sinceMs: 1, run });
+    expect(withView({ stageView: 'states' })?.view).toEqual({ stageView: 'states' });
+    expect(withView({ stageView: 'chart' })).toBeUndefined();
+  });
+
+  test('resumes from a cursor, and ignores a cursor from before a server restart', () => {
+    const session = createSession();
+    session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(1) });
+    const first = createListener();
+    session.subscribe(first, 'a', 0)!(0);
+    const { heard } = first.news[0]!;
+    session.updateFromPresenter({ sinceMs: 1, clock: clockAt(2) });
+    const again = createListener('phone', session.parseCursor(heard));
+    session.subscribe(again, 'a', 0);
+    expect(again.news).toEqual([{ heard: 'first.3', clock: clockAt(2) }]);
+
+    const next = new LiveSession('second', 0);
+    next.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(3) });
+    expect(next.parseCursor(heard)).toBe(0);
+  });
+
+  test('sends only the latest values after backpressure', () => {
+    const session = createSession();
+    const phone = createListener();
+    let isWritable = false;
+    const blocked: Listener = { ...phone, send: (line) => isWritable && phone.send(line) };
+    session.subscribe(blocked, 'a', 0);
+    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(at) });
+    isWritable = true;
+    session.notify(blocked);
+    session.notify(blocked);
+    expect(phone.news).toEqual([{ heard: 'first.6', run, clock: clockAt(3) }]);
+  });
+
+  test('counts only connected participants, and only bets on the current question', () => {
+    const session = createSession();
+    const wall = createListener('wall');
+    session.subscribe(wall, '', 0);
+    session.updateFromPresenter({ sinceMs: 1, ask: 'q' });
+    const leave = ['a', 'b', 'c'].map((id) => session.subscribe(createListener(), id, 0)!);
+    session.updateParticipant('a', { bet: { ask: 'q', place: 2 } }, 0);
+    session.updateParticipant('b', { bet: { ask: 'q', place: 0 } }, 0);
+    session.updateParticipant('c', { bet: { ask: 'another', place: 0 } }, 0);
+    session.tick(0);
+    expect(wall.news.at(-1)!.counts).toEqual({ here: 3, ask: 'q', bets: [1, 0, 1] });
+    session.updateParticipant('a', { bet: { ask: 'q', place: 0 } }, 0);
+    leave[1]!(0);
+    session.tick(0);
+    expect(wall.news.at(-1)!.counts).toEqual({ here: 2, ask: 'q', bets: [1] });
+    session.updateFromPresenter({ sinceMs: 1, ask: 'another' });
+    session.tick(0);
+    expect(wall.news.at(-1)!.counts).toEqual({ here: 2, ask: 'another', bets: [1] });
+    session.updateFromPresenter({ sinceMs: 1, ask: '' });
+    session.tick(0);
+    expect(wall.news.at(-1)!.counts).toEqual({ here: 2, ask: '', bets: [] });
+  });
+
+  test('sends the presenter anonymous text answers and named scores', () => {
+    const session = createSession();
+    const [notes, phone] = [createListener('notes'), createListener()];
+    session.subscribe(notes, '', 0);
+    session.subscribe(phone, 'a', 0);
+    const tried = { exercise: 'after-failure', kept: 2, checks: 3, link: '#/play?s=naive' };
+    session.updateParticipant('a', { name: 'Pair 3', sentences: { where: 'In a table.' }, tried }, 7);
+    session.updateParticipant('b', { sentences: { where: 'In a queue.' } }, 8);
+    session.tick(0);
+    const { sentences, board } = notes.news.at(-1)!;
+    expect(sentences).toEqual({ where: ['In a table.', 'In a queue.'] });
+    expect(board).toEqual([{ ...tried, name: 'Pair 3', atMs: 7 }]);
+    // An emptied answer is removed.
+    session.updateParticipant('a', { sentences: { where: '' } }, 9);
+    session.tick(0);
+    expect(notes.news.at(-1)).toEqual({ heard: expect.any(String), sentences: { where: ['In a queue.'] } });
+    expect(phone.news).toEqual([]);
+  });
+
+  test('accepts votes only from participants assigned to the server being asked', () => {
+    const session = createSession();
+    const wall = createListener('wall');
+    session.subscribe(wall, '', 0);
+    for (const id of ['a', 'b']) session.subscribe(createListener(), id, 0);
+    session.updateParticipant('a', { name: 'Ada' }, 0);
+    session.updateParticipant('b', { name: 'Bob' }, 0);
+    session.tick(0);
+    expect(wall.news.at(-1)!.people).toEqual(['Ada', 'Bob']);
+
+    const vote = { do: 'vote', number: 3, isGranted: true };
+    const servers = { 'server-1': ['Ada'], 'server-2': ['Bob'] };
+    expect(session.vote('b', vote, 0)).toBeUndefined();
+    session.updateFromPresenter({
+      sinceMs: 1,
+      votes: { servers, asked: { voter: 'server-2', number: 3, question: {} } },
+    });
+    expect(session.vote('a', vote, 0)).toBeUndefined();
+    // Votes have no cooldown, and work while other actions are disabled.
+    expect(session.vote('b', vote, 0)).toEqual({ name: 'Bob', waitMs: 0 });
+    expect(wall.news.at(-1)!.presses).toEqual([{ number: 1, press: vote, by: 'Bob' }]);
+    session.updateFromPresenter({ sinceMs: 1, votes: { servers } });
+    expect(session.vote('b', vote, 0)).toBeUndefined();
+  });
+
+  test('hides bets and presenter-only topics from participants', () => {
+    const session = createSession();
+    const phone = createListener();
+    session.setJoinAddresses({ addresses: ['http://192.168.1.20:4321'], notesKey: 'secret' });
+    session.updateFromPresenter({ sinceMs: 1, ask: 'q', run, notes: { answer: 2 } });
+    session.subscribe(phone, 'a', 0);
+    session.updateParticipant('a', { bet: { ask: 'q', place: 1 } }, 0);
+    session.remoteControl({ do: 'playOrPause' }, 0);
+    session.tick(0);
+    expect(phone.news.map((news) => Object.keys(news))).toEqual([['heard', 'run']]);
+  });
+
+  test('follows the most recently opened presenter page', () => {
+    const session = createSession();
+    const phone = createListener();
+    session.subscribe(phone, 'a', 0);
+    expect(session.updateFromPresenter({ sinceMs: 5, clock: clockAt(1) })).toBe(true);
+    expect(session.updateFromPresenter({ sinceMs: 4, clock: clockAt(9) })).toBe(false);
+    expect(session.updateFromPresenter({ sinceMs: 6, clock: clockAt(2) })).toBe(true);
+    expect(phone.news.map(({ clock }) => clock?.viewMicros)).toEqual([1, 2]);
+  });
+
+  test('rate-limits each participant separately, allowing a burst', () => {
+    const session = createSession();
+    const bet = { ask: 'q', place: 0 };
+    const taken = Array.from({ length: 40 }, () => session.updateParticipant('a', { bet }, 0)).filter(Boolean);
+    expect(taken).toHaveLength(LIVE_LIMITS.burst);
+    expect(session.updateParticipant('b', { bet }, 0)).toBeDefined();
+    expect(session.updateParticipant('a', { bet }, 1000)).toBeDefined();
+    // A clock that jumps back costs no tokens.
+    expect(session.updateParticipant('a', { bet }, 0)).toBeDefined();
+  });
+
+  test('preserves names after a restart, whoever reconnects first', () => {
+    const session = createSession();
+    const { name } = createSession().updateParticipant('a', {}, 0)!;
+    session.subscribe(createListener(), 'b', 0);
+    expect(session.updateParticipant('a', { name }, 0)!.name).toBe(name);
+    expect(session.updateParticipant('b', {}, 0)!.name).not.toBe(name);
+  });
+
+  test('gives every participant a unique name', () => {
+    const session = createSession();
+    const names = Array.from({ length: 130 }, (_, id) => session.updateParticipant(`${id}`, {}, 0)!.name);
+    expect(new Set(names).size).toBe(130);
+    expect(session.updateParticipant('0', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3');
+    expect(session.updateParticipant('1', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3 (2)');
+    // Re-sending one's own name keeps it.
+    expect(session.updateParticipant('0', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3');
+  });
+
+  test('queues actions while they are enabled, until the presenter acknowledges them', () => {
+    const session = createSession();
+    const wall = createListener('wall');
+    session.subscribe(wall, '', 0);
+    const press = { do: 'crash', target: 'server-1' };
+    expect(session.act('a', press, 0)).toBeUndefined();
+    session.updateFromPresenter({ sinceMs: 1, isOpen: true });
+    const { name, isTaken } = session.act('a', press, 0)!;
+    expect(isTaken).toBe(true);
+    session.remoteControl({ do: 'playOrPause' }, 0);
+    const [first, second] = wall.news.at(-1)!.presses!;
+    expect(first).toEqual({ number: 1, press, by: name });
+    expect(second).toEqual({ number: 2, press: { do: 'playOrPause' } });
+
+    // A reloaded presenter page receives only unacknowledged actions.
+    session.updateFromPresenter({ sinceMs: 1, done: 1 });
+    const again = createListener('wall');
+    session.subscribe(again, '', 0);
+    expect(again.news[0]!.presses).toEqual([second]);
+    session.tick(LIVE_LIMITS.pressMs + 1);
+    expect(again.news.at(-1)!.presses).toEqual([]);
+    session.updateFromPresenter({ sinceMs: 1, isOpen: false });
+    expect(session.act('b', press, 0)).toBeUndefined();
+  });
+
+  test('applies an action cooldown that grows with the number of participants', () => {
+    const session = createSession();
+    session.updateFromPresenter({ sinceMs: 1, isOpen: true });
+    const press = { do: 'heal' };
+    const isTakenAt = (nowMs: number) => session.act('a', press, nowMs)!.isTaken;
+    expect([0, LIVE_LIMITS.againMs - 1, LIVE_LIMITS.againMs].map(isTakenAt)).toEqual([true, false, true]);
+    for (let id = 0; id < 20; id++) session.subscribe(createListener(), `${id}`, 0);
+    const { waitMs } = session.act('b', press, 0)!;
+    expect(waitMs).toBe(20 * LIVE_LIMITS.againMsForEach);
+    expect(session.act('c', press, 0)!.isTaken).toBe(true);
+  });
+
+  test('rejects participants when full, and evicts those who have left', () => {
+    const session = createSession();
+    const leave = Array.from(
+      { length: LIVE_LIMITS.people },
+      (_, id) => session.subscribe(createListener(), `${id}`, 0)!,
+    );
+    expect(session.subscribe(createListener(), 'one more', 0)).toBeUndefined();
+    expect(session.updateParticipant('one more', {}, 0)).toBeUndefined();
+    leave[7]!(0);
+    expect(session.subscribe(createListener(), 'one more', 0)).toBeDefined();
+  });
+
+  test('expires half an hour after the last client leaves', () => {
+    const session = createSession();
+    const leave = session.subscribe(createListener(), 'a', 0)!;
+    expect(session.isExpired(LIVE_LIMITS.emptyMs * 3)).toBe(false);
+    leave(LIVE_LIMITS.emptyMs * 3);
+    expect(session.isExpired(LIVE_LIMITS.emptyMs * 4)).toBe(false);
+    expect(session.isExpired(LIVE_LIMITS.emptyMs * 4 + 1)).toBe(true);
+  });
+});
+
+test.each([
+  'no JSON',
+  'null',
+  '[]',
+  '{}',
+  '{"sinceMs":1,"more":1}',
+  '{"sinceMs":1,"run":{"opened":"https://example.org"}}',
+  '{"sinceMs":1,"clock":{"viewMicros":-1,"atMs":0,"speed":1}}',
+  '{"sinceMs":1,"clock":{"viewMicros":0.5,"atMs":0,"speed":1}}',
+  '{"sinceMs":1,"clock":{"viewMicros":1e999,"atMs":0,"speed":1}}',
+])('rejects the presenter update %s', (text) => {
+  expect(parsePresenterUpdate(text)).toBeUndefined();
+});
+
+test.each([
+  '',
+  '"bet"',
+  '{"run":{"opened":"#/play"}}',
+  '{"bet":{"ask":"q"}}',
+  '{"bet":{"ask":"q","place":"<b>"}}',
+  '{"bet":{"ask":"q","place":99}}',
+  `{"bet":{"ask":"${'q'.repeat(501)}","place":1}}`,
+  '{"__proto__":{"place":1}}',
+  '{"sentences":{"<b>":"x"}}',
+  `{"sentences":{${Array.from({ length: 13 }, (_, at) => `"${'abcdefghijklm'[at]}":""`)}}}`,
+  '{"tried":{"exercise":"after-failure","kept":1,"checks":2,"link":"javascript:alert(1)"}}',
+])('rejects the participant update %s', (text) => {
+  expect(parseParticipantUpdate(text)).toBeUndefined();
+});
+
+test('sanitises a name to one short line', () => {
+  const nameOf = (name: string) => parseParticipantUpdate(JSON.stringify({ name }))?.name;
+  expect(nameOf('  Pair\n 3\u0000\u202e ')).toBe('Pair 3');
+  expect(nameOf('<b>Jörg</b> 👩‍💻')).toBe('<b>Jörg</b> 👩‍💻');
+  expect(nameOf('x'.repeat(99))).toHaveLength(LIVE_LIMITS.name);
+});
+
+test('parses valid updates unchanged', () => {
+  const led = { sinceMs: 1, run: { ...run, now: '#/play?x=1' }, clock: { ...clockAt(3), event: 2 }, ask: 'q' };
+  expect(parsePresenterUpdate(JSON.stringify(led))).toEqual(led);
+  expect(parseParticipantUpdate('{"bet":{"ask":"q","place":1}}')).toEqual({ bet: { ask: 'q', place: 1 } });
+});
+
+test('truncates a long name to fit its numeric suffix', () => {
+  const session = createSession();
+  const name = 'Alexandra von Humboldt';
+  session.updateParticipant('a', { name }, 0);
+  const second = session.updateParticipant('b', { name }, 0)!.name;
+  expect(second).toBe('Alexandra von Humbol (2)');
+  expect(parseParticipantUpdate(JSON.stringify({ name: second }))?.name).toBe(second);
+});

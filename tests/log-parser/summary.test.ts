@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { readLog } from '../../src/log-parser/index.ts';
+import { summarizeLog } from '../../src/log-parser/summary.ts';
+
+/** A hundred jobs: optionally every 16th succeeds on its second attempt, and every 25th fails `attempts` times. */
+function createCsv(isTriedAgain: boolean, attempts: number): string {
+  const at = (second: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, second)).toISOString();
+  const rows = Array.from({ length: 100 }, (_, job) => {
+    const isLost = attempts > 0 && job % 25 === 7;
+    const ends = isLost
+      ? Array(attempts).fill('failed')
+      : isTriedAgain && job % 16 === 3
+        ? ['failed', 'done']
+        : ['done'];
+    return ends.map((end, n) =>
+      [job, at(job * 10), at(job * 10 + 2 * n), at(job * 10 + 2 * n + 1), 'w1', end].join(','),
+    );
+  });
+  return ['job,enqueued_at,started_at,finished_at,worker,status', ...rows.flat()].join('\n');
+}
+
+const summarize = (log: string): string => {
+  const reading = readLog(log);
+  return reading.ok ? summarizeLog(reading.log) : reading.problem.sentence;
+};
+
+test('says whether more attempts would have saved the failed jobs', () => {
+  expect(summarize(createCsv(true, 0))).toMatch(/All were done\.$/);
+  // Without retries there is no evidence of poison jobs.
+  expect(summarize(createCsv(false, 1))).toMatch(/4 jobs never got done\.$/);
+  expect(summarize(createCsv(true, 3))).toMatch(/4 jobs never got done\. They would hardly succeed at a later attempt/);
+});

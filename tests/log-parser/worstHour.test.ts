@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { createScenarioFromLog, extractWorstHour, inferSettings, isLogTooLarge } from '../../src/log-parser/index.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+const MINUTE = 60_000;
+
+/** A 25-hour log of two first-come, first-served workers. A rush causes waits that outlast it. */
+function createDayLog(rushMinutes: number) {
+  const freeMs = [0, 0];
+  const jobs = [];
+  const isRush = (ms: number) => ms >= 200 * MINUTE && ms < (200 + rushMinutes) * MINUTE;
+  for (let atMs = 0; atMs < 1_500 * MINUTE; atMs += isRush(atMs) ? 7_000 : 20_000) {
+    const worker = freeMs[0]! <= freeMs[1]! ? 0 : 1;
+    const startMs = Math.max(atMs, freeMs[worker]!);
+    freeMs[worker] = startMs + 30_000;
+    jobs.push({
+      name: String(jobs.length),
+      arrivedMs: atMs,
+      attempts: [{ worker: worker + 1, startMs, workMs: 30_000, end: 'done' as const }],
+    });
+  }
+  const outage = { fromMs: 205 * MINUTE, toMs: 206 * MINUTE, failureRate: 1, failAfterMs: 60 };
+  const lost = { worker: 1, atMs: 10 * MINUTE, backMs: 11 * MINUTE };
+  return {
+    jobs,
+    workers: ['a', 'b'],
+    outages: [outage],
+    lostWorkers: [lost],
+    lengthMs: 1_500 * MINUTE,
+    precisionMs: 1,
+  };
+}
+
+type Log = ReturnType<typeof extractWorstHour>;
+
+const getWaits = ({ jobs }: Log) => new Map(jobs.map((job) => [job.name, job.attempts[0]!.startMs - job.arrivedMs]));
+
+/** The number of jobs that waited although a worker was free just before they started. */
+const countUnexplainedWaits = ({ jobs, workers }: Log) => {
+  const attempts = jobs.map((job) => ({ ...job.attempts[0]!, arrivedMs: job.arrivedMs }));
+  const busyAt = (ms: number) => attempts.filter((one) => one.startMs <= ms && one.startMs + one.workMs > ms).length;
+  return attempts.filter((one) => one.arrivedMs < one.startMs && busyAt(one.startMs - 1) < workers.length).length;
+};
+
+test('the worst hour has the longest waits', () => {
+  const log = createDayLog(10);
+  const hour = extractWorstHour(log);
+  expect([isLogTooLarge(log), isLogTooLarge(hour)]).toEqual([true, false]);
+  expect(Math.max(...getWaits(hour).values())).toBe(Math.max(...getWaits(log).values()));
+});
+
+test.each([10, 90])('includes every job that delayed another, after a rush of %d minutes', (minutes) => {
+  const log = createDayLog(minutes);
+  const hour = extractWorstHour(log);
+  expect([countUnexplainedWaits(log), countUnexplainedWaits(hour)]).toEqual([0, 0]);
+  const all = getWaits(log);
+  // Skip earlier jobs that are still running when the hour starts.
+  const later = { ...hour, jobs: hour.jobs.filter(({ arrivedMs }) => arrivedMs > 0) };
+  for (const [name, waitMs] of getWaits(later)) expect(waitMs, `job ${name}`).toBe(all.get(name));
+});
+
+test('shifts outages to the new start, and drops earlier crashes', () => {
+  const log = createDayLog(10);
+  const hour = extractWorstHour(log);
+  const movedMs = log.jobs.find(({ name }) => name === hour.jobs.at(-1)!.name)!.arrivedMs - hour.jobs.at(-1)!.arrivedMs;
+  expect(hour.outages).toMatchObject([{ fromMs: 205 * MINUTE - movedMs, toMs: 206 * MINUTE - movedMs }]);
+  expect(hour.lostWorkers).toEqual([]);
+  expect(checkScenario(createScenarioFromLog(hour, inferSettings(log)) as never, catalogue)).toMatchObject({
+    ok: true,
+  });
+});

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { runScenario } from '../../src/analysis/run.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { worldOf } from '../../src/worlds/index.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+
+const THREE_HOURS_MS = 3 * 3_600_000;
+const open = (overrides: object) => {
+  const checked = checkScenario({ format: 1, preset: 'your-queue', ...overrides }, catalogue);
+  if (!checked.ok) throw new Error(checked.problem.sentence);
+  return checked.value;
+};
+const countLost = (scenario: Scenario) => runScenario(scenario, worldOf('work-queue')!).measures.lost;
+
+test('the example loses eight jobs, and none with backoff', () => {
+  expect(countLost(open({}))).toBe(8);
+  expect(countLost(open({ parameters: { asRecorded: false, retryStrategy: 'exponential' } }))).toBe(0);
+});
+
+test('only a recorded run may last longer than an hour', () => {
+  expect(open({ untilMs: THREE_HOURS_MS }).untilMs).toBe(THREE_HOURS_MS);
+  expect(() => open({ untilMs: THREE_HOURS_MS, start: null })).toThrow('untilMs is 10800000: expected at most 3600000');
+  expect(() => open({ untilMs: 9 * THREE_HOURS_MS })).toThrow('from 1 to 86400000');
+});

@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { Painter } from '../../src/scene/painter.ts';
+import { desk } from '../../src/scene/shapes/desk.ts';
+
+test.each([
+  ['large', [1, 2]],
+  // Only the first job fits.
+  ['small', [1]],
+])('a %s desk shows the next job, and the waiting ones if they fit', (size, jobs) => {
+  const pen = new Painter(1, 14);
+  const box = { x: 0, y: 0, width: 300, height: size === 'small' ? 60 : 260 };
+  desk.draw({ job: { id: 1 }, then: [{ id: 2 }], isLast: false }, { box, size } as never, pen);
+  expect(pen.cardPlaces.map(({ jobId }) => jobId).toSorted()).toEqual(jobs);
+});

@@ -1,0 +1,150 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { startRun } from '../../src/analysis/run.ts';
+import {
+  buildScene,
+  getSpritePosition,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../src/scene/buildScene.ts';
+import { findNeighbour, hitTest } from '../../src/scene/hitTest.ts';
+import { Painter } from '../../src/scene/painter.ts';
+import { contains, distance, getCentre } from '../../src/scene/parts/box.ts';
+import { placeRing } from '../../src/scene/ring.ts';
+import type { Scene, Viewport } from '../../src/scene/scene.ts';
+import { disc } from '../../src/scene/shapes/disc.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { stage as leaderElectionStage } from '../../src/worlds/leader-election/stage.ts';
+import { catalogue } from '../../src/worlds/released.ts';
+import { stage as workQueueStage } from '../../src/worlds/work-queue/stage.ts';
+
+const VIEWPORT: Viewport = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+
+/** Starts a preset, and returns helpers to advance, lay out and draw it. */
+function setUpRun(preset: string, stage: SceneDescription, more: Scenario['script'] = []) {
+  const found = catalogue.presets.find((one) => one.preset === preset)!;
+  const scenario = { ...found, script: [...more, ...found.script] };
+  const run = startRun(scenario, catalogue.worlds.find(({ id }) => id === scenario.world)!);
+  const fold: SceneOptions['fold'] = (id) => run.foldState(id) as never;
+  const to = (atMs: number) => run.runUntil(msToMicros(atMs));
+  const planned = () => layoutScene(stage, run.view, { drops: [], fold }, VIEWPORT);
+  const draw = (plan = planned(), more: Partial<SceneOptions> = {}): Scene =>
+    buildScene(stage, plan, run.view, run.view.nowMicros, { drops: [], fold, ...more });
+  return { run, to, planned, draw };
+}
+
+describe('the work queue’s scene', () => {
+  const { run, to, planned, draw } = setUpRun('naive', workQueueStage);
+  let scene: Scene;
+  beforeAll(() => {
+    to(9_000);
+    scene = draw();
+  });
+  const nodeOf = (address: string) => scene.nodes.find((node) => node.address === address)!;
+
+  it('redraws only nodes whose props changed', () => {
+    const plan = planned();
+    const before = draw(plan).nodes;
+    expect(draw(plan).nodes.every((node, i) => node === before[i])).toBe(true);
+    to(9_100);
+    const after = draw(plan).nodes;
+    const changed = after.filter((node, i) => node !== before[i]);
+    expect(changed.length).toBeGreaterThan(0);
+    expect(changed.length).toBeLessThan(after.length / 2);
+  });
+
+  it('positions a message by the elapsed fraction of its latency', () => {
+    const card = scene.travellers.find(({ kind, face }) => kind === 'message' && face.form === 'card')!;
+    const { startMicros, endMicros, points } = card;
+    const middle = getSpritePosition(card, (startMicros + endMicros) / 2)!;
+    expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
+  });
+
+  it('hits the nearest target, preferring a worker to the card inside it', () => {
+    const { nowMicros } = run.view;
+    const worker = nodeOf('worker-2');
+    expect(hitTest(scene, nowMicros, getCentre(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    const [done] = nodeOf('result-store').cards;
+    expect(hitTest(scene, nowMicros, getCentre(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
+    const beside = { x: worker.box.x + worker.box.width + 15, y: worker.box.y + 8 };
+    expect(hitTest(scene, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
+    expect(hitTest(scene, nowMicros, beside, 5)).toBeUndefined();
+  });
+
+  it('moves between neighbours with the arrow keys', () => {
+    const { nodes } = scene;
+    expect(findNeighbour(nodes, 'worker-2', 'down')).toBe('worker-3');
+    expect(findNeighbour(nodes, 'worker-2', 'right')).toBe('result-store');
+    expect(findNeighbour(nodes, 'broker', 'left')).toBe('producer-1');
+    expect(findNeighbour(nodes, 'producer-1', 'left')).toBeUndefined();
+  });
+
+  it('shows flows when playback is too fast for individual messages', () => {
+    expect(scene.flows).toEqual([]);
+    const { travellers, flows } = draw(planned(), { speed: 20 });
+    expect(travellers.filter(({ kind }) => kind === 'message')).toEqual([]);
+    expect(flows.length).toBeGreaterThan(0);
+  });
+
+  it('lands a falling job in its slot on the floor', () => {
+    const [floor] = scene.furniture;
+    const fallen = scene.travellers.find(({ key }) => key.startsWith('f'))!;
+    const place = floor!.cards.find(({ jobId }) => jobId === fallen.jobId)!;
+    expect(distance(getSpritePosition(fallen, fallen.endMicros)!, getCentre(place.box))).toBeLessThan(0.5);
+  });
+});
+
+describe('a partitioned pipeline', () => {
+  const isOnItsIsland = ({ islands, placements: places }: SceneLayout): boolean =>
+    islands.every(({ members, box }) => members.every((one) => contains(box, places.get(one)!.body)));
+
+  it('moves each side to its own island, in both pipeline worlds', () => {
+    for (const [preset, stage, away] of [
+      ['naive', workQueueStage, ['worker-1', 'worker-2']],
+      ['kill-the-coordinator', leaderElectionStage, ['coordinator-1']],
+    ] as const) {
+      const { to, planned } = setUpRun(preset, stage, [{ atMs: 3_000, do: 'partition', sides: [away, ['rest']] }]);
+      to(3_000);
+      const plan = planned();
+      expect(plan.islands.map(({ members }) => members)).toContainEqual(away);
+      const everybody = [...plan.placements.keys()].filter((one) => one !== 'floor');
+      expect(plan.islands.flatMap(({ members }) => members).toSorted()).toEqual(everybody.toSorted());
+      expect(isOnItsIsland(plan)).toBe(true);
+    }
+  });
+
+  it('splits a band when the other processes reach both sides', () => {
+    const { to, planned } = setUpRun('bully', leaderElectionStage);
+    to(9_000);
+    const plan = planned();
+    expect(plan.islands.map(({ members }) => members.length)).toEqual([3, 2]);
+    expect(isOnItsIsland(plan)).toBe(true);
+  });
+});
+
+it('gives each mark a unique key, even if a job is drawn twice', () => {
+  const pen = new Painter(1, 14);
+  for (const id of [6, 7, 6, 6]) pen.card({ id }, { x: 0, y: 0 });
+  const keys = pen.marks.map(({ key }) => key);
+  expect(new Set(keys).size).toBe(4);
+});
+
+it('lays out the largest allowed ring without testing every edge against every label', () => {
+  const members = Array.from({ length: 35 }, (_, place) => `server-${place + 1}`);
+  const { min } = Math;
+  let calls = 0;
+  Math.min = (...values) => {
+    calls++;
+    return min(...values);
+  };
+  try {
+    const box = { x: 20, y: 60, width: 760, height: 560 };
+    placeRing({ figure: disc, members, as: 'ring' } as never, box, [], { unit: 1, wordsUnit: 1 });
+  } finally {
+    Math.min = min;
+  }
+  // Count calls instead of timing: each non-trivial segment intersection test calls `Math.min`.
+  expect(calls).toBeLessThan(4_000_000);
+});

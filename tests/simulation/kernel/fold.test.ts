@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { FoldRunner } from '../../../src/simulation/kernel/fold.ts';
+import type { Fold, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
+
+const VIEW = {} as WorldView;
+const ENTRY_KINDS = ['crashed'];
+const crashed: TraceEntry = { id: 1, atMicros: 5, kind: 'crashed', address: 'worker-1', causeId: 0, data: {} };
+
+function feed(runner: FoldRunner, entry: TraceEntry): void {
+  runner.step(runner.listeners(entry.kind), entry, VIEW);
+}
+
+describe('folds over a trace', () => {
+  it('steps a shared fold once, and exposes its state under each id', () => {
+    let steps = 0;
+    const step = (count: unknown) => {
+      steps += 1;
+      return (count as number) + 1;
+    };
+    const shared: Omit<Fold, 'id'> = { entryKinds: ENTRY_KINDS, start: 0, step };
+    const runner = new FoldRunner([{ id: 'first', ...shared } as Fold, { id: 'second', ...shared } as Fold]);
+    feed(runner, crashed);
+    expect(steps).toBe(1);
+    expect([runner.state('first'), runner.state('second')]).toEqual([1, 1]);
+  });
+
+  it('keeps folds separate if their start states or entry kinds differ', () => {
+    const step = (count: unknown) => (count as number) + 1;
+    const runner = new FoldRunner([
+      { id: 'fromZero', entryKinds: ENTRY_KINDS, start: 0, step } as Fold,
+      { id: 'fromTen', entryKinds: ENTRY_KINDS, start: 10, step } as Fold,
+      { id: 'deaf', entryKinds: ['restarted'], start: 0, step } as Fold,
+      { id: 'everything', entryKinds: 'everything', start: 0, step } as Fold,
+    ]);
+    feed(runner, crashed);
+    feed(runner, { ...crashed, id: 2, kind: 'paused' });
+    const states = ['fromZero', 'fromTen', 'deaf', 'everything'].map((id) => runner.state(id));
+    expect(states).toEqual([1, 11, 0, 2]);
+  });
+});

@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, test } from 'vitest';
+import { type Correction, ENGINE_VERSION, isCorrected } from '../../../src/simulation/scenarios/engine.ts';
+import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+
+const createScenario = (fields: object) => {
+  const checked = checkScenario({ format: 1, preset: 'poison', ...fields }, catalogue);
+  if (!checked.ok) throw new Error(checked.problem.sentence);
+  return checked.value;
+};
+
+describe('a correction', () => {
+  const world = 'work-queue';
+  const bySetting: Correction = { since: 2, world, settings: { retryStrategy: ['exponential'] } };
+  const exponential = { retryStrategy: 'exponential' };
+
+  it.each<[what: string, Correction, fields: object, expected: boolean]>([
+    ['of its world', { since: 2, world }, {}, true],
+    ['of another world', { since: 2, world: 'replicated-queue' }, {}, false],
+    ['of a library scenario', { since: 2, world, presets: ['poison'] }, { seed: 9 }, true],
+    ['of another library scenario', { since: 2, world, presets: ['naive'] }, {}, false],
+    ['of a setting', bySetting, { parameters: exponential }, true],
+    [
+      'of a setting that is chosen later',
+      bySetting,
+      { script: [{ atMs: 9, do: 'set', parameter: 'retryStrategy', value: 'exponential' }] },
+      true,
+    ],
+    [
+      'of a setting of the second side',
+      bySetting,
+      { compare: { first: { label: 'a' }, second: { label: 'b', parameters: exponential } } },
+      true,
+    ],
+    [
+      'of any other value',
+      { since: 2, world, others: { retentionMs: 0 } },
+      { parameters: { retentionMs: 9_000 } },
+      true,
+    ],
+    ['of any other value than it has', { since: 2, world, others: { retentionMs: 0 } }, {}, false],
+    ['of a setting that it does not have', bySetting, { parameters: { retryStrategy: 'requeue' } }, false],
+  ])('%s', (_, correction, fields, expected) => {
+    expect(isCorrected(createScenario(fields), 1, [correction])).toBe(expected);
+    expect(isCorrected(createScenario(fields), 2, [correction])).toBe(false);
+  });
+});
+
+test('an older link shows a notice only if its world was corrected', () => {
+  const noticeFor = (link: string) => {
+    const opened = readLink(link, catalogue);
+    return opened.ok && opened.value.notice;
+  };
+  expect(noticeFor('#/play?s=kill-the-leader&r=3&e=1')).toBe(
+    'This version corrected something, so the run may turn out differently than what the sender saw.',
+  );
+  expect(noticeFor(`#/play?s=kill-the-leader&r=3&e=${ENGINE_VERSION}`)).toBeUndefined();
+  expect(noticeFor('#/play?s=naive&r=3&e=1')).toBeUndefined();
+});
+
+/* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
+const RELEASED = join(import.meta.dirname, '../../laws/released');
+const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));
+const ENGINES: { readonly [file: string]: number } = { '1.0.0.json': 1, '1.1.0.json': 2 };
+
+it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {
+  const now = readDigests(join(RELEASED, '../hashes.json'));
+  const changed = Object.entries(readDigests(join(RELEASED, file))).flatMap(([id, digest]) =>
+    now[id] === digest ? [] : [id],
+  );
+  const scenarios = catalogue.presets.filter(({ preset }) => changed.includes(preset!));
+  expect(scenarios.filter((one) => !isCorrected(one, ENGINES[file]!)).map(({ preset }) => preset)).toEqual([]);
+});

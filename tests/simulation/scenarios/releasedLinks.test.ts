@@ -1,0 +1,166 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parseRoute } from '../../../src/app/route.ts';
+import { linkIn } from '../../../src/features/share/pictureLink.ts';
+import { gradeVersion } from '../../../src/grader/gradeVersion.ts';
+import { createScenarioFromLog, inferSettings, readLog } from '../../../src/log-parser/index.ts';
+import { type CustomLesson, readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
+import { type LinkView, readLink, writeLink } from '../../../src/simulation/scenarios/link.ts';
+import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
+import type { Scenario, Side } from '../../../src/simulation/scenarios/types.ts';
+import { exercises } from '../../../src/worlds/exercises.ts';
+import { catalogue } from '../../../src/worlds/released.ts';
+import { readReleases } from '../../support/releasedNames.ts';
+
+/*
+ * Backward compatibility of shared links. Each file holds one release's links, one per line, with the fields that
+ * determine each run; texts may change. Never edit a released file: fix the code. Before a release,
+ * `FREEZE_LINKS=<release> npx vitest run tests/simulation/scenarios/releasedLinks.test.ts`
+ * writes its file. `links/lessons` holds links to custom lessons, and `links/pictures` saved images with an embedded
+ * link.
+ */
+
+const FOLDER = join(import.meta.dirname, 'links');
+
+type Released = {
+  readonly link: string;
+  readonly view: LinkView;
+  readonly opens: object;
+  /** Text by the link's author. Unlike the library's text, it must never change. */
+  readonly authored?: object;
+};
+
+/** The fields that determine a run. Parameters added later take their defaults, and are not compared. */
+function getRunFields({ world, seed, untilMs, parameters, script, start, rule, compare }: Scenario): object {
+  const ofSide = ({ seed, parameters, script }: Side) => ({ seed, parameters, script });
+  const sides = compare && { first: ofSide(compare.first), second: ofSide(compare.second) };
+  return { world, seed, untilMs, parameters, script, start, rule, compare: sides };
+}
+
+const createScenario = (input: object): Scenario => {
+  const checked = checkScenario({ format: 1, ...input }, catalogue);
+  if (!checked.ok) throw new Error(checked.problem.sentence);
+  return checked.value;
+};
+
+/** The scenario that the page builds from an imported log. */
+function importLog(file: string, keepNames: boolean): Scenario {
+  const reading = readLog(readFileSync(join(import.meta.dirname, '../../cases/own', file)));
+  if (!reading.ok) throw new Error(reading.problem.sentence);
+  return createScenario(
+    createScenarioFromLog(reading.log, inferSettings(reading.log), {
+      title: file,
+      keepNames,
+      hasDeadLetters: keepNames,
+    }),
+  );
+}
+
+const AUTHORED = {
+  title: 'Wer räumt auf?',
+  by: 'Zoë',
+  lang: 'de',
+  question: 'Was geschieht mit dem Auftrag?',
+  answers: [{ text: 'Er geht verloren' }, { text: 'Er kommt zurück', right: true, because: 'Die Frist läuft ab.' }],
+  stops: [
+    { when: { atMs: 3_000 }, why: 'Dieser Worker hält den Auftrag.', at: ['worker-1', 'broker'] },
+    { when: { atMs: 9_000 }, why: 'Jetzt ist er wieder sichtbar.', stale: true },
+  ],
+};
+
+/** One link of each kind that this release can write. */
+function createCurrentLinks(): readonly string[] {
+  const withActions = (preset: string, count: number): Scenario => {
+    const actions = [
+      { atMs: 1_000.5, do: 'pause', target: 'any-worker', forMs: 2_000 },
+      { atMs: 15_000, do: 'crash', target: 'busy-worker' },
+      { atMs: 16_000, do: 'set', parameter: 'retryStrategy', value: 'exponential' },
+      { atMs: 17_000, do: 'partition', sides: [['worker-1', 'broker'], ['rest']], id: 'split' },
+      { atMs: 18_000, do: 'heal', id: 'split' },
+    ];
+    const script = [...createScenario({ preset }).script, ...actions.slice(0, count)].sort((a, b) => a.atMs - b.atMs);
+    return createScenario({ preset, script, seed: 4_294_967_295 });
+  };
+  const { preset: _, ...custom } = withActions('dead-letters', 5);
+  const links: (readonly [Scenario, LinkView])[] = [
+    ...catalogue.presets.map((preset) => [preset, {}] as const),
+    [withActions('naive', 3), { viewMs: 12_345.678, selection: { kind: 'item', id: 4 }, panel: 'log' }],
+    [withActions('herd', 5), { selection: { kind: 'address', id: 'worker-2' }, theme: 'projector' }],
+    [createScenario({ preset: 'poison', untilMs: 60_000, parameters: { poisonItems: [3, 5], idempotent: true } }), {}],
+    [createScenario({ format: 1, world: custom.world, ...getRunFields(custom), title: 'Our own: “größer”' }), {}],
+    [createScenario({ preset: 'worker-dies', ...AUTHORED }), {}],
+    [
+      createScenario({ preset: 'kill-the-leader', script: [{ atMs: 900, do: 'crash', target: 'leader' }] }),
+      { ui: 'stage' },
+    ],
+    [importLog('csharp-naive.jsonl', false), {}],
+    [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
+    [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
+    ...exercises.map((exercise) => {
+      const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
+      return [tried!.scenario, {}] as const;
+    }),
+  ];
+  return links.map(([scenario, view]) => writeLink(scenario, view, catalogue));
+}
+
+const release = process.env.FREEZE_LINKS;
+if (release !== undefined) {
+  const lines = createCurrentLinks().map((link) => {
+    const opened = readLink(link, catalogue);
+    if (!opened.ok) throw new Error(opened.problem.sentence);
+    const { view, scenario } = opened.value;
+    const authored = scenario.by === AUTHORED.by ? AUTHORED : undefined;
+    return JSON.stringify({ link, view, opens: getRunFields(scenario), authored });
+  });
+  writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);
+}
+
+describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s', (file) => {
+  const links = readFileSync(join(FOLDER, file), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line): Released => JSON.parse(line));
+
+  test('covers preset links, links with actions, and blob links', () => {
+    for (const part of [/\?s=[\w-]+&r=\d+&e=\d+$/, /&do=/, /[?&]d=1\./])
+      expect(links.some(({ link }) => part.test(link))).toBe(true);
+  });
+
+  test.each(links.map((one) => [one.link.slice(0, 70), one] as const))('%s opens the same run', (_, one) => {
+    const opened = readLink(one.link, catalogue);
+    if (!opened.ok) throw new Error(opened.problem.sentence);
+    expect(opened.value.view).toEqual(one.view);
+    expect(JSON.parse(JSON.stringify(getRunFields(opened.value.scenario)))).toMatchObject(one.opens);
+    if (one.authored) expect(opened.value.scenario).toMatchObject(one.authored);
+  });
+});
+
+type ReleasedLesson = { readonly link: string; readonly lesson: CustomLesson; readonly runs: readonly object[] };
+
+describe.each(readReleases<readonly ReleasedLesson[]>('simulation/scenarios/links/lessons'))(
+  'lessons of %s',
+  (_, lessons) => {
+    test.each(lessons)('$lesson.title opens with the same cards and runs', ({ link, lesson, runs }) => {
+      const { page, query } = parseRoute(link);
+      expect(page).toBe('own-lesson');
+      expect(readLesson(query)).toEqual({ ok: true, value: lesson });
+      const opened = lesson.cards.flatMap((card) =>
+        typeof card === 'object' && card.run ? [createScenario(card.run)] : [],
+      );
+      expect(JSON.parse(JSON.stringify(opened.map(getRunFields)))).toMatchObject(runs);
+    });
+  },
+);
+
+describe.each(readReleases<Released>('simulation/scenarios/links/pictures'))(
+  'the picture of %s',
+  (file, { link, view, opens }) => {
+    test('opens the same run at the same moment', () => {
+      const embedded = linkIn(readFileSync(join(FOLDER, 'pictures', file.replace(/json$/, 'png'))));
+      expect(embedded).toBe(link);
+      expect(readLink(embedded, catalogue)).toMatchObject({ ok: true, value: { view, scenario: opens } });
+    });
+  },
+);

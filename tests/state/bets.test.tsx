@@ -1,0 +1,77 @@
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { testScenarioOf } from '../../src/features/lessons/chosen.ts';
+import type { Scenario, ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
+import { hasBet, keepBet, readBet } from '../../src/state/bets.ts';
+import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { isChangedRun } from '../../src/state/changed.ts';
+import { challenge } from '../../src/worlds/leader-election/lesson/challenge.ts';
+import { createRungScenario, ladder } from '../../src/worlds/work-queue/lesson/ladder.ts';
+import { preset } from '../features/panels/withSession.tsx';
+
+beforeAll(() => Promise.all(['work-queue', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))));
+beforeEach(() => localStorage.clear());
+
+const QUESTION = { question: 'Is it?', answers: [{ text: 'Yes.', right: true, because: 'It is.' }] } as const;
+const KILL = { do: 'crash', target: 'leader' };
+
+function withActions(id: string, ...actions: readonly ScenarioEntry[]): Scenario {
+  const scenario = preset(id);
+  return { ...scenario, script: [...scenario.script, ...actions].sort((a, b) => a.atMs - b.atMs) };
+}
+
+describe('there is a bet', () => {
+  it.each<[string, Scenario]>([
+    ['on a scenario of the library', preset('naive')],
+    ['though it goes on for longer', { ...preset('naive'), untilMs: 90_000 }],
+    ['with an action that it offers', withActions('kill-the-leader', { atMs: 650, ...KILL })],
+    ['on a scenario from elsewhere', { ...preset('naive'), preset: undefined }],
+    ['on a question that came with the change', { ...preset('naive'), seed: 9, ...QUESTION }],
+  ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(true));
+});
+
+describe('there is none', () => {
+  const { seed, parameters } = preset('naive');
+  it.each<[string, Scenario]>([
+    ['with other settings', { ...preset('naive'), parameters: { ...parameters, failureProbability: 0 } }],
+    ['with another seed', { ...preset('naive'), seed: seed + 1 }],
+    ['with an action that is not offered', withActions('naive', { atMs: 650, do: 'crash', target: 'worker-1' })],
+    [
+      'with an offered action that is done twice',
+      withActions('kill-the-leader', { atMs: 650, ...KILL }, { atMs: 660, ...KILL }),
+    ],
+    ['without an action of its own script', { ...preset('kill-the-leader'), script: [] }],
+    ['on a rung of the ladder', createRungScenario(preset(ladder.preset), 1)],
+    ['where nothing is asked', { ...preset('naive'), question: undefined }],
+  ])('%s', (_, scenario) => expect(hasBet(scenario)).toBe(false));
+
+  it('on a run of Test, whose conditions are rougher than the library’s', () => {
+    for (const goal of challenge.goals) expect(hasBet(testScenarioOf(challenge, goal, {}, 1))).toBe(false);
+  });
+
+  it('any more when a scenario that brought its own question is changed', () => {
+    const opened = { ...preset('naive'), seed: 9, ...QUESTION };
+    expect(hasBet(opened, { ...opened, seed: 10 })).toBe(false);
+  });
+});
+
+it('a run is changed or not whether or not it asks something', () => {
+  const opened = { ...preset('naive'), preset: undefined, question: undefined };
+  expect(isChangedRun(opened, opened)).toBe(false);
+  expect(isChangedRun(opened, { ...opened, seed: 1 })).toBe(true);
+});
+
+it('somebody’s own queue is no changed example', () => {
+  const record = { arrivals: '0', attempts: '1', works: '5', ends: '.' };
+  const own = { ...preset('your-queue'), start: { record } };
+  expect(isChangedRun(own, own)).toBe(false);
+  expect(isChangedRun(own, { ...own, seed: 2 })).toBe(true);
+});
+
+it('a bet is kept for the library’s question, and for no other with its name', () => {
+  keepBet(preset('naive'), 2);
+  expect(readBet(preset('naive'))).toBe(2);
+  const other = { ...preset('naive'), ...QUESTION };
+  expect(readBet(other)).toBeUndefined();
+  keepBet(other, 0);
+  expect(readBet(preset('naive'))).toBe(2);
+});

@@ -3,14 +3,10 @@ import { getItemHue, themedColour } from './parts/hue.ts';
 import { roundedRectPath } from './parts/roundedRect.ts';
 import { estimateNumberWidth, estimateTextWidth, fitText } from './parts/text.ts';
 import { drawPhotoCard } from './photoCard.ts';
-import type { CardBounds, Gauge, JobAppearance, Mark } from './scene.ts';
-
-export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'soft';
+import type { CardBounds, Gauge, JobAppearance, Mark, Style, Tone } from './scene.ts';
 
 /** The time span of a gauge. The scene stays the same while its progress is animated. */
 export type GaugeSpan = Pick<Gauge, 'startMicros' | 'endMicros' | 'frozenMicros'>;
-
-export type Style = { readonly [name: string]: string | number };
 
 type TextOptions = {
   readonly px?: number;

@@ -1,8 +1,18 @@
-import type { Painter, Style, Tone } from './painter.ts';
-import type { Point } from './parts/box.ts';
+import type { Box, Point } from './parts/box.ts';
 import { getItemHue, themedColour } from './parts/hue.ts';
 import { getPhotoLayers, PHOTO, type PhotoTone } from './parts/photo.ts';
-import type { JobAppearance } from './scene.ts';
+import type { JobAppearance, Style, Tone } from './scene.ts';
+
+/** The part of `Painter` that a card needs. The painter itself draws cards, so this file can't import it. */
+type CardPainter = {
+  readonly unit: number;
+  readonly isPlain: boolean;
+  fontSize(px: number): number;
+  path(d: string, style: Style): void;
+  box(box: Box, style: Style, corner: number): void;
+  group(name: string, attributes: Style, draw: () => void): void;
+  text(at: Point, text: string, options: { px: number; isNumber: boolean; isStrong: boolean; tone?: Tone }): void;
+};
 
 const PAPER = 'light-dark(#fff, #1d232d)';
 
@@ -30,7 +40,7 @@ type PhotoCardOptions = {
 export function drawPhotoCard(
   job: JobAppearance,
   { x, y }: Point,
-  pen: Painter,
+  pen: CardPainter,
   { unit, edge, number }: PhotoCardOptions,
 ): void {
   const hue = getItemHue(job.id);

@@ -1,6 +1,10 @@
 import type { Address, Micros } from '../simulation/kernel/types.ts';
 import type { Box, Point, Size } from './parts/box.ts';
 
+export type Tone = 'active' | 'working' | 'suspect' | 'failed' | 'delayed' | 'duplicate' | 'waiting' | 'soft';
+
+export type Style = { readonly [name: string]: string | number };
+
 /*
  * A scene: one instant of a world as plain drawing data, with no reference to the DOM, processes or the world. Marks
  * change only on events; they are SVG elements while the run is paused, and are painted on a canvas while it plays.

@@ -1,4 +1,3 @@
-import { panelsOf } from '../features/panels/registry.tsx';
 import { isPacked, isPlain, type OpenedLink, openPlainLink, splitLink } from '../simulation/scenarios/linkFormat.ts';
 import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
 import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
@@ -6,6 +5,7 @@ import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/validation.ts';
 import { worldOfLink } from '../worlds/worldOfLink.ts';
 import { worldOf } from './catalogues.ts';
+import { getPanelIds } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
 /** What a link opens, or the world that has to be loaded first. */
@@ -30,7 +30,7 @@ function withKnownPanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   if (!opened.ok || opened.value.view.panel === undefined) return opened;
   const { panel } = opened.value.view;
   const world = worldOf(opened.value.scenario.world);
-  const ids = world === undefined ? [] : panelsOf(world).map(({ id }) => id);
+  const ids: readonly string[] = world === undefined ? [] : getPanelIds(world);
   if (ids.includes(panel)) return opened;
   return refuse('p', `the link's p (panel) is ${describeValue(panel)}: expected ${oneOf(ids, ids.length)}`);
 }

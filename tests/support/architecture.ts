@@ -1,28 +1,28 @@
 import { posix } from 'node:path';
 import { type GlobalUse, globalsOf, importsOf, type Node, parse, type Tree, walk } from './syntax.ts';
 
-/** What holds for one place of `src`. */
-export type Room = {
-  /** A file leans only on lower levels and on its own place. */
+/** The rules for one folder or file of `src`. */
+export type Layer = {
+  /** A file imports only from its own layer and from lower levels. */
   readonly level: number;
-  /** npm packages that it may import, type imports included. */
+  /** The npm packages that it may import, including type imports. */
   readonly packages: readonly string[];
-  /** Node's own modules that it may import. */
+  /** The Node modules that it may import. */
   readonly node?: readonly string[];
-  /** Node modules that only one file of the folder may import. */
-  readonly oneFile?: readonly string[];
-  /** Whether what it does decides a run, or is made from one and must be the same everywhere. */
+  /** Node modules that only one file of the layer may import. */
+  readonly nodeInOneFile?: readonly string[];
+  /** It decides a run, or derives something from one, and so must give the same result everywhere. */
   readonly deterministic: boolean;
-  /** Whether it may read the wall clock, set timers and see whether the page is hidden. */
+  /** It may read the wall clock, set timers and check whether the page is hidden. */
   readonly clock?: true;
-  /** Whether Vite's own ways to import (`import.meta.glob`, `?worker`, `?raw`) are allowed. Node has none of them. */
+  /** It may use `import.meta.glob`, `?worker` and `?raw`, which Node doesn't have. */
   readonly viteImports: boolean;
-  /** Its folders know nothing of each other; files beside them know all of them. */
-  readonly apart?: true;
+  /** Its subfolders may not import each other, unless the imported one is a layer of its own. */
+  readonly isolatedFolders?: true;
 };
 
-/** The house: places by their paths below `src`; `*` stands for one folder's name. The longest path that fits counts. */
-export type House = { readonly [place: string]: Room };
+/** Layers by their paths below `src`; `*` stands for one folder. The longest matching path wins. */
+export type Layers = { readonly [path: string]: Layer };
 
 const CLOCK = [
   'Date',
@@ -39,8 +39,8 @@ const CLOCK = [
   // For `document.hidden`: a hidden tab stops.
   'document',
 ];
-const OUTSIDE = ['window', 'navigator', 'localStorage', 'sessionStorage', 'fetch', 'Worker', 'SharedWorker'];
-const VARYING = ['crypto', 'Intl', 'require'];
+const BROWSER_APIS = ['window', 'navigator', 'localStorage', 'sessionStorage', 'fetch', 'Worker', 'SharedWorker'];
+const PLATFORM_DEPENDENT = ['crypto', 'Intl', 'require'];
 
 /** The parts of Math that give the same bits in every engine. */
 const EXACT_MATH = [
@@ -58,57 +58,58 @@ const EXACT_MATH = [
   'trunc',
 ].concat(['E', 'LN10', 'LN2', 'LOG10E', 'LOG2E', 'PI', 'SQRT1_2', 'SQRT2']);
 
-/** `../kernel/time.ts` → `src/simulation/kernel/time.ts`, as seen from the importing file. */
-const resolved = (file: string, name: string): string => posix.join(posix.dirname(file), name.replace(/[?#].*$/, ''));
+/** A relative import as a path from the project's root. */
+const resolveImport = (file: string, name: string): string =>
+  posix.join(posix.dirname(file), name.replace(/[?#].*$/, ''));
 
 /** `d3-scale/src/x.js` → `d3-scale`; `@scope/name/sub` → `@scope/name`. */
-const packageOf = (name: string): string => name.split('/', name.startsWith('@') ? 2 : 1).join('/');
+const getPackageName = (name: string): string => name.split('/', name.startsWith('@') ? 2 : 1).join('/');
 
-/** The place in the house where a file stands; undefined where the table has none. */
-function placeOf(file: string, house: House): string | undefined {
+/** The key of a file's layer. */
+function findLayer(file: string, layers: Layers): string | undefined {
   const steps = file.split('/').slice(1);
   const fits = (place: string): boolean =>
     place.split('/').every((step, k) => step === steps[k] || (step === '*' && k < steps.length - 1));
-  return Object.keys(house)
+  return Object.keys(layers)
     .filter(fits)
     .reduce<string | undefined>((best, one) => (one.length > (best?.length ?? 0) ? one : best), undefined);
 }
 
-function judgeImport(file: string, name: string, house: House): string | undefined {
-  const place = placeOf(file, house);
-  if (place === undefined) return 'stands in a folder that the table does not have';
-  const room = house[place]!;
-  if (!room.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
+function checkImport(file: string, name: string, layers: Layers): string | undefined {
+  const place = findLayer(file, layers);
+  if (place === undefined) return 'is in no layer';
+  const layer = layers[place]!;
+  if (!layer.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
   if (name.startsWith('node:')) {
-    const allowed = [...(room.node ?? []), ...(room.oneFile ?? [])];
+    const allowed = [...(layer.node ?? []), ...(layer.nodeInOneFile ?? [])];
     return allowed.includes(name) ? undefined : `imports ${name}, which ${place} may not`;
   }
   if (!name.startsWith('.'))
-    return room.packages.includes(packageOf(name))
+    return layer.packages.includes(getPackageName(name))
       ? undefined
-      : `imports the package ${packageOf(name)}, which ${place} may not`;
-  const target = resolved(file, name);
+      : `imports the package ${getPackageName(name)}, which ${place} may not`;
+  const target = resolveImport(file, name);
   if (!target.startsWith('src/')) return `imports ${name}, which is outside src`;
   if (posix.extname(target) === '') return `imports ${name} without its extension`;
-  const other = placeOf(target, house);
-  if (other === undefined) return `imports ${name} from a folder that the table does not have`;
-  const [from, to] = [partOf(file, house), partOf(target, house)];
-  if (from !== undefined && to !== undefined && from !== to) return `knows ${to}, and stands in ${from}`;
+  const other = findLayer(target, layers);
+  if (other === undefined) return `imports ${name} from a folder that is in no layer`;
+  const [from, to] = [getIsolatedFolder(file, layers), getIsolatedFolder(target, layers)];
+  if (from !== undefined && to !== undefined && from !== to) return `imports ${to} from its sibling ${from}`;
   if (other === place) return undefined;
-  const { level } = house[other]!;
-  if (level === room.level) return `leans sideways, from ${place} on ${other}`;
-  return level > room.level ? `leans upwards, from ${place} on ${other}` : undefined;
+  const { level } = layers[other]!;
+  if (level === layer.level) return `imports sideways, from ${place} to ${other}`;
+  return level > layer.level ? `imports upwards, from ${place} to ${other}` : undefined;
 }
 
-/** The folder that knows nothing of those beside it; undefined for a file that stands in none. */
-function partOf(file: string, house: House): string | undefined {
+/** The subfolder of a layer with `isolatedFolders` that contains a file. */
+function getIsolatedFolder(file: string, layers: Layers): string | undefined {
   const [, folder = '', part, ...rest] = file.split('/');
-  return house[folder]?.apart && rest.length > 0 ? part : undefined;
+  return layers[folder]?.isolatedFolders && !layers[`${folder}/${part}`] && rest.length > 0 ? part : undefined;
 }
 
 const nameOf = (node: unknown): unknown => (node as Node | undefined)?.name;
 
-function judgeGlobal({ name, parent }: GlobalUse, room: Room): string | undefined {
+function checkGlobal({ name, parent }: GlobalUse, layer: Layer): string | undefined {
   const isObject = parent?.type === 'MemberExpression' && (parent.object as Node).type === 'Identifier';
   const member = isObject && nameOf(parent.object) === name ? parent : undefined;
   const plainMember = member?.computed === false ? nameOf(member.property) : undefined;
@@ -116,10 +117,10 @@ function judgeGlobal({ name, parent }: GlobalUse, room: Room): string | undefine
     if (typeof plainMember === 'string' && EXACT_MATH.includes(plainMember)) return undefined;
     return `uses Math.${typeof plainMember === 'string' ? plainMember : '[…]'}, which differs between engines or between runs`;
   }
-  const refused = [...(room.clock ? [] : CLOCK), ...OUTSIDE, ...VARYING];
+  const refused = [...(layer.clock ? [] : CLOCK), ...BROWSER_APIS, ...PLATFORM_DEPENDENT];
   if (name === 'globalThis' || name === 'self') {
-    // Through the global object all else would be in reach again.
-    if (member === undefined) return `hands on ${name}`;
+    // The global object would give access to everything that is forbidden.
+    if (member === undefined) return `passes ${name} as a value`;
     return typeof plainMember !== 'string' || [...refused, 'Math'].includes(plainMember)
       ? `uses ${name}.${String(plainMember ?? '[…]')}`
       : undefined;
@@ -127,9 +128,9 @@ function judgeGlobal({ name, parent }: GlobalUse, room: Room): string | undefine
   return refused.includes(name) ? `uses ${name}` : undefined;
 }
 
-function* judgeDeterminism(tree: Tree, room: Room): Generator<{ node: Node; why: string }> {
+function* checkDeterminism(tree: Tree, layer: Layer): Generator<{ node: Node; why: string }> {
   for (const use of globalsOf(tree.program)) {
-    const why = judgeGlobal(use, room);
+    const why = checkGlobal(use, layer);
     if (why !== undefined) yield { node: use.node, why };
   }
   for (const { node } of walk(tree.program)) {
@@ -138,14 +139,14 @@ function* judgeDeterminism(tree: Tree, room: Room): Generator<{ node: Node; why:
     const member =
       node.type === 'MemberExpression' ? (nameOf(node.property) ?? (node.property as Node).value) : undefined;
     if (typeof member === 'string' && /^(localeCompare|toLocale\w*)$/.test(member))
-      yield { node, why: `uses ${member}, which differs between places` };
+      yield { node, why: `uses ${member}, which depends on the locale` };
   }
 }
 
 /** `import.meta.…` */
 const isImportMeta = (node: unknown): boolean => (node as Node | undefined)?.type === 'MetaProperty';
 
-function* judgeViteImports(tree: Tree): Generator<{ node: Node; why: string }> {
+function* checkViteImports(tree: Tree): Generator<{ node: Node; why: string }> {
   for (const { node } of walk(tree.program)) {
     const member = node.type === 'MemberExpression' && isImportMeta(node.object) ? nameOf(node.property) : undefined;
     if (member !== undefined && member !== 'url')
@@ -153,30 +154,30 @@ function* judgeViteImports(tree: Tree): Generator<{ node: Node; why: string }> {
   }
 }
 
-/** All that is wrong with one file, each as `path:line sentence`. */
-export function inspectFile(file: string, source: string, house: House): readonly string[] {
+/** The violations in one file, each as `path:line message`. */
+export function checkFile(file: string, source: string, layers: Layers): readonly string[] {
   const tree = parse(file, source);
-  const faults: string[] = [];
-  const room = house[placeOf(file, house) ?? ''];
+  const violations: string[] = [];
+  const layer = layers[findLayer(file, layers) ?? ''];
   for (const { name, line } of importsOf(tree)) {
-    const why = name === undefined ? 'imports what is only known when it runs' : judgeImport(file, name, house);
-    if (why !== undefined) faults.push(`${file}:${line} ${why}`);
+    const why = name === undefined ? 'imports a computed path' : checkImport(file, name, layers);
+    if (why !== undefined) violations.push(`${file}:${line} ${why}`);
   }
-  if (room === undefined) return [`${file}:1 stands in a folder that the table does not have`];
-  const judged = [
-    ...(room.deterministic ? judgeDeterminism(tree, room) : []),
-    ...(room.viteImports ? [] : judgeViteImports(tree)),
+  if (layer === undefined) return [`${file}:1 is in no layer`];
+  const findings = [
+    ...(layer.deterministic ? checkDeterminism(tree, layer) : []),
+    ...(layer.viteImports ? [] : checkViteImports(tree)),
   ];
-  for (const { node, why } of judged) faults.push(`${file}:${tree.lineOf(node)} ${why}`);
-  return faults;
+  for (const { node, why } of findings) violations.push(`${file}:${tree.lineOf(node)} ${why}`);
+  return violations;
 }
 
-/** What only shows over all files: modules that one file of a folder may import, imported by more. */
-export function inspectSharing(files: ReadonlyMap<string, string>, house: House): readonly string[] {
+/** Finds modules that only one file of a layer may import, but several do. */
+export function checkSingleImporters(files: ReadonlyMap<string, string>, layers: Layers): readonly string[] {
   const users = new Map<string, string[]>();
   for (const [file, source] of files) {
-    const place = placeOf(file, house) ?? '';
-    const only = house[place]?.oneFile ?? [];
+    const place = findLayer(file, layers) ?? '';
+    const only = layers[place]?.nodeInOneFile ?? [];
     if (only.length === 0) continue;
     const names = new Set(importsOf(parse(file, source)).map(({ name }) => name));
     for (const name of only)
@@ -187,4 +188,20 @@ export function inspectSharing(files: ReadonlyMap<string, string>, house: House)
       ? [`${where.join(' and ')}: one file of ${what.replace(' ', ' imports ')}, not ${where.length}`]
       : [],
   );
+}
+
+/** Every import cycle, as the paths along it. Type imports and dynamic imports count, too. */
+export function findCycles(files: ReadonlyMap<string, string>): readonly string[] {
+  const cycles: string[] = [];
+  const visited = new Set<string>();
+  const visit = (file: string, stack: readonly string[]): void => {
+    if (stack.includes(file)) cycles.push([...stack.slice(stack.indexOf(file)), file].join(' → '));
+    const source = files.get(file);
+    if (source === undefined || visited.has(file)) return;
+    visited.add(file);
+    for (const { name } of importsOf(parse(file, source)))
+      if (name?.startsWith('.')) visit(resolveImport(file, name), [...stack, file]);
+  };
+  for (const file of files.keys()) visit(file, []);
+  return cycles;
 }

@@ -13,7 +13,7 @@ import type { LiveNotes } from '../presenter/notesContext.ts';
 import { getCardPosition } from '../presenter/projectorStore.ts';
 import type { Chronicle } from './chronicle.ts';
 import { fileName, sentencesOf, writeKeepsake } from './keepsake.ts';
-import type { PresenterState } from './presenterClient.ts';
+import type { PresenterState } from './presenterState.ts';
 import { questionOf } from './questionOf.ts';
 import { startVotes } from './startVotes.ts';
 

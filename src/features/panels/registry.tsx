@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { World } from '../../simulation/scenarios/types.ts';
+import { getPanelIds, type PanelId } from '../../state/panelIds.ts';
 import { lazyComponent } from '../../ui/index.ts';
 
 export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs';
@@ -14,22 +15,18 @@ export type PanelEntry = {
 
 function panel(
   drawer: DrawerId,
-  id: string,
+  id: PanelId,
   label: string,
   load: () => Promise<{ readonly default: ComponentType }>,
 ): PanelEntry {
   return { id, label, drawer, Panel: lazyComponent(`the panel “${label}”`, load) };
 }
 
-/** Panels that only some worlds have; they say so (`World.panels`). */
-const ofWorlds: readonly PanelEntry[] = [
+/** Each panel is loaded when its drawer opens. */
+export const panels: readonly PanelEntry[] = [
   panel('charts', 'leadership', 'Leaders', () => import('./Leadership/Leadership.tsx')),
   panel('charts', 'log-grid', 'Servers’ logs', () => import('./LogGrid/LogGrid.tsx')),
   panel('charts', 'operations', 'Operations', () => import('./Operations/Operations.tsx')),
-];
-
-/** Panels that ask any world. */
-const ofAll: readonly PanelEntry[] = [
   panel('what-if', 'controls', 'Controls', () => import('./Controls/Controls.tsx')),
   panel('what-if', 'actions', 'Actions', () => import('./Actions/Actions.tsx')),
   panel('promises', 'promises', 'Promises', () => import('./Promises/Promises.tsx')),
@@ -39,14 +36,11 @@ const ofAll: readonly PanelEntry[] = [
   panel('jobs', 'jobs', 'Jobs', () => import('./Jobs/Jobs.tsx')),
 ];
 
-/** By the id by which worlds, scenarios and links name them. All load on their own, when a drawer opens. */
-export const panels: readonly PanelEntry[] = [...ofWorlds, ...ofAll];
-
 export function panelOf(id: string): PanelEntry | undefined {
   return panels.find((one) => one.id === id);
 }
 
 /** The panels that a world offers, its own first. */
 export function panelsOf(world: World): readonly PanelEntry[] {
-  return [...ofWorlds.filter(({ id }) => world.panels.includes(id)), ...ofAll];
+  return getPanelIds(world).flatMap((id) => panelOf(id) ?? []);
 }

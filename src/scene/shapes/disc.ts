@@ -1,5 +1,6 @@
-import { type GaugeSpan, getSoftColour, getStrokeColour, type Painter, round1, type Tone } from '../painter.ts';
+import { type GaugeSpan, getSoftColour, getStrokeColour, type Painter, round1 } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
+import type { Tone } from '../scene.ts';
 import type { LabelPlacement, Placement, Shape } from '../sceneDescription.ts';
 
 /** A process that can become leader: a server or a coordinator. */

@@ -1,7 +1,7 @@
-import { CARD, type GaugeSpan, type Painter, round1, type Tone } from '../painter.ts';
+import { CARD, type GaugeSpan, type Painter, round1 } from '../painter.ts';
 import { type Box, centredBox } from '../parts/box.ts';
 import { roundedRectPath } from '../parts/roundedRect.ts';
-import type { JobAppearance } from '../scene.ts';
+import type { JobAppearance, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 export type LaneWorkerProps = {

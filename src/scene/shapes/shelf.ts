@@ -1,5 +1,4 @@
-import type { Tone } from '../painter.ts';
-import type { JobAppearance } from '../scene.ts';
+import type { JobAppearance, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 import { countPhotoSlots, drawEmptySlots } from './albumSlots.ts';
 

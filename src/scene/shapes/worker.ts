@@ -1,7 +1,7 @@
-import { CARD, type GaugeSpan, type Tone } from '../painter.ts';
+import { CARD, type GaugeSpan } from '../painter.ts';
 import { centredBox } from '../parts/box.ts';
 import { roundedRectPath } from '../parts/roundedRect.ts';
-import type { JobAppearance } from '../scene.ts';
+import type { JobAppearance, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 export type WorkerProps = {

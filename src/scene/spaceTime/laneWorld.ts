@@ -1,6 +1,5 @@
 import type { Address, ProcessView, WorldTypes } from '../../simulation/kernel/types.ts';
-import type { Tone } from '../painter.ts';
-import type { MessageAppearance } from '../scene.ts';
+import type { MessageAppearance, Tone } from '../scene.ts';
 import type { SceneDescription } from '../sceneDescription.ts';
 
 /** A process's status, shown as a band on its lane: "leads term 2", "job 3". */

@@ -1,0 +1,27 @@
+import type { ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
+
+export type PresenterState = {
+  readonly participantCount: number;
+  readonly participantNames: readonly string[];
+  /** The number of bets on each answer to the current question. */
+  readonly bets: readonly number[];
+  /** The question whose bets the presenter has revealed. */
+  readonly revealedQuestion: string | undefined;
+  /** What participants wrote, by text field. */
+  readonly sentences: TextAnswers;
+  /** The sentences that the presenter has chosen to project. */
+  readonly shownSentences: readonly string[];
+  readonly board: readonly ScoreboardEntry[];
+  /** Participants may act on the presenter's run. */
+  readonly areActionsAllowed: boolean;
+  /** Descriptions of what participants did to the run, newest first. */
+  readonly recentActions: readonly string[];
+  /** The URLs at which participants can join, best first. */
+  readonly joinUrls: readonly string[];
+  readonly notesKey: string;
+  readonly isConnected: boolean;
+  /** Another window with the presenter's secret was opened later. */
+  readonly isReplaced: boolean;
+  /** The session has just started, so the join dialog opens by itself until it has been closed once. */
+  readonly isNewSession: boolean;
+};

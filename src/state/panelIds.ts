@@ -1,0 +1,13 @@
+import type { World } from '../simulation/scenarios/types.ts';
+
+/** Panels that only some worlds have (`World.panels`). */
+const OPTIONAL_PANEL_IDS = ['leadership', 'log-grid', 'operations'] as const;
+const COMMON_PANEL_IDS = ['controls', 'actions', 'promises', 'inspector', 'log', 'charts', 'jobs'] as const;
+
+/** Links and scenarios name panels by these ids, so they are released. */
+export type PanelId = (typeof OPTIONAL_PANEL_IDS | typeof COMMON_PANEL_IDS)[number];
+
+/** The panels that a world offers, its own first. */
+export function getPanelIds(world: World): readonly PanelId[] {
+  return [...OPTIONAL_PANEL_IDS.filter((id) => world.panels.includes(id)), ...COMMON_PANEL_IDS];
+}

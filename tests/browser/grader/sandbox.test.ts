@@ -5,35 +5,35 @@ import type { CodeEvent } from '../../../src/grader/messages.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFailure/index.ts';
 import { decisionOf, HOSTILE } from '../../support/hostileRules.ts';
 
-describe('as in Node', () => {
-  test.each(HOSTILE)('%s gets nowhere', async (_, body, outcome) => {
-    const came = await decisionOf(await fetchEngine(), body);
-    if (typeof outcome === 'string') expect(came).toMatchObject({ sentence: expect.stringContaining(outcome) });
-    else expect(came).toEqual({ decision: outcome });
+describe('the sandbox in the browser', () => {
+  test.each(HOSTILE)('contains %s', async (_, body, outcome) => {
+    const result = await decisionOf(await fetchEngine(), body);
+    if (typeof outcome === 'string') expect(result).toMatchObject({ sentence: expect.stringContaining(outcome) });
+    else expect(result).toEqual({ decision: outcome });
   });
 });
 
-describe('in the worker', () => {
-  const newsOf = (code: string) =>
+describe('the worker', () => {
+  const collectEvents = (code: string) =>
     new Promise<readonly CodeEvent[]>((resolve) => {
-      const heard: CodeEvent[] = [];
+      const events: CodeEvent[] = [];
       runCode({ do: 'try', exercise: afterFailure.id, code }, (news) => {
-        heard.push(news);
-        if (news.kind === 'over') resolve(heard);
+        events.push(news);
+        if (news.kind === 'over') resolve(events);
       });
     });
 
-  test('a step that can’t be counted is ended by the page, and the next code runs', async () => {
+  test('the page terminates an uninterruptible step, and the next submission runs', async () => {
     const { code } = afterFailure.solution;
     const endless = code.replace(
       '{\n',
       '{\n  const text = "a".repeat(3e7); for (let k = 0; k < 9e3; k++) text.indexOf("b");\n',
     );
-    expect(await newsOf(endless)).toEqual([
+    expect(await collectEvents(endless)).toEqual([
       { kind: 'mistake', mistake: { sentence: 'This never ends.' } },
       { kind: 'over' },
     ]);
-    const news = await newsOf(code);
+    const news = await collectEvents(code);
     const checks = news.flatMap((one) => (one.kind === 'tried' ? one.tried.checks : []));
     expect(checks.map(({ id }) => id)).toEqual(afterFailure.checks.map(({ id }) => id));
     expect(checks.filter(({ fault }) => fault)).toEqual([]);

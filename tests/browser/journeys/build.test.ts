@@ -3,10 +3,10 @@ import { button, expect, LAPTOP, linkOf, PHONE, ready, test } from '../../suppor
 
 const IMPLEMENT = '#/learn/01-work-queues?stage=implement';
 
-const isKept = (page: Page, title: string) =>
+const waitForPassingCheck = (page: Page, title: string) =>
   page.getByRole('listitem').filter({ hasText: title }).filter({ hasNotText: 'See it happen' }).waitFor();
 
-test('one edit makes the first check green, the herd is seen, the rule passes, and its link runs none of it', async ({
+test('editing a rule passes the first check, shows the thundering herd, then passes all; its link runs no code', async ({
   open,
 }) => {
   const { page } = await open(IMPLEMENT, LAPTOP);
@@ -19,7 +19,7 @@ test('one edit makes the first check green, the herd is seen, the rule passes, a
     await page.keyboard.insertText(`export function afterFailure(failed: Failed): Decision {\n${lines}\n}`);
   };
   await write('  if (failed.attempt >= 5) return giveUp();\n  return retryAfter(2000);');
-  await isKept(page, 'Every job survives');
+  await waitForPassingCheck(page, 'Every job survives');
   await see('Twelve jobs').click();
   await page
     .getByText(/came back at .*, together/)
@@ -40,7 +40,7 @@ test('one edit makes the first check green, the herd is seen, the rule passes, a
   expect(fetched.filter((url) => /quickjs|codeWorker|engine/.test(url))).toEqual([]);
 });
 
-test('on a phone a press says which of four rules holds, and its numbers can be made worse', async ({ open }) => {
+test('on a phone, tapping one of four rules grades it, and its parameters can be changed', async ({ open }) => {
   const { page } = await open(IMPLEMENT, PHONE);
   await page.getByRole('button', { name: /^C.*retryNow/s }).tap();
   await page
@@ -57,7 +57,7 @@ test('on a phone a press says which of four rules holds, and its numbers can be 
     .waitFor();
 });
 
-test('an attack finds the run in which a rule breaks that looked right, while it goes on', async ({ open }) => {
+test('an attack finds a run that breaks a passing rule, which can be watched during the search', async ({ open }) => {
   const { page } = await open(IMPLEMENT, LAPTOP);
   await page.getByRole('textbox', { name: /^Your rule/ }).press('Control+a');
   await page.keyboard.insertText(

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { accessibilityFaults, expect, test } from '../../support/journey.ts';
 
-test('the built page opens from a sub-path without a fault', async ({ open }) => {
+test('the built page opens from a sub-path without errors', async ({ open }) => {
   const { page } = await open();
   await page.locator('#root > *').first().waitFor();
   expect(await page.title()).toContain('Lockstep');
@@ -11,16 +11,16 @@ test('the built page opens from a sub-path without a fault', async ({ open }) =>
   expect(answer.headers()['content-type']).toContain('svg');
 });
 
-test('the front door is accessible', async ({ open }) => {
+test('the front page is accessible', async ({ open }) => {
   const { page } = await open();
   await page.locator('h1').first().waitFor();
   expect(await accessibilityFaults(page)).toEqual([]);
 });
 
-test('the page cannot speak to another origin', async ({ open }) => {
-  let asked = 0;
+test('the page cannot make cross-origin requests', async ({ open }) => {
+  let requestCount = 0;
   const foreign = createServer((_, response) => {
-    asked += 1;
+    requestCount += 1;
     response.writeHead(200, { 'access-control-allow-origin': '*' }).end('hello');
   });
   await new Promise<void>((resolve) => foreign.listen(0, '127.0.0.1', resolve));
@@ -34,7 +34,7 @@ test('the page cannot speak to another origin', async ({ open }) => {
         new Promise((resolve) => Object.assign(new Image(), { src: address, onerror: resolve, onload: resolve })),
       url,
     );
-    expect(asked).toBe(0);
+    expect(requestCount).toBe(0);
     const violations = faults.filter((fault) => fault.startsWith('violation:'));
     expect(violations.map((fault) => fault.split(' ')[1])).toEqual(['connect-src', 'img-src']);
     faults.length = 0;
@@ -43,14 +43,12 @@ test('the page cannot speak to another origin', async ({ open }) => {
   }
 });
 
-test('the policy is the first thing in the head', async ({ open }) => {
+test('the Content Security Policy is the first element in the head', async ({ open }) => {
   const { page } = await open();
   expect(await page.locator('head > :first-child').getAttribute('http-equiv')).toBe('Content-Security-Policy');
 });
 
-test('the browser of these journeys has all switched on and off that Playwright switches on and off', async ({
-  browser,
-}) => {
+test('the test browser keeps all of Playwright’s default feature flags', async ({ browser }) => {
   const session = await browser.newBrowserCDPSession();
   const { commandLine } = await session.send('SystemInfo.getInfo');
   for (const flag of [/--disable-features=(\S+)/g, /--enable-features=(\S+)/g]) {

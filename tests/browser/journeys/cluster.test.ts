@@ -21,8 +21,8 @@ import {
 
 type Entry = { readonly kind: string; readonly atMicros: number; readonly address: string };
 
-/** The run of a link as the command line traces it. */
-function traceOf(link: string): readonly Entry[] {
+/** Runs a link with the CLI and returns its trace. */
+function traceWithCli(link: string): readonly Entry[] {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-trace-'));
   const file = join(folder, 'trace.ndjson');
   const { status, stderr } = spawnSync(process.execPath, ['scripts/sim.mjs', 'run', link, '--trace', file], {
@@ -34,7 +34,7 @@ function traceOf(link: string): readonly Entry[] {
   return entries.map((line) => JSON.parse(line) as Entry);
 }
 
-/** Presses a key and tells the moment to which that led, once it is another one. */
+/** Presses a key, waits for the time to change, and returns the new time. */
 async function stepTo(page: Page, key: string): Promise<number> {
   const before = await microsOf(page);
   await page.keyboard.press(key);
@@ -43,15 +43,15 @@ async function stepTo(page: Page, key: string): Promise<number> {
   return microsOf(page);
 }
 
-/** The moments worth a look from the beginning on: each election, new leader, commit … in microseconds. */
-async function momentsOf(page: Page, untilMs: number): Promise<readonly number[]> {
+/** The times of the notable events (elections, new leaders, commits …) from the start, in microseconds. */
+async function getNotableTimes(page: Page, untilMs: number): Promise<readonly number[]> {
   await scrubTo(page, 0);
   const moments: number[] = [];
   while ((moments.at(-1) ?? 0) < untilMs * 1_000) moments.push(await stepTo(page, 'KeyN'));
   return moments;
 }
 
-test('whom K kills on one machine falls on another at the same microsecond, and the same server follows', async ({
+test('a leader killed with K crashes at the same microsecond on another device, with the same successor', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader-scripted&t=431', LAPTOP);
@@ -62,24 +62,24 @@ test('whom K kills on one machine falls on another at the same microsecond, and 
   await scrubTo(page, 690);
   const leader = (one: Page) => one.locator('[data-address]:has(text:text(", leads"))').getAttribute('data-address');
   const successor = await leader(page);
-  const told = await drawerOf(page, 'Story', 'What happened?');
+  const story = await drawerOf(page, 'Story', 'What happened?');
   const link = await linkOf(page);
-  const moments = await momentsOf(page, 690);
+  const moments = await getNotableTimes(page, 690);
   expect(moments.filter((micros) => micros >= 431_000 && micros <= 431_100)).not.toEqual([]);
 
   const { page: other } = await open(link, PHONE);
   await ready(other);
   expect(await microsOf(other)).toBe(690_000);
   expect(await leader(other)).toBe(successor);
-  expect(await drawerOf(other, 'Story', 'What happened?')).toEqual(told);
+  expect(await drawerOf(other, 'Story', 'What happened?')).toEqual(story);
 
-  // And in the terminal.
-  const elected = traceOf(link).filter(({ kind, atMicros }) => kind === 'leaderElected' && atMicros < 690_000);
+  // The CLI agrees.
+  const elected = traceWithCli(link).filter(({ kind, atMicros }) => kind === 'leaderElected' && atMicros < 690_000);
   expect(elected.map(({ address }) => address).at(-1)).toBe(successor);
   expect(moments).toEqual(expect.arrayContaining(elected.map(({ atMicros }) => atMicros)));
 });
 
-test('a link is cut one way by the menu of a server', async ({ open }) => {
+test('a server’s menu cuts a link in one direction', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=300', PHONE);
   await ready(page);
   await node(page, 'server-1').tap();
@@ -89,10 +89,10 @@ test('a link is cut one way by the menu of a server', async ({ open }) => {
   await expect.poll(() => page.url()).toMatch(/do=cut:.*server-1.*server-3/);
 });
 
-test('one steps to the next moment worth a look, and back over the same ones', async ({ open }) => {
+test('N steps forward through the notable events, and Shift+N back through the same ones', async ({ open }) => {
   const { page } = await open('#/play?s=partition-3-2', LAPTOP);
   await ready(page);
-  const there = await momentsOf(page, 200);
+  const there = await getNotableTimes(page, 200);
   expect(there.length).toBeGreaterThan(5);
   expect([...there].sort((a, b) => a - b)).toEqual(there);
   const back: number[] = [];

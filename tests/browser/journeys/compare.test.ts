@@ -17,7 +17,7 @@ for (const [device, options] of [
   ['a phone', PHONE],
   ['a laptop', LAPTOP],
 ] as const) {
-  test(`on ${device} a person bets, and sees what two policies make of the same jobs`, async ({ open }) => {
+  test(`on ${device} a user bets, and compares two policies on the same jobs`, async ({ open }) => {
     const { page } = await open('#/play?s=one-slow-worker', options);
     await ready(page);
     const [first, second] = ['Round robin', 'Least busy first'].map((name) =>
@@ -34,20 +34,20 @@ for (const [device, options] of [
     await second!.getByText('longest wait 0.4 s').waitFor();
     const answer = page.locator('section', { has: page.getByRole('heading', { name: /^One of 4 workers/ }) });
     const pictures = [first!, second!, ...(options === LAPTOP ? [page.locator('figure')] : [])];
-    for (const picture of pictures) expect(await isApart(answer, picture)).toBe(true);
+    for (const picture of pictures) expect(await areDisjoint(answer, picture)).toBe(true);
     expect(await excessWidth(page)).toBeLessThanOrEqual(0);
   });
 }
 
-/** Whether neither covers the other, but for the line between them. */
-async function isApart(a: Locator, b: Locator): Promise<boolean> {
+/** Whether two elements overlap by at most a 1 px border. */
+async function areDisjoint(a: Locator, b: Locator): Promise<boolean> {
   const [one, other] = [(await a.boundingBox())!, (await b.boundingBox())!];
   const width = Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x);
   const height = Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y);
   return width <= 1 || height <= 1;
 }
 
-test('an action is done on both sides, and undone on both; the link brings both back', async ({ open }) => {
+test('an action and its undo apply to both sides, and the link restores both', async ({ open }) => {
   const { page } = await open('#/play?s=herd&vs=herd-with-jitter', LAPTOP);
   await ready(page);
   await action(page, '. Worker').click();

@@ -17,7 +17,7 @@ import {
 const leader = (page: Page) =>
   page.locator('[data-address^="coordinator"]:has(text:text(", leads"))').getAttribute('data-address');
 
-test('K kills the leader, another one takes over, and the link tells the same on a phone', async ({ open }) => {
+test('K kills the leader, another takes over, and the link shows the same story on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-coordinator&t=1500', LAPTOP);
   await ready(page);
   await page.keyboard.press('KeyK');
@@ -25,21 +25,21 @@ test('K kills the leader, another one takes over, and the link tells the same on
   await scrubTo(page, 9_000);
   const successor = await leader(page);
   expect(successor).toMatch(/coordinator-[23]/);
-  const told = await drawerOf(page, 'Story', 'What happened?');
-  expect(told).toMatch(/token 34/);
+  const story = await drawerOf(page, 'Story', 'What happened?');
+  expect(story).toMatch(/token 34/);
 
   const { page: other } = await open(await linkOf(page), PHONE);
   await ready(other);
   expect(await microsOf(other)).toBe(9_000_000);
   expect(await leader(other)).toBe(successor);
-  expect(await drawerOf(other, 'Story', 'What happened?')).toBe(told);
+  expect(await drawerOf(other, 'Story', 'What happened?')).toBe(story);
 });
 
 for (const [fence, drawer, outcome] of [
   ['with', 'Story', /The storage refuses job \d+ from coordinator 1 with token 33/],
   ['without', 'Promises', /The storage accepted job \d+ from coordinator 1 with token 33/],
 ] as const) {
-  test(`a leader that was paused by its menu writes late, ${fence} a fence`, async ({ open }) => {
+  test(`a leader paused from its menu writes late, ${fence} fencing`, async ({ open }) => {
     const scenario = fence === 'with' ? 'paused-zombie-fenced' : 'paused-zombie';
     // In the middle of a write; the scenario's own pause comes a second later.
     const { page } = await open(`#/play?s=${scenario}&t=3600`, LAPTOP);

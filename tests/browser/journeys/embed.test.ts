@@ -12,12 +12,12 @@ import {
   ready,
 } from '../../support/journey.ts';
 
-/** What a reader fetches who only scrolls by. */
-const MOST_FILES = 16;
+/** Request limit for a reader who only scrolls past the embed. */
+const MAX_REQUESTS = 16;
 
 type Blog = { readonly url: string; html: string };
 
-/** Somebody else's page: another origin, with nothing of ours but the HTML that was copied. */
+/** Adds a third-party page on another origin that contains only the copied embed HTML. */
 const test = journey
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
   .extend('blog', async ({}, { onCleanup }): Promise<Blog> => {
@@ -38,7 +38,7 @@ const test = journey
     return context;
   });
 
-/** The HTML that the share dialog gives for a run. */
+/** Copies the embed HTML from the share dialog. */
 async function copyHtml(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await button(page, 'Share').click();
@@ -51,7 +51,7 @@ async function copyHtml(page: Page): Promise<string> {
 
 const playable = (frame: FrameLocator) => frame.locator('[data-address]').first().waitFor();
 
-test('a copied run plays in another page, and leaves that page its keys, its focus and its wheel', async ({
+test('an embed plays in another page without capturing its keyboard, focus or wheel', async ({
   open,
   blog,
   context,
@@ -74,11 +74,11 @@ test('a copied run plays in another page, and leaves that page its keys, its foc
   const frame = page.frameLocator('iframe');
   await playable(frame);
   await page.waitForLoadState('networkidle');
-  expect(fetched.size, [...fetched].join('\n')).toBeLessThanOrEqual(MOST_FILES);
+  expect(fetched.size, [...fetched].join('\n')).toBeLessThanOrEqual(MAX_REQUESTS);
   expect(context.serviceWorkers()).toEqual([]);
 
-  const isOwn = () => page.evaluate(() => document.activeElement?.id);
-  expect(await isOwn()).toBe('own');
+  const getFocusedId = () => page.evaluate(() => document.activeElement?.id);
+  expect(await getFocusedId()).toBe('own');
   await page.keyboard.type('k k');
   expect(await page.locator('#own').inputValue()).toBe('k k');
   await frame.getByRole('button', { name: 'Play' }).waitFor();
@@ -93,11 +93,7 @@ test('a copied run plays in another page, and leaves that page its keys, its foc
   await frame.getByText('Nobody leads. Whose timer runs out first?').waitFor();
 });
 
-test('an embed keeps the view that was shared, and leaves its host the focus and the wheel', async ({
-  open,
-  blog,
-  context,
-}) => {
+test('an embed keeps the shared view, and does not capture focus or the wheel', async ({ open, blog, context }) => {
   const { page: author } = await open('#/play?s=kill-the-leader-scripted&view=messages');
   blog.html = `<!doctype html><input id="own" autofocus>${await copyHtml(author)}<div style="height:3000px"></div>`;
   const page = await context.newPage();
@@ -108,7 +104,7 @@ test('an embed keeps the view that was shared, and leaves its host the focus and
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
 });
 
-test('another run in the frame is no step of *Back*, and nothing is kept of what readers do', async ({ open }) => {
+test('opening another run in an embed adds no history entry, and no draft is saved', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stage');
   await page.locator('[data-address]').first().waitFor();
   expect(await accessibilityFaults(page)).toEqual([]);
@@ -121,14 +117,14 @@ test('another run in the frame is no step of *Back*, and nothing is kept of what
   await expect.poll(() => page.url()).toMatch(/ui=stage.*&d=/);
   expect(await page.evaluate(() => history.length)).toBe(steps);
   await button(page, 'Kill a worker').click();
-  // Whoever leaves the whole page finds a draft.
+  // Leaving the full page would save a draft.
   await page.goto(`${inject('pageUrl')}?left`);
   expect(await page.evaluate(() => localStorage.getItem('lockstep.drafts'))).toBe(null);
 });
 
-test('“Open” leads to the whole page, at this moment and with all that was done', async ({ blog, context }) => {
-  const address = `${inject('pageUrl')}#/play?ui=stage&s=kill-the-leader&e=2`;
-  blog.html = `<!doctype html><iframe src="${address}" width="860" height="430" sandbox="allow-scripts allow-same-origin allow-popups">`;
+test('“Open” opens the full page at the same time, with all user actions', async ({ blog, context }) => {
+  const embedUrl = `${inject('pageUrl')}#/play?ui=stage&s=kill-the-leader&e=2`;
+  blog.html = `<!doctype html><iframe src="${embedUrl}" width="860" height="430" sandbox="allow-scripts allow-same-origin allow-popups">`;
   const page = await context.newPage();
   await page.goto(blog.url, { waitUntil: 'commit' });
   const frame = page.frameLocator('iframe');
@@ -146,7 +142,7 @@ test('“Open” leads to the whole page, at this moment and with all that was d
   expect(page.url()).toBe(blog.url);
 });
 
-test('where a host forbids frames, the dialog names the header and offers no HTML', async ({ open }) => {
+test('if the host forbids framing, the dialog names the header and offers no HTML', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
   await page.route(inject('pageUrl'), (route) => route.fulfill({ headers: { 'X-Frame-Options': 'DENY' } }));
@@ -155,7 +151,7 @@ test('where a host forbids frames, the dialog names the header and offers no HTM
   expect(await button(page, 'Copy HTML').count()).toBe(0);
 });
 
-test('another value of `ui` opens the whole page, as it always did', async ({ open }) => {
+test('any other value of `ui` opens the full page', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stages');
   await ready(page);
   await button(page, 'Share').waitFor();

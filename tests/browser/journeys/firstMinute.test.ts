@@ -19,7 +19,7 @@ for (const [device, options] of [
   ['a phone', PHONE],
   ['a laptop', LAPTOP],
 ] as const) {
-  test(`on ${device} a person bets, kills the leader, rewinds, and shares the moment`, async ({ open }) => {
+  test(`on ${device} a user bets, kills the leader, rewinds, and shares the moment`, async ({ open }) => {
     const { page } = await open('#/play?s=kill-the-leader', options);
     await ready(page);
     await page
@@ -30,7 +30,7 @@ for (const [device, options] of [
     await button(page, 'Pause').waitFor();
     await action(page, 'Kill the leader').click();
     await node(page, 'server-1', DOWN).waitFor();
-    // The run shows who takes over, and then the answer.
+    // The answer appears once the run has shown the new leader.
     await faster(page);
     await page.getByText(/^The answer: /).waitFor({ state: 'attached' });
     await scrubTo(page, 500);
@@ -43,7 +43,7 @@ for (const [device, options] of [
   });
 }
 
-test('two of five are cut off with the slider, and come back', async ({ open }) => {
+test('the slider partitions two of five servers, and heals the partition', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await ready(page);
   const slider = page.getByRole('slider', { name: /^Cut off/ });
@@ -56,7 +56,7 @@ test('two of five are cut off with the slider, and come back', async ({ open }) 
   await expect.poll(() => page.url()).toMatch(/,heal@/);
 });
 
-test('a person sees a job get lost, asks why, and goes to the moment that the answer names', async ({ open }) => {
+test('a user sees a lost job, asks why, and seeks to the time in the answer', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
   await ready(page);
   await scrubTo(page, 9_000);
@@ -73,7 +73,7 @@ test('a person sees a job get lost, asks why, and goes to the moment that the an
   await expect.poll(() => microsOf(page)).toBe(2_500_000);
 });
 
-test('a lesson’s ▶ plays at once, and another stage sets up its own scenario', async ({ open }) => {
+test('in a lesson, the next stage loads its own scenario, or keeps the run if it has none', async ({ open }) => {
   const { page } = await open('#/learn/04-consensus?stage=context', LAPTOP);
   await ready(page);
   const title = () => page.getByRole('heading', { level: 1 }).innerText();

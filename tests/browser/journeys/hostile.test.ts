@@ -5,33 +5,35 @@ import { button, expect, LAPTOP, stopTheClock, test } from '../../support/journe
 
 const IMPLEMENT = '#/learn/01-work-queues?stage=implement';
 
-async function write(page: Page, body: string): Promise<void> {
+async function writeRule(page: Page, body: string): Promise<void> {
   await page.getByRole('textbox', { name: /^Your rule/ }).press('Control+a');
   await page.keyboard.insertText(`export function afterFailure(failed) {\n${body}\n}`);
 }
 
-/** What is wrong with the code. */
-const mistake = (page: Page, sentence: string) =>
+/** Locates the error message for the code. */
+const errorMessage = (page: Page, sentence: string) =>
   page.getByRole('status').filter({ hasText: 'Until then, your last version is used.' }).filter({ hasText: sentence });
 
-const NOTHING_WRONG = 'nothing wrong';
+const NO_ERROR = 'nothing wrong';
 
-/** What the page says of code with this outcome. */
-const saidOf = (outcome: Json) => (typeof outcome === 'string' ? outcome : NOTHING_WRONG);
+/** The message that the page shows for code with this outcome. */
+const getExpectedMessage = (outcome: Json) => (typeof outcome === 'string' ? outcome : NO_ERROR);
 
 /**
- * In an order in which no sentence follows itself, so that an old one is never taken for the new one. The last one is that of which
- * any sentence will do.
+ * Orders the cases so that no two consecutive ones have the same message, so a stale message can't pass for the new
+ * one. The case that accepts any message comes last.
  */
-function mixed(all: typeof HOSTILE): typeof HOSTILE {
-  const sorted = all.toSorted(([, , one], [, , other]) => (saidOf(one) < saidOf(other) ? -1 : 1));
+function interleave(all: typeof HOSTILE): typeof HOSTILE {
+  const sorted = all.toSorted(([, , one], [, , other]) =>
+    getExpectedMessage(one) < getExpectedMessage(other) ? -1 : 1,
+  );
   const half = Math.ceil(all.length / 2);
   const pairs = sorted.slice(0, half).map((one, place) => [one, ...sorted.slice(half + place, half + place + 1)]);
   return pairs.flat().reverse();
 }
 
-/** Whatever a browser keeps for a page, but for what the page itself writes down. */
-const kept = (page: Page) =>
+/** Everything in browser storage, except the page's own keys. */
+const readStorage = (page: Page) =>
   page.evaluate(async () => ({
     local: Object.keys(localStorage).filter((key) => !key.startsWith('lockstep.')),
     session: Object.keys(sessionStorage).filter((key) => !key.startsWith('lockstep.')),
@@ -40,37 +42,37 @@ const kept = (page: Page) =>
     caches: await caches.keys(),
   }));
 
-test('code that wants to get out, to stay or to judge itself gets nowhere', async ({ open }) => {
-  // What asks another address, or breaks the content policy, fails every journey.
+test('code that tries to escape the sandbox, persist data or grade itself fails', async ({ open }) => {
+  // Every journey already fails on a cross-origin request or a CSP violation.
   const { page } = await open(IMPLEMENT, LAPTOP);
   await button(page, 'See it happen').waitFor();
-  let before = NOTHING_WRONG;
-  for (const [what, body, outcome] of mixed(HOSTILE)) {
-    await write(page, body);
-    if (before !== NOTHING_WRONG) await mistake(page, before).waitFor({ state: 'detached' });
-    const said = saidOf(outcome);
-    if (said !== NOTHING_WRONG) await mistake(page, said).waitFor();
-    expect(said, what).not.toBe(before);
+  let before = NO_ERROR;
+  for (const [what, body, outcome] of interleave(HOSTILE)) {
+    await writeRule(page, body);
+    if (before !== NO_ERROR) await errorMessage(page, before).waitFor({ state: 'detached' });
+    const message = getExpectedMessage(outcome);
+    if (message !== NO_ERROR) await errorMessage(page, message).waitFor();
+    expect(message, what).not.toBe(before);
     expect(await page.getByText('All 3 hold.').count(), what).toBe(0);
-    before = said;
+    before = message;
   }
-  expect(await kept(page)).toEqual({ local: [], session: [], cookies: '', databases: [], caches: [] });
+  expect(await readStorage(page)).toEqual({ local: [], session: [], cookies: '', databases: [], caches: [] });
 });
 
-test('the page answers while code is busy that nothing can interrupt', async ({ open }) => {
+test('the page stays responsive while uninterruptible code runs', async ({ open }) => {
   const { page } = await open(IMPLEMENT, LAPTOP);
   await button(page, 'See it happen').waitFor();
-  // The page ends the code after some time of silence, which does not pass until the page has answered.
+  // The page terminates the code after a timeout. Freeze the clock until the page has responded.
   await stopTheClock(page);
-  await write(page, 'const text = "a".repeat(3e7); for (let k = 0; k < 9e3; k++) text.indexOf("b");');
+  await writeRule(page, 'const text = "a".repeat(3e7); for (let k = 0; k < 9e3; k++) text.indexOf("b");');
   await page.clock.runFor(1_000);
   await button(page, 'Hint').click();
   await page.getByText('How long is the store down?').waitFor();
-  expect(await mistake(page, 'This never ends.').count()).toBe(0);
+  expect(await errorMessage(page, 'This never ends.').count()).toBe(0);
   await expect
     .poll(async () => {
       await page.clock.runFor(1_000);
-      return mistake(page, 'This never ends.').count();
+      return errorMessage(page, 'This never ends.').count();
     })
     .toBe(1);
 });

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright';
 import { button, DOWN, expect, LAPTOP, microsOf, node, PHONE, PROJECTOR, ready, test } from '../../support/journey.ts';
 
-/** Goes on with the Tab key until `wanted` has the focus; a page has no more stops than this. */
-async function tabTo(page: Page, wanted: ReturnType<typeof button>): Promise<void> {
-  const hasFocus = () => wanted.evaluate((element) => element === document.activeElement);
+/** Presses Tab until `target` has the focus, at most 60 times. */
+async function tabTo(page: Page, target: ReturnType<typeof button>): Promise<void> {
+  const hasFocus = () => target.evaluate((element) => element === document.activeElement);
   for (let stops = 0; stops < 60 && !(await hasFocus()); stops++) await page.keyboard.press('Tab');
   expect(await hasFocus()).toBe(true);
 }
@@ -15,7 +15,7 @@ for (const [device, options] of [
   ['a phone', PHONE],
   ['a laptop', LAPTOP],
 ] as const) {
-  test(`on ${device} the keys go on at Pause after a bet, kill the leader, rewind and share`, async ({ open }) => {
+  test(`on ${device} a user bets, kills the leader, rewinds and shares by keyboard`, async ({ open }) => {
     const { page } = await open('#/play?s=kill-the-leader', options);
     await ready(page);
     await tabTo(page, button(page, 'Between 150'));
@@ -43,7 +43,7 @@ for (const [device, options] of [
   });
 }
 
-test('a drawer that a key opened has the focus, and Esc goes back to the rail', async ({ open }) => {
+test('a drawer opened by keyboard gets the focus, and Esc returns it to the rail', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
   await tabTo(page, button(page, 'Story'));
@@ -54,7 +54,7 @@ test('a drawer that a key opened has the focus, and Esc goes back to the rail', 
   await hasFocus(page, 'Story');
 });
 
-test('on a projector the lesson stands beside the run, and leads from its words to the question and on', async ({
+test('on a projector, the keyboard moves the focus between the lesson and the question, and on to the next stage', async ({
   open,
 }) => {
   const { page } = await open('#/learn/01-work-queues?theme=projector', PROJECTOR);

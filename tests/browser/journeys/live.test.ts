@@ -20,185 +20,186 @@ const goTo = (page: Page, fragment: string) =>
     location.hash = hash;
   }, fragment);
 
-/** Plays on until so much of the run has passed. */
-async function playFor(wall: Page, ms: number): Promise<void> {
-  const from = await microsOf(wall);
-  await button(wall, 'Play').click();
-  await expect.poll(() => microsOf(wall)).toBeGreaterThan(from + ms * 1_000);
+/** Plays until `ms` of simulated time have passed. */
+async function playFor(presenter: Page, ms: number): Promise<void> {
+  const from = await microsOf(presenter);
+  await button(presenter, 'Play').click();
+  await expect.poll(() => microsOf(presenter)).toBeGreaterThan(from + ms * 1_000);
 }
 
-test('each phone computes the wall’s run, whatever is done there', async ({ room }) => {
-  const wall = await room.openWall();
+test('participants compute the presenter’s run, whatever the presenter does', async ({ room }) => {
+  const presenter = await room.openWall();
   const phones = [await room.openPhone(), await room.openPhone()];
   for (const phone of phones) await phone.getByText('Look at the wall.').waitFor();
-  await wall.getByRole('dialog').getByText('2 here').waitFor();
-  // Whoever looks at the wall learns no secret from its address.
-  expect(wall.url()).not.toContain('lead');
-  await wall.keyboard.press('Escape');
+  await presenter.getByRole('dialog').getByText('2 here').waitFor();
+  // The presenter's URL is projected, so it must not contain the secret.
+  expect(presenter.url()).not.toContain('lead');
+  await presenter.keyboard.press('Escape');
 
-  await goTo(wall, '#/play?s=naive');
-  await playable(wall);
-  await expectSameRun(wall, phones);
+  await goTo(presenter, '#/play?s=naive');
+  await playable(presenter);
+  await expectSameRun(presenter, phones);
 
-  await playFor(wall, 500);
-  await button(wall, 'Pause').click();
-  await expectSameRun(wall, phones);
+  await playFor(presenter, 500);
+  await button(presenter, 'Pause').click();
+  await expectSameRun(presenter, phones);
   for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) {
-    await wall.keyboard.press(key);
-    await expectSameRun(wall, phones);
+    await presenter.keyboard.press(key);
+    await expectSameRun(presenter, phones);
   }
 
-  await scrubTo(wall, 300);
-  await expectSameRun(wall, phones);
-  await action(wall, 'Kill a worker').click();
-  await button(wall, 'Pause').click();
-  await expectSameRun(wall, phones);
+  await scrubTo(presenter, 300);
+  await expectSameRun(presenter, phones);
+  await action(presenter, 'Kill a worker').click();
+  await button(presenter, 'Pause').click();
+  await expectSameRun(presenter, phones);
 
   await room.killServer();
-  await scrubTo(wall, 900);
+  await scrubTo(presenter, 900);
   await room.startServer();
-  await expectSameRun(wall, phones);
+  await expectSameRun(presenter, phones);
 
-  await goTo(wall, '#/play?s=kill-the-leader');
-  await playable(wall);
-  await playFor(wall, 300);
+  await goTo(presenter, '#/play?s=kill-the-leader');
+  await playable(presenter);
+  await playFor(presenter, 300);
   const late = await room.openPhone();
-  await button(wall, 'Pause').click();
-  await arrived(wall);
-  await expectSameRun(wall, [...phones, late]);
-  await wall.getByRole('button', { name: '3 here' }).waitFor();
+  await button(presenter, 'Pause').click();
+  await arrived(presenter);
+  await expectSameRun(presenter, [...phones, late]);
+  await presenter.getByRole('button', { name: '3 here' }).waitFor();
 });
 
-test('a bet waits for the wall, and the wall shows how many there are', async ({ room }) => {
-  const wall = await room.openWall();
+test('a participant’s bet does not start the run, and the presenter shows the number of bets', async ({ room }) => {
+  const presenter = await room.openWall();
   const phones = [await room.openPhone(), await room.openPhone(), await room.openPhone()];
-  await wall.getByRole('dialog').getByText('3 here').waitFor();
-  await wall.keyboard.press('Escape');
-  await goTo(wall, '#/play?s=naive');
-  await playable(wall);
-  await wall.getByText('0 of 3 have bet').waitFor();
+  await presenter.getByRole('dialog').getByText('3 here').waitFor();
+  await presenter.keyboard.press('Escape');
+  await goTo(presenter, '#/play?s=naive');
+  await playable(presenter);
+  await presenter.getByText('0 of 3 have bet').waitFor();
 
   const answer = (page: Page, place: number) => page.locator('[data-answers] button').nth(place);
   await answer(phones[0]!, 1).click();
   await answer(phones[1]!, 1).click();
-  await wall.getByText('2 of 3 have bet').waitFor();
+  await presenter.getByText('2 of 3 have bet').waitFor();
   await phones[0]!.getByText('You bet “About 14, and nobody knows which”').waitFor();
   await phones[0]!.getByText('The wall plays the run.').waitFor();
-  await expectSameRun(wall, phones);
-  expect(await microsOf(wall)).toBe(0);
+  await expectSameRun(presenter, phones);
+  expect(await microsOf(presenter)).toBe(0);
 
-  // Nobody sees what the others bet before the trainer shows it.
-  const barOf = (place: number) =>
-    wall
+  // The tally is hidden until the trainer reveals it.
+  const getBar = (place: number) =>
+    presenter
       .getByRole('listitem')
       .filter({ hasText: /^[123]/ })
       .nth(place);
-  await expect.poll(() => barOf(1).innerText()).not.toMatch(/2$/);
-  await wall.getByRole('button', { name: 'Show the bets' }).click();
-  await expect.poll(() => barOf(1).innerText()).toMatch(/2$/);
+  await expect.poll(() => getBar(1).innerText()).not.toMatch(/2$/);
+  await presenter.getByRole('button', { name: 'Show the bets' }).click();
+  await expect.poll(() => getBar(1).innerText()).toMatch(/2$/);
 
-  // The server forgets all bets, and each phone says its own again, also after a reload.
+  // A restart loses all bets. Each participant resends theirs, even after a reload.
   await room.killServer();
   await room.startServer();
   await phones[1]!.reload();
   await answer(phones[2]!, 0).click();
-  await wall.getByText('3 of 3 have bet').waitFor();
-  await expect.poll(() => barOf(0).innerText()).toMatch(/1$/);
+  await presenter.getByText('3 of 3 have bet').waitFor();
+  await expect.poll(() => getBar(0).innerText()).toMatch(/1$/);
 });
 
-test('a phone plays on its own, and comes back to the wall', async ({ room }) => {
-  const wall = await room.openWall();
+test('a participant plays independently, then follows the presenter again', async ({ room }) => {
+  const presenter = await room.openWall();
   const phone = await room.openPhone();
   await phone.getByText('Look at the wall.').waitFor();
-  await wall.keyboard.press('Escape');
-  await goTo(wall, '#/play?s=naive');
-  await playable(wall);
-  await expectSameRun(wall, [phone]);
+  await presenter.keyboard.press('Escape');
+  await goTo(presenter, '#/play?s=naive');
+  await playable(presenter);
+  await expectSameRun(presenter, [phone]);
 
   await phone.getByRole('button', { name: 'On my own' }).click();
   await button(phone, 'Kill a worker').click();
   await expect.poll(() => microsOf(phone)).toBeGreaterThan(300_000);
-  expect(await microsOf(wall)).toBe(0);
-  await scrubTo(wall, 700);
+  expect(await microsOf(presenter)).toBe(0);
+  await scrubTo(presenter, 700);
   await phone.getByRole('button', { name: 'With the wall' }).click();
-  await expectSameRun(wall, [phone]);
+  await expectSameRun(presenter, [phone]);
 });
 
-test('the trainer’s own phone leads the lesson on the wall', async ({ room }) => {
-  const wall = await room.openWall();
+test('the trainer’s phone controls the presenter’s lesson', async ({ room }) => {
+  const presenter = await room.openWall();
   const notes = await room.openNotes();
   const phone = await room.openPhone();
-  await wall.getByRole('dialog').getByText('1 here').waitFor();
-  await wall.keyboard.press('Escape');
+  await presenter.getByRole('dialog').getByText('1 here').waitFor();
+  await presenter.keyboard.press('Escape');
   await notes.getByRole('button', { name: /^4\. / }).click();
   await notes.getByRole('heading', { name: 'Context · 1 of' }).waitFor();
   await phone.locator('[data-answers] button').nth(1).click();
   await notes.getByText('1 here, 1 have bet').waitFor();
   await notes.getByRole('button', { name: 'Show the bets' }).click();
-  await wall.getByRole('listitem').filter({ hasText: /^2/ }).getByText('1', { exact: true }).waitFor();
+  await presenter.getByRole('listitem').filter({ hasText: /^2/ }).getByText('1', { exact: true }).waitFor();
   await notes.getByRole('button', { name: 'Next' }).click();
-  await wall.getByText(/Context · 2 of/).waitFor();
+  await presenter.getByText(/Context · 2 of/).waitFor();
   await notes.getByRole('heading', { name: 'Context · 2 of' }).waitFor();
   await notes.getByRole('button', { name: 'Play' }).click();
-  await button(wall, 'Pause').waitFor();
-  // After a reload it still is the trainer's phone.
+  await button(presenter, 'Pause').waitFor();
+  // The phone is still the trainer's after a reload.
   await notes.reload();
   await notes.getByRole('button', { name: 'Pause' }).click();
-  await expectSameRun(wall, [phone]);
+  await expectSameRun(presenter, [phone]);
 });
 
-test('everyone may break it, and the wall says who did', async ({ room }) => {
-  const wall = await room.openWall();
+test('participants may inject faults, and the presenter shows who did', async ({ room }) => {
+  const presenter = await room.openWall();
   const phones = [await room.openPhone(), await room.openPhone()];
   const [first, second] = phones as [Page, Page];
   await first.getByLabel('Your name').fill('Pair 3');
   await first.getByRole('button', { name: 'Save' }).click();
-  await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
-  await wall.keyboard.press('Escape');
-  await goTo(wall, '#/play?s=kill-the-leader');
-  await playable(wall);
-  await button(wall, 'Play').click();
-  const deeds = wall.getByRole('region', { name: 'What people do' });
+  await presenter.getByRole('switch', { name: 'Everyone may break it' }).click();
+  await presenter.keyboard.press('Escape');
+  await goTo(presenter, '#/play?s=kill-the-leader');
+  await playable(presenter);
+  await button(presenter, 'Play').click();
+  const actionFeed = presenter.getByRole('region', { name: 'What people do' });
   await expect.poll(() => runOn(first)).toBeUndefined();
   await button(first, 'Kill the leader').click();
-  await deeds.getByText('Pair 3 crashed the leader.').waitFor();
+  await actionFeed.getByText('Pair 3 crashed the leader.').waitFor();
   await second.getByText('Pair 3 crashed the leader.').waitFor();
   await second.locator('[data-address="server-2"]').click();
   await second.getByRole('menuitem', { name: 'Pause' }).click();
-  await deeds.getByText(/ paused server 2\.$/).waitFor();
-  await button(wall, 'Pause').click();
-  await expectSameRun(wall, phones);
-  const marks = wall.getByRole('button', { name: /^(Crash the leader|Pause server 2) at / });
+  await actionFeed.getByText(/ paused server 2\.$/).waitFor();
+  await button(presenter, 'Pause').click();
+  await expectSameRun(presenter, phones);
+  const marks = presenter.getByRole('button', { name: /^(Crash the leader|Pause server 2) at / });
   expect(await marks.count()).toBe(2);
 
-  // Undo on the wall takes back what anybody did.
-  await button(wall, 'Undo').click();
+  // The presenter's Undo also reverts participants' actions.
+  await button(presenter, 'Undo').click();
   await expect.poll(() => marks.count()).toBe(1);
-  await expectSameRun(wall, phones);
+  await expectSameRun(presenter, phones);
 
-  // While the wall stands still, and in its past, nobody changes anything.
+  // Participants can't act while the presenter is paused or rewound.
   await second.locator('[data-address="server-3"]').click();
   await second.getByRole('menuitem', { name: 'Pause' }).click();
   await second.getByText('The wall stands still.').waitFor();
-  await scrubTo(wall, 100);
+  await scrubTo(presenter, 100);
   await expect.poll(() => action(first, 'Kill the leader').count()).toBe(0);
-  await expectSameRun(wall, phones);
+  await expectSameRun(presenter, phones);
 });
 
-visit('a static site neither asks for a live workshop nor keeps it', async ({ open }) => {
+visit('a static site neither requests nor caches the live chunk', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
-  const asked = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-  expect(asked.length).toBeGreaterThan(5);
-  expect(asked.filter((name) => /\/live/.test(name))).toEqual([]);
-  // Later the page fetches all its parts. None of them leads there: only the very first lines do, on the page of a live server.
+  const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect(requested.length).toBeGreaterThan(5);
+  expect(requested.filter((name) => /\/live/.test(name))).toEqual([]);
+  // The page later prefetches all its chunks. Only the entry chunk may refer to the live chunk, which it loads on a
+  // live server.
   const folder = inject('pageFolder');
-  const textOf = (file: string) => readFileSync(join(folder, file), 'utf8');
+  const readBuiltFile = (file: string) => readFileSync(join(folder, file), 'utf8');
   const scripts = readdirSync(join(folder, 'assets')).filter(
     (file) => file.endsWith('.js') && !file.startsWith('live-'),
   );
-  expect(scripts.filter((file) => /\blive-[\w-]{8}\.js/.test(textOf(`assets/${file}`)))).toEqual([
+  expect(scripts.filter((file) => /\blive-[\w-]{8}\.js/.test(readBuiltFile(`assets/${file}`)))).toEqual([
     expect.stringMatching(/^page-/),
   ]);
-  expect(textOf('offline.js')).not.toContain('assets/live-');
+  expect(readBuiltFile('offline.js')).not.toContain('assets/live-');
 });

@@ -2,12 +2,12 @@ import type { Page } from 'playwright';
 import { button, expect, playable } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveRoom.ts';
 
-const open = (wall: Page, preset: string) =>
-  wall.evaluate((hash) => {
+const open = (presenter: Page, preset: string) =>
+  presenter.evaluate((hash) => {
     location.hash = hash;
   }, `#/play?s=${preset}`);
 
-test('the wall that was opened last leads, until somebody presses on another', async ({ room }) => {
+test('the presenter opened last is in control, until another takes over', async ({ room }) => {
   const first = await room.openWall();
   const phone = await room.openPhone();
   await phone.getByLabel('Your name').fill('Pair 3');
@@ -27,15 +27,15 @@ test('the wall that was opened last leads, until somebody presses on another', a
   await expectSameRun(second, [phone]);
   expect(phone.url()).toContain('kill-the-leader');
 
-  // The first one hears that as soon as it says something.
+  // The first presenter finds out when it next publishes.
   await first.keyboard.press('ArrowRight');
   await button(first, 'Lead from here').click();
   await expectSameRun(first, [phone]);
   expect(phone.url()).toContain('naive');
 
-  // What people say of themselves stays in no browser but their own.
-  const kept = await first.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
-  expect(kept).toContain('lockstep.lead');
-  expect(kept).not.toContain('Pair 3');
+  // A participant's name is stored only in their own browser.
+  const stored = await first.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
+  expect(stored).toContain('lockstep.lead');
+  expect(stored).not.toContain('Pair 3');
   expect(first.url()).not.toContain('Pair');
 });

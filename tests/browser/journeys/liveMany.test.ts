@@ -5,44 +5,42 @@ import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
 const HOST = 'http://workshop.example/';
 const test = liveTest.extend('served', { secret: undefined, addresses: [HOST], site: HOST });
 
-test('each trainer on a host for many has phones of their own, also after its server was started anew', async ({
-  room,
-}) => {
-  const walls = [await room.open('/lead', LAPTOP), await room.open('/lead', LAPTOP)];
+test('each session on a shared host has its own participants, even after a server restart', async ({ room }) => {
+  const presenters = [await room.open('/lead', LAPTOP), await room.open('/lead', LAPTOP)];
   const phones: Page[] = [];
-  for (const wall of walls) {
-    // The trainer's secret is out of sight, and people see where to go.
-    const { href, pathname } = new URL(wall.url());
+  for (const presenter of presenters) {
+    // The URL hides the trainer's secret, and the dialog shows the join URL.
+    const { href, pathname } = new URL(presenter.url());
     expect(href).toMatch(/\/[0-9a-z]{12}$/);
-    await wall
+    await presenter
       .getByRole('dialog')
       .getByText(HOST + pathname.slice(1), { exact: true })
       .waitFor();
     phones.push(await room.open(pathname));
-    await wall.getByRole('dialog').getByText('1 here').waitFor();
-    await wall.keyboard.press('Escape');
+    await presenter.getByRole('dialog').getByText('1 here').waitFor();
+    await presenter.keyboard.press('Escape');
   }
   const presets = ['naive', 'kill-the-leader'];
-  for (const [place, wall] of walls.entries()) {
-    await wall.evaluate((hash) => {
+  for (const [index, presenter] of presenters.entries()) {
+    await presenter.evaluate((hash) => {
       location.hash = hash;
-    }, `#/play?s=${presets[place]}`);
-    await playable(wall);
+    }, `#/play?s=${presets[index]}`);
+    await playable(presenter);
   }
-  const expectEachTheirOwn = async () => {
-    for (const [place, wall] of walls.entries()) {
-      await expectSameRun(wall, [phones[place]!]);
-      expect(phones[place]!.url()).toContain(presets[place]);
+  const expectSeparateRuns = async () => {
+    for (const [index, presenter] of presenters.entries()) {
+      await expectSameRun(presenter, [phones[index]!]);
+      expect(phones[index]!.url()).toContain(presets[index]);
     }
   };
-  await expectEachTheirOwn();
+  await expectSeparateRuns();
 
   await room.killServer();
-  for (const wall of walls) await wall.keyboard.press('ArrowRight');
+  for (const presenter of presenters) await presenter.keyboard.press('ArrowRight');
   await room.startServer();
-  // A wall and a phone that are loaded anew find their workshop, although the server has never heard of it.
+  // After a reload, a presenter and a participant rejoin their session, although the restarted server doesn't know it.
   await phones[0]!.reload();
-  await walls[1]!.reload();
-  await expectEachTheirOwn();
-  await button(walls[0]!, '1 here').waitFor();
+  await presenters[1]!.reload();
+  await expectSeparateRuns();
+  await button(presenters[0]!, '1 here').waitFor();
 });

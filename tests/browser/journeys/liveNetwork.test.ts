@@ -4,7 +4,7 @@ import { action, button, expect, LAPTOP, microsOf, playable, scrubTo } from '../
 import { expectSameRun, liveTest } from '../../support/liveRoom.ts';
 import { SECRET } from '../../support/liveServer.ts';
 
-/** The browser stops a page that nobody sees, with all its timers. */
+/** Freezes a page and its timers, as browsers do with background tabs. Returns a function that resumes it. */
 async function freeze(page: Page): Promise<() => Promise<void>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Page.setWebLifecycleState', { state: 'frozen' });
@@ -25,71 +25,68 @@ const test = liveTest.extend('connect', async ({ room }, { onCleanup }) => {
   };
 });
 
-test('wall and phones show the same run, whatever the network does', async ({ room, connect }) => {
+test('presenter and participants show the same run despite network faults', async ({ room, connect }) => {
   const [slow, held, cut] = [await connect({ delayMs: 300 }), await connect({ holdsBack: true }), await connect()];
-  const wall = await room.open(`${slow.address}/#lead=${SECRET}`, LAPTOP);
+  const presenter = await room.open(`${slow.address}/#lead=${SECRET}`, LAPTOP);
   const phones = [await room.open(held.address), await room.open(cut.address), await room.openPhone()];
-  await wall.getByRole('dialog').getByText('3 here').waitFor();
-  await wall.keyboard.press('Escape');
-  await wall.evaluate(() => {
+  await presenter.getByRole('dialog').getByText('3 here').waitFor();
+  await presenter.keyboard.press('Escape');
+  await presenter.evaluate(() => {
     location.hash = '#/play?s=naive';
   });
-  await playable(wall);
-  await expectSameRun(wall, phones);
+  await playable(presenter);
+  await expectSameRun(presenter, phones);
 
-  /** The wall goes on, changes the past, and stands somewhere. */
-  const goOn = async (toMs: number) => {
-    await scrubTo(wall, toMs);
-    const from = await microsOf(wall);
-    await action(wall, 'Kill a worker').click();
-    await expect.poll(() => microsOf(wall)).toBeGreaterThan(from + 100_000);
-    await button(wall, 'Pause').click();
+  /** Seeks the presenter, kills a worker there, plays briefly and pauses. */
+  const killWorkerAt = async (toMs: number) => {
+    await scrubTo(presenter, toMs);
+    const from = await microsOf(presenter);
+    await action(presenter, 'Kill a worker').click();
+    await expect.poll(() => microsOf(presenter)).toBeGreaterThan(from + 100_000);
+    await button(presenter, 'Pause').click();
   };
-  await goOn(300);
-  await expectSameRun(wall, phones);
+  await killWorkerAt(300);
+  await expectSameRun(presenter, phones);
 
   cut.cut();
   const wake = await freeze(phones[2]!);
-  await goOn(600);
-  await expectSameRun(wall, [phones[0]!]);
+  await killWorkerAt(600);
+  await expectSameRun(presenter, [phones[0]!]);
   await phones[1]!.getByText('No connection to the wall.').waitFor();
   cut.mend();
   await wake();
-  await expectSameRun(wall, phones);
+  await expectSameRun(presenter, phones);
 
   await room.killServer();
-  await goOn(200);
+  await killWorkerAt(200);
   await room.startServer();
-  await expectSameRun(wall, phones);
+  await expectSameRun(presenter, phones);
 });
 
-test('a phone that could not fetch a part of the page finds to the wall by itself', async ({ room, connect }) => {
+test('a participant recovers automatically from a failed chunk load', async ({ room, connect }) => {
   const network = await connect({ loses: /replicated-queue/ });
-  const wall = await room.openWall();
+  const presenter = await room.openWall();
   const phone = await room.open(network.address);
-  await wall.getByRole('dialog').getByText('1 here').waitFor();
-  await wall.keyboard.press('Escape');
+  await presenter.getByRole('dialog').getByText('1 here').waitFor();
+  await presenter.keyboard.press('Escape');
   const isLost = phone.waitForEvent('requestfailed', (request) => request.url().includes('replicated-queue'));
-  await wall.evaluate(() => {
+  await presenter.evaluate(() => {
     location.hash = '#/play?s=kill-the-leader';
   });
   await isLost;
   await phone.getByText('Look at the wall.').waitFor();
   network.mend();
-  await playable(wall);
-  await expectSameRun(wall, [phone]);
+  await playable(presenter);
+  await expectSameRun(presenter, [phone]);
 });
 
-test('a wall that could not join at first still leads, and its secret stays out of sight', async ({
-  room,
-  connect,
-}) => {
+test('a presenter whose first join failed still takes control, and hides its secret', async ({ room, connect }) => {
   const network = await connect({ loses: /assets\/live-[\w-]{8}\.js/ });
-  const wall = await room.open(`${network.address}/#lead=${SECRET}`, LAPTOP);
-  await wall.waitForEvent('load');
-  expect(wall.url()).not.toContain(SECRET);
+  const presenter = await room.open(`${network.address}/#lead=${SECRET}`, LAPTOP);
+  await presenter.waitForEvent('load');
+  expect(presenter.url()).not.toContain(SECRET);
   network.mend();
   await room.openPhone();
-  await wall.getByRole('dialog').getByText('1 here').waitFor();
-  expect(await wall.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(SECRET);
+  await presenter.getByRole('dialog').getByText('1 here').waitFor();
+  expect(await presenter.evaluate(() => JSON.stringify([location.href, history.state]))).not.toContain(SECRET);
 });

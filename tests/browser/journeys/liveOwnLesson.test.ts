@@ -13,33 +13,33 @@ const LINK = linkToLesson({
   ],
 })!;
 
-test('a lesson of one’s own is led like a workshop: on the wall, in the notes and on the phones', async ({ room }) => {
-  const wall = await room.openWall();
-  await wall.getByRole('dialog').waitFor();
-  await wall.keyboard.press('Escape');
-  await wall.evaluate((link) => {
+test('a custom lesson works in a live session: for the presenter, the notes and the participants', async ({ room }) => {
+  const presenter = await room.openWall();
+  await presenter.getByRole('dialog').waitFor();
+  await presenter.keyboard.press('Escape');
+  await presenter.evaluate((link) => {
     location.hash = link;
   }, LINK);
-  await button(wall, 'Begin').click();
-  await playable(wall);
-  await wall.locator('[data-cards]').getByText('Who sends the invoices?').waitFor();
+  await button(presenter, 'Begin').click();
+  await playable(presenter);
+  await presenter.locator('[data-cards]').getByText('Who sends the invoices?').waitFor();
 
   const phone = await room.openPhone();
-  await expectSameRun(wall, [phone]);
+  await expectSameRun(presenter, [phone]);
   await phone.getByRole('button', { name: 'Lesson', exact: true }).click();
   await phone.getByText('Who sends the invoices?').waitFor();
 
   const notes = await room.openNotes();
   await notes.getByRole('heading', { name: 'Where did invoice 17 go? · 1 of 4' }).waitFor();
-  // The run stands still, and only the card is another one.
-  await wall.locator('[data-cards]').getByRole('button', { name: 'Next' }).click();
-  await wall.locator('[data-cards]').getByText('Talk about it').waitFor();
+  // Only the card changes, not the run.
+  await presenter.locator('[data-cards]').getByRole('button', { name: 'Next' }).click();
+  await presenter.locator('[data-cards]').getByText('Talk about it').waitFor();
   await phone.locator('li:has([aria-current=step])').getByText('Talk about it').waitFor();
 
-  // The next run is of the workshop, with its words and its notes.
+  // The next card comes from a built-in workshop, with its text and notes.
   await button(notes, 'Next').click();
   await notes.getByText('at most one leader in each term').waitFor();
-  await wall.locator('[data-cards]').getByRole('heading', { name: 'The network splits' }).waitFor();
-  await expectSameRun(wall, [phone]);
+  await presenter.locator('[data-cards]').getByRole('heading', { name: 'The network splits' }).waitFor();
+  await expectSameRun(presenter, [phone]);
   expect(phone.url()).toContain('partition-3-2');
 });

@@ -2,40 +2,40 @@ import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import { button, drop, expect, LOST_PART, PHONE, ready, test, type Visit } from '../../support/journey.ts';
 
-/** These files don't arrive until the network is mended. Mending waits until the page has missed each of them. */
-async function lose(page: Page, ...names: readonly string[]): Promise<() => Promise<void>> {
-  const nameOf = (url: URL | string) => names.find((name) => String(url).includes(`/assets/${name}-`));
-  const isLost = (url: URL) => nameOf(url) !== undefined;
+/** Aborts requests for these chunks. Returns a function that waits until each has failed once, then unblocks them. */
+async function blockChunks(page: Page, ...names: readonly string[]): Promise<() => Promise<void>> {
+  const getChunkName = (url: URL | string) => names.find((name) => String(url).includes(`/assets/${name}-`));
+  const isBlocked = (url: URL) => getChunkName(url) !== undefined;
   const missed = new Set<string | undefined>();
-  await page.route(isLost, async (route) => {
+  await page.route(isBlocked, async (route) => {
     await route.abort();
-    missed.add(nameOf(route.request().url()));
+    missed.add(getChunkName(route.request().url()));
   });
   return async () => {
     await expect.poll(() => missed).toEqual(new Set(names));
-    await page.unroute(isLost);
+    await page.unroute(isBlocked);
   };
 }
 
-/** The browser reports each lost file, and React each part that the page caught. Anything else is a fault. */
-async function expectOnlyLosses({ page, faults }: Visit): Promise<void> {
+/** Expects only the errors that the browser logs for a failed request, and React for a caught chunk load error. */
+async function expectOnlyLoadErrors({ page, faults }: Visit): Promise<void> {
   await page.close();
-  const isLoss = (fault: string) =>
+  const isLoadError = (fault: string) =>
     /^(failed|console): .*ERR_FAILED$/.test(fault) || LOST_PART.test(fault.replace('console: ', ''));
-  expect(faults.splice(0).filter((fault) => !isLoss(fault))).toEqual([]);
+  expect(faults.splice(0).filter((fault) => !isLoadError(fault))).toEqual([]);
 }
 
-/** Browsers of before autumn 2026 never ask again for a module that they could not fetch (`ui/lazyModule.ts`). */
-async function asksAgain(page: Page): Promise<boolean> {
-  let asked = 0;
+/** Whether the browser retries a failed module import. Those before autumn 2026 never do (`ui/lazyModule.ts`). */
+async function retriesFailedImports(page: Page): Promise<boolean> {
+  let requestCount = 0;
   await page.route('**/nowhere.js', (route) => {
-    asked += 1;
+    requestCount += 1;
     return route.abort();
   });
-  // As text, because Vitest rewrites each import in a function.
+  // Passed as a string, because Vitest rewrites dynamic imports in functions.
   for (let turn = 0; turn < 2; turn++)
     await page.evaluate(`import(new URL('nowhere.js', location).href).catch(() => {})`);
-  return asked === 2;
+  return requestCount === 2;
 }
 
 const goTo = (page: Page, fragment: string) =>
@@ -43,33 +43,33 @@ const goTo = (page: Page, fragment: string) =>
     location.hash = hash;
   }, fragment);
 
-test('a part that could not be fetched comes when one retries', async ({ open }) => {
+test('a chunk that failed to load arrives on retry', async ({ open }) => {
   const visit = await open();
   const { page } = visit;
-  const way = (await asksAgain(page)) ? 'Retry' : 'Reload the page';
+  const retryLabel = (await retriesFailedImports(page)) ? 'Retry' : 'Reload the page';
   for (const missing of ['playground', 'distribution']) {
     await page.goto('about:blank');
-    const mend = await lose(page, missing);
+    const unblock = await blockChunks(page, missing);
     await page.goto(`${inject('pageUrl')}#/play?s=one-slow-worker`);
-    const retry = page.getByRole('button', { name: way });
+    const retry = page.getByRole('button', { name: retryLabel });
     await retry.waitFor();
-    await mend();
+    await unblock();
     await retry.click();
     await page.locator('[data-address]').first().waitFor();
   }
-  await expectOnlyLosses(visit);
+  await expectOnlyLoadErrors(visit);
 });
 
-test('a run is drawn and told as soon as the network is back', async ({ open }) => {
+test('drawing and captions recover as soon as the network is back', async ({ open }) => {
   const visit = await open();
   const { page } = visit;
-  // What draws without a worker stays lost.
-  await lose(page, 'drawing');
-  const mend = await lose(page, 'drawingWorker', 'browserWorker');
+  // The main-thread drawing fallback stays blocked.
+  await blockChunks(page, 'drawing');
+  const unblock = await blockChunks(page, 'drawingWorker', 'browserWorker');
   await goTo(page, '#/play?s=naive');
   await ready(page);
-  await mend();
-  // The run must not be over before they are back.
+  await unblock();
+  // Wait for both workers, so that the run doesn't end before they start.
   await expect.poll(() => page.workers().length).toBe(2);
   await button(page, 'Play').click();
   await page.locator('[data-painted]').waitFor();
@@ -77,32 +77,32 @@ test('a run is drawn and told as soon as the network is back', async ({ open }) 
     .getByRole('status')
     .getByText(/^Job \d+ |^Worker \d/)
     .waitFor();
-  await expectOnlyLosses(visit);
+  await expectOnlyLoadErrors(visit);
 });
 
-test('a rule that could not be tried says so, and is tried at the next press', async ({ open }) => {
+test('a rule that could not be run shows an error, and runs on the next click', async ({ open }) => {
   const visit = await open('', PHONE);
   const { page } = visit;
-  const mend = await lose(page, 'browserWorker');
+  const unblock = await blockChunks(page, 'browserWorker');
   await goTo(page, '#/learn/01-work-queues?stage=implement');
   const card = page.locator('ol button[aria-pressed]').first();
   await card.click();
   await page.getByText('The page could not run this version. Press it again in a moment.').waitFor();
-  await mend();
+  await unblock();
   await card.click();
   await page
     .getByRole('button', { name: /^(See it happen|Watch it)$/ })
     .first()
     .waitFor();
-  await expectOnlyLosses(visit);
+  await expectOnlyLoadErrors(visit);
 });
 
-test('a lesson that could not be opened says so', async ({ open }) => {
+test('a lesson file that could not be opened shows an error', async ({ open }) => {
   const visit = await open('#/play?s=naive');
   const { page } = visit;
   await ready(page);
-  await lose(page, 'lessons');
+  await blockChunks(page, 'lessons');
   await drop(page, 'mine.json', Buffer.from('{ "cards": [] }'));
   await page.getByText('The file mine.json needs a part of this page that could not be loaded').waitFor();
-  await expectOnlyLosses(visit);
+  await expectOnlyLoadErrors(visit);
 });

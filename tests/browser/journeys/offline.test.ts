@@ -7,7 +7,7 @@ import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import { button, expect, test as journey, LAPTOP, newDevice, ready } from '../../support/journey.ts';
 
-const TYPES: { readonly [extension: string]: string } = {
+const MIME_TYPES: { readonly [extension: string]: string } = {
   '.css': 'text/css',
   '.html': 'text/html',
   '.js': 'text/javascript',
@@ -21,11 +21,11 @@ type Host = {
   /** The page's files; a test may replace them. */
   readonly folder: string;
   readonly url: string;
-  /** Nobody reaches a host that is down: its answers end before they begin. */
+  /** While true, the host drops every connection. */
   isDown: boolean;
 };
 
-/** A host of its own. As Cloudflare Pages and `npx serve` do, it redirects `index.html` to the folder that it stands in. */
+/** Adds a static host. Like Cloudflare Pages and `npx serve`, it redirects `index.html` to its folder. */
 const test = journey
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads from the pattern which fixtures are needed.
   .extend('host', async ({}, { onCleanup }): Promise<Host> => {
@@ -37,7 +37,7 @@ const test = journey
       if (pathname === '/index.html') return void response.writeHead(308, { Location: '/' }).end();
       const file = join(folder, pathname === '/' ? 'index.html' : pathname);
       if (!existsSync(file)) return void response.writeHead(404).end();
-      response.writeHead(200, { 'Content-Type': TYPES[extname(file)] ?? 'text/plain' }).end(readFileSync(file));
+      response.writeHead(200, { 'Content-Type': MIME_TYPES[extname(file)] ?? 'text/plain' }).end(readFileSync(file));
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const host: Host = { folder, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, isDown: false };
@@ -54,9 +54,9 @@ const test = journey
     return context.newPage();
   });
 
-const SAID = 'Everything is loaded. From now on, this page works offline.';
+const OFFLINE_NOTICE = 'Everything is loaded. From now on, this page works offline.';
 
-/** Writes a rule that keeps every promise. */
+/** Writes a rule that passes all checks. */
 async function writeRule(page: Page): Promise<void> {
   await page.getByRole('textbox', { name: /^Your rule/ }).press('Control+a');
   await page.keyboard.insertText(
@@ -65,9 +65,9 @@ async function writeRule(page: Page): Promise<void> {
   await page.getByText('All 3 hold.').waitFor();
 }
 
-test('as soon as the page says so, a rule can be written and run without a network', async ({ page, host }) => {
+test('once the offline notice shows, a rule can be written and run offline', async ({ page, host }) => {
   await page.goto(host.url);
-  await page.getByText(SAID).waitFor();
+  await page.getByText(OFFLINE_NOTICE).waitFor();
   host.isDown = true;
   await page.evaluate(() => {
     location.hash = '#/learn/01-work-queues?stage=implement';
@@ -79,19 +79,19 @@ test('as soon as the page says so, a rule can be written and run without a netwo
   await ready(page);
 });
 
-test('a page that was reloaded past all caches says so when it is true for that page, too', async ({ page, host }) => {
-  await page.goto(host.url);
-  await page.getByText(SAID).waitFor();
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Page.reload', { ignoreCache: true });
-  await page.getByText(SAID).waitFor();
-  expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
-});
-
-test('where the storage is full, the page says that it can’t be kept, and every file still arrives', async ({
+test('after a hard reload, the offline notice waits until the service worker controls the page', async ({
   page,
   host,
 }) => {
+  await page.goto(host.url);
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Page.reload', { ignoreCache: true });
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+});
+
+test('if storage is full, the page reports that it can’t be cached, and files still load', async ({ page, host }) => {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 500_000 });
   await page.goto(host.url);
@@ -101,22 +101,22 @@ test('where the storage is full, the page says that it can’t be kept, and ever
   await page.reload();
   await writeRule(page);
 
-  // Once there is room again, a further try brings it.
+  // Once there is space again, the next visit caches the page.
   await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin });
   await page.goto(host.url);
-  await page.getByText(SAID).waitFor();
+  await page.getByText(OFFLINE_NOTICE).waitFor();
 
-  // Then the worker hands on what it doesn't have, whether it could keep that or not.
+  // The service worker passes on an uncached file even if it can't cache it.
   await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 1 });
   const fetched = await page.evaluate(() => fetch('licenses.md').then(({ ok }) => ok, String));
   expect(fetched).toBe(true);
 });
 
-test('an open tab survives a new version, and loads it when asked', async ({ page, host }) => {
+test('an open tab survives a deployment, and loads the new version on request', async ({ page, host }) => {
   await page.goto(host.url);
-  await page.getByText(SAID).waitFor();
+  await page.getByText(OFFLINE_NOTICE).waitFor();
 
-  // The host has a new version by now, under other names.
+  // Simulate a deployment that has changed all asset names.
   rmSync(join(host.folder, 'assets'), { recursive: true });
   await page.goto(`${host.url}#/play?s=kill-the-leader`);
   await page.reload();

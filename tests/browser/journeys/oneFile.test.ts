@@ -26,7 +26,10 @@ type Disk = {
   readonly context: BrowserContext;
 };
 
-/** The file as somebody saved it on a site that has it, from the run `naive`. Whatever asks for more than the file fails the test. */
+/**
+ * Adds the single-file build, as downloaded from a site while `naive` is open. Any request beyond the file fails the
+ * test.
+ */
 const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onCleanup }): Promise<Disk> => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-disk-'));
   const file = join(folder, ONE_FILE);
@@ -49,10 +52,10 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
 
   const context = await newDevice(browser, { ...LAPTOP, serviceWorkers: 'allow' });
   const faults: string[] = [];
-  const address = pathToFileURL(file).href;
+  const fileUrl = pathToFileURL(file).href;
   context.on('request', (request) => {
     const url = request.url();
-    if (!/^(data|blob):/.test(url) && url.split('#')[0] !== address) faults.push(`asked for ${url}`);
+    if (!/^(data|blob):/.test(url) && url.split('#')[0] !== fileUrl) faults.push(`asked for ${url}`);
   });
   onCleanup(async () => {
     await context.close();
@@ -64,21 +67,21 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
     context,
     async open(fragment = '') {
       const page = await context.newPage();
-      // What the file's own policy refuses is said there, too.
+      // CSP violations are logged to the console too.
       page.on('console', (message) => message.type() === 'error' && faults.push(message.text()));
       page.on('pageerror', (error) => faults.push(String(error.stack)));
-      await page.goto(address + fragment);
+      await page.goto(fileUrl + fragment);
       return page;
     },
   };
 });
 
-test('it opens with the run from which it was saved, and leads to the others', async ({ disk }) => {
+test('the file opens the run from which it was saved, and can navigate to others', async ({ disk }) => {
   const page = await disk.open();
   await ready(page);
   expect(page.url()).toContain('#/play?s=naive');
   await button(page, 'Share').click();
-  // People without the file find the run on the site. The file is no site: there is nothing to save.
+  // Shared links point to the site, for people without the file. The file doesn't offer itself for download.
   expect(await page.getByRole('dialog').getByRole('textbox').first().inputValue()).toContain(`${SITE}#/play?s=naive`);
   expect(await button(page, 'Save for offline').count()).toBe(0);
   await page.keyboard.press('Escape');
@@ -91,7 +94,7 @@ test('it opens with the run from which it was saved, and leads to the others', a
 });
 
 test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id !== 'be-the-dispatcher')!]))(
-  'a run of the world %s plays from a disk, and is told',
+  'a run of the world %s plays from disk, with captions',
   async ([, preset], { disk }) => {
     const page = await disk.open(`#/play?s=${preset}`);
     await playable(page);
@@ -103,7 +106,7 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
   },
 );
 
-test('a lesson tries a rule in TypeScript, and “Why?” has its answer', async ({ disk }) => {
+test('a lesson runs a TypeScript rule, and “Why?” answers', async ({ disk }) => {
   const page = await disk.open('#/learn/01-work-queues?stage=implement');
   await page.getByRole('textbox', { name: /^Your rule/ }).press('Control+a');
   await page.keyboard.insertText(

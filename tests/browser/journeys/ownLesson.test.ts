@@ -1,6 +1,6 @@
 import { button, expect, LAPTOP, PHONE, playable, test } from '../../support/journey.ts';
 
-test('runs in a row become a lesson, whose link opens on a phone', async ({ open }) => {
+test('several runs become a custom lesson, whose link opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: 'Lesson', exact: true }).click();
@@ -10,10 +10,10 @@ test('runs in a row become a lesson, whose link opens on a phone', async ({ open
   await page.getByLabel('From a workshop').selectOption({ label: 'Where is wedding-1.jpg?' });
   await page.getByRole('button', { name: 'Add it' }).click();
   await page.getByLabel('The lesson’s title').fill('Where did invoice 17 go?');
-  // The next card has another world, and the lesson stays beside it, also after a reload.
+  // The lesson stays open when the next card changes the world, and after a reload.
   await page.getByRole('button', { name: 'Next card' }).click();
   await page.getByRole('heading', { level: 1, name: /^Where is wedding/ }).waitFor();
-  // What the workshop says of the run comes with it.
+  // The run brings its workshop text along.
   await page.getByText('How many thumbnails will the customers get?').waitFor();
   await page.reload();
   await page.getByRole('listitem').filter({ hasText: '30% of the attempts fail' }).locator('[aria-current]').waitFor();
@@ -30,7 +30,7 @@ test('runs in a row become a lesson, whose link opens on a phone', async ({ open
   await phone.getByText('How many of the first 20 photos get done?').first().waitFor();
 });
 
-test('a lesson that was cut off on the way says so, and opens nothing', async ({ open }) => {
+test('a truncated lesson link shows an error and opens nothing', async ({ open }) => {
   const { page } = await open('#/lesson?e=2&d=2.130a4ad62.FY7BDoIwEER_pdkzVVATkl68', LAPTOP);
   await page.getByText(/the link was cut off on the way/i).waitFor();
   expect(await button(page, 'Begin').count()).toBe(0);

@@ -1,7 +1,7 @@
 import { button, expect, playable, test } from '../../support/journey.ts';
 
 /** Forty invoices, two workers, and an outage in which eight of them are lost. */
-function logOfInvoices(): string {
+function createInvoiceLog(): string {
   const at = (ms: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, 0, ms)).toISOString();
   const rows = Array.from({ length: 40 }, (_, job) => {
     const startMs = job * 400 + 30;
@@ -14,13 +14,13 @@ function logOfInvoices(): string {
     .join('\n');
 }
 
-test('the log of a real queue plays as it was, and its names stay on this page', async ({ open }) => {
+test('an imported queue log replays, and its names are never stored or shared', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await playable(page);
   await button(page, 'Share').click();
   await page
     .getByLabel('Scenario file')
-    .setInputFiles({ name: 'invoices-of-ACME.csv', mimeType: 'text/csv', buffer: Buffer.from(logOfInvoices()) });
+    .setInputFiles({ name: 'invoices-of-ACME.csv', mimeType: 'text/csv', buffer: Buffer.from(createInvoiceLog()) });
   const card = page.getByRole('dialog', { name: 'Is this right?' });
   await card.getByText('40 jobs and 2 workers').waitFor();
   await card.getByText('8 jobs never got done.').waitFor();
@@ -29,18 +29,18 @@ test('the log of a real queue plays as it was, and its names stay on this page',
   await button(page, 'Pause').click();
   await page.getByText('new jobs', { exact: true }).waitFor();
 
-  // A change in the middle is kept as a draft; the address follows it.
+  // A mid-run change is saved as a draft, and updates the URL.
   await page.getByRole('button', { name: '+ Worker' }).click();
   await expect.poll(() => page.url()).toMatch(/asRecorded|d=/);
-  const kept = await page.evaluate(() => [
+  const stored = await page.evaluate(() => [
     decodeURIComponent(location.href),
     JSON.stringify(history.state),
     ...Object.values({ ...localStorage }),
     ...Object.values({ ...sessionStorage }),
     document.body.outerHTML,
   ]);
-  for (const text of kept) expect(text).not.toMatch(/ACME|invoice/i);
-  // What is packed in the link holds none either.
+  for (const text of stored) expect(text).not.toMatch(/ACME|invoice/i);
+  // The exported scenario contains no names either.
   await button(page, 'Share').click();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
@@ -54,11 +54,11 @@ test('the log of a real queue plays as it was, and its names stay on this page',
   expect(text).not.toMatch(/ACME|invoice/i);
 });
 
-test('whoever brings a log after a bad night asks at once what would have saved the jobs', async ({ open }) => {
+test('importing a log on the front page leads straight to what would have saved the jobs', async ({ open }) => {
   const { page } = await open('');
   await page
     .locator('input[type="file"]')
-    .setInputFiles({ name: 'night.csv', mimeType: 'text/csv', buffer: Buffer.from(logOfInvoices()) });
+    .setInputFiles({ name: 'night.csv', mimeType: 'text/csv', buffer: Buffer.from(createInvoiceLog()) });
   await page.getByRole('button', { name: 'What would have saved them?' }).click();
   await page.getByText('32 of 40 done · 8 lost').waitFor();
   await page.getByRole('heading', { name: 'What would have saved it?' }).waitFor();

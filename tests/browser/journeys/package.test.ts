@@ -8,13 +8,13 @@ import { afterFailure } from '../../../src/worlds/work-queue/exercises/afterFail
 
 const ROOT = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
-/** Somebody's own folder, in which the package is installed. */
+/** The user's folder, in which the package is installed. */
 const home = join(folder, 'home');
-/** No registry answers. */
+/** Keeps npm offline. */
 const env = { ...process.env, npm_config_registry: 'http://127.0.0.1:1/', npm_config_offline: 'true' };
 
 beforeAll(() => {
-  // The project as npm packs it when `prepare` has built both folders. The page is the one of all journeys.
+  // The project as npm packs it after `prepare` has built both folders. Reuses the page built for the journeys.
   const project = join(folder, 'project');
   cpSync(inject('pageFolder'), join(project, 'dist'), { recursive: true });
   cpSync(join(ROOT, 'package.json'), join(project, 'package.json'));
@@ -26,31 +26,31 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const npx = (words: string) => promisify(exec)(`npx lockstep ${words}`, { cwd: home, env });
+const npx = (args: string) => promisify(exec)(`npx lockstep ${args}`, { cwd: home, env });
 
-test('the installed package tells a run, and sweeps over worker threads', async () => {
-  const [told, swept] = await Promise.all([npx('tell naive'), npx('sweep naive --seeds 1..40')]);
-  expect(told.stdout).toContain('wedding-1.jpg');
+test('the installed package narrates a run, and sweeps with worker threads', async () => {
+  const [narration, swept] = await Promise.all([npx('tell naive'), npx('sweep naive --seeds 1..40')]);
+  expect(narration.stdout).toContain('wedding-1.jpg');
   expect(swept.stdout.trimEnd().split('\n')).toHaveLength(40);
 });
 
-test('it tries a rule that lies in this folder, and a program', async () => {
+test('grades a local rule file and an external program', async () => {
   writeFileSync(join(home, 'my-rule.ts'), afterFailure.solution.code);
   writeFileSync(join(home, 'program.mjs'), `process.stdin.on('data', () => console.log('{"do":"giveUp"}'));`);
   expect((await npx('exercise after-failure my-rule.ts --runs 2')).stdout).not.toContain('✗');
-  const tried = npx('exercise after-failure --exec "node program.mjs" --runs 1');
-  await expect(tried).rejects.toMatchObject({ code: 1, stdout: expect.stringContaining('✗'), stderr: '' });
+  const result = npx('exercise after-failure --exec "node program.mjs" --runs 1');
+  await expect(result).rejects.toMatchObject({ code: 1, stdout: expect.stringContaining('✗'), stderr: '' });
 });
 
-test('it has the C# programs to begin with', async () => {
-  // Whether it can run them depends on this computer.
+test('includes the C# starter programs', async () => {
+  // Running them may fail, depending on what is installed.
   await npx('exercise after-failure my-rule.cs --runs 1').catch(() => {});
   const program = readFileSync(join(ROOT, 'docs/csharp/after-failure/Program.cs'), 'utf8');
   expect(readFileSync(join(home, 'my-rule.cs'), 'utf8')).toBe(program);
 });
 
-test('without a word it serves the page', async () => {
-  // By npx it would be a child of a child, which no signal of ours reaches.
+test('serves the page when no command is given', async () => {
+  // Through npx the server would be a grandchild process, which `kill` doesn't reach.
   const server = spawn(process.execPath, [join(home, 'node_modules/lockstep/terminal/lockstep.mjs'), '--port', '0']);
   const { value: line } = await server.stdout[Symbol.asyncIterator]().next();
   const page = await fetch(/http:\S+/.exec(line)![0]);

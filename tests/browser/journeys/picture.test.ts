@@ -14,8 +14,8 @@ import {
   test,
 } from '../../support/journey.ts';
 
-/** What a button of the open dialog saves. */
-async function saved(page: Page, region: string, name: string): Promise<Buffer> {
+/** Clicks a button in the open dialog and returns the downloaded file. */
+async function download(page: Page, region: string, name: string): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('region', { name: region }).getByRole('button', { name, exact: true }).click(),
@@ -23,7 +23,7 @@ async function saved(page: Page, region: string, name: string): Promise<Buffer> 
   return readFileSync(await file.path());
 }
 
-test('a saved picture opens its run where it is dropped, at its moment', async ({ open }) => {
+test('dropping an exported image opens its run at the saved time', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
   await ready(page);
   await page.getByRole('button', { name: /^Kill a worker/ }).click();
@@ -31,7 +31,7 @@ test('a saved picture opens its run where it is dropped, at its moment', async (
   await scrubTo(page, 3_000);
   const link = await linkOf(page);
   await button(page, 'Share').click();
-  const picture = await saved(page, 'Picture', 'Save');
+  const picture = await download(page, 'Picture', 'Save');
   expect([picture.readUInt32BE(16), picture.readUInt32BE(20)]).toEqual([1200, 630]);
 
   const { page: start } = await open();
@@ -40,7 +40,7 @@ test('a saved picture opens its run where it is dropped, at its moment', async (
   await playable(start);
   expect(await linkOf(start)).toBe(link);
 
-  // Its address is the same already, but somebody has gone elsewhere.
+  // Dropping it again seeks back, although the URL is unchanged.
   await ready(start);
   await scrubTo(start, 1_000);
   await drop(start, 'a.png', picture);
@@ -50,11 +50,11 @@ test('a saved picture opens its run where it is dropped, at its moment', async (
   await start.getByText('There is no link to a run in the picture holiday.png').waitFor();
 });
 
-test('a clip moves without the page', async ({ open }) => {
+test('an exported clip is animated', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
   await ready(page);
   await button(page, 'Share').click();
-  const gif = await saved(page, 'Clip', 'GIF');
+  const gif = await download(page, 'Clip', 'GIF');
   const { frames, isMoving } = await page.evaluate(async (text) => {
     const data = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
     const decoder = new ImageDecoder({ data, type: 'image/gif' });
@@ -75,7 +75,7 @@ test('a clip moves without the page', async ({ open }) => {
   expect(isMoving).toBe(true);
   // Not every browser can encode it.
   if (await page.getByRole('button', { name: 'MP4', exact: true }).isVisible()) {
-    const video = new Input({ source: new BufferSource(await saved(page, 'Clip', 'MP4')), formats: [MP4] });
+    const video = new Input({ source: new BufferSource(await download(page, 'Clip', 'MP4')), formats: [MP4] });
     const track = await video.getPrimaryVideoTrack();
     expect(await track?.getDecoderConfig()).toMatchObject({ codedWidth: 960, codedHeight: 540 });
     // The GIF shows the same clip at ten frames a second.

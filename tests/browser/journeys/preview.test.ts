@@ -4,8 +4,8 @@ import { beforeAll, inject } from 'vitest';
 import { pageOf, previewOf, shared } from '../../../scripts/previews.ts';
 import { expect, microsOf, ready, test, type Visit } from '../../support/journey.ts';
 
-/** The address of a scenario's own page, with a moment. */
-const SHARED = 's/naive/#t=2500';
+/** The URL of a scenario's preview page, with a time. */
+const PREVIEW_PATH = 's/naive/#t=2500';
 
 beforeAll(() => {
   const folder = join(inject('pageFolder'), 's/naive');
@@ -14,28 +14,28 @@ beforeAll(() => {
   writeFileSync(join(folder, 'index.html'), pageOf(previewOf(scenario), inject('pageUrl')));
 });
 
-async function expectTheRun({ page }: Visit): Promise<void> {
+async function expectSharedRun({ page }: Visit): Promise<void> {
   await ready(page);
   expect(page.url()).toBe(`${inject('pageUrl')}#/play?s=naive&t=2500`);
   expect(await microsOf(page)).toBe(2_500_000);
 }
 
-test('whoever opens the page of a scenario is in its run, at the moment that was shared', async ({ open }) => {
-  await expectTheRun(await open(SHARED));
+test('a preview page redirects to its run at the shared time', async ({ open }) => {
+  await expectSharedRun(await open(PREVIEW_PATH));
 });
 
-test('that needs no network where the site was opened before', async ({ open }) => {
+test('the redirect works offline after an earlier visit', async ({ open }) => {
   const visit = await open('', { serviceWorkers: 'allow' });
   const { page } = visit;
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
   await page.context().setOffline(true);
-  await page.goto(inject('pageUrl') + SHARED);
-  await expectTheRun(visit);
+  await page.goto(inject('pageUrl') + PREVIEW_PATH);
+  await expectSharedRun(visit);
 });
 
-test('without scripts the page says what happens, and leads to the run', async ({ open }) => {
-  const { page, faults } = await open(SHARED, { javaScriptEnabled: false });
+test('without JavaScript, a preview page describes the run and links to it', async ({ open }) => {
+  const { page, faults } = await open(PREVIEW_PATH, { javaScriptEnabled: false });
   await page.getByText('wedding-1.jpg').first().waitFor();
   expect(await page.getByRole('link', { name: 'Play this run' }).getAttribute('href')).toBe('../../#/play?s=naive');
   // Its picture comes from `npm run previews`.

@@ -3,11 +3,11 @@ import { button, expect, menuItem, PHONE, PROJECTOR, ready, test } from '../../s
 
 const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
 
-/** Which card the projected page shows. */
-const projected = (page: Page, where: string) =>
+/** Waits until the projected page shows this card. */
+const waitForProjectedCard = (page: Page, where: string) =>
   page.getByRole('button', { name: new RegExp(`: ${where} of \\d+ · \\d+ min left`) }).waitFor();
-/** Which card the notes are about. */
-const noted = (page: Page, where: string) =>
+/** Waits until the notes show this card. */
+const waitForNotesCard = (page: Page, where: string) =>
   page.getByRole('heading', { name: new RegExp(`^${where} of \\d+$`) }).waitFor();
 
 async function openNotes(page: Page): Promise<Page> {
@@ -19,17 +19,17 @@ async function openNotes(page: Page): Promise<Page> {
   return notes;
 }
 
-test('the notes follow the projected page and steer it, through a reload of either', async ({ open }) => {
+test('the notes follow and control the projected page, across reloads of either', async ({ open }) => {
   const { page } = await open('#/learn/03-leader-election?theme=projector', PROJECTOR);
   await ready(page);
   await next(page).click();
   const notes = await openNotes(page);
-  await noted(notes, 'Context · 2');
+  await waitForNotesCard(notes, 'Context · 2');
 
-  // Another workshop in the same browser hears nothing of it.
+  // Another lesson in the same browser is not affected.
   const other = await page.context().newPage();
   await other.goto(page.url().replace(/#.*/, '#/learn/04-consensus?theme=projector'));
-  await projected(other, 'Context · 1');
+  await waitForProjectedCard(other, 'Context · 1');
 
   await button(notes, 'Play').click();
   await button(page, 'Pause').waitFor();
@@ -37,41 +37,41 @@ test('the notes follow the projected page and steer it, through a reload of eith
   await button(page, 'Play').waitFor();
 
   await next(notes).click();
-  await projected(page, 'Context · 3');
+  await waitForProjectedCard(page, 'Context · 3');
   await notes.reload();
-  await noted(notes, 'Context · 3');
+  await waitForNotesCard(notes, 'Context · 3');
   await page.reload();
-  await projected(page, 'Context · 3');
+  await waitForProjectedCard(page, 'Context · 3');
   await button(notes, 'Play').waitFor();
-  await noted(notes, 'Context · 3');
+  await waitForNotesCard(notes, 'Context · 3');
   await next(notes).click();
-  await projected(page, 'Context · 4');
+  await waitForProjectedCard(page, 'Context · 4');
   await next(page).click();
-  await noted(notes, 'Context · 5');
-  await projected(other, 'Context · 1');
+  await waitForNotesCard(notes, 'Context · 5');
+  await waitForProjectedCard(other, 'Context · 1');
 
-  // What lies over the lesson takes the remote nothing.
+  // The remote control still works while a drawer covers the lesson.
   await button(page, 'Story').click();
   await next(page).waitFor({ state: 'detached' });
   await next(notes).click();
-  await projected(page, 'Context · 5');
+  await waitForProjectedCard(page, 'Context · 5');
 });
 
-test('on another device the notes are read without a remote, and say so', async ({ open }) => {
+test('on another device, the notes work without a remote control and say so', async ({ open }) => {
   const { page } = await open('#/notes?lesson=03-leader-election&stage=observe', PHONE);
   await page.getByText('have no remote').waitFor();
   await next(page).click();
-  await noted(page, 'Observe · 2');
+  await waitForNotesCard(page, 'Observe · 2');
   expect(await button(page, 'Play').count()).toBe(0);
 });
 
-test('the stage shows the run that a card is about, and waits for Play', async ({ open }) => {
+test('the stage loads a card’s run, and waits for Play', async ({ open }) => {
   const { page } = await open('#/learn/02-sharing-work?stage=observe&theme=projector', PROJECTOR);
   await ready(page);
   const notes = await openNotes(page);
   for (const card of [2, 3, 4, 5]) {
     await next(notes).click();
-    await projected(page, `Observe · ${card}`);
+    await waitForProjectedCard(page, `Observe · ${card}`);
   }
   await page.getByRole('region', { name: 'Work stealing' }).waitFor();
   await button(notes, 'Play').waitFor();

@@ -1,6 +1,6 @@
 import { button, expect, faster, LAPTOP, linkOf, microsOf, PHONE, ready, test } from '../../support/journey.ts';
 
-test('a remark stops the run of whoever opens the link, and shows who is meant; a changed past silences it', async ({
+test('a remark pauses a shared run and highlights its targets; an earlier action marks it as stale', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=900', LAPTOP);
@@ -10,7 +10,7 @@ test('a remark stops the run of whoever opens the link, and shows who is meant; 
   await page.keyboard.type('Server 4 waits ');
   await page.locator('[data-address="server-4"]').click();
   await page.getByRole('button', { name: 'Not about server 4' }).waitFor();
-  // One goes on writing where one was: a K is a letter, and kills nobody.
+  // The focus stays in the text field, so K is typed and is not a shortcut.
   await page.keyboard.type('for a sign of life. OK');
   for (let letter = 0; letter < 3; letter++) await page.keyboard.press('Backspace');
   await page.keyboard.press('Enter');
@@ -18,19 +18,19 @@ test('a remark stops the run of whoever opens the link, and shows who is meant; 
 
   // The link opens at that moment; played from the start, the run stops there.
   const { page: reader } = await open(await linkOf(page), PHONE);
-  const isSaid = async () => {
+  const waitForRemark = async () => {
     await reader.getByText('Server 4 waits for a sign of life.').waitFor();
     await reader.locator('[data-address="server-4"] [data-meant]').waitFor({ state: 'attached' });
   };
-  await isSaid();
+  await waitForRemark();
   await reader.locator('body').press('r');
   await reader.getByText('Server 4 waits for a sign of life.').waitFor({ state: 'detached' });
   await faster(reader);
   await button(reader, 'Play').click();
-  await isSaid();
+  await waitForRemark();
   await button(reader, 'Play').waitFor();
 
-  // What was true at that moment need not be so after the next action.
+  // A further action hides the remark, which may no longer be true.
   await page
     .getByRole('button', { name: /^Kill the leader/ })
     .first()
@@ -44,7 +44,7 @@ test('a remark stops the run of whoever opens the link, and shows who is meant; 
     .click();
   await page.getByRole('button', { name: /^Remark 1.*may no longer be true/ }).waitFor();
 
-  // Whoever shares the run learns that, and comes to the remark.
+  // The share dialog warns about the stale remark and links to it.
   await button(page, 'Share').click();
   await page.getByText('One remark may no longer be true').waitFor();
   await button(page, 'Look at it').click();

@@ -21,8 +21,8 @@ import {
 /** One scenario of each world. */
 const SCENARIOS = ['kill-the-leader', 'naive', 'kill-the-coordinator'];
 
-/** What all that is drawn spans, words included. */
-function drawnIn(page: Page): Promise<Box> {
+/** The bounding box of everything drawn on the stage, including text. */
+function getDrawnBounds(page: Page): Promise<Box> {
   return stageOf(page).evaluate((stage) => {
     const boxes = [...stage.querySelectorAll('svg :is(path, rect, circle, text)')]
       .map((mark) => mark.getBoundingClientRect())
@@ -38,21 +38,21 @@ function drawnIn(page: Page): Promise<Box> {
   });
 }
 
-for (const [device, theme, options, least, discPx] of [
+for (const [device, theme, options, minCoverage, discPx] of [
   ['a laptop', 'light', LAPTOP, 0.75, 96],
   ['a projector', 'projector', PROJECTOR, 0.8, 96],
   ['a phone', 'dark', PHONE, 0.6, 64],
   ['a phone on its side', 'light', PHONE_ON_ITS_SIDE, 0.6, 48],
 ] as const) {
-  test(`on ${device} the stage is the page, and filled, in every world`, async ({ open }) => {
+  test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}&theme=${theme}`, options);
       await ready(page);
       const { width, height } = options.viewport;
       const stage = (await stageOf(page).boundingBox())!;
-      expect((stage.width * stage.height) / (width * height), scenario).toBeGreaterThanOrEqual(least);
+      expect((stage.width * stage.height) / (width * height), scenario).toBeGreaterThanOrEqual(minCoverage);
       const spans = async () => {
-        const drawn = await drawnIn(page);
+        const drawn = await getDrawnBounds(page);
         return Math.max(drawn.width / stage.width, drawn.height / stage.height);
       };
       await expect.poll(spans, { message: scenario }).toBeGreaterThanOrEqual(0.75);
@@ -69,14 +69,14 @@ for (const [device, theme, options, least, discPx] of [
   });
 }
 
-/** The actions whose words don't fit into their buttons. */
-function cutActions(page: Page): Promise<readonly (string | null)[]> {
+/** The actions whose labels overflow their buttons. */
+function getClippedActions(page: Page): Promise<readonly (string | null)[]> {
   return page.getByRole('group', { name: 'What you can do', exact: true }).evaluate((row) =>
     [...row.querySelectorAll('button')]
       .filter((button) => {
-        const words = document.createRange();
-        words.selectNodeContents(button);
-        const [inner, outer] = [words.getBoundingClientRect(), button.getBoundingClientRect()];
+        const range = document.createRange();
+        range.selectNodeContents(button);
+        const [inner, outer] = [range.getBoundingClientRect(), button.getBoundingClientRect()];
         return inner.left < outer.left || inner.right > outer.right || inner.height > outer.height;
       })
       .map((button) => button.textContent),
@@ -87,13 +87,11 @@ for (const [device, viewport] of [
   ['a narrow phone', { width: 320, height: 640 }],
   ['a phone on its side', PHONE_ON_ITS_SIDE.viewport],
 ] as const)
-  test(`on ${device} the headline and the actions are whole, and nothing lies on those who are at work`, async ({
-    open,
-  }) => {
+  test(`on ${device} the headline and the actions are not clipped, and nothing covers the nodes`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}`, { ...PHONE, viewport });
       await ready(page);
-      expect(await cutActions(page), scenario).toEqual([]);
+      expect(await getClippedActions(page), scenario).toEqual([]);
       const headline = page.locator('header p');
       const cut = await headline.evaluate((line) => [
         line.scrollWidth - line.clientWidth,
@@ -120,7 +118,7 @@ for (const [device, viewport] of [
     }
   });
 
-test('on a phone the actions stay in the window when one of them says something else', async ({ open }) => {
+test('on a phone, the action row still fits after a label changes', async ({ open }) => {
   const { page } = await open('#/play?s=retry-at-once&t=6000', PHONE);
   await ready(page);
   await action(page, 'Photo store back').waitFor();
@@ -131,29 +129,29 @@ test('on a phone the actions stay in the window when one of them says something 
   await expect.poll(() => row.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
-test('what answers, appears or grows moves the stage by no pixel; a drawer narrows it, and a sheet not even that', async ({
+test('notices, bets and actions cause no layout shift; a drawer narrows the stage, a bottom sheet doesn’t', async ({
   open,
 }) => {
   for (const options of [LAPTOP, PHONE]) {
     const { page } = await open('#/play?s=kill-the-leader&e=999', { ...options, serviceWorkers: 'allow' });
     await ready(page);
     const first = await stageOf(page).boundingBox();
-    const isSteady = async () => expect(await stageOf(page).boundingBox()).toEqual(first);
-    // By then all that may be needed later has arrived.
+    const expectNoLayoutShift = async () => expect(await stageOf(page).boundingBox()).toEqual(first);
+    // Wait until all lazy chunks have been prefetched.
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-    await isSteady();
+    await expectNoLayoutShift();
     await button(page, 'Close this notice').click();
-    await isSteady();
+    await expectNoLayoutShift();
     await page
       .getByRole('region', { name: /nobody/ })
       .getByRole('button')
       .nth(1)
       .click();
     await button(page, 'Pause').waitFor();
-    await isSteady();
+    await expectNoLayoutShift();
     await action(page, 'Kill the leader').click();
     await node(page, 'server-1', DOWN).waitFor();
-    await isSteady();
+    await expectNoLayoutShift();
     if (options === PHONE) await button(page, 'More').click();
     await button(page, 'Promises').click();
     const drawer = page.getByRole('complementary', { name: 'Promises' });
@@ -165,7 +163,7 @@ test('what answers, appears or grows moves the stage by no pixel; a drawer narro
   }
 });
 
-test('an answer about the whole run leaves more than half of the stage in view, and keys reach its last row', async ({
+test('a whole-run analysis leaves over half of the stage visible, and focus scrolls to its last row', async ({
   open,
 }) => {
   for (const options of [LAPTOP, PROJECTOR]) {
@@ -187,11 +185,11 @@ test('an answer about the whole run leaves more than half of the stage in view, 
   }
 });
 
-test('a finger pulls the sheet to half of the phone, to all of it, and down again', async ({ open }) => {
+test('dragging the bottom sheet opens it halfway, then fully, then closes it', async ({ open }) => {
   const { page } = await open('#/play?s=naive', PHONE);
   await ready(page);
   const rail = page.getByRole('navigation', { name: 'Drawers' });
-  const pull = async (toY: number) => {
+  const dragTo = async (toY: number) => {
     const { x, y } = (await rail.boundingBox())!;
     await page.mouse.move(x + 200, y + 20);
     await page.mouse.down();
@@ -200,16 +198,16 @@ test('a finger pulls the sheet to half of the phone, to all of it, and down agai
     await page.mouse.up();
   };
   const top = async () => (await rail.boundingBox())!.y;
-  await pull(350);
+  await dragTo(350);
   await expect.poll(top).toBeLessThan(340);
-  await pull(60);
+  await dragTo(60);
   await expect.poll(top).toBeLessThan(60);
-  await pull(640);
+  await dragTo(640);
   await expect.poll(top).toBeGreaterThan(600);
   expect(await page.getByRole('complementary').count()).toBe(0);
 });
 
-test('full screen leaves the stage, its actions and the timeline', async ({ open }) => {
+test('full screen shows only the stage, the actions and the timeline', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
   await ready(page);
   await button(page, 'Full screen').click();

@@ -152,18 +152,18 @@ test('the bar stays on one line at every width, with touch-sized targets on phon
 });
 
 liveTest(
-  'phones follow the wall into States, also late and after a restart, until they play alone',
+  'participants follow the presenter into States, also late and after a restart, until they play alone',
   async ({ room }) => {
-    const wall = await room.openWall();
-    await wall.getByRole('dialog').waitFor();
-    await wall.keyboard.press('Escape');
-    await wall.evaluate(() => location.assign('#/play?s=naive&t=600'));
-    await playable(wall);
+    const presenter = await room.openWall();
+    await presenter.getByRole('dialog').waitFor();
+    await presenter.keyboard.press('Escape');
+    await presenter.evaluate(() => location.assign('#/play?s=naive&t=600'));
+    await playable(presenter);
     const phone = await room.openPhone();
-    await expectSameRun(wall, [phone]);
+    await expectSameRun(presenter, [phone]);
 
-    await node(wall, 'producer-1').click();
-    await menuItem(wall, /^Show its states/).click();
+    await node(presenter, 'producer-1').click();
+    await menuItem(presenter, /^Show its states/).click();
     await token(phone, /^Producer 1:/).waitFor();
     const late = await room.openPhone();
     await token(late, /^Producer 1:/).waitFor();
@@ -174,43 +174,43 @@ liveTest(
     await token(afterRestart, /^Producer 1:/).waitFor();
 
     await button(phone, 'On my own').tap();
-    await clickView(wall, 'Picture');
+    await clickView(presenter, 'Picture');
     await stageOf(late).waitFor();
     expect(await chart(phone).isVisible()).toBe(true);
     await button(phone, 'With the wall').tap();
     await stageOf(phone).waitFor();
 
-    // Opening a run resets a phone's view, although the wall's is the same before and after.
-    await clickView(wall, 'States');
+    // Opening a run resets a participant's view, although the presenter's view is unchanged.
+    await clickView(presenter, 'States');
     await chart(phone).waitFor();
-    await wall.evaluate(() => location.assign('#/play?s=split-vote&view=states'));
+    await presenter.evaluate(() => location.assign('#/play?s=split-vote&view=states'));
     await expect.poll(() => phone.url()).toContain('split-vote');
-    await expectSameRun(wall, [phone]);
+    await expectSameRun(presenter, [phone]);
     await state(phone, 'Candidate').waitFor();
   },
 );
 
-liveTest('a card takes the wall and its phones to States, and the cards beside it to the picture', async ({ room }) => {
-  const wall = await room.openWall(PROJECTOR);
-  await wall.getByRole('dialog').waitFor();
-  await wall.keyboard.press('Escape');
-  await wall.evaluate(() =>
+liveTest('a card switches presenter and participants to States, and its neighbours switch back', async ({ room }) => {
+  const presenter = await room.openWall(PROJECTOR);
+  await presenter.getByRole('dialog').waitFor();
+  await presenter.keyboard.press('Escape');
+  await presenter.evaluate(() =>
     location.assign('#/learn/03-leader-election?stage=observe&s=paused-zombie-fenced&theme=projector'),
   );
-  await wall.getByText('What would still have helped').waitFor();
-  await wall.keyboard.press('PageDown');
-  await wall.getByText('Only one party can close the gap').waitFor();
+  await presenter.getByText('What would still have helped').waitFor();
+  await presenter.keyboard.press('PageDown');
+  await presenter.getByText('Only one party can close the gap').waitFor();
   const phone = await room.openPhone();
   const turn = async (key: string, shown: (page: Page) => Locator) => {
-    await wall.keyboard.press(key);
-    for (const page of [wall, phone]) await shown(page).waitFor();
+    await presenter.keyboard.press(key);
+    for (const page of [presenter, phone]) await shown(page).waitFor();
   };
   const leaderState = (page: Page) => state(page, 'Leader');
-  await wall.keyboard.press('PageDown');
-  await wall.getByText('The old leader still wakes up').waitFor();
+  await presenter.keyboard.press('PageDown');
+  await presenter.getByText('The old leader still wakes up').waitFor();
   await turn('PageDown', leaderState);
   await turn('PageUp', stageOf);
   await turn('PageDown', leaderState);
   await turn('PageDown', stageOf);
-  expect(wall.url()).toContain('stage=discuss');
+  expect(presenter.url()).toContain('stage=discuss');
 });

@@ -9,14 +9,14 @@ async function ready(page: Page): Promise<void> {
   await scrubBar(page).waitFor();
 }
 
-/** Goes to a moment, and stays until the browser's history has it. */
-async function lookAt(page: Page, ms: number): Promise<void> {
+/** Seeks, and waits until the time is saved in the history state. */
+async function seekTo(page: Page, ms: number): Promise<void> {
   await scrubBar(page).fill(String(ms * 1_000));
   await expect.poll(() => page.evaluate(() => history.state?.viewMs)).toBe(ms);
 }
 
-/** The microsecond at which worker 2 died: its row in the log leads there. */
-async function deathMicros(page: Page): Promise<string> {
+/** The time at which worker 2 crashed, found by clicking its row in the log. */
+async function getCrashMicros(page: Page): Promise<string> {
   await drawerOf(page, 'Story');
   await page
     .getByRole('complementary', { name: 'Story' })
@@ -26,7 +26,7 @@ async function deathMicros(page: Page): Promise<string> {
   return scrubBar(page).inputValue();
 }
 
-test('the address that one copies while the run plays has the action of a moment ago', async ({ open }) => {
+test('the URL includes a recent action while the run plays', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
   await stopTheClock(page);
@@ -35,31 +35,31 @@ test('the address that one copies while the run plays has the action of a moment
   await page.locator('[data-address="worker-2"]').click();
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await page.clock.runFor(1_000);
-  const address = page.url();
-  expect(address).toMatch(/do=crash:worker-2@/);
+  const href = page.url();
+  expect(href).toMatch(/do=crash:worker-2@/);
   expect(await isPlaying(page)).toBe(true);
   await page.clock.resume();
 
-  const { page: other } = await open(address.slice(address.indexOf('#')));
+  const { page: other } = await open(href.slice(href.indexOf('#')));
   await ready(other);
-  const death = Math.round(Number(/worker-2@([\d.]+)/.exec(address)?.[1]) * 1_000);
+  const crashMicros = Math.round(Number(/worker-2@([\d.]+)/.exec(href)?.[1]) * 1_000);
   for (const one of [page, other]) {
     await scrubBar(one).fill('9000000');
-    expect(await deathMicros(one)).toBe(String(death));
+    expect(await getCrashMicros(one)).toBe(String(crashMicros));
   }
 });
 
-test('a reload, Back and a draft lead to the moment that one had left', async ({ open }) => {
+test('a reload, Back and a draft restore the playback position', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await ready(page);
-  await lookAt(page, 4_000);
+  await seekTo(page, 4_000);
   await page.reload();
   await ready(page);
   expect(await scrubBar(page).inputValue()).toBe('4000000');
 
   await page.locator('[data-address="worker-2"]').click();
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await lookAt(page, 6_000);
+  await seekTo(page, 6_000);
   await button(page, 'Lockstep').click();
   await menuItem(page, /^Concepts/).click();
   await scrubBar(page).waitFor({ state: 'detached' });
@@ -81,7 +81,7 @@ test('a reload, Back and a draft lead to the moment that one had left', async ({
   expect(await scrubBar(page).inputValue()).toBe('6000000');
 });
 
-test('a tab that was open before a new version was deployed says so, and loads it', async ({ open }) => {
+test('a tab opened before a deployment announces the new version, and loads it', async ({ open }) => {
   const { page, faults } = await open();
   await page.locator('h1').first().waitFor();
   await page.route(

@@ -9,15 +9,15 @@ import { button, expect, LAPTOP, newDevice, playable, ready, test as visit } fro
 const ROOT = join(import.meta.dirname, '../../..');
 const SAMPLES = join(ROOT, 'tests/cases/own');
 
-/** Starts the command with the page of all journeys. */
-const START = `import { bundleAndRun } from './scripts/bundle.mjs';
+/** Script that starts the command with the page built for the journeys. */
+const START_SCRIPT = `import { bundleAndRun } from './scripts/bundle.mjs';
 await bundleAndRun('src/cli/live/watch.ts', { page: ${JSON.stringify(inject('pageFolder'))}, call: 'watch' });`;
 
 const test = visit.extend('watch', async ({ browser }, { onCleanup }) => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));
   copyFileSync(join(SAMPLES, 'csharp-naive.jsonl'), join(folder, 'Naive.jsonl'));
-  const words = ['--input-type=module', '-e', START, 'watch', folder, '--port', '0', '--keep-names'];
-  const command = spawn(process.execPath, words, { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
+  const args = ['--input-type=module', '-e', START_SCRIPT, 'watch', folder, '--port', '0', '--keep-names'];
+  const command = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
   let said = '';
   command.stdout.on('data', (text) => {
     said += text;
@@ -34,25 +34,25 @@ const test = visit.extend('watch', async ({ browser }, { onCleanup }) => {
   return { command, folder, page, said: () => said };
 });
 
-/** One test run, with the last line of the recorder. */
-function logOf(jobs: number): string {
+/** The log of one test run, including the recorder's final line. */
+function createLog(jobs: number): string {
   const at = (ms: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, 0, ms)).toISOString();
-  const moments = Array.from({ length: jobs }, (_, job) => [
+  const events = Array.from({ length: jobs }, (_, job) => [
     { at: at(job * 100), event: 'arrived', job: `IMG-${job}` },
     { at: at(job * 100 + 10), event: 'started', job: `IMG-${job}`, worker: 'Worker-1' },
     { at: at(job * 100 + 90), event: 'done', job: `IMG-${job}`, worker: 'Worker-1' },
   ]);
-  return [...moments.flat(), { at: at(jobs * 100), event: 'over' }].map((one) => `${JSON.stringify(one)}\n`).join('');
+  return [...events.flat(), { at: at(jobs * 100), event: 'over' }].map((one) => `${JSON.stringify(one)}\n`).join('');
 }
 
-test('the page plays the latest run of a folder, then each new one, and asks where a log is unclear', async ({
+test('the page plays the latest log in a folder, then each new one, and asks about an ambiguous log', async ({
   watch: { command, folder, page, said },
 }) => {
   await button(page, 'Pause').waitFor();
   await button(page, 'Naive.jsonl').waitFor();
 
   writeFileSync(join(folder, 'notes.txt'), 'Buy milk.');
-  writeFileSync(join(folder, 'Better.jsonl'), logOf(7));
+  writeFileSync(join(folder, 'Better.jsonl'), createLog(7));
   await button(page, 'Better.jsonl').waitFor();
   await page.getByText(/of 7 done/).waitFor();
   expect(said()).toContain('Better.jsonl: 7 jobs and 1 worker in 690 ms. All were done.');
@@ -62,9 +62,9 @@ test('the page plays the latest run of a folder, then each new one, and asks whe
   await card.getByText('does "3/4/2026 10:00" begin with the day').waitFor();
   await expect.poll(said).toContain('notes.txt: This is no log');
 
-  // No link can carry this one.
+  // This log is too large for a link.
   await page.keyboard.press('Escape');
-  writeFileSync(join(folder, 'Long.jsonl'), logOf(9_000));
+  writeFileSync(join(folder, 'Long.jsonl'), createLog(9_000));
   await button(page, 'Long.jsonl').waitFor();
 
   rmSync(folder, { recursive: true });
@@ -73,11 +73,11 @@ test('the page plays the latest run of a folder, then each new one, and asks whe
   await once(command, 'exit');
 });
 
-visit('no other page asks for logs', async ({ open }) => {
+visit('a static site does not request logs', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await playable(page);
   await ready(page);
-  const asked = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-  expect(asked.length).toBeGreaterThan(5);
-  expect(asked.filter((name) => /watch/i.test(name))).toEqual([]);
+  const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect(requested.length).toBeGreaterThan(5);
+  expect(requested.filter((name) => /watch/i.test(name))).toEqual([]);
 });

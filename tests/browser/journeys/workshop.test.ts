@@ -5,7 +5,7 @@ import { expectSameRun, runOn, liveTest as test } from '../../support/liveRoom.t
 
 const ANSWER = 'In a table, and nobody would notice.';
 
-/** What is on the wall after so many presses of *Next* on the trainer's phone. */
+/** Clicks Next on the trainer's phone until the heading matches. */
 async function nextUntil(notes: Page, heading: RegExp): Promise<void> {
   const title = notes.getByRole('heading', { level: 1 });
   while (!heading.test(await title.innerText())) {
@@ -16,18 +16,18 @@ async function nextUntil(notes: Page, heading: RegExp): Promise<void> {
 }
 
 test('a trainer leads Workshop 1 from the first card to the last, with six phones', async ({ room }) => {
-  // The wall and the busiest phone fetch all parts ahead meanwhile, as they do in a room.
-  const wall = await room.openWall({ ...LAPTOP, serviceWorkers: 'allow' });
+  // The presenter and the busiest participant prefetch all chunks meanwhile, as in real use.
+  const presenter = await room.openWall({ ...LAPTOP, serviceWorkers: 'allow' });
   const notes = await room.openNotes();
   const first = await room.openPhone({ ...PHONE, serviceWorkers: 'allow' });
   const phones = [first, ...(await Promise.all(Array.from({ length: 5 }, () => room.openPhone())))];
   const second = phones[1]!;
-  await wall.getByRole('dialog').getByText('6 here').waitFor();
-  await wall.keyboard.press('Escape');
+  await presenter.getByRole('dialog').getByText('6 here').waitFor();
+  await presenter.keyboard.press('Escape');
   await notes.getByRole('button', { name: /^1\. / }).click();
   await notes.getByRole('heading', { name: 'Context · 1 of' }).waitFor();
 
-  // Everyone bets, and the wall plays when the trainer wants.
+  // Everyone bets, and the run starts only when the trainer plays it.
   await Promise.all(
     phones.map((phone, at) =>
       phone
@@ -40,22 +40,22 @@ test('a trainer leads Workshop 1 from the first card to the last, with six phone
   await notes.getByRole('button', { name: 'Show the bets' }).click();
   await notes.getByRole('switch', { name: 'Everyone may break it' }).click();
   await notes.getByRole('button', { name: 'Play' }).click();
-  // It moves there, too.
+  // The participant's run is playing too.
   await expect.poll(() => runOn(first)).toBeUndefined();
   await button(first, 'Kill a worker').click();
-  await wall
+  await presenter
     .getByRole('region', { name: 'What people do' })
     .getByText(/ crashed worker/)
     .waitFor();
   await notes.getByRole('button', { name: 'Pause' }).click();
-  await arrived(wall);
-  await expectSameRun(wall, phones);
+  await arrived(presenter);
+  await expectSameRun(presenter, phones);
 
   await nextUntil(notes, /^Discuss · 2/);
   await first.getByRole('textbox').fill(ANSWER);
   await first.getByRole('button', { name: 'Send to the trainer' }).click();
   await notes.getByRole('button', { name: 'Show', exact: true }).click();
-  await wall.getByText(ANSWER).waitFor();
+  await presenter.getByText(ANSWER).waitFor();
   expect(await second.getByText(ANSWER).count()).toBe(0);
 
   await nextUntil(notes, /^Implement/);
@@ -64,21 +64,21 @@ test('a trainer leads Workshop 1 from the first card to the last, with six phone
     .getByRole('region', { name: 'Rules' })
     .getByText(/2 of 3 checks/)
     .waitFor();
-  // The wall may still be trying its own rule: the one that the trainer wants to see stays there all the same.
+  // The presenter may still be grading its own rule; the rule that the trainer chose must stay on screen.
   await notes.getByRole('button', { name: 'Put on the wall' }).click();
-  await wall.getByRole('button', { name: 'The rule of this run' }).waitFor();
-  await wall.getByRole('button', { name: 'See it happen' }).nth(1).waitFor();
-  expect(await wall.getByRole('button', { name: 'The rule of this run' }).isVisible()).toBe(true);
+  await presenter.getByRole('button', { name: 'The rule of this run' }).waitFor();
+  await presenter.getByRole('button', { name: 'See it happen' }).nth(1).waitFor();
+  expect(await presenter.getByRole('button', { name: 'The rule of this run' }).isVisible()).toBe(true);
 
   await nextUntil(notes, /^Reflect/);
-  const taken = first.waitForEvent('download');
+  const participantDownload = first.waitForEvent('download');
   await first.getByRole('button', { name: 'Save it' }).click();
-  const own = readFileSync(await (await taken).path(), 'utf8');
+  const own = readFileSync(await (await participantDownload).path(), 'utf8');
   expect(own).toContain('You bet on it.');
   expect(own).toContain(ANSWER);
-  const kept = wall.waitForEvent('download');
+  const presenterDownload = presenter.waitForEvent('download');
   await notes.getByRole('button', { name: 'Keep this workshop' }).click();
-  const file = readFileSync(await (await kept).path(), 'utf8');
+  const file = readFileSync(await (await presenterDownload).path(), 'utf8');
   expect(file.match(/2 bet on it\./g)).toHaveLength(3);
   expect(file).toContain(ANSWER);
   expect(file).toContain('2 of 3 checks');

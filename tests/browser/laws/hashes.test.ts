@@ -2,6 +2,6 @@ import { expect, it } from 'vitest';
 import hashes from '../../laws/hashes.json';
 import { hashesOfFixedRuns } from '../../support/fixedRuns.ts';
 
-it('every preset runs in Chromium as it runs in Node', () => {
+it('every preset has the same hash in Chromium as in Node', () => {
   expect(hashesOfFixedRuns()).toEqual(hashes);
 });

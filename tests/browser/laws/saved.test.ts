@@ -1,8 +1,8 @@
 import { expect, inject, test } from 'vitest';
 import { rowsOfRuns } from '../../support/savedRows.ts';
 
-test('what would have saved a run is the same in Node and in Chromium', () => {
-  const here = rowsOfRuns();
-  expect(here).toEqual(inject('nodeRows'));
-  for (const rows of Object.values(here)) expect(rows).not.toBe('[]');
+test('“What would have saved it?” gives the same rows in Node and in Chromium', () => {
+  const browserRows = rowsOfRuns();
+  expect(browserRows).toEqual(inject('nodeRows'));
+  for (const rows of Object.values(browserRows)) expect(rows).not.toBe('[]');
 });

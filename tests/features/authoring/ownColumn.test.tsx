@@ -11,14 +11,14 @@ beforeEach(async () => {
   setLessonPosition(undefined);
 });
 
-// Other files share this page.
+// Other test files share this module state.
 afterAll(() => setLessonPosition(undefined));
 
-const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }));
+const click = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }));
 const cards = () => readLessons()[0]!.lesson.cards;
 const current = () => document.querySelector('[aria-current=step]');
 
-/** A lesson of three cards; the second one stands on the stage. */
+/** Renders a lesson of three cards, with the second one current. */
 function openLesson(): void {
   keepLesson({
     key: 'mine',
@@ -28,42 +28,42 @@ function openLesson(): void {
   renderIn(sessionOf('naive'), <OwnColumn onClose={() => {}} />);
 }
 
-test('when a card is removed, no other one takes its place on the stage', async () => {
+test('removing the current card leaves no card selected', async () => {
   openLesson();
-  await press('Change this card');
-  await press('Remove');
+  await click('Change this card');
+  await click('Remove');
   expect(cards()).toEqual([{ say: 'One' }, { say: 'Three' }]);
   expect(current()).toBeNull();
 });
 
-test('what was removed comes back, also the whole lesson', async () => {
+test('removing a card or deleting the lesson can be undone', async () => {
   openLesson();
-  await press('Remove');
+  await click('Remove');
   expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Undo' }));
-  await press('Undo');
+  await click('Undo');
   expect(cards()).toHaveLength(3);
-  await press('Delete this lesson');
+  await click('Delete this lesson');
   expect(readLessons()).toEqual([]);
-  await press('Bring back “Mine”');
+  await click('Bring back “Mine”');
   expect(cards()).toHaveLength(3);
-  // What somebody writes is never undone with the cards.
+  // Editing text clears the undo, which would otherwise discard the edit.
   fireEvent.change(screen.getByLabelText('The lesson’s title'), { target: { value: 'Other' } });
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
 });
 
-test('the keys stay with a card that moves', async () => {
+test('the focus follows a moved card', async () => {
   openLesson();
-  await press('Change this card');
+  await click('Change this card');
   screen.getByRole('button', { name: 'Up' }).focus();
   await userEvent.keyboard('{Enter}');
   expect(cards()[0]).toEqual({ run: { preset: 'naive' } });
-  // At the top there is only one way.
+  // At the top, only Down remains.
   await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Down' })));
 });
 
-test('what comes after a run speaks of its numbers, and a link in somebody’s words is text', async () => {
+test('the text after a run interpolates its metrics, and links in user text are not rendered', async () => {
   openLesson();
-  await press('Change this card');
+  await click('Change this card');
   fireEvent.change(screen.getByLabelText('What you say after it'), {
     target: { value: 'All {itemCount} were [here](https://example.org).' },
   });
@@ -71,14 +71,14 @@ test('what comes after a run speaks of its numbers, and a link in somebody’s w
   expect(document.querySelector('a[href^=https]')).toBeNull();
 });
 
-test('a piece of a workshop brings its words, and they can be written anew', async () => {
+test('a workshop section is added with its text, which can then be edited', async () => {
   openLesson();
   fireEvent.change(screen.getByLabelText('From a workshop'), { target: { value: '04-consensus/partition-3-2' } });
-  await press('Add it');
+  await click('Add it');
   expect(cards()[2]).toBe('04-consensus/partition-3-2');
   setLessonPosition({ key: 'mine', card: 2 });
   await screen.findByText(/^This time nobody crashes/);
-  await press('Change this card');
+  await click('Change this card');
   await userEvent.click(await screen.findByRole('button', { name: 'Change these words' }));
   expect(cards()[2]).toMatchObject({
     run: { preset: 'partition-3-2' },

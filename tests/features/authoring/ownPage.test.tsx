@@ -13,17 +13,17 @@ beforeEach(() => {
 
 const LESSON = { format: 1, title: 'Where did invoice 17 go?', cards: [{ say: 'Talk about it.' }] };
 
-function openNamed(name: string, answer: Response) {
-  const asked = vi.fn(async (_: URL) => answer);
-  vi.stubGlobal('fetch', asked);
+function renderNamedLesson(name: string, response: Response) {
+  const fetchMock = vi.fn(async (_: URL) => response);
+  vi.stubGlobal('fetch', fetchMock);
   render(<OwnPage name={name} query={new URLSearchParams()} />);
-  return asked;
+  return fetchMock;
 }
 
-test('a lesson in the site’s own folder has a short address, and comes anew each time', async () => {
-  const asked = openNamed('invoice', Response.json(LESSON));
+test('fetches a lesson by name from the site’s lessons folder', async () => {
+  const fetchMock = renderNamedLesson('invoice', Response.json(LESSON));
   await screen.findByRole('heading', { name: LESSON.title });
-  expect(String(asked.mock.calls[0]![0])).toMatch(/\/lessons\/invoice\.json$/);
+  expect(String(fetchMock.mock.calls[0]![0])).toMatch(/\/lessons\/invoice\.json$/);
   await expect.poll(() => readLessons().map(({ key }) => key)).toEqual(['link-site-invoice']);
 });
 
@@ -32,12 +32,12 @@ test.each([
   ['is the page itself', new Response('<html>', { headers: { 'content-type': 'text/html' } }), 'has no lesson'],
   ['is broken', new Response('{"format": 1,'), 'lessons/invoice.json'],
   ['is no lesson', Response.json({ format: 2 }), 'expected an object with format 1'],
-])('one whose file %s gets a sentence', async (_, answer, sentence) => {
-  openNamed('invoice', answer);
+])('shows an error if the lesson file %s', async (_, response, sentence) => {
+  renderNamedLesson('invoice', response);
   expect((await screen.findByText(new RegExp(sentence))).textContent).toContain('expected');
 });
 
-test('an author who opens their own link keeps the notes that it leaves out', async () => {
+test('an author who opens their own link keeps the notes that the link omits', async () => {
   const lesson = { ...LESSON, format: 1 as const, cards: [{ say: 'Talk about it.', notes: 'Wait for the last row.' }] };
   keepLesson({ key: 'mine', lesson });
   const link = linkToLesson(withoutPresenterNotes(lesson))!;
@@ -46,14 +46,14 @@ test('an author who opens their own link keeps the notes that it leaves out', as
   expect(readLessons()).toEqual([{ key: 'mine', lesson }]);
 });
 
-test('a phone follows the wall’s lesson, and leaves its owner in their own', () => {
+test('a participant follows the presenter’s lesson, unless they are in their own', () => {
   const own = { id: 'own-a', link: linkToLesson({ ...LESSON, format: 1 })!, card: 0 };
   followOwn(own, undefined);
   expect(getLessonPosition()).toEqual({ key: 'link-wall-own-a', card: 0 });
   expect(readLessons()).toHaveLength(1);
   followOwn(undefined, undefined);
   expect(getLessonPosition()).toBeUndefined();
-  // The wall's next run has another address, and the owner's place would be lost with the old one.
+  // The presenter's next run changes the URL, which must not lose the participant's own position.
   followOwn(own, { key: 'mine', card: 2 });
   expect(getLessonPosition()).toEqual({ key: 'mine', card: 2 });
 });

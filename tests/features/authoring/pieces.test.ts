@@ -5,8 +5,8 @@ import { checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 import { worldOfPreset } from '../../../src/worlds/worldIndex.ts';
 
-/** What lessons of people name by these ids, beside the scenarios of runs. They stay. */
-const IDS: { readonly [lesson: string]: readonly string[] } = {
+/** Section ids that custom lessons refer to, besides scenario ids. They must stay stable. */
+const STABLE_SECTION_IDS: { readonly [lesson: string]: readonly string[] } = {
   '01-work-queues': [
     'a-photo',
     'worker-states',
@@ -35,23 +35,23 @@ const IDS: { readonly [lesson: string]: readonly string[] } = {
   ],
 };
 
-describe.each(lessons)('the pieces of $title', (lesson) => {
-  it('are named by their runs, and by ids that no scenario has', async () => {
-    const pieces = getLessonSections(lesson, (await lesson.loadWords()).words);
-    const own = pieces.filter(({ id }) => worldOfPreset(id) === undefined).map(({ id }) => id);
-    expect(own).toEqual(IDS[lesson.id]);
-    for (const { id, cards } of pieces)
+describe.each(lessons)('the sections of $title', (lesson) => {
+  it('are named after their first run, or have an id that no scenario has', async () => {
+    const sections = getLessonSections(lesson, (await lesson.loadWords()).words);
+    const own = sections.filter(({ id }) => worldOfPreset(id) === undefined).map(({ id }) => id);
+    expect(own).toEqual(STABLE_SECTION_IDS[lesson.id]);
+    for (const { id, cards } of sections)
       if (!own.includes(id)) expect(cards.flatMap(({ runs = [] }) => runs)[0]?.preset).toBe(id);
   });
 
-  it('leave out no card of the way through the workshop', async () => {
+  it('cover every card of the workshop', async () => {
     const { words } = await lesson.loadWords();
     const taken = new Set(getLessonSections(lesson, words).flatMap(({ cards }) => cards));
     const left = Object.values(words.stages).flatMap(({ cards }) => cards.filter((card) => !taken.has(card)));
     expect(left).toEqual([]);
   });
 
-  it('can be written anew with their own words, and are then a lesson that everybody accepts', async () => {
+  it('convert to custom cards that form a valid lesson', async () => {
     const { words } = await lesson.loadWords();
     const own = getLessonSections(lesson, words).flatMap((piece) => {
       const cards = asOwnCards({ lesson, words, piece });

@@ -10,10 +10,10 @@ import { generateRule } from '../../../src/worlds/work-queue/exercises/afterFail
 import type { Params } from '../../../src/worlds/work-queue/parameters.ts';
 
 const exercise = exercises.find(({ id }) => id === 'after-failure')!;
-/** The sliders begin with its settings. */
+/** The preset that gives the sliders their initial values. */
 const atOnce = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
 
-test('one command is there to copy, which writes the program that stands below', async () => {
+test('offers one command to copy, which writes the program shown below it', async () => {
   const user = userEvent.setup();
   render(<CSharp exercise={exercise} lines={generateRule(atOnce.parameters as Params).csharp} />);
   screen.getByText(/^It writes this program into/);
@@ -23,7 +23,7 @@ test('one command is there to copy, which writes the program that stands below',
   expect(await navigator.clipboard.readText()).toBe(program);
 });
 
-test('what the sliders say has to be saved first', async () => {
+test('a program generated from the sliders must be saved first', async () => {
   const user = userEvent.setup();
   render(<CSharp exercise={exercise} lines={['return Decision.GiveUp;']} />);
   screen.getByText(/^First save this program as/);
@@ -31,7 +31,7 @@ test('what the sliders say has to be saved first', async () => {
   expect(await navigator.clipboard.readText()).toContain('    {\n        return Decision.GiveUp;\n    }\n');
 });
 
-test('says so where the browser refuses to copy', async () => {
+test('reports when the browser blocks the clipboard', async () => {
   const user = userEvent.setup();
   vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValue(new Error('refused'));
   render(<CSharp exercise={exercise} />);
@@ -39,7 +39,7 @@ test('says so where the browser refuses to copy', async () => {
   await screen.findByRole('button', { name: /^Your browser blocked it/ });
 });
 
-test('a published page has the package beside it', () => {
+test('derives the package URL from the homepage', () => {
   const about = { name: 'lockstep', version: '1.2.3' };
   expect(addressOf(about)).toBe('');
   for (const homepage of ['https://example.org/a', 'https://example.org/a/'])

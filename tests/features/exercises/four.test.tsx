@@ -7,7 +7,7 @@ import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-it('runs the version that is pressed, says what it breaks, and opens that run a little before', async () => {
+it('grades the clicked version, and opens its failing run shortly before the failure', async () => {
   const exercise = exercises.find(({ id }) => id === 'accept')!;
   const opened: Scenario[] = [];
   renderIn(
@@ -16,9 +16,9 @@ it('runs the version that is pressed, says what it breaks, and opens that run a 
       <Four exercise={exercise} />
     </LessonRoom>,
   );
-  const cardOf = (version: string) => within(screen.getAllByRole('listitem')[exercise.four.indexOf(version)]!);
-  await userEvent.click(cardOf(exercise.starter.id).getByRole('button'));
-  await cardOf(exercise.starter.id).findByRole('button', { name: 'See it happen' });
+  const getCard = (version: string) => within(screen.getAllByRole('listitem')[exercise.four.indexOf(version)]!);
+  await userEvent.click(getCard(exercise.starter.id).getByRole('button'));
+  await getCard(exercise.starter.id).findByRole('button', { name: 'See it happen' });
   const [run] = opened;
   expect(run).toMatchObject({ rule: { name: exercise.rule }, code: exercise.starter.code });
   expect(run!.opensAtMs).toBeGreaterThan(0);
@@ -28,7 +28,7 @@ it('runs the version that is pressed, says what it breaks, and opens that run a 
   await screen.findByText(/^This one keeps every promise/);
 });
 
-it('tries only the version that was pressed last', () => {
+it('grades only the version clicked last', () => {
   renderIn(
     sessionOf('paused-zombie'),
     <LessonRoom value={{ notes: false, onOpen: () => {} }}>

@@ -5,11 +5,11 @@ import type { Hint } from '../../../src/worlds/exercise.ts';
 import { exercises } from '../../../src/worlds/exercises.ts';
 
 it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
-  '%s: what holds gets its hint last',
+  '%s: hints for a passing check come last',
   (_, exercise) => {
     const { checks, hints } = exercise;
-    for (const held of checks) {
-      const about = checks.filter(({ id }) => id !== held.id);
+    for (const passing of checks) {
+      const about = checks.filter(({ id }) => id !== passing.id);
       const situations = new Map(
         exercise.situations.map(({ id }) => [
           id,
@@ -20,8 +20,8 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
       const given: Hint[] = [];
       for (let next = nextHint(exercise, given, tried); next; next = nextHint(exercise, given, tried)) given.push(next);
       expect(new Set(given)).toEqual(new Set(hints));
-      const places = given.map(({ about }) => about === held.id);
-      expect(places).toEqual(places.toSorted());
+      const isAboutPassing = given.map(({ about }) => about === passing.id);
+      expect(isAboutPassing).toEqual(isAboutPassing.toSorted());
     }
   },
 );

@@ -30,13 +30,13 @@ async function openExercise(): Promise<void> {
   await userEvent.click(screen.getByRole('button', { name: 'Plain text field' }));
 }
 
-/** Another tab writes; this one hears of it, or not yet. */
-function writeElsewhere(code: string, isHeard: boolean): void {
+/** Simulates a write by another tab, with or without its `storage` event. */
+function writeInOtherTab(code: string, firesEvent: boolean): void {
   localStorage.setItem(KEY, JSON.stringify({ code }));
-  if (isHeard) fireEvent(window, new StorageEvent('storage', { key: KEY }));
+  if (firesEvent) fireEvent(window, new StorageEvent('storage', { key: KEY }));
 }
 
-it('says that a rule could not be saved, as long as that is so', async () => {
+it('warns while a rule can’t be saved', async () => {
   await openExercise();
   const full = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -50,7 +50,7 @@ it('says that a rule could not be saved, as long as that is so', async () => {
   expect(JSON.parse(localStorage.getItem(KEY)!)).toMatchObject({ code: '// mine too' });
 });
 
-it('says the same of an answer in a lesson', () => {
+it('warns when a lesson answer can’t be saved', () => {
   render(<Guess id="where">Where is it?</Guess>);
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -63,24 +63,24 @@ it('says the same of an answer in a lesson', () => {
 it('shows what another tab wrote', async () => {
   await openExercise();
   write(rule(), '// old');
-  writeElsewhere('// new', true);
+  writeInOtherTab('// new', true);
   expect(rule()).toHaveValue('// new');
 });
 
-it('can bring back what another tab wrote, if somebody writes here before that was shown', async () => {
+it('can restore another tab’s text that was overwritten before it was shown', async () => {
   await openExercise();
   write(rule(), '// old');
-  writeElsewhere('// new', false);
+  writeInOtherTab('// new', false);
   write(rule(), '// old, and more');
   await userEvent.click(screen.getByRole('button', { name: 'Back to what I wrote' }));
   expect(rule()).toHaveValue('// new');
 });
 
-it('hears from the editor only what was typed there', () => {
-  const heard = vi.fn();
-  const props = { label: 'Rule', language: 'typescript', onChange: heard } as const;
+it('the editor does not call onChange when its value prop changes', () => {
+  const onChange = vi.fn();
+  const props = { label: 'Rule', language: 'typescript', onChange } as const;
   const { rerender } = render(<Editor {...props} value="// old" />);
   rerender(<Editor {...props} value="// from another tab" />);
   expect(screen.getByRole('textbox')).toHaveTextContent('// from another tab');
-  expect(heard).not.toHaveBeenCalled();
+  expect(onChange).not.toHaveBeenCalled();
 });

@@ -17,20 +17,20 @@ beforeAll(() => loadCatalogue('distribution'));
 
 const FRAME_MS = 16.7;
 const round = (): Scenario => presetHere('be-the-dispatcher')!;
-const sessionOf = (scenario: Scenario): Session =>
+const createGameSession = (scenario: Scenario): Session =>
   createSession({ world: worldOf('distribution')!, scenario, now: () => 0 });
-const waitOf = (session: Session): unknown => session.getState().frame.figures.get('totalWaitMs')?.value;
+const getTotalWait = (session: Session): unknown => session.getState().frame.figures.get('totalWaitMs')?.value;
 
-/** Plays frame by frame to the end; the hand gives each job to the next worker as soon as it sees the job. */
-function play(session: Session, hand: () => void = () => {}): void {
+/** Plays to the end frame by frame, calling `onFrame` after each. */
+function play(session: Session, onFrame: () => void = () => {}): void {
   session.getState().play();
   while (session.getState().playing) {
     session.getState().advance(FRAME_MS);
-    hand();
+    onFrame();
   }
 }
 
-function played(session = sessionOf(round())): Session {
+function playRoundRobin(session = createGameSession(round())): Session {
   let turn = 0;
   play(session, () => {
     const { scenario } = session.getState();
@@ -40,8 +40,8 @@ function played(session = sessionOf(round())): Session {
   return session;
 }
 
-it('takes one tap for each job, at the next hundredth of a second, and ends with the last one started', () => {
-  const session = played();
+it('records one tap per job, rounded to 10 ms, and ends when the last job has started', () => {
+  const session = playRoundRobin();
   const taps = session.getState().scenario.script.filter((entry) => entry.do === 'assign');
   expect(taps).toHaveLength(24);
   for (const { atMs } of taps) expect(atMs % 10).toBe(0);
@@ -49,18 +49,18 @@ it('takes one tap for each job, at the next hundredth of a second, and ends with
   expect(session.getState().viewMicros).toBeLessThan(session.getState().untilMicros);
 });
 
-it('has the same score when it is watched, when it is run without a page, and whatever is pressed meanwhile', () => {
-  const session = played();
+it('scores the same in a replay, which ignores taps, and in a headless run', () => {
+  const session = playRoundRobin();
   const { scenario } = session.getState();
-  const again = sessionOf(scenario);
+  const again = createGameSession(scenario);
   play(again, () => tap(again, 'worker-3'));
   expect(again.getState().scenario).toBe(scenario);
-  expect(waitOf(again)).toBe(waitOf(session));
-  expect(runScenario(scenario, worldOf('distribution')!).measures.totalWaitMs).toBe(waitOf(session));
+  expect(getTotalWait(again)).toBe(getTotalWait(session));
+  expect(runScenario(scenario, worldOf('distribution')!).measures.totalWaitMs).toBe(getTotalWait(session));
 });
 
-it('is not begun or disturbed by the key that kills or slows a worker elsewhere', () => {
-  const session = sessionOf(round());
+it('ignores the K shortcut', () => {
+  const session = createGameSession(round());
   const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false };
   const press = (isGame: boolean) =>
     hearKey(new KeyboardEvent('keydown', { code: 'KeyK', key: 'k' }), session, { ...room, isGame }, true);
@@ -71,16 +71,16 @@ it('is not begun or disturbed by the key that kills or slows a worker elsewhere'
   expect(session.getState().playing).toBe(true);
 });
 
-it('says the score, and the policies on the same jobs with the person among them', async () => {
-  const session = played();
+it('shows the score, ranked among the policies on the same jobs', async () => {
+  const session = playRoundRobin();
   const props = { onOpen: vi.fn(), onShare: vi.fn(), onClose: vi.fn() };
   render(
     <SessionContext value={session}>
       <Game {...props} />
     </SessionContext>,
   );
-  const seconds = String(secondsOf(waitOf(session)));
-  // What a lesson says after the round unfolds.
+  const seconds = String(secondsOf(getTotalWait(session)));
+  // The lesson text that follows the round is revealed.
   expect(renderHook(() => useIsAnswered('be-the-dispatcher')).result.current).toBe(true);
   expect(screen.getByRole('status')).toHaveTextContent(`Your customers waited ${seconds} seconds in all.`);
   const rungs = (await screen.findAllByRole('listitem')).map((rung) => rung.textContent);
@@ -96,9 +96,9 @@ it('says the score, and the policies on the same jobs with the person among them
   within(screen.getByRole('region', { name: 'Round two' })).getByText(/all cards look alike/);
 });
 
-it('goes faster once each job has its worker, and shows the best round before this one', async () => {
-  const session = played();
-  const best = secondsOf(waitOf(session));
+it('speeds up once every job is assigned, and shows the previous best score', async () => {
+  const session = playRoundRobin();
+  const best = secondsOf(getTotalWait(session));
   render(
     <SessionContext value={session}>
       <Game onOpen={vi.fn()} onShare={vi.fn()} onClose={vi.fn()} />
@@ -110,7 +110,7 @@ it('goes faster once each job has its worker, and shows the best round before th
 
   await userEvent.click(screen.getByRole('button', { name: 'Again' }));
   expect(session.getState().speed).toBe(round().speed);
-  act(() => void played(session));
+  act(() => void playRoundRobin(session));
   const rungs = (await screen.findAllByRole('listitem')).map((rung) => rung.textContent);
   expect(rungs).toContain(`Your best before${best}`);
 });

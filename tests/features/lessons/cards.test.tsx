@@ -11,8 +11,8 @@ import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 import { getPreset } from '../../curriculum/support/library.ts';
 
-/** This many words were measured to fit beside the stage at 1280 × 720, with a heading, a run's button and the ways. */
-const MOST_WORDS = 90;
+/** Measured: this many words fit beside the stage at 1280 × 720, with a heading, a run button and the navigation. */
+const MAX_WORDS = 90;
 
 const PARTS: CardParts = {
   Open: ({ run: { preset, label } }) => <button type="button">{label ?? preset}</button>,
@@ -26,13 +26,13 @@ const PARTS: CardParts = {
   Policies: () => null,
 };
 
-const ROOM = { notes: true, onOpen: () => {} };
+const LESSON_CONTEXT = { notes: true, onOpen: () => {} };
 
-/** The paragraphs and list items that a reader finds there, in order. */
-function drawn(words: LessonContent, what: React.ReactNode, notes = true): readonly string[] {
+/** Renders a node and returns the text of its paragraphs and list items, in order. */
+function renderLines(words: LessonContent, node: React.ReactNode, notes = true): readonly string[] {
   const { container } = render(
-    <LessonRoom value={{ ...ROOM, notes }}>
-      <ReadingContext value={{ words, parts: PARTS }}>{what}</ReadingContext>
+    <LessonRoom value={{ ...LESSON_CONTEXT, notes }}>
+      <ReadingContext value={{ words, parts: PARTS }}>{node}</ReadingContext>
     </LessonRoom>,
   );
   const texts = [...container.querySelectorAll('p,li')].map((one) => one.textContent ?? '');
@@ -40,34 +40,42 @@ function drawn(words: LessonContent, what: React.ReactNode, notes = true): reado
   return texts;
 }
 
-/** What a card's own text says, its numbers in words. */
-function saidBy({ say = '', runs, guess, guessAgain, exercise, more = [], notes = '' }: Card): readonly string[] {
-  const numberOf = (named: string) => {
+/** The expected lines of a card, with value references resolved. */
+function getExpectedLines({
+  say = '',
+  runs,
+  guess,
+  guessAgain,
+  exercise,
+  more = [],
+  notes = '',
+}: Card): readonly string[] {
+  const resolveValue = (named: string) => {
     const { preset, of, as } = parseValueReference(named);
     return formatScenarioValue(getPreset(preset ?? runs![0]!.preset), of, as)!;
   };
-  const linesOf = (text: string) =>
+  const toLines = (text: string) =>
     parseMarkup(text)
       .flatMap((block) => (block.is === 'paragraph' ? [block.pieces] : block.items))
-      .map((pieces) => markupToPlainText(pieces, numberOf));
+      .map((pieces) => markupToPlainText(pieces, resolveValue));
   return [
-    ...linesOf(say),
+    ...toLines(say),
     ...(guess ? [guess.ask] : []),
     ...(guessAgain ? [guessAgain.ask] : []),
-    ...(exercise?.sliders ?? []).flatMap(saidBy),
-    ...more.flatMap(({ cards }) => cards.flatMap(saidBy)),
-    ...linesOf(notes),
+    ...(exercise?.sliders ?? []).flatMap(getExpectedLines),
+    ...more.flatMap(({ cards }) => cards.flatMap(getExpectedLines)),
+    ...toLines(notes),
   ];
 }
 
 describe.each(lessons)('$title', ({ world, loadWords }) => {
-  it.each(stageIds)('%s says all that its cards have, in their order', async (id) => {
+  it.each(stageIds)('%s renders all the text of its cards, in order', async (id) => {
     await loadCatalogue(world);
     const { words } = await loadWords();
     const stage = words.stages[id];
-    const shown = drawn(words, <StageCards stage={stage} />);
-    const said = [...stage.cards, ...(stage.deeper ?? []).flatMap(({ cards }) => cards)].flatMap(saidBy);
-    expect(shown.filter((line) => said.includes(line))).toEqual(said);
+    const shown = renderLines(words, <StageCards stage={stage} />);
+    const expected = [...stage.cards, ...(stage.deeper ?? []).flatMap(({ cards }) => cards)].flatMap(getExpectedLines);
+    expect(shown.filter((line) => expected.includes(line))).toEqual(expected);
   });
 
   it.each(stageIds)('each card of %s fits beside the stage', async (id) => {
@@ -75,15 +83,15 @@ describe.each(lessons)('$title', ({ world, loadWords }) => {
     const { words } = await loadWords();
     const { cards } = words.stages[id];
     for (const [at, card] of cards.entries()) {
-      // What one types into or runs there may be scrolled; what is folded is a line.
+      // Interactive cards may scroll, and a collapsed section takes only one line.
       if (card.exercise || card.attack || card.part === 'ladder' || card.part === 'policies') continue;
       const { more: _, ...open } = card;
       const text = [
         headingAt(cards, at) ?? '',
-        ...drawn(words, <CardBody card={open} run={runAt(cards, at)} isOnStage />, false),
+        ...renderLines(words, <CardBody card={open} run={runAt(cards, at)} isOnStage />, false),
       ].join(' ');
       expect(text).not.toMatch(/[{}]/);
-      expect(text.split(/\s+/).length, text).toBeLessThanOrEqual(MOST_WORDS);
+      expect(text.split(/\s+/).length, text).toBeLessThanOrEqual(MAX_WORDS);
     }
   });
 });

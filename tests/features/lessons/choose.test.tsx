@@ -6,16 +6,16 @@ import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { challenge } from '../../../src/worlds/distribution/lesson/challenge.ts';
 import { renderIn, sessionOf } from '../panels/withSession.tsx';
 
-class LostWorker extends EventTarget {
+class FailingWorker extends EventTarget {
   postMessage() {
     setTimeout(() => this.dispatchEvent(new Event('error')));
   }
   terminate() {}
 }
 
-it('says so when the runs of the chosen settings can’t start', async () => {
+it('shows an error if the worker for the chosen settings fails to start', async () => {
   await loadCatalogue('distribution');
-  vi.stubGlobal('Worker', LostWorker);
+  vi.stubGlobal('Worker', FailingWorker);
   renderIn(
     sessionOf('one-slow-worker'),
     <LessonRoom value={{ notes: false, onOpen: () => {} }}>

@@ -12,7 +12,7 @@ beforeEach(() => localStorage.clear());
 
 const isOpen = () => screen.getByRole('group').hasAttribute('open');
 
-/** A run on the stage, and beside it the text that explains `after`. */
+/** Renders the run `id` and a collapsed explanation of the run `after`. */
 function open(id: string, after: string) {
   const session = sessionOf(id);
   const { unmount } = renderIn(
@@ -27,7 +27,7 @@ function open(id: string, after: string) {
   return { session, unmount };
 }
 
-it('stays folded until the run has shown its answer, and unfolded when another run is opened', () => {
+it('stays collapsed until the run has shown its answer, then stays expanded when another run opens', () => {
   const { session, unmount } = open('two-grab-one', 'two-grab-one');
   expect(isOpen()).toBe(false);
   act(() => session.getState().seek(100_000));
@@ -37,19 +37,19 @@ it('stays folded until the run has shown its answer, and unfolded when another r
   act(() => session.getState().open(preset('naive')));
   expect(isOpen()).toBe(true);
   unmount();
-  // Another stage of the lesson was read meanwhile.
+  // Remounted, as after a visit to another stage of the lesson.
   open('naive', 'two-grab-one');
   expect(isOpen()).toBe(true);
 });
 
-it('a changed run explains nothing', () => {
+it('stays collapsed after an edited run', () => {
   const { session } = open('one-is-not-enough', 'one-is-not-enough');
   act(() => session.getState().setSeed(99));
   act(() => session.getState().seek(session.getState().untilMicros));
   expect(isOpen()).toBe(false);
 });
 
-it('can be unfolded earlier, and folded again', async () => {
+it('can be expanded early, and collapsed again', async () => {
   open('poison', 'poison');
   await userEvent.click(screen.getByText('After the run'));
   expect(isOpen()).toBe(true);
@@ -57,7 +57,7 @@ it('can be unfolded earlier, and folded again', async () => {
   expect(isOpen()).toBe(false);
 });
 
-it('unfolds after somebody’s own run, whoever signed it, and not after another one of the same scenario', () => {
+it('expands after a custom run regardless of its author, but not after another run of the same preset', () => {
   const session = sessionOf('two-grab-one');
   const { scenario } = session.getState();
   const own = { ...scenario, title: 'Mine', seed: scenario.seed + 1 };

@@ -5,7 +5,7 @@ import { preset } from '../panels/withSession.tsx';
 
 beforeEach(() => sessionStorage.clear());
 
-test('a run stands once, with the latest that was done to it and what was bet before it was played', () => {
+test('records each run once, with its latest link and its bets', () => {
   const naive = preset('naive');
   const first = openChronicle('today');
   first.count(questionOf(naive), [2, 5]);

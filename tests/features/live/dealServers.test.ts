@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import { dealServers } from '../../../src/features/live/dealServers.ts';
 import { votersWords } from '../../../src/features/live/votersWords.ts';
 
-it('gives each person one server, which stays theirs while they are away', () => {
+it('assigns each participant one server, which they keep while away', () => {
   const two = dealServers(['Ada', 'Bob'], 3, {});
   expect(two).toEqual({ 'server-1': ['Ada'], 'server-2': ['Bob'], 'server-3': [] });
-  // Ada's phone is locked. The free server goes to the next person, and then all are shared.
+  // Ada is away. The free server goes to the next participant, and then servers are shared.
   const five = dealServers(['Bob', 'Cy', 'Dot'], 3, two);
   expect(five).toEqual({ 'server-1': ['Ada', 'Dot'], 'server-2': ['Bob'], 'server-3': ['Cy'] });
 });
 
-it('says on the wall who decides, and counts where there are many', () => {
+it('names the voters, and abbreviates a long list', () => {
   expect(votersWords('server-4', [])).toBeUndefined();
   expect(votersWords('server-4', ['Otter'])).toBe('Server 4 is asked: Otter decides.');
   expect(votersWords('server-4', ['Otter', 'Heron', 'Lynx'])).toBe('Server 4 is asked: Otter, Heron and Lynx decide.');

@@ -2,38 +2,38 @@ import { expect, test } from 'vitest';
 import { sentencesOf, writeKeepsake } from '../../../src/features/live/keepsake.ts';
 import { textFields } from '../../../src/worlds/textFields.prepared.ts';
 
-const NASTY = '<img src=x onerror="alert(1)"> & "quotes"';
+const UNSAFE_TEXT = '<img src=x onerror="alert(1)"> & "quotes"';
 const RUN = {
-  title: NASTY,
+  title: UNSAFE_TEXT,
   opened: '#/play?s=naive&set=workers:2',
   now: '#/play?d="><script>',
   ask: 'naive',
-  question: NASTY,
-  answers: [{ text: NASTY }, { text: 'This one.', right: true as const }],
+  question: UNSAFE_TEXT,
+  answers: [{ text: UNSAFE_TEXT }, { text: 'This one.', right: true as const }],
   bets: [3, 1],
 };
 
-const pageOf = (text: string) => new DOMParser().parseFromString(text, 'text/html');
+const parseHtml = (text: string) => new DOMParser().parseFromString(text, 'text/html');
 
-test('what people wrote stays text, and links lead to the runs', () => {
+test('escapes user text, and links to the runs', () => {
   const [[field, question] = ['', '']] = Object.entries(textFields);
-  const page = pageOf(
+  const page = parseHtml(
     writeKeepsake({
-      title: NASTY,
+      title: UNSAFE_TEXT,
       date: new Date(0),
       runs: [RUN],
       betWords: (bets) => `${bets} bet on it.`,
-      sentences: sentencesOf({ [field]: [NASTY], unknown: ['asked by nobody'] }),
-      rules: [{ question: NASTY, words: NASTY, link: RUN.opened, code: NASTY }],
+      sentences: sentencesOf({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
+      rules: [{ question: UNSAFE_TEXT, words: UNSAFE_TEXT, link: RUN.opened, code: UNSAFE_TEXT }],
     }),
   );
   expect(page.querySelectorAll('img, script, [onerror]')).toHaveLength(0);
-  expect(page.title).toBe(NASTY);
+  expect(page.title).toBe(UNSAFE_TEXT);
   const links = [...page.querySelectorAll('a')].map(({ href }) => new URL(href));
   expect(links.map(({ origin }) => origin)).toEqual(links.map(() => location.origin));
   expect(links.map(({ hash }) => decodeURIComponent(hash))).toEqual([RUN.opened, RUN.now, RUN.opened]);
   const items = [...page.querySelectorAll('li')].map(({ textContent }) => textContent);
-  expect(items).toEqual([`${NASTY} 3 bet on it.`, 'This one. This was right. 1 bet on it.', NASTY]);
+  expect(items).toEqual([`${UNSAFE_TEXT} 3 bet on it.`, 'This one. This was right. 1 bet on it.', UNSAFE_TEXT]);
   expect(page.body.textContent).toContain(question);
   expect(page.body.textContent).not.toContain('asked by nobody');
 });

@@ -8,9 +8,9 @@ import { catalogue } from '../../../src/worlds/released.ts';
 const election = catalogue.presets.find(({ preset }) => preset === 'two-elections')!;
 const scenario: Scenario = { ...election, rule: { name: 'castVote', decisions: [] } };
 const open = () => createSession({ world: worldOf('replicated-queue')!, scenario, now: () => 0 });
-const votesIn = (session: Session) => session.getState().scenario.rule!.decisions;
+const getVotes = (session: Session) => session.getState().scenario.rule!.decisions;
 
-/** Plays until the run stands, with the wall looking on. */
+/** Plays until the run stays paused, calling `onPause` at each pause. */
 async function play(session: Session, look: () => unknown): Promise<void> {
   session.getState().play();
   for (;;) {
@@ -21,28 +21,28 @@ async function play(session: Session, look: () => unknown): Promise<void> {
   }
 }
 
-it('answers as Raft does for servers that nobody has, and takes each answer of a person once', async () => {
+it('votes by Raft’s rules for unassigned servers, and accepts each participant’s vote once', async () => {
   const session = open();
   const { look, hear } = leadVotes();
   const lookOn = () => look(session, ['Ada']);
   await play(session, lookOn);
   // Servers 2 and 5 have voted for server 3, which has refused server 1. Now it is Ada's turn.
-  expect(votesIn(session)).toEqual([true, true, false]);
+  expect(getVotes(session)).toEqual([true, true, false]);
   expect(lookOn()).toMatchObject({ servers: { 'server-1': ['Ada'] }, asked: { voter: 'server-1', number: 3 } });
 
   hear(session, { do: 'vote', number: 2, isGranted: true });
-  expect(votesIn(session)).toHaveLength(3);
+  expect(getVotes(session)).toHaveLength(3);
   hear(session, { do: 'vote', number: 3, isGranted: true });
-  // Somebody has pressed twice.
+  // A double click.
   hear(session, { do: 'vote', number: 3, isGranted: false });
-  expect(votesIn(session)).toEqual([true, true, false, true]);
+  expect(getVotes(session)).toEqual([true, true, false, true]);
 });
 
-it('answers for nobody where nobody is here, and forgets all servers with another run', async () => {
+it('casts no votes without participants, and clears the assignments when another run opens', async () => {
   const session = open();
   const { look } = leadVotes();
   await play(session, () => look(session, []));
-  expect(votesIn(session)).toEqual([]);
+  expect(getVotes(session)).toEqual([]);
   expect(look(session, []).asked).toMatchObject({ voter: 'server-2', number: 0 });
   session.getState().open(election);
   expect(look(session, ['Ada'])).toEqual({ servers: {} });

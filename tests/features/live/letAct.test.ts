@@ -5,7 +5,7 @@ import { workQueueSession } from '../panels/Stage/support.ts';
 
 const crash: Command = { do: 'crash', target: 'worker-1' };
 
-function playing() {
+function createPlayingSession() {
   const session = workQueueSession();
   session.getState().play();
   return session;
@@ -15,9 +15,9 @@ test.each<[Command, string]>([
   [crash, 'crashed worker 1'],
   [{ do: 'cut', from: 'broker', to: 'worker-2' }, 'cut the link from the queue to worker 2'],
   [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'split the network'],
-])('others do to the wall’s run what its stage offers: %j', (command, deed) => {
-  const session = playing();
-  expect(letAct(session, command)).toBe(deed);
+])('applies a participant’s command that the stage offers: %j', (command, description) => {
+  const session = createPlayingSession();
+  expect(letAct(session, command)).toBe(description);
   expect(session.getState().scenario.script).toMatchObject([command]);
 });
 
@@ -28,16 +28,16 @@ test.each<Command>([
   { do: 'heal', id: 'Pair 3 was here' },
   { do: 'drop', kind: 'Pair 3 was here' },
   { do: 'set', parameter: 'seed', value: 1 },
-])('%j changes nothing, so no words of others come into a link', (command) => {
-  const session = playing();
+])('rejects %j, so that no participant text gets into a link', (command) => {
+  const session = createPlayingSession();
   const { scenario } = session.getState();
   expect(letAct(session, command)).toBeUndefined();
   expect(session.getState().scenario).toBe(scenario);
-  // Why it was refused is of no use on the wall.
+  // The presenter shows no notice for a rejected command.
   expect(session.getState().notice).toBeUndefined();
 });
 
-test('nobody acts while the wall stands still, or in the past', () => {
+test('rejects commands while the presenter is paused or rewound', () => {
   const session = workQueueSession({ atMs: 500 });
   expect(letAct(session, crash)).toBeUndefined();
   session.getState().seek(100_000);

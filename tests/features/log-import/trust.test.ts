@@ -5,14 +5,14 @@ import { readLog } from '../../../src/log-parser/index.ts';
 test.each([
   [{ reallyMs: 10_400, simulatedMs: 8_850, precisionMs: 1 }, true],
   [{ reallyMs: 4_000, simulatedMs: 900, precisionMs: 1 }, false],
-  // Half a second is nothing where the file has whole seconds.
+  // Half a second is within tolerance if the log has only whole seconds.
   [{ reallyMs: 580, simulatedMs: 170, precisionMs: 1_000 }, true],
   [{ reallyMs: 580, simulatedMs: 170, precisionMs: 1 }, false],
-])('%j is trusted: %s', (trust, is) => {
-  expect(isTrusted(trust)).toBe(is);
+])('%j is trusted: %s', (trust, expected) => {
+  expect(isTrusted(trust)).toBe(expected);
 });
 
-test('without the times of arrival there is nothing to compare', async () => {
+test('there is nothing to compare without arrival times', async () => {
   const rows = [1, 2, 3].map((job) => `${job},2026-12-23 10:00:0${job}.1,2026-12-23 10:00:0${job}.9`);
   const reading = readLog(['job,started,ended', ...rows].join('\n'));
   const { log } = reading as Extract<typeof reading, { ok: true }>;

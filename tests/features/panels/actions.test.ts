@@ -12,8 +12,8 @@ import type { Scenario, World } from '../../../src/simulation/scenarios/types.ts
 import { catalogue } from '../../../src/worlds/released.ts';
 import { sessionOf } from './withSession.tsx';
 
-/** All that the stage's actions would write now: each slider to its ends, and a cut of every size. */
-function onStage(world: World, view: WorldView): readonly Command[] {
+/** The commands of all stage actions: each button, each slider at both ends, and a partition of every size. */
+function getStageCommands(world: World, view: WorldView): readonly Command[] {
   return world.actions.flatMap((action) => {
     if (action.kind === 'press') return action.command(view) ?? [];
     if (action.kind === 'cutOff') {
@@ -26,8 +26,8 @@ function onStage(world: World, view: WorldView): readonly Command[] {
   });
 }
 
-/** All that buttons and menus offer at the moment that the session shows. */
-function offered(session: Session): readonly Command[] {
+/** The commands that buttons and menus offer at the session's current time. */
+function getMenuCommands(session: Session): readonly Command[] {
   const { world, frame } = session.getState();
   const { view } = frame;
   const all = view.addresses();
@@ -48,20 +48,20 @@ function offered(session: Session): readonly Command[] {
   ];
 }
 
-/** The first scenario of each world, and those whose cast differs most from it. */
+/** Every sixth scenario of each world. */
 const SCENARIOS = catalogue.worlds.map((world) => ({
   world: world.id,
-  presets: catalogue.presets.filter((preset) => preset.world === world.id).filter((_, place) => place % 6 === 0),
+  presets: catalogue.presets.filter((preset) => preset.world === world.id).filter((_, index) => index % 6 === 0),
 }));
 
-/** Presses all of them at four moments of the run, and reads what came of it as a file would be read. */
-function pressAll({ preset, untilMs }: Scenario, offers: (session: Session) => readonly Command[]) {
+/** Performs all the commands at four times in the run, then validates the resulting scenario. */
+function performAll({ preset, untilMs }: Scenario, getCommands: (session: Session) => readonly Command[]) {
   const session = sessionOf(preset!);
   for (const share of [0, 0.1, 0.4, 0.8]) {
     session.getState().seek(untilMs * 1_000 * share);
-    for (const command of offers(session)) {
+    for (const command of getCommands(session)) {
       const { scenario: before, frame } = session.getState();
-      // The first action ends the replay of a record, too.
+      // The first action also adds an entry that ends the replay of a recorded log.
       const count = frame.view.parameters.asRecorded === true ? 2 : 1;
       session.getState().perform(command);
       const { scenario, notice } = session.getState();
@@ -73,39 +73,37 @@ function pressAll({ preset, untilMs }: Scenario, offers: (session: Session) => r
   expect(checkScenario(session.getState().scenario, catalogue)).toMatchObject({ ok: true });
 }
 
-describe('a run in which everything was pressed that the page offers', () => {
-  it.each(SCENARIOS)('is a scenario still: $world', ({ presets }) => {
-    for (const preset of presets) pressAll(preset, offered);
+describe('performing every command that the page offers', () => {
+  it.each(SCENARIOS)('leaves a valid scenario: $world', ({ presets }) => {
+    for (const preset of presets) performAll(preset, getMenuCommands);
   });
 });
 
-describe.each(catalogue.worlds.map((world) => [world.id, world] as const))(
-  'the actions on the stage: %s',
-  (id, world) => {
-    const presets = catalogue.presets.filter((preset) => preset.world === id);
+describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stage actions: %s', (id, world) => {
+  const presets = catalogue.presets.filter((preset) => preset.world === id);
 
-    it('leave a scenario a scenario, all of them, at any moment', () => {
-      for (const preset of presets) pressAll(preset, (session) => onStage(world, session.getState().frame.view));
-    });
+  it('leave a valid scenario, at any time', () => {
+    for (const preset of presets)
+      performAll(preset, (session) => getStageCommands(world, session.getState().frame.view));
+  });
 
-    it('are things to do in each scenario that chooses them', () => {
-      for (const { preset, untilMs, actions = world.actions.slice(0, 3).map((action) => action.id) } of presets) {
-        const session = sessionOf(preset!);
-        const able = new Set<string>();
-        for (const share of [0, 0.1, 0.2, 0.4, 0.6, 0.8, 1]) {
-          session.getState().seek(untilMs * 1_000 * share);
-          const { view } = session.getState().frame;
-          for (const action of world.actions) {
-            if (action.kind !== 'press' || action.command(view) !== undefined) able.add(action.id);
-          }
+  it('are available at some time in each scenario that lists them', () => {
+    for (const { preset, untilMs, actions = world.actions.slice(0, 3).map((action) => action.id) } of presets) {
+      const session = sessionOf(preset!);
+      const available = new Set<string>();
+      for (const share of [0, 0.1, 0.2, 0.4, 0.6, 0.8, 1]) {
+        session.getState().seek(untilMs * 1_000 * share);
+        const { view } = session.getState().frame;
+        for (const action of world.actions) {
+          if (action.kind !== 'press' || action.command(view) !== undefined) available.add(action.id);
         }
-        expect(actions.filter((action) => !able.has(action), preset)).toEqual([]);
       }
-    });
-  },
-);
+      expect(actions.filter((action) => !available.has(action), preset)).toEqual([]);
+    }
+  });
+});
 
-it('lets a menu act in a run that has ended: the run continues, and the action is done', () => {
+it('a menu action at the end of a run extends the run and is applied', () => {
   const session = sessionOf('naive');
   const { untilMicros, seek } = session.getState();
   seek(untilMicros);
@@ -118,22 +116,19 @@ it('lets a menu act in a run that has ended: the run continues, and the action i
 
 it.each([
   'kill-the-leader',
-  // Its session of 60 seconds runs out first.
+  // Its 60-second session has to expire first.
   'defaults-etcd',
-])(
-  'leaves an action 11 ms before the end of a run the time to show its result, also for those who get the link: %s',
-  (id) => {
-    const session = sessionOf(id);
-    const { seek, perform } = session.getState();
-    seek(session.getState().untilMicros - 11_000);
-    const leaders = () => session.getState().frame.figures.get('leader')?.value;
-    expect(leaders()).toBeGreaterThan(0);
-    perform({ do: 'crash', target: 'leader' });
-    seek(session.getState().viewMicros + 1_000);
-    expect(leaders()).toBe(0);
-    seek(session.getState().untilMicros);
-    expect(leaders()).toBeGreaterThan(0);
-    const { scenario } = session.getState();
-    expect(readLink(writeLink(scenario, {}, catalogue), catalogue)).toMatchObject({ ok: true, value: { scenario } });
-  },
-);
+])('an action 11 ms before the end extends the run enough to show its result, also in the link: %s', (id) => {
+  const session = sessionOf(id);
+  const { seek, perform } = session.getState();
+  seek(session.getState().untilMicros - 11_000);
+  const leaders = () => session.getState().frame.figures.get('leader')?.value;
+  expect(leaders()).toBeGreaterThan(0);
+  perform({ do: 'crash', target: 'leader' });
+  seek(session.getState().viewMicros + 1_000);
+  expect(leaders()).toBe(0);
+  seek(session.getState().untilMicros);
+  expect(leaders()).toBeGreaterThan(0);
+  const { scenario } = session.getState();
+  expect(readLink(writeLink(scenario, {}, catalogue), catalogue)).toMatchObject({ ok: true, value: { scenario } });
+});

@@ -5,14 +5,15 @@ import type { Session } from '../../../src/playback/session.ts';
 import type { LeadershipTimeline } from '../../../src/simulation/metrics/leadershipTimeline.ts';
 import { preset, sessionOf } from './withSession.tsx';
 
-/** Five servers, a leader since early on, nothing done to them. */
-const quiet = () => sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600, untilMs: 4_000 });
-const leaderOf = (session: Session) =>
+/** Five servers with an established leader and no faults. */
+const createStableCluster = () =>
+  sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600, untilMs: 4_000 });
+const getLeader = (session: Session) =>
   session.getState().world.kernel.resolveRole('leader', session.getState().frame.view, () => 0);
 
-describe('moments worth a look', () => {
-  it('are reached one by one, also beyond where the run has come, and back again', () => {
-    const session = quiet();
+describe('stepping through notable events', () => {
+  it('visits them in order, even beyond the frontier, and steps back', () => {
+    const session = createStableCluster();
     const start = session.getState().viewMicros;
     const seen: number[] = [];
     for (let n = 0; n < 6; n++) {
@@ -26,7 +27,7 @@ describe('moments worth a look', () => {
     expect(session.getState().viewMicros).toBe(seen[4]);
   });
 
-  it('end with the run', () => {
+  it('stops at the end of the run', () => {
     const session = sessionOf('kill-the-leader', {
       script: [{ atMs: 0, do: 'partition', sides: [['server-1'], ['server-2'], ['rest']] }],
       parameters: { ...preset('kill-the-leader').parameters, servers: 2, workload: 'nothing' },
@@ -40,10 +41,10 @@ describe('moments worth a look', () => {
 });
 
 describe('the menu of a server', () => {
-  it('offers what the cluster could do now', () => {
-    const session = quiet();
+  it('offers only the actions that are currently possible', () => {
+    const session = createStableCluster();
     const { world, frame } = session.getState();
-    const leader = leaderOf(session)!;
+    const leader = getLeader(session)!;
     const verbs = (address: string) => nodeActions(world, frame.view, address).map((action) => action.do);
     expect(verbs(leader)).not.toContain('transfer');
     expect(verbs(leader)).not.toContain('elect');
@@ -52,8 +53,8 @@ describe('the menu of a server', () => {
     expect(verbs(follower)).not.toContain('addServer');
   });
 
-  it('sets a wrong clock right', () => {
-    const session = quiet();
+  it('corrects a skewed clock', () => {
+    const session = createStableCluster();
     const skew = () =>
       nodeActions(session.getState().world, session.getState().frame.view, 'server-2').filter(
         (action) => action.do === 'skew',

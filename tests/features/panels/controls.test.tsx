@@ -13,7 +13,7 @@ function dragTo(slider: HTMLElement, ...values: readonly number[]) {
 }
 
 describe('Controls', () => {
-  it('puts the failure rate first, and folds what the question does not need', async () => {
+  it('shows the failure rate first, and collapses less relevant parameters', async () => {
     renderIn(sessionOf('naive'), <Controls />);
     expect(screen.getAllByRole('slider')[0]).toBe(failureRate());
     expect(screen.queryByLabelText('Backoff cap')).toBeNull();
@@ -21,7 +21,7 @@ describe('Controls', () => {
     expect(screen.getAllByLabelText(/Backoff cap/).length).toBeGreaterThan(0);
   });
 
-  it('makes one action of a whole drag, with its last value, when it is let go', () => {
+  it('commits a drag as one action, on release', () => {
     const session = sessionOf('naive', { script: [] });
     renderIn(session, <Controls />);
     act(() => session.getState().seek(4 * SECOND));
@@ -33,7 +33,7 @@ describe('Controls', () => {
     ]);
   });
 
-  it('changes the scenario itself before anything ran', () => {
+  it('edits the initial parameters before the run has started', () => {
     const session = sessionOf('naive', { script: [] });
     renderIn(session, <Controls />);
     dragTo(failureRate(), 0.9);
@@ -43,7 +43,7 @@ describe('Controls', () => {
     expect(scenario.parameters.failureProbability).toBe(0.9);
   });
 
-  it('shows what held at the moment that one looks at', () => {
+  it('shows the values at the current playback time', () => {
     const session = sessionOf('naive', {
       parameters: { ...sessionOf('naive').getState().scenario.parameters, failureProbability: 0.1 },
     });
@@ -55,7 +55,7 @@ describe('Controls', () => {
     expect(failureRate()).toHaveValue('0.1');
   });
 
-  it('says which parameters differ, and takes all changes back at once', async () => {
+  it('marks changed parameters, and resets them all at once', async () => {
     const session = sessionOf('naive', { script: [] });
     renderIn(session, <Controls />);
     expect(screen.queryByRole('button', { name: 'Undo all changes' })).toBeNull();

@@ -7,15 +7,15 @@ import { preloadModules } from '../../../src/ui/index.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 import { sessionOf } from './withSession.tsx';
 
-/** Of each world the first, the middle and the last scenario of its library. */
+/** The first, middle and last scenario of each world. */
 const SCENARIOS = catalogue.worlds.flatMap((world) => {
   const presets = catalogue.presets.filter((preset) => preset.world === world.id);
   return [0, presets.length >> 1, presets.length - 1].map((at) => presets[at]!.preset!);
 });
-const MOMENTS = [0, 0.35, 1];
+const RUN_FRACTIONS = [0, 0.35, 1];
 
-/** What a person can read or hear of it. */
-function wordsOf(element: HTMLElement): readonly string[] {
+/** All visible and accessible text in an element. */
+function getTexts(element: HTMLElement): readonly string[] {
   const words: string[] = [];
   const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) words.push(texts.currentNode.textContent!);
@@ -24,16 +24,16 @@ function wordsOf(element: HTMLElement): readonly string[] {
   return words;
 }
 
-const BROKEN = /undefined|NaN|\[object |\bnull\b/;
-/** An id of the code: `timeInSystemP95Ms`, `depth`. */
-const ID = /^[a-z]+([A-Z]\w*)?$/;
+const BROKEN_VALUE = /undefined|NaN|\[object |\bnull\b/;
+/** Matches a code identifier, such as `timeInSystemP95Ms` or `depth`. */
+const IDENTIFIER = /^[a-z]+([A-Z]\w*)?$/;
 
 describe('every panel of every world', () => {
-  it.each(SCENARIOS)('is readable at any moment: %s', async (preset) => {
+  it.each(SCENARIOS)('shows no raw ids or broken values at any time: %s', async (preset) => {
     await preloadModules();
     const session = sessionOf(preset);
     const { world, untilMicros } = session.getState();
-    // `worker-1`, `result-store`: a kind alone may be a word ("broker").
+    // Matches `worker-1` and `result-store`, but not a bare kind, which may be an ordinary word ("broker").
     const kinds = world.cast.map(({ kind }) => (kind.includes('-') ? kind : `${kind}-\\d+`));
     const address = new RegExp(`\\b(${kinds.join('|')})\\b`, 'i');
     const panels = drawersOf(world).flatMap((drawer) => drawer.panels);
@@ -47,28 +47,28 @@ describe('every panel of every world', () => {
       </SessionContext>,
     );
     await act(async () => {});
-    for (const share of MOMENTS) {
+    for (const share of RUN_FRACTIONS) {
       act(() => session.getState().seek(Math.round(untilMicros * share)));
       const { view } = session.getState().frame;
-      // One of each kind, once.
+      // Select one process of each kind, at the end of the run only.
       const ofKinds = new Map(share === 1 ? view.addresses().map((one) => [view.process(one)?.kind, one]) : []);
       const selections: Selection[] = [...ofKinds.values()].map((id) => ({ kind: 'address', id }));
       for (const selection of [undefined, { kind: 'item', id: 1 } as const, ...selections]) {
         act(() => session.getState().select(selection));
         for (const panel of container.querySelectorAll<HTMLElement>('[data-panel]')) {
           const where = `${panel.dataset.panel} of ${preset} at ${share}, ${selection?.id} selected`;
-          // The others don't change with the selection.
+          // Only the inspector depends on the selection.
           if (selection !== undefined && panel.dataset.panel !== 'inspector') continue;
           expect(panel.querySelector('[role="alert"]')?.textContent, where).toBeUndefined();
           const titles = [...panel.querySelectorAll('h2, h3, h4, summary, th')].map(({ textContent }) => textContent!);
           expect(titles.length, where).toBeGreaterThan(0);
           for (const title of titles) {
             expect(title.trim(), where).not.toBe('');
-            expect(title, where).not.toMatch(ID);
+            expect(title, where).not.toMatch(IDENTIFIER);
           }
-          for (const words of wordsOf(panel)) {
+          for (const words of getTexts(panel)) {
             expect(words, where).not.toMatch(address);
-            expect(words, where).not.toMatch(BROKEN);
+            expect(words, where).not.toMatch(BROKEN_VALUE);
           }
         }
       }

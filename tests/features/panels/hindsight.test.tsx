@@ -26,7 +26,7 @@ function Sheet({ onOpen }: { readonly onOpen: (scenario: Scenario, viewMicros?: 
   return asked && <Hindsight asked={asked} isSheet={false} onOpen={onOpen} />;
 }
 
-function show() {
+function renderPanels() {
   workWith(() => createLocalWorker(worldOf));
   const session = sessionOf('naive');
   const onOpen = vi.fn();
@@ -41,8 +41,8 @@ function show() {
   return { session, onOpen };
 }
 
-it('lists what would have saved a broken run, and each row opens it beside one that keeps the promise', async () => {
-  const { session, onOpen } = show();
+it('lists the fixes for a broken run, and each row compares it with a run that keeps the invariant', async () => {
+  const { session, onOpen } = renderPanels();
   await userEvent.click(screen.getByRole('button', { name: QUESTION }));
   const sheet = await screen.findByRole('region', { name: 'What would have saved it?' });
   await within(sheet).findByText(/^Each of these alone keeps/);
@@ -59,7 +59,7 @@ it('lists what would have saved a broken run, and each row opens it beside one t
     expect([before, after], row.textContent!).toEqual([false, true]);
   }
 
-  // Where a band fades, a press shows how much is still saved.
+  // For a late fix, a click shows how much it still saves.
   for (const late of await within(sheet).findAllByRole('button', { name: /Lost: \d+ → \d+, if done at/ })) {
     await userEvent.click(late);
     const [scenario, viewMicros] = onOpen.mock.lastCall!;
@@ -70,7 +70,7 @@ it('lists what would have saved a broken run, and each row opens it beside one t
     expect(late).toHaveAccessibleName(expect.stringContaining(`Lost: ${before} → ${after}, if done at`));
   }
 
-  // In another run it is no answer; back in this one it is.
+  // The result is hidden in another run, and returns with this one.
   const here = session.getState().scenario;
   act(() => session.getState().open(sessionOf('exponential').getState().scenario));
   expect(screen.queryByRole('region', { name: 'What would have saved it?' })).toBeNull();
@@ -81,7 +81,7 @@ it('lists what would have saved a broken run, and each row opens it beside one t
   expect(screen.queryByRole('region', { name: 'What would have saved it?' })).toBeNull();
 });
 
-it('is not asked before the run has shown what it asks', async () => {
+it('is not offered before the run has answered its question', async () => {
   const session = sessionOf('naive');
   renderIn(
     session,
@@ -95,7 +95,7 @@ it('is not asked before the run has shown what it asks', async () => {
   closeAsked();
 });
 
-it('shows where one fault breaks a run that kept its promises, and a press on that moment plays it', async () => {
+it('shows where a single fault violates an invariant, and a click plays that run', async () => {
   workWith(() => createLocalWorker(worldOf));
   const session = sessionOf('exponential', { untilMs: 6_000 });
   const onOpen = vi.fn();
@@ -123,8 +123,8 @@ it('shows where one fault breaks a run that kept its promises, and a press on th
   closeAsked();
 });
 
-/** Asks where a run is weak in which no crash does any harm. */
-async function askWhereNothingIsRed(session: Session) {
+/** Runs the weak-spot search on a run that survives any single crash, then starts the multi-fault search. */
+async function startMultiFaultSearch(session: Session) {
   renderIn(
     session,
     <>
@@ -136,10 +136,10 @@ async function askWhereNothingIsRed(session: Session) {
   await userEvent.click(await screen.findByRole('button', { name: 'Try several faults at once' }));
 }
 
-it('tries several faults where a single one does no harm, and opens the short run that breaks a promise', async () => {
+it('tries several faults if a single one is harmless, and opens the shrunk failing run', async () => {
   workWith(() => createLocalWorker(worldOf));
   const session = sessionOf('idempotent', { parameters: { ...preset('idempotent').parameters, maxAttempts: 1 } });
-  await askWhereNothingIsRed(session);
+  await startMultiFaultSearch(session);
   await userEvent.click(await screen.findByRole('button', { name: 'Watch the short run' }));
   const { scenario } = session.getState();
   expect(scenario.watch).toMatch(/^It takes /);
@@ -148,51 +148,51 @@ it('tries several faults where a single one does no harm, and opens the short ru
   closeAsked();
 });
 
-it('says what was tried where several faults did no harm, and stops when told to', async () => {
-  let hear: (message: AnalysisResponse) => void = () => {};
+it('reports how many runs were tried without a failure, and stops on request', async () => {
+  let emit: (message: AnalysisResponse) => void = () => {};
   let id = 0;
   workWith(() => ({
     post(message) {
       if (message.kind === 'attack') id = message.id;
-      if (message.kind === 'weak') hear({ kind: 'weak', id: message.id, strips: [], isWhole: true });
+      if (message.kind === 'weak') emit({ kind: 'weak', id: message.id, strips: [], isWhole: true });
     },
     listen(onMessage) {
-      hear = onMessage;
+      emit = onMessage;
     },
     stop() {},
   }));
-  const answer = () => act(() => hear({ kind: 'attacked', id, short: undefined }));
-  await askWhereNothingIsRed(sessionOf('idempotent'));
-  answer();
-  answer();
+  const respond = () => act(() => emit({ kind: 'attacked', id, short: undefined }));
+  await startMultiFaultSearch(sessionOf('idempotent'));
+  respond();
+  respond();
   await screen.findByText('2 runs tried …');
   await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
-  answer();
+  respond();
   screen.getByText(/^Nothing broke in 2 runs/);
   closeAsked();
 });
 
 it('finds the same rows, in the same order, with four workers as with one', async () => {
-  let made = 0;
+  let workerCount = 0;
   workWith(() => {
-    made++;
+    workerCount++;
     return createLocalWorker(worldOf);
   });
   const cores = vi.spyOn(navigator, 'hardwareConcurrency', 'get').mockReturnValue(8);
   const scenario = preset('paused-zombie');
   const world = worldOf(scenario.world)!;
   const { rows, workers } = await new Promise<SavedNews & { workers: number }>((resolve, reject) => {
-    const onNews = (news: SavedNews) => news.isOver && resolve({ ...news, workers: made });
+    const onNews = (news: SavedNews) => news.isOver && resolve({ ...news, workers: workerCount });
     searchSaved(scenario, world, 'noStaleWriteAccepted', onNews, reject);
   });
   cores.mockRestore();
   expect(workers).toBe(4);
-  const alone = [...findFixes(scenario, world, 'noStaleWriteAccepted')];
-  expect(alone.length).toBeGreaterThan(2);
-  expect(rows).toEqual(alone.map(createFixViewBuilder(scenario, world)));
+  const sequential = [...findFixes(scenario, world, 'noStaleWriteAccepted')];
+  expect(sequential.length).toBeGreaterThan(2);
+  expect(rows).toEqual(sequential.map(createFixViewBuilder(scenario, world)));
 });
 
-it('ends the search when the run is changed', async () => {
+it('cancels the search when the run changes', async () => {
   const stop = vi.fn();
   workWith(() => ({ post() {}, listen() {}, stop }));
   const session = sessionOf('exponential');

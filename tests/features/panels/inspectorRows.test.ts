@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { rowsOf } from '../../../src/features/panels/Inspector/rowsOf.ts';
 import { NEW_DISK } from '../../../src/worlds/replicated-queue/protocol/boot.ts';
 
-test('of the log on a disk, people see only what a real server has', () => {
-  const ofLog = rowsOf(NEW_DISK, 0).filter(({ path }) => path.startsWith('.log.'));
-  expect(ofLog.map(({ label }) => label)).toEqual([
+test('shows only the log fields that a real server has', () => {
+  const logRows = rowsOf(NEW_DISK, 0).filter(({ path }) => path.startsWith('.log.'));
+  expect(logRows.map(({ label }) => label)).toEqual([
     'snapshot index',
     'snapshot term',
     'last index',

@@ -7,19 +7,19 @@ import { preset, renderIn, sessionOf } from './withSession.tsx';
 
 const MS = 1_000;
 const row = (name: string) => screen.getByText(name).closest<HTMLElement>('[role="row"]')!;
-/** By what the cells carry: to compute the roles and names of two hundred cells takes jsdom a second. */
-const cellsOf = (server: number) => [...document.querySelectorAll<HTMLElement>(`[data-row="${server - 1}"]`)];
-const entriesOf = (server: number) => cellsOf(server).filter(({ dataset }) => dataset.standing !== undefined);
-const numberOf = (address: string) => Number(address.replace('server-', ''));
+/** Queries by data attribute: computing the roles and names of 200 cells takes jsdom a second. */
+const getCells = (server: number) => [...document.querySelectorAll<HTMLElement>(`[data-row="${server - 1}"]`)];
+const getEntries = (server: number) => getCells(server).filter(({ dataset }) => dataset.standing !== undefined);
+const getServerNumber = (address: string) => Number(address.replace('server-', ''));
 
 describe('the log grid of Figure 7', () => {
-  it('has each server’s terms, as the paper has them', () => {
+  it('shows each server’s terms as in the paper', () => {
     const session = sessionOf('figure-7');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
     const { logs } = session.getState().scenario.start as { readonly logs: Record<string, string> };
     for (const [address, terms] of Object.entries(logs)) {
-      const shown = entriesOf(numberOf(address)).map((cell) => cell.textContent);
+      const shown = getEntries(getServerNumber(address)).map((cell) => cell.textContent);
       expect(shown.join(' ')).toBe(terms);
     }
   });
@@ -31,7 +31,7 @@ describe('the log grid of Figure 7', () => {
       act(() => session.getState().seek(ms * MS));
       for (const address of ['server-1', 'server-4', 'server-7']) {
         const { commitIndex } = session.getState().frame.view.process(address)!.data as Server;
-        const committed = entriesOf(numberOf(address)).filter(({ dataset }) =>
+        const committed = getEntries(getServerNumber(address)).filter(({ dataset }) =>
           ['applied', 'committed'].includes(dataset.standing!),
         );
         expect(committed).toHaveLength(commitIndex);
@@ -39,23 +39,23 @@ describe('the log grid of Figure 7', () => {
     }
   });
 
-  it('strikes out what the leader overwrites, and lets go of it after a second of watching', () => {
+  it('crosses out overwritten entries, and removes them after a second of playback', () => {
     const session = sessionOf('figure-7');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(390 * MS));
-    const told = session.getState().tell({ address: 'server-7' });
-    const discarded = told.find(({ entry }) => entry.kind === 'entriesDiscarded')!.entry;
+    const narrated = session.getState().tell({ address: 'server-7' });
+    const discarded = narrated.find(({ entry }) => entry.kind === 'entriesDiscarded')!.entry;
     act(() => session.getState().seek(discarded.atMicros));
-    const struck = (words: RegExp) => cellsOf(7).filter((cell) => words.test(cell.ariaLabel ?? ''));
+    const struck = (words: RegExp) => getCells(7).filter((cell) => words.test(cell.ariaLabel ?? ''));
     expect(struck(/Crossed out: no-op, of term 3/)).toHaveLength(5);
-    // At a speed of 0.02, a second of watching is 20 ms.
+    // At speed 0.02, a second of playback is 20 ms.
     act(() => session.getState().seek(discarded.atMicros + 20 * MS));
     expect(struck(/Struck out/)).toHaveLength(0);
   });
 });
 
-describe('reading it', () => {
-  it('goes by arrow keys from entry to entry and from server to server, and says what one is', async () => {
+describe('navigation', () => {
+  it('arrow keys move between entries and servers, and describe the focused entry', async () => {
     const session = sessionOf('figure-7');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
@@ -70,18 +70,18 @@ describe('reading it', () => {
     expect(document.activeElement).toHaveAccessibleName('Server 1 has no entry 12.');
   });
 
-  it('marks the same entry on every server that has it', () => {
+  it('highlights the hovered entry on every server that has it', () => {
     const session = sessionOf('figure-7');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(10 * MS));
-    const cell = entriesOf(1)[3]!;
+    const cell = getEntries(1)[3]!;
     fireEvent.pointerOver(cell);
     // Entry 4 has term 4 on all but server 7, where it has term 2.
     const marked = document.querySelectorAll<HTMLElement>('[data-read="true"]');
     expect([...marked].map(({ dataset }) => dataset.row)).toEqual(['0', '1', '2', '3', '4', '5']);
   });
 
-  it('says who leads and what the leader believes of the others', () => {
+  it('shows the leader and its view of each follower’s progress', () => {
     const session = sessionOf('figure-7');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(390 * MS));
@@ -94,7 +94,7 @@ describe('reading it', () => {
 });
 
 describe('a long log', () => {
-  it('has only the columns in sight in the page, the newest among them', () => {
+  it('renders only the visible columns, including the newest', () => {
     const session = sessionOf('kill-the-leader-scripted', {
       parameters: {
         ...preset('kill-the-leader-scripted').parameters,
@@ -108,23 +108,23 @@ describe('a long log', () => {
     act(() => session.getState().seek(1_500 * MS));
     const { log } = (session.getState().frame.view.process('server-1')!.data as Server).disk;
     expect(log.lastIndex).toBeGreaterThan(100);
-    const shown = cellsOf(1);
+    const shown = getCells(1);
     expect(shown.length).toBeLessThan(60);
     expect(shown.at(-1)?.dataset.index).toBe(String(log.lastIndex));
   });
 });
 
 describe('a crash', () => {
-  it('leaves what the disk keeps, and says so', () => {
+  it('keeps the persisted entries, and marks the server as down', () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(720 * MS));
     expect(row('Server 1')).toHaveTextContent('down');
-    expect(entriesOf(1)[0]).toHaveAccessibleName(/The server is down/);
+    expect(getEntries(1)[0]).toHaveAccessibleName(/The server is down/);
     screen.getByText('Nobody leads.');
   });
 
-  it('says why there is nothing', () => {
+  it('shows an empty state', () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <LogGrid />);
     act(() => session.getState().seek(0));

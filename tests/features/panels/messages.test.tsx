@@ -15,8 +15,8 @@ vi.mock('../../../src/features/panels/whyStore.ts');
 
 const INSETS = { top: 52, bottom: 48 };
 
-/** Opens all messages of a run at an instant, and waits until they were told. */
-async function show(preset: string, atMs: number) {
+/** Renders the Messages view at a given time, and waits for its narration. */
+async function renderMessages(preset: string, atMs: number) {
   const session = sessionOf(preset);
   session.getState().seek(atMs * 1_000);
   const panel = () => (
@@ -37,56 +37,56 @@ function entriesFrom(session: Session, fromMicros: number): readonly TraceEntry[
   return entries.filter(({ atMicros }) => atMicros >= fromMicros);
 }
 
-/** Answers whoever asks why. */
-function answer(one: Answer | undefined): void {
+/** Mocks the current “Why?” answer. */
+function mockAnswer(one: Answer | undefined): void {
   const now = { about: { kind: 'noLeader' }, answer: one, isLoading: false } as WhyQuery;
   vi.mocked(useWhyQuery).mockReturnValue(one && now);
 }
 
-describe('all messages of a run', () => {
+describe('the Messages view', () => {
   beforeEach(() => {
     giveRoom();
-    answer(undefined);
+    mockAnswer(undefined);
     return () => vi.restoreAllMocks();
   });
 
-  it('explains as a line what it draws as a line, without a sign', async () => {
-    const { picture } = await show('kill-the-leader-scripted', 900);
-    const linesOf = (words: string) => [
+  it('the legend shows a line only for messages drawn without a symbol', async () => {
+    const { picture } = await renderMessages('kill-the-leader-scripted', 900);
+    const getLegendLines = (words: string) => [
       ...within(picture).getByText(words, { selector: 'li' }).querySelectorAll('path[style*="stroke"]'),
     ];
-    expect(linesOf('heartbeat').map((line) => line.getAttribute('stroke-dasharray'))).toEqual([null]);
-    expect(linesOf('“could I win?”').map((line) => line.getAttribute('stroke-dasharray'))).toEqual(['5 4']);
-    expect(linesOf('request for a vote')).toEqual([]);
+    expect(getLegendLines('heartbeat').map((line) => line.getAttribute('stroke-dasharray'))).toEqual([null]);
+    expect(getLegendLines('“could I win?”').map((line) => line.getAttribute('stroke-dasharray'))).toEqual(['5 4']);
+    expect(getLegendLines('request for a vote')).toEqual([]);
   });
 
-  it('can be walked by keys, and the moment in view goes along', async () => {
+  it('can be navigated by keyboard, and the playback time follows', async () => {
     const user = userEvent.setup();
-    const { session, picture } = await show('kill-the-leader-scripted', 900);
+    const { session, picture } = await renderMessages('kill-the-leader-scripted', 900);
     picture.focus();
     await user.keyboard('{ArrowDown}');
-    const said = () => within(picture).getByRole('status').textContent;
-    await vi.waitFor(() => expect(said()).not.toBe(''));
-    const first = { words: said(), micros: session.getState().viewMicros };
+    const getStatus = () => within(picture).getByRole('status').textContent;
+    await vi.waitFor(() => expect(getStatus()).not.toBe(''));
+    const first = { words: getStatus(), micros: session.getState().viewMicros };
     await user.keyboard('{ArrowRight}');
-    await vi.waitFor(() => expect(said()).not.toBe(first.words));
+    await vi.waitFor(() => expect(getStatus()).not.toBe(first.words));
     expect(session.getState().viewMicros).toBeGreaterThanOrEqual(first.micros);
     await user.keyboard('{ArrowLeft}');
-    await vi.waitFor(() => expect(said()).toBe(first.words));
+    await vi.waitFor(() => expect(getStatus()).toBe(first.words));
     expect(session.getState().viewMicros).toBe(first.micros);
   });
 
-  it('runs on to the next event from the latest moment of the run', async () => {
+  it('stepping past the frontier simulates the next event', async () => {
     const user = userEvent.setup();
-    const { session, picture } = await show('kill-the-leader-scripted', 900);
+    const { session, picture } = await renderMessages('kill-the-leader-scripted', 900);
     const { eventCount } = session.history().frontier;
     picture.focus();
     await user.keyboard('{ArrowRight}');
     expect(session.history().frontier.eventCount).toBe(eventCount + 1);
   });
 
-  it('opens where nobody led, and a press there asks why', async () => {
-    const { session, picture } = await show('kill-the-leader-scripted', 1_100);
+  it('opens at the leaderless period, and a click there asks why', async () => {
+    const { session, picture } = await renderMessages('kill-the-leader-scripted', 1_100);
     const entries = entriesFrom(session, 650_000);
     const [crash, elected] = ['crashed', 'leaderElected'].map((kind) => entries.find((one) => one.kind === kind)!);
     const { fromMicros, toMicros } = getVisibleRange()!.window;
@@ -98,10 +98,10 @@ describe('all messages of a run', () => {
     expect(vi.mocked(askWhy).mock.lastCall).toEqual([session, { kind: 'noLeader' }, crash!.atMicros]);
   });
 
-  it('comes closer, and shows everything', async () => {
+  it('zooms in, and zooms out to the whole run', async () => {
     const user = userEvent.setup();
     vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener() {}, removeEventListener() {} }));
-    const { session, picture } = await show('kill-the-leader-scripted', 900);
+    const { session, picture } = await renderMessages('kill-the-leader-scripted', 900);
     picture.focus();
     const width = () => getVisibleRange()!.window.toMicros - getVisibleRange()!.window.fromMicros;
     const before = width();
@@ -112,15 +112,15 @@ describe('all messages of a run', () => {
     vi.unstubAllGlobals();
   });
 
-  it('asks why about the entry on which one stands, and lists what led to it', async () => {
+  it('asks why about the focused entry, and lists its causes', async () => {
     const user = userEvent.setup();
-    const { session, picture, again } = await show('kill-the-leader-scripted', 900);
+    const { session, picture, again } = await renderMessages('kill-the-leader-scripted', 900);
     picture.focus();
     await user.keyboard('{ArrowDown}w');
     expect(vi.mocked(askWhy).mock.lastCall).toEqual([session, { kind: 'entry', id: expect.any(Number) }]);
     const entries = entriesFrom(session, 650_000);
     const [crash, asking] = ['crashed', 'electionStarted'].map((kind) => entries.find((one) => one.kind === kind)!);
-    answer({
+    mockAnswer({
       question: 'Why does nobody lead?',
       steps: [
         { text: 'Server 1 crashed.', entryIds: [crash!.id] },
@@ -129,14 +129,14 @@ describe('all messages of a run', () => {
     });
     again();
     const list = await within(picture).findByRole('list', { name: 'What led to it' });
-    const things = within(list).getAllByRole('button');
-    expect(things.length).toBeGreaterThanOrEqual(2);
-    expect(things[0]).toHaveTextContent('Server 1 crashes');
-    fireEvent.click(things[0]!);
+    const causes = within(list).getAllByRole('button');
+    expect(causes.length).toBeGreaterThanOrEqual(2);
+    expect(causes[0]).toHaveTextContent('Server 1 crashes');
+    fireEvent.click(causes[0]!);
     expect(session.getState().viewMicros).toBe(crash!.atMicros);
   });
 
-  it('lets the timeline go when it is closed', async () => {
+  it('clears the timeline’s visible range on unmount', async () => {
     const session = sessionOf('naive');
     const { unmount } = renderIn(session, <Messages insets={INSETS} />);
     await vi.waitFor(() => expect(getVisibleRange()).toBeDefined());

@@ -8,20 +8,20 @@ const MS = 1_000;
 const bars = (name: RegExp = /request/) => screen.queryAllByRole('button', { name });
 
 describe('the clients’ view', () => {
-  it('has a bar for each operation in sight, with its end in words', async () => {
+  it('has a bar for each visible operation, labelled with its outcome', async () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <Operations />);
     await userEvent.click(screen.getByRole('radio', { name: '5 s' }));
     act(() => session.getState().seek(1_590 * MS));
     const value = (id: string) => session.getState().frame.figures.get(id)?.value;
     expect(value('operationsOk')).toBeGreaterThan(0);
-    // A session is opened first; the figures leave it out.
+    // Each client first opens a session, which the metrics don't count.
     expect(bars(/ job \d+\b.* done after/)).toHaveLength(value('operationsOk')!);
     expect(bars(/no answer yet/)).toHaveLength(value('operationsOpen')!);
     expect(bars(/sent again/).length).toBeGreaterThan(0);
   });
 
-  it('tells the past as it was: what is open at a moment has no end yet', () => {
+  it('after rewinding, shows operations that were pending then as unanswered', () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(1_590 * MS));
@@ -29,7 +29,7 @@ describe('the clients’ view', () => {
     expect(bars(/no answer yet/)).toHaveLength(session.getState().frame.figures.get('operationsOpen')!.value!);
   });
 
-  it('goes by arrow keys from bar to bar, and reads each', async () => {
+  it('arrow keys move between bars and describe each', async () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(690 * MS));
@@ -43,7 +43,7 @@ describe('the clients’ view', () => {
     expect(document.activeElement).toBe(bars()[0]);
   });
 
-  it('goes by arrow keys to the operation of the next client that is nearest in time', async () => {
+  it('arrow keys move to the next client’s operation that is nearest in time', async () => {
     const session = sessionOf('cap-consistent');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));
@@ -51,16 +51,16 @@ describe('the clients’ view', () => {
       .getAllByRole('listitem')
       .map((lane) => within(lane).queryAllByRole('button', { name: /request/ }))
       .filter((lane) => lane.length > 1);
-    const placeOf = (bar: HTMLElement) => Number.parseFloat(bar.style.left);
+    const getLeft = (bar: HTMLElement) => Number.parseFloat(bar.style.left);
     const from = upper!.at(-1)!;
     act(() => from.focus());
     await userEvent.keyboard('{ArrowDown}');
-    const away = (bar: HTMLElement) => Math.abs(placeOf(bar) - placeOf(from));
+    const distance = (bar: HTMLElement) => Math.abs(getLeft(bar) - getLeft(from));
     expect(lower).toContain(document.activeElement);
-    expect(away(document.activeElement as HTMLElement)).toBe(Math.min(...lower!.map(away)));
+    expect(distance(document.activeElement as HTMLElement)).toBe(Math.min(...lower!.map(distance)));
   });
 
-  it('shows a client’s silence as a gap, with its side of the split', () => {
+  it('shows a period without answers as a gap, and the client’s side of the partition', () => {
     const session = sessionOf('cap-consistent');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));
@@ -73,7 +73,7 @@ describe('the clients’ view', () => {
     within(small).getByTitle(/^no answer for/);
   });
 
-  it('says why there is nothing', () => {
+  it('shows an empty state', () => {
     const session = sessionOf('figure-7');
     renderIn(session, <Operations />);
     screen.getByText(/There are no clients/);
@@ -81,14 +81,14 @@ describe('the clients’ view', () => {
 });
 
 describe('the verdict', () => {
-  it('says that all is well where it is', () => {
+  it('is “Kept” for a linearizable history', () => {
     const session = sessionOf('kill-the-leader-scripted');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(1_000 * MS));
     screen.getByText('Kept');
   });
 
-  it('outlines the operations that contradict each other, with the sentence', () => {
+  it('outlines the contradicting operations, and gives the reason', () => {
     const session = sessionOf('stale-read');
     renderIn(session, <Operations />);
     act(() => session.getState().seek(session.getState().untilMicros));

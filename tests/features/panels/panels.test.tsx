@@ -17,21 +17,21 @@ import { worldOf } from '../../../src/worlds/index.ts';
 import { renderIn, sessionOf } from './withSession.tsx';
 
 const SECOND = 1_000_000;
-const AnswerToWhy = () => {
+const WhyAnswer = () => {
   const asked = useWhyQuery();
   return asked && <Why asked={asked} onOpen={() => {}} />;
 };
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 
 describe('Promises', () => {
-  it('explains how one broke', async () => {
+  it('explains a violation', async () => {
     workWith(() => createLocalWorker(worldOf));
     const session = sessionOf('naive');
     renderIn(
       session,
       <>
         <Promises />
-        <AnswerToWhy />
+        <WhyAnswer />
       </>,
     );
     act(() => session.getState().seek(20 * SECOND));
@@ -43,7 +43,7 @@ describe('Promises', () => {
     expect(session.getState().viewMicros).toBe(2_500_000);
   });
 
-  it('tells the past as it was: kept until it breaks', () => {
+  it('after rewinding, shows an invariant as kept until it breaks', () => {
     const session = sessionOf('naive');
     renderIn(session, <Promises />);
     act(() => session.getState().seek(20 * SECOND));
@@ -54,7 +54,7 @@ describe('Promises', () => {
 });
 
 describe('Jobs', () => {
-  it('counts as many waiting, in flight, delayed and done as the figures do', () => {
+  it('shows the same waiting, in flight, delayed and done counts as the metrics', () => {
     const session = sessionOf('retry-at-once', {
       parameters: { ...sessionOf('exponential').getState().scenario.parameters },
     });
@@ -81,7 +81,7 @@ describe('Jobs', () => {
     within(lost).getByText(/worker 1/i);
   });
 
-  it('shows a dead letter with its reason, and sends it back', async () => {
+  it('shows a dead letter with its reason, and redrives it', async () => {
     const session = sessionOf('dead-letters');
     renderIn(session, <Jobs />);
     act(() => session.getState().seek(8.5 * SECOND));
@@ -93,7 +93,7 @@ describe('Jobs', () => {
   it.each([
     ['kill-the-leader', 1.5, /^In flight|^Done/],
     ['kill-the-coordinator', 8, /^Waiting/],
-  ])('asks the world where jobs can be: %s', (preset, seconds, place) => {
+  ])('uses the world’s own job locations: %s', (preset, seconds, place) => {
     const session = sessionOf(preset);
     renderIn(session, <Jobs />);
     act(() => session.getState().seek(seconds * SECOND));
@@ -102,7 +102,7 @@ describe('Jobs', () => {
 });
 
 describe('Leadership', () => {
-  it('has everyone who led, and those who led at once', () => {
+  it('lists every leader, and overlapping leaders', () => {
     const session = sessionOf('two-leaders');
     renderIn(session, <Leadership />);
     act(() => session.getState().seek(13 * SECOND));
@@ -110,7 +110,7 @@ describe('Leadership', () => {
     screen.getByText(/^Coordinator 1 and coordinator \d/);
   });
 
-  it('tells of terms where there are terms, and of the time without a leader', () => {
+  it('lists terms, if the world has them, and leaderless periods', () => {
     const session = sessionOf('kill-the-leader', { script: [] });
     renderIn(session, <Leadership />);
     act(() => session.getState().seek(SECOND));
@@ -122,21 +122,21 @@ describe('Leadership', () => {
 });
 
 describe('Log', () => {
-  it('hides the details at first, and everything after the moment', async () => {
+  it('hides details by default, and all entries after the current time', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Log />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().seek(6 * SECOND));
-    const told = session.getState().tell({ untilMicros: 6 * SECOND });
-    const worth = told.filter(({ sentence }) => sentence.level !== 'detail');
-    expect(screen.getAllByRole('listitem')).toHaveLength(worth.length);
+    const narrated = session.getState().tell({ untilMicros: 6 * SECOND });
+    const important = narrated.filter(({ sentence }) => sentence.level !== 'detail');
+    expect(screen.getAllByRole('listitem')).toHaveLength(important.length);
     await userEvent.selectOptions(screen.getByRole('combobox'), 'Everything');
-    expect(screen.getAllByRole('listitem')).toHaveLength(told.length);
+    expect(screen.getAllByRole('listitem')).toHaveLength(narrated.length);
   });
 });
 
 describe('Inspector', () => {
-  it('shows what the state means, in the machine’s own words', () => {
+  it('shows the state’s description from the machine definition', () => {
     const session = sessionOf('naive');
     renderIn(session, <Inspector />);
     screen.getByText(/Nothing is selected/);
@@ -155,21 +155,21 @@ describe('Inspector', () => {
     expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
   });
 
-  it('tells a job’s life, each sentence a jump', async () => {
+  it('lists a job’s history, and each row seeks to its time', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Inspector />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().select({ kind: 'item', id: 3 }));
-    const told = session.getState().tell({ itemId: 3 });
+    const narrated = session.getState().tell({ itemId: 3 });
     const rows = screen.getAllByRole('listitem');
-    expect(rows).toHaveLength(told.length);
+    expect(rows).toHaveLength(narrated.length);
     await userEvent.click(within(rows.at(-1)!).getByRole('button'));
-    expect(session.getState().viewMicros).toBe(told.at(-1)?.entry.atMicros);
+    expect(session.getState().viewMicros).toBe(narrated.at(-1)?.entry.atMicros);
   });
 });
 
 describe('Actions', () => {
-  it('puts each press into the script, and offers the way back', async () => {
+  it('appends each action to the script, and offers its inverse', async () => {
     const session = sessionOf('retry-at-once', { script: [] });
     renderIn(session, <Actions />);
     act(() => session.getState().seek(2 * SECOND));
@@ -186,28 +186,28 @@ describe('Actions', () => {
     ]);
   });
 
-  it('switches an action off by its tick, and on again, also one of the scenario', async () => {
+  it('toggles an action with its checkbox, including the scenario’s own', async () => {
     const session = sessionOf('worker-dies');
     renderIn(session, <Actions />);
     act(() => session.getState().seek(SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
-    const whole = session.getState().scenario;
+    const original = session.getState().scenario;
     await userEvent.click(screen.getByText('Actions of the scenario'));
-    const ticks = screen.getAllByRole('checkbox');
-    expect(ticks).toHaveLength(whole.script.length);
-    for (const tick of ticks) {
-      await userEvent.click(tick);
-      expect(tick).not.toBeChecked();
-      expect(session.getState().scenario.script).toHaveLength(whole.script.length - 1);
-      await userEvent.click(tick);
-      expect(tick).toBeChecked();
-      expect(session.getState().scenario).toEqual(whole);
+    const checkboxes = screen.getAllByRole('checkbox');
+    expect(checkboxes).toHaveLength(original.script.length);
+    for (const checkbox of checkboxes) {
+      await userEvent.click(checkbox);
+      expect(checkbox).not.toBeChecked();
+      expect(session.getState().scenario.script).toHaveLength(original.script.length - 1);
+      await userEvent.click(checkbox);
+      expect(checkbox).toBeChecked();
+      expect(session.getState().scenario).toEqual(original);
     }
   });
 });
 
 describe('PanelBoundary', () => {
-  it('keeps a panel’s error in the panel and leaves the transport alive', async () => {
+  it('contains a panel’s error, and the transport keeps working', async () => {
     vi.spyOn(console, 'error').mockImplementation(() => {});
     const session = sessionOf('naive');
     const Broken = (): never => {

@@ -11,8 +11,8 @@ const press = (code: string, more: Partial<KeyPress> = {}): KeyPress => ({
   ...more,
 });
 
-/** An element of the page, with what stands in it. */
-function on(html: string): Element {
+/** Renders HTML and returns the element marked `data-it`. */
+function renderTarget(html: string): Element {
   document.body.innerHTML = html;
   const target = document.body.querySelector('[data-it]');
   if (target === null) throw new Error('nothing to press');
@@ -23,8 +23,8 @@ afterEach(() => {
   document.body.innerHTML = '';
 });
 
-describe('shortcutOf', () => {
-  it('knows keys by their place, so that other layouts work', () => {
+describe('keyboard shortcuts', () => {
+  it('match physical key codes, so that other layouts work', () => {
     expect(shortcutOf(press('Space'))).toBe('playPause');
     expect(shortcutOf(press('KeyK'))).toBe('mainAction');
     expect(shortcutOf(press('ArrowRight'))).toBe('stepForward');
@@ -32,7 +32,7 @@ describe('shortcutOf', () => {
     expect(shortcutOf(press('KeyR'))).toBe('restart');
   });
 
-  it('leaves the browser its keys', () => {
+  it('ignore the browser’s own shortcuts', () => {
     expect(shortcutOf(press('KeyR', { ctrlKey: true }))).toBeUndefined();
     expect(shortcutOf(press('KeyL', { metaKey: true }))).toBeUndefined();
     expect(shortcutOf(press('ArrowLeft', { altKey: true }))).toBeUndefined();
@@ -43,37 +43,37 @@ describe('shortcutOf', () => {
     ['a long field', '<textarea data-it></textarea>'],
     ['a list', '<select data-it></select>'],
     ['an editor', '<div contenteditable="true"><p data-it>code</p></div>'],
-  ])('takes no key from %s', (_, html) => {
-    const target = on(html);
+  ])('are ignored in %s', (_, html) => {
+    const target = renderTarget(html);
     for (const { codes, alt, ctrl } of shortcuts) {
       const where = { target, ctrlKey: ctrl === true };
       if (alt === undefined) for (const code of codes) expect(shortcutOf(press(code, where))).toBeUndefined();
     }
   });
 
-  it('takes Space from no focused button, and arrows from no tab', () => {
-    const button = on('<button><svg data-it></svg></button>');
+  it('leave Space to a focused button, and arrows to a tab', () => {
+    const button = renderTarget('<button><svg data-it></svg></button>');
     expect(shortcutOf(press('Space', { target: button }))).toBeUndefined();
     expect(shortcutOf(press('KeyR', { target: button }))).toBe('restart');
-    const tab = on('<div role="tab" data-it></div>');
+    const tab = renderTarget('<div role="tab" data-it></div>');
     expect(shortcutOf(press('ArrowRight', { target: tab }))).toBeUndefined();
   });
 
-  it('hears letters from who has just moved a slider or chosen an answer, and leaves those their own keys', () => {
+  it('handle letters on a slider, radio button or checkbox, but not arrows or Space', () => {
     for (const type of ['range', 'radio', 'checkbox']) {
-      const target = on(`<input type="${type}" data-it>`);
+      const target = renderTarget(`<input type="${type}" data-it>`);
       expect(shortcutOf(press('KeyK', { target }))).toBe('mainAction');
       expect(shortcutOf(press('ArrowRight', { target }))).toBeUndefined();
       expect(shortcutOf(press('Space', { target }))).toBeUndefined();
     }
   });
 
-  it('keeps only the keys with Alt where single letters are switched off', () => {
+  it('require Alt when single-key shortcuts are off', () => {
     expect(shortcutOf(press('KeyK'), false)).toBeUndefined();
     expect(shortcutOf(press('KeyK', { altKey: true }), false)).toBe('playPause');
   });
 
-  it('gives no press two meanings', () => {
+  it('have no duplicate bindings', () => {
     const names = shortcuts.flatMap(({ codes, shift, alt, ctrl }) =>
       codes.map((code) => `${ctrl ?? ''}|${alt ?? ''}|${shift ?? ''}|${code}`),
     );

@@ -9,17 +9,17 @@ import { renderIn, sessionOf } from './withSession.tsx';
 
 const SECOND = 1_000_000;
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
-/** A way in the menu behind the time, opened anew; null where there is none. */
-async function way(name: string | RegExp) {
+/** Reopens the time and speed menu, and returns the item with this name, or null. */
+async function openMenuItem(name: string | RegExp) {
   if (screen.queryByRole('menu') !== null) await userEvent.keyboard('{Escape}');
   await userEvent.click(button(/^Time and speed/));
   await screen.findByRole('menu');
   return screen.queryByRole('menuitem', { name });
 }
-/** A button in a part that loads on its own. */
-const arriving = (name: RegExp) => screen.findByRole('button', { name });
+/** Finds a button in a lazily loaded component. */
+const findButton = (name: RegExp) => screen.findByRole('button', { name });
 
-/** A scrub waits for the next picture; here pictures come at once. */
+/** Scrubbing waits for the next animation frame, so run those immediately. */
 beforeEach(() => {
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => {
     queueMicrotask(() => callback(0));
@@ -28,7 +28,7 @@ beforeEach(() => {
 });
 
 describe('Transport', () => {
-  it('plays and pauses with the one button, which says what it will do', async () => {
+  it('toggles playback with one button, labelled with its action', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     await userEvent.click(button('Play'));
@@ -38,7 +38,7 @@ describe('Transport', () => {
     button('Play');
   });
 
-  it('plays on from where the view has come on the way to a far moment', async () => {
+  it('Play cancels a long seek and continues from the time reached', async () => {
     let clockMs = 0;
     const session = sessionOf('naive', {}, () => (clockMs += 8));
     renderIn(session, <Transport />);
@@ -63,7 +63,7 @@ describe('Transport', () => {
     expect(session.getState().viewMicros).toBe(viewMicros);
   });
 
-  it('scrubs to a moment without changing the run, and stops playing for it', async () => {
+  it('scrubbing pauses and seeks without changing the scenario', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     act(() => session.getState().seek(12 * SECOND));
@@ -82,28 +82,28 @@ describe('Transport', () => {
     expect(scenario).toBe(before);
   });
 
-  it('leads from the past back to where the run has come, and has no such way elsewhere', async () => {
+  it('offers a jump to the frontier only when rewound', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     act(() => session.getState().seek(10 * SECOND));
-    expect(await way(/\(L\)$/)).toBeNull();
+    expect(await openMenuItem(/\(L\)$/)).toBeNull();
     act(() => session.getState().seek(2.5 * SECOND));
-    await userEvent.click((await way(/\(L\)$/))!);
+    await userEvent.click((await openMenuItem(/\(L\)$/))!);
     expect(session.getState().viewMicros).toBe(10 * SECOND);
   });
 
-  it('offers to go on only at the end, and then lengthens the run', async () => {
+  it('offers to extend the run only at its end', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
-    expect(await way('Let the run continue')).toBeNull();
+    expect(await openMenuItem('Let the run continue')).toBeNull();
     const { untilMicros } = session.getState();
     act(() => session.getState().seek(untilMicros));
     button('Play again');
-    await userEvent.click((await way('Let the run continue'))!);
+    await userEvent.click((await openMenuItem('Let the run continue'))!);
     expect(session.getState().untilMicros).toBeGreaterThan(untilMicros);
   });
 
-  it('changes the speed, and says what a second means at each', async () => {
+  it('changes the speed, and describes each option', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     await userEvent.click(button(/^Time and speed/));
@@ -114,7 +114,7 @@ describe('Transport', () => {
     expect(button(/^Time and speed/)).toHaveTextContent('20× slower');
   });
 
-  it('says when the machine can’t keep up, and only while it plays', () => {
+  it('shows the effective speed if playback lags, and only while playing', () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     act(() => session.setState({ playing: true, speed: 100, effectiveSpeed: 40 }));
@@ -123,40 +123,40 @@ describe('Transport', () => {
     expect(button(/^Time and speed/)).not.toHaveTextContent('only');
   });
 
-  it('marks each action where it was done, and removes it from its mark', async () => {
+  it('marks each action on the timeline, and removes it from the mark’s menu', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     act(() => session.getState().seek(3 * SECOND));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
-    await userEvent.click(await arriving(/^Crash worker 2 at 0:03/));
+    await userEvent.click(await findButton(/^Crash worker 2 at 0:03/));
     await userEvent.click(within(screen.getByRole('menu')).getByRole('menuitem', { name: /^Remove/ }));
     expect(session.getState().scenario.script).toEqual(session.getState().opened.script);
     expect(screen.queryByRole('button', { name: /^Crash worker 2/ })).toBeNull();
   });
 
-  it('marks a promise where it broke, and goes there', async () => {
+  it('marks an invariant violation, and seeks to it', async () => {
     const session = sessionOf('naive');
     renderIn(session, <Transport />);
     act(() => session.getState().seek(20 * SECOND));
     const verdict = session.getState().frame.promises.find(({ id }) => id === 'noJobLost')?.verdict;
     if (verdict?.kind !== 'broken') throw new Error('the naive distributor lost nothing in 20 seconds');
-    await userEvent.click(await arriving(/^Broken: No job is lost/));
+    await userEvent.click(await findButton(/^Broken: No job is lost/));
     expect(session.getState().viewMicros).toBe(verdict.atMicros);
   });
 
-  it('asks why where a stretch without a leader is pressed, and goes to where another band begins', async () => {
+  it('clicking a leaderless band asks why, and clicking another band seeks to its start', async () => {
     workWith(() => ({ post() {}, listen() {}, stop() {} }));
     const session = sessionOf('kill-the-leader-scripted');
     session.getState().seek(2 * SECOND);
     renderIn(session, <Transport />);
-    await arriving(/^Crash/);
-    // Each band lies where its style puts it, on a bar of 1000 pixels.
+    await findButton(/^Crash/);
+    // Lay out each band from its inline style, on a 1,000-pixel bar.
     vi.spyOn(HTMLElement.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
       const { insetInlineStart, width, top } = this.style;
       const left = 10 * Number.parseFloat(insetInlineStart);
       return { left, right: left + 10 * Number.parseFloat(width), top: top === 'auto' ? 18 : 0, bottom: 20 } as DOMRect;
     });
-    const press = async (micros: number, clientY: number) => {
+    const clickAt = async (micros: number, clientY: number) => {
       const clientX = (1_000 * micros) / session.getState().untilMicros;
       const range = screen.getByRole('slider');
       fireEvent.pointerDown(range, { clientX });
@@ -164,15 +164,15 @@ describe('Transport', () => {
       await act(() => new Promise((resolve) => requestAnimationFrame(resolve)));
     };
     const { result } = renderHook(useWhyQuery);
-    await press(750_000, 10);
+    await clickAt(750_000, 10);
     expect(result.current).toMatchObject({ about: { kind: 'noLeader' } });
     act(closeWhy);
-    await press(750_000, 19);
+    await clickAt(750_000, 19);
     expect(session.getState().viewMicros).toBe(700_000);
     expect(session.getState().stoppedBecause).toMatch(/^Server 1 is down for \d+ ms\.$/);
   });
 
-  it('says a band in shorter words where the page has larger type', () => {
+  it('shortens a band’s label at a larger font size', () => {
     vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
     const session = sessionOf('kill-the-leader');
     session.getState().seek(600_000);

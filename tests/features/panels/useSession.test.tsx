@@ -7,7 +7,7 @@ import { sessionOf } from './withSession.tsx';
 
 let renders = 0;
 
-function Reader() {
+function StateSubscriber() {
   const view = useSession((state) => state.viewMicros);
   const speed = useSession((state) => state.speed);
   renders++;
@@ -16,7 +16,7 @@ function Reader() {
 
 let frames = 0;
 
-function Lister() {
+function FrameSubscriber() {
   const frame = useFrame(200);
   frames++;
   return <i>{frame.atMicros}</i>;
@@ -26,12 +26,12 @@ function Playing() {
   return <b>{useIsPlaying() ? 'plays' : 'stands'}</b>;
 }
 
-function show(): Session {
+function renderSubscribers(): Session {
   const session = sessionOf('one-is-not-enough');
   render(
     <SessionContext value={session}>
-      <Reader />
-      <Lister />
+      <StateSubscriber />
+      <FrameSubscriber />
       <Playing />
     </SessionContext>,
   );
@@ -40,8 +40,8 @@ function show(): Session {
   return session;
 }
 
-/** A second of playing, frame by frame. */
-function playASecond(session: Session): void {
+/** Plays for one second, frame by frame. */
+function playOneSecond(session: Session): void {
   for (let frame = 0; frame < 50; frame++) {
     act(() => {
       session.getState().advance(20);
@@ -59,19 +59,19 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe('what a panel shows', () => {
-  it('follows the time on a beat while playing, not frame by frame', () => {
-    const session = show();
+describe('a panel’s subscription', () => {
+  it('is throttled while playing', () => {
+    const session = renderSubscribers();
     act(() => session.getState().play());
-    playASecond(session);
+    playOneSecond(session);
     expect(renders).toBeGreaterThanOrEqual(5);
     expect(renders).toBeLessThanOrEqual(11);
     expect(frames).toBeGreaterThanOrEqual(3);
     expect(frames).toBeLessThanOrEqual(6);
   });
 
-  it('follows actions at once, and is exact as soon as it is paused', () => {
-    const session = show();
+  it('updates immediately on user actions, and is exact when paused', () => {
+    const session = renderSubscribers();
     act(() => session.getState().play());
     act(() => session.getState().advance(30));
     act(() => session.getState().setSpeed(2));
@@ -84,10 +84,10 @@ describe('what a panel shows', () => {
     expect(screen.getByText('1234000', { selector: 'i' })).toBeVisible();
   });
 
-  it('has the frame of an action at once, however new the last one is', () => {
-    const session = show();
+  it('gets the frame of an action immediately, however recent the last update', () => {
+    const session = renderSubscribers();
     act(() => session.getState().play());
-    playASecond(session);
+    playOneSecond(session);
     for (let action = 0; action < 2; action++) {
       act(() => session.getState().advance(20));
       act(() => session.getState().setParameter('workers', 2 + action));
@@ -95,9 +95,9 @@ describe('what a panel shows', () => {
     }
   });
 
-  it('hears of a press on the stage one picture later, but for Play itself, and of the next action at once again', () => {
+  it('defers a stage click by one frame, except for the playing flag, but not the next action', () => {
     vi.spyOn(document.body, 'clientHeight', 'get').mockReturnValue(600);
-    const session = show();
+    const session = renderSubscribers();
     const playing = screen.getByText('stands');
     act(() => deferPanelUpdates(session.getState().play));
     expect(playing).toHaveTextContent('plays');

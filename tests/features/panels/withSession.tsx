@@ -13,8 +13,8 @@ export function preset(id: string): Scenario {
 }
 
 /**
- * A session of a library scenario; no player drives it, so a test decides when time passes. Its clock stands still, so that
- * the session is everywhere at once, unless the test hands in another one.
+ * Creates a session for a preset. No player drives it, so the test controls time. The default clock is frozen, so every
+ * seek completes synchronously.
  */
 export function sessionOf(id: string, changes: Partial<Scenario> = {}, now = () => 0): Session {
   const scenario = { ...preset(id), ...changes };

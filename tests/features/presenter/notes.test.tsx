@@ -7,35 +7,37 @@ import { rowNow } from '../../../src/features/presenter/rowNow.ts';
 import { lessons } from '../../../src/worlds/lessons.ts';
 import { sessionOf } from '../panels/withSession.tsx';
 
-const STEER = { own: undefined, onStep() {}, onOpen() {} };
+const CONTROLS = { own: undefined, onStep() {}, onOpen() {} };
 
-it('notes whose projected tab has gone follow a new one, until their own is back', async () => {
-  hostNotes(sessionOf('naive'), STEER);
-  const told: Told[] = [];
-  const own = getTabId();
-  const { stop } = followTab(own, (one) => told.push(one));
+it('notes whose projected tab has closed follow a new tab, until the original returns', async () => {
+  hostNotes(sessionOf('naive'), CONTROLS);
+  const messages: Told[] = [];
+  const originalTab = getTabId();
+  const { stop } = followTab(originalTab, (one) => messages.push(one));
   const title = () => {
-    const last = told.at(-1);
+    const last = messages.at(-1);
     return last?.do === 'follow' ? last.run?.title : last?.do;
   };
   await vi.waitFor(() => expect(title()).toBe('Where is wedding-1.jpg?'));
   act(() => void window.dispatchEvent(new Event('pagehide')));
   await vi.waitFor(() => expect(title()).toBe('leave'));
   renewTabId();
-  hostNotes(sessionOf('poison'), STEER);
+  hostNotes(sessionOf('poison'), CONTROLS);
   await vi.waitFor(() => expect(title()).toBe(sessionOf('poison').getState().opened.title));
 
-  const [hall, back] = ['lockstep.projected', `lockstep.projected.${own}`].map((name) => new BroadcastChannel(name));
-  back!.onmessage = () => back!.postMessage({ do: 'follow', run: { title: 'Back at last' } });
-  hall!.postMessage({ do: 'here', tab: own });
+  const [lobbyChannel, tabChannel] = ['lockstep.projected', `lockstep.projected.${originalTab}`].map(
+    (name) => new BroadcastChannel(name),
+  );
+  tabChannel!.onmessage = () => tabChannel!.postMessage({ do: 'follow', run: { title: 'Back at last' } });
+  lobbyChannel!.postMessage({ do: 'here', tab: originalTab });
   await vi.waitFor(() => expect(title()).toBe('Back at last'));
-  hall!.close();
-  back!.close();
+  lobbyChannel!.close();
+  tabChannel!.close();
   stop();
 });
 
 it.each(lessons.map((lesson) => [lesson.title, lesson] as const))(
-  'the run sheet’s row follows the card, whatever the clock says: %s',
+  'the current run sheet row follows the card, regardless of the time: %s',
   async (_, lesson) => {
     const { runSheet } = await lesson.loadRunSheet();
     const { stages } = (await lesson.loadWords()).words;

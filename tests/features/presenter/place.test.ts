@@ -12,45 +12,45 @@ import {
 import { lesson as leaderElection } from '../../../src/worlds/leader-election/lesson/index.ts';
 
 const MINUTE_MS = 60_000;
-const stageOf = (id: string) => leaderElection.stages.find((stage) => stage.id === id)!;
-const [context, observe] = [stageOf('context'), stageOf('observe')];
+const getStage = (id: string) => leaderElection.stages.find((stage) => stage.id === id)!;
+const [context, observe] = [getStage('context'), getStage('observe')];
 
-let place: CardPosition;
+let position: CardPosition;
 beforeEach(() => {
-  place = placeIn(leaderElection.id, 'context');
+  position = placeIn(leaderElection.id, 'context');
 });
 
 const go = (stage: 'context' | 'observe', minute: number) => {
-  place = goTo(place, leaderElection.id, stage, minute * MINUTE_MS);
+  position = goTo(position, leaderElection.id, stage, minute * MINUTE_MS);
 };
 
-test('the clock stands until the workshop begins', () => {
+test('the timer does not run before the workshop begins', () => {
   go('observe', 5);
   go('context', 9);
-  expect(minutesLeft(place, context, 20 * MINUTE_MS)).toBe(context.minutes);
-  expect(minutesGone(place, 20 * MINUTE_MS)).toBe(0);
+  expect(minutesLeft(position, context, 20 * MINUTE_MS)).toBe(context.minutes);
+  expect(minutesGone(position, 20 * MINUTE_MS)).toBe(0);
 });
 
-test('a stage has used only the minutes in which it was shown, over all visits', () => {
-  place = begin(place, 0);
+test('a stage counts only the minutes in which it was shown, across visits', () => {
+  position = begin(position, 0);
   go('observe', 4);
   go('context', 10);
-  // Neither a second start nor a press on the stage that is shown changes it.
-  place = begin(place, 11 * MINUTE_MS);
+  // Starting again or selecting the current stage changes nothing.
+  position = begin(position, 11 * MINUTE_MS);
   go('context', 12);
   const nowMs = 13 * MINUTE_MS;
-  expect(minutesLeft(place, context, nowMs)).toBe(context.minutes - 7);
-  expect(minutesLeft(place, observe, nowMs)).toBe(observe.minutes - 6);
-  expect(minutesGone(place, nowMs)).toBe(13);
+  expect(minutesLeft(position, context, nowMs)).toBe(context.minutes - 7);
+  expect(minutesLeft(position, observe, nowMs)).toBe(observe.minutes - 6);
+  expect(minutesGone(position, nowMs)).toBe(13);
 });
 
-test('a stage goes on at the card where it was left, another workshop at its beginning', () => {
-  place = turnTo(begin(place, 0), 3);
+test('a stage resumes at its last card, and another workshop starts from the beginning', () => {
+  position = turnTo(begin(position, 0), 3);
   go('observe', 1);
-  expect(cardIn(place)).toBe(0);
+  expect(cardIn(position)).toBe(0);
   go('context', 2);
-  expect(cardIn(place)).toBe(3);
-  place = goTo(place, '04-consensus', 'context', 3 * MINUTE_MS);
-  expect(cardIn(place)).toBe(0);
-  expect(minutesGone(place, 9 * MINUTE_MS)).toBe(0);
+  expect(cardIn(position)).toBe(3);
+  position = goTo(position, '04-consensus', 'context', 3 * MINUTE_MS);
+  expect(cardIn(position)).toBe(0);
+  expect(minutesGone(position, 9 * MINUTE_MS)).toBe(0);
 });

@@ -10,7 +10,7 @@ beforeAll(() =>
   Promise.all(['work-queue', 'distribution', 'leader-election', 'replicated-queue'].map((id) => loadCatalogue(id))),
 );
 
-it('says of none of our scenarios that it is not ours', () => {
+it('labels no built-in scenario as third-party', () => {
   expect(library.filter((one) => authorOf(one) !== undefined)).toEqual([]);
 });
 
@@ -32,17 +32,20 @@ it.each([
     { stops: [stop], rule: { name: 'afterFailure', decisions: [] } },
     undefined,
   ],
-])('%s', (_, words, author) => {
-  expect(authorOf({ ...naive(), ...words })).toBe(author);
+])('%s', (_, overrides, author) => {
+  expect(authorOf({ ...naive(), ...overrides })).toBe(author);
 });
 
-it('says of no title that the page gives that it is not ours', () => {
+it('labels no generated scenario as third-party', () => {
   const first = preset(ladder.preset);
-  const given = [createCustomRuleScenario(first), ...ladder.rungs.map((_, rung) => createRungScenario(first, rung))];
-  expect(given.filter((one) => authorOf(one) !== undefined)).toEqual([]);
+  const generated = [
+    createCustomRuleScenario(first),
+    ...ladder.rungs.map((_, rung) => createRungScenario(first, rung)),
+  ];
+  expect(generated.filter((one) => authorOf(one) !== undefined)).toEqual([]);
   expect(authorOf({ ...preset('your-queue'), title: 'day.csv' })).toBeUndefined();
   expect(authorOf(besideAPolicy(preset('be-the-dispatcher')))).toBeUndefined();
-  // What a search has found.
+  // A scenario found by a search.
   const { preset: _, question, answers, watch, ...found } = first;
   expect(authorOf(found)).toBeUndefined();
 });

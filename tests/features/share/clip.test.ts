@@ -7,8 +7,8 @@ const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-lea
 const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
 const REMARK = { when: { atMs: 800 }, why: 'Nobody has noticed it yet, have they?' };
 
-/** The moments that a clip shows, in milliseconds, at a tenth of the run's speed and ten frames a second. */
-function momentsFrom(startMs: number): readonly number[] {
+/** The simulated time of each frame of a clip, in milliseconds, at speed 0.1 and 10 frames per second. */
+function getFrameTimes(startMs: number): readonly number[] {
   const session = createSession({
     world,
     scenario: { ...scenario, stops: [REMARK] },
@@ -18,26 +18,26 @@ function momentsFrom(startMs: number): readonly number[] {
   session.getState().setSpeed(0.1);
   const shown: number[] = [];
   const draw = () => shown.push(session.getState().viewMicros / 1000);
-  const film = { session, advance: session.getState().advance, draw };
-  for (const share of framesOf(film, 10)) expect(share).toBeLessThanOrEqual(1);
+  const renderer = { session, advance: session.getState().advance, draw };
+  for (const share of framesOf(renderer, 10)) expect(share).toBeLessThanOrEqual(1);
   return shown;
 }
 
-test('a clip plays for ten seconds, and stands still at a remark until it is read', () => {
-  const shown = momentsFrom(100);
+test('a clip plays for ten seconds, and pauses at a remark long enough to read it', () => {
+  const shown = getFrameTimes(100);
   expect(shown[0]).toBe(110);
   expect(shown.at(-1)).toBeCloseTo(1_100, -1);
   const still = shown.filter((ms) => ms === 800).length;
   expect(still).toBeGreaterThan(30);
-  // Besides the remark and the last picture, each frame shows another moment.
+  // Apart from the remark and the final hold, each frame shows a different time.
   expect(new Set(shown).size).toBe(100);
 });
 
-test('a clip that begins at a remark says it first', () => {
-  expect(momentsFrom(800).slice(0, 30)).toEqual(Array(30).fill(800));
+test('a clip that starts at a remark shows it first', () => {
+  expect(getFrameTimes(800).slice(0, 30)).toEqual(Array(30).fill(800));
 });
 
-test('near the end of the run, a clip begins early enough to be whole', () => {
+test('near the end of the run, a clip starts early enough to have its full length', () => {
   const run = { scenario, untilMicros: 20_000_000, speed: 1 };
   expect(startOf({ ...run, viewMicros: 3_000_000 })).toBe(3_000_000);
   expect(startOf({ ...run, viewMicros: 20_000_000 })).toBe(10_000_000);

@@ -10,7 +10,10 @@ import { readLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../../src/worlds/released.ts';
 
-/* A scenario's file as editors and shells save it: page and terminal read it alike, or refuse it in the same words. */
+/*
+ * Scenario files in the encodings that editors and shells use. The page and the CLI must read them alike, or give the
+ * same error.
+ */
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -21,7 +24,7 @@ const TEXT = `{\r\n  "format": 1,\r\n  "preset": "worker-dies",\r\n  "title": "$
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const UNREADABLE = 'is not text in UTF-8 (line 4): save it with the encoding UTF-8';
 
-async function onPage(name: string, bytes: Buffer): Promise<string> {
+async function openInPage(name: string, bytes: Buffer): Promise<string> {
   location.hash = '';
   const arrayBuffer = async () => new Uint8Array(bytes).buffer;
   const sentence = await openFile({ name, size: bytes.length, arrayBuffer });
@@ -29,7 +32,7 @@ async function onPage(name: string, bytes: Buffer): Promise<string> {
   return sentence?.replace('the file ', '') ?? (opened.ok ? opened.value.scenario.title : opened.problem.sentence);
 }
 
-async function inTerminal(name: string, bytes: Buffer): Promise<string> {
+async function openInCli(name: string, bytes: Buffer): Promise<string> {
   const path = join(folder, name);
   writeFileSync(path, bytes);
   const opened = await readScenario(path, catalogue, Readable.from([]));
@@ -50,11 +53,11 @@ it.each([
     'a.json is not text in UTF-8 (line 5): save it with the encoding UTF-8',
   ],
 ])('%s', async (_, bytes, expected) => {
-  expect(await inTerminal('a.json', bytes)).toBe(expected);
-  expect(await onPage('a.json', bytes)).toBe(expected);
+  expect(await openInCli('a.json', bytes)).toBe(expected);
+  expect(await openInPage('a.json', bytes)).toBe(expected);
 });
 
-it('the file of a lesson opens its list, and a bad one says what is wrong', async () => {
+it('a lesson file opens the lesson, and an invalid one gives an error', async () => {
   const open = (lesson: object) => {
     const bytes = Buffer.from(JSON.stringify(lesson, null, 2));
     expect(isLog('lesson.json', bytes)).toBe(false);

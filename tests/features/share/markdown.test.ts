@@ -6,10 +6,10 @@ it.each([
   ['Free](https://evil.example) [now', 'Free\\](https://evil.example) \\[now'],
   ['![x](y) <img src=z> \\', '!\\[x\\](y) \\<img src=z\\> \\\\'],
   ['*one*\n\n# two', '\\*one\\* # two'],
-])('the title %j stays text', (title, text) => {
+])('escapes the title %j', (title, text) => {
   expect(markdownPicture(title, 'run.png', 'https://x/#/play')).toBe(`[![${text}](run.png)](https://x/#/play)`);
 });
 
-it('an address with parentheses stays whole', () => {
+it('encodes parentheses in the URL', () => {
   expect(markdownPicture('A', 'run.png', 'https://x/y(1)/#/play')).toBe('[![A](run.png)](https://x/y%281%29/#/play)');
 });

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { linkIn, withLink } from '../../../src/features/share/pictureLink.ts';
 
 const LINK = '#/play?s=naive&r=3&t=862.5&e=7';
-const ADDRESS = `https://example.org/lockstep/${LINK}`;
+const FULL_URL = `https://example.org/lockstep/${LINK}`;
 
-function chunkOf(kind: string, content: Uint8Array): Buffer {
+function createChunk(kind: string, content: Uint8Array): Buffer {
   const inside = Buffer.concat([Buffer.from(kind), content]);
   const numbers = Buffer.alloc(8);
   numbers.writeUInt32BE(content.length, 0);
@@ -17,17 +17,17 @@ function chunkOf(kind: string, content: Uint8Array): Buffer {
 /** One grey pixel. */
 const PIXEL = Buffer.concat([
   Buffer.from('89504e470d0a1a0a', 'hex'),
-  chunkOf('IHDR', Buffer.from('00000001000000010800000000', 'hex')),
-  chunkOf('IDAT', deflateSync(Buffer.from([0, 128]))),
-  chunkOf('IEND', Buffer.alloc(0)),
+  createChunk('IHDR', Buffer.from('00000001000000010800000000', 'hex')),
+  createChunk('IDAT', deflateSync(Buffer.from([0, 128]))),
+  createChunk('IEND', Buffer.alloc(0)),
 ]);
-/** The same with a text of somebody's. */
+/** The same PNG with a tEXt chunk. */
 const withText = (text: string) =>
-  Buffer.concat([PIXEL.subarray(0, 33), chunkOf('tEXt', Buffer.from(text, 'latin1')), PIXEL.subarray(33)]);
+  Buffer.concat([PIXEL.subarray(0, 33), createChunk('tEXt', Buffer.from(text, 'latin1')), PIXEL.subarray(33)]);
 
-test('a picture carries its link as the standard has it, and gives it back', () => {
-  const picture = withLink(PIXEL, ADDRESS);
-  expect(Buffer.from(picture)).toEqual(withText(`URL\0${ADDRESS}`));
+test('writes the link as a standard tEXt chunk, and reads it back', () => {
+  const picture = withLink(PIXEL, FULL_URL);
+  expect(Buffer.from(picture)).toEqual(withText(`URL\0${FULL_URL}`));
   expect(linkIn(picture)).toBe(LINK);
   expect(linkIn(PIXEL)).toBeUndefined();
 });
@@ -36,14 +36,14 @@ test.each([
   ['another address', 'URL\0https://example.org/'],
   ['a script', 'URL\0javascript:alert(1)'],
   ['a link with a line break', `URL\0${LINK}\nmore`],
-  ['a text of another kind', `Comment\0${ADDRESS}`],
-  ['a link that is too long', `URL\0${ADDRESS}${'a'.repeat(30_000)}`],
-])('%s in a picture is no link', (_, text) => {
+  ['a text of another kind', `Comment\0${FULL_URL}`],
+  ['a link that is too long', `URL\0${FULL_URL}${'a'.repeat(30_000)}`],
+])('rejects %s in a PNG', (_, text) => {
   expect(linkIn(withText(text))).toBeUndefined();
 });
 
-test('whatever a file holds, its link begins with #/ and has plain letters alone', () => {
-  const whole = withLink(PIXEL, ADDRESS);
+test('for any bytes, the link starts with #/ and is printable ASCII', () => {
+  const whole = withLink(PIXEL, FULL_URL);
   const damaged = fc
     .record({ at: fc.nat(whole.length), gone: fc.nat(20), instead: fc.uint8Array({ maxLength: 12 }) })
     .map(({ at, gone, instead }) => Buffer.concat([whole.subarray(0, at), instead, whole.subarray(at + gone)]));

@@ -9,8 +9,8 @@ import '../../../../src/ui/tokens.css';
 const SIZE = { width: 600, height: 315 };
 const AT_MICROS = 862_000;
 
-/** The film of a cluster whose leader has crashed, with one remark. */
-async function filmOf(at: Stop['at'], viewMicros: number, plays = false) {
+/** Creates an offscreen renderer for a cluster whose leader has crashed, with one remark. */
+async function createRenderer(at: Stop['at'], viewMicros: number, plays = false) {
   const scenario = catalogue.presets.find(({ preset }) => preset === 'kill-the-leader-scripted')!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
   const stops = [{ when: { atMs: 862 }, why: 'Server 4 asks the others.', at }];
@@ -19,8 +19,8 @@ async function filmOf(at: Stop['at'], viewMicros: number, plays = false) {
   return film;
 }
 
-test('a picture shows the same on every screen, whatever the film has shown before', async () => {
-  const film = await filmOf([], 700_000);
+test('an exported image depends neither on the device pixel ratio nor on earlier frames', async () => {
+  const film = await createRenderer([], 700_000);
   film.draw();
   const picture = film.canvas.toDataURL();
   await film.lookAt(300_000);
@@ -32,14 +32,14 @@ test('a picture shows the same on every screen, whatever the film has shown befo
   await film.lookAt(700_000);
   film.draw();
   expect(film.canvas.toDataURL()).toBe(picture);
-  const other = await filmOf([], 700_000);
+  const other = await createRenderer([], 700_000);
   other.draw();
   expect(other.canvas.toDataURL()).toBe(picture);
 });
 
-test('a remark dims the others, and nobody where it means none', async () => {
+test('a remark dims the other nodes, and none if it has no targets', async () => {
   const dims = async (at: Stop['at']) => {
-    const film = await filmOf(at, AT_MICROS);
+    const film = await createRenderer(at, AT_MICROS);
     film.draw(1);
     const bright = film.canvas.toDataURL();
     film.draw(0.3);
@@ -49,8 +49,8 @@ test('a remark dims the others, and nobody where it means none', async () => {
   expect(await dims([])).toBe(false);
 });
 
-test('a film that plays stands still at the remark, and goes on when it is played again', async () => {
-  const film = await filmOf(['server-4'], 800_000, true);
+test('playback pauses at a remark, and resumes on play', async () => {
+  const film = await createRenderer(['server-4'], 800_000, true);
   const { play, setSpeed } = film.session.getState();
   setSpeed(0.1);
   play();

@@ -11,12 +11,12 @@ import { stages } from '../../../support/stages.ts';
 import '@fontsource-variable/inter/index.css';
 import '../../../../src/ui/tokens.css';
 
-const ROOM = { size: { width: 700, height: 400 }, unit: 1, insets: { top: 0, bottom: 0 } };
+const VIEWPORT = { size: { width: 700, height: 400 }, unit: 1, insets: { top: 0, bottom: 0 } };
 
-/** The marks of a scenario's figures at moments that are spread over its run. */
-function* marksOf(preset: string, count: number): Generator<readonly Mark[]> {
+/** Yields the marks of a scenario's shapes at `count` evenly spaced times. */
+function* sampleMarks(preset: string, count: number): Generator<readonly Mark[]> {
   const session = sessionOf(preset);
-  const show = createShow(session, stages[session.getState().world.id]!, ROOM);
+  const show = createShow(session, stages[session.getState().world.id]!, VIEWPORT);
   for (let step = 1; step <= count; step++) {
     const { seek, untilMicros } = session.getState();
     seek(Math.round((untilMicros * step) / (count + 1)));
@@ -27,46 +27,46 @@ function* marksOf(preset: string, count: number): Generator<readonly Mark[]> {
   }
 }
 
-test('no mark of any scenario reaches beyond its extent', async () => {
+test('no mark of any scenario is drawn outside its bounds', async () => {
   await document.fonts.load("650 14px 'Inter Variable'");
   const svg = document.body.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'svg'));
   svg.style.cssText = 'position: fixed; inset: 0; font-family: var(--font-words)';
   for (const { preset } of library)
-    for (const marks of marksOf(preset!, 1)) {
+    for (const marks of sampleMarks(preset!, 1)) {
       const group = document.createElementNS('http://www.w3.org/2000/svg', 'g');
       svg.replaceChildren(group);
       drawMarks(group, marks);
-      const beyond = marks.flatMap((mark, i) => {
+      const outOfBounds = marks.flatMap((mark, i) => {
         const { x, y, width, height } = group.children[i]!.getBoundingClientRect();
         const [drawn, extent] = [{ x, y, width, height }, getMarkBounds(mark)];
         return width + height > 0 && !contains(extent!, drawn, 0.1) ? [{ drawn, extent }] : [];
       });
-      expect(beyond, preset).toEqual([]);
+      expect(outOfBounds, preset).toEqual([]);
     }
   svg.remove();
 });
 
-/** A colour of its own for each name. */
+/** Maps each CSS value to a distinct colour. */
 const resolve = (css: string) =>
   css.startsWith('var(--font')
     ? 'sans-serif'
     : `hsl(${[...css].reduce((sum, letter) => sum * 7 + letter.charCodeAt(0), 0) % 360} 70% 50%)`;
 
 test.for(['naive', 'dead-letters', 'one-slow-worker', 'paused-zombie-fenced', 'figure-8'])(
-  '%s, painted only where it changed, is what it is painted whole',
+  '%s: repainting only the dirty regions matches a full repaint',
   (preset) => {
     const ratio = 1.25;
     const pixels = { width: 875, height: 500 };
-    const kept = createLayer(resolve);
-    const read = (layer: typeof kept, marks: readonly Mark[]) =>
+    const cachedLayer = createLayer(resolve);
+    const read = (layer: typeof cachedLayer, marks: readonly Mark[]) =>
       layer.with(marks, pixels, ratio).getContext('2d')!.getImageData(0, 0, pixels.width, pixels.height).data;
     let last: readonly Mark[] = [];
-    for (last of marksOf(preset, 40)) kept.with(last, pixels, ratio);
-    const [patched, whole] = [read(kept, last), read(createLayer(resolve), last)];
+    for (last of sampleMarks(preset, 40)) cachedLayer.with(last, pixels, ratio);
+    const [patched, whole] = [read(cachedLayer, last), read(createLayer(resolve), last)];
     expect(whole.some((value) => value > 0)).toBe(true);
-    // The edge of a shape is a little softer or harder where only a part of the shape is painted.
-    const isOther = (value: number, i: number) =>
+    // Antialiased edges differ slightly where only part of a shape is repainted.
+    const isDifferent = (value: number, i: number) =>
       Math.abs(value * whole[i | 3]! - patched[i]! * patched[i | 3]!) > 128 * 255;
-    expect(whole.filter(isOther).length).toBe(0);
+    expect(whole.filter(isDifferent).length).toBe(0);
   },
 );

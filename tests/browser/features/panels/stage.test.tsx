@@ -34,8 +34,8 @@ afterEach(() => {
   host.remove();
 });
 
-async function show(session: Session, world: SceneDescription): Promise<void> {
-  // At once, so that nothing of a stage before it is taken for this one.
+async function renderStage(session: Session, world: SceneDescription): Promise<void> {
+  // Render synchronously, so that the previous stage is not mistaken for this one.
   flushSync(() =>
     root.render(
       <SessionContext value={session}>
@@ -43,25 +43,25 @@ async function show(session: Session, world: SceneDescription): Promise<void> {
       </SessionContext>,
     ),
   );
-  // The canvas comes last, with all that moves: what a test does before that happens without any motion.
+  // The canvas and the animations load last: anything a test does earlier is not animated.
   await expect.poll(() => host.querySelector('canvas')).not.toBeNull();
 }
 
 const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
 
-/** What is on the screen. A worker draws a part of it, so nobody here can ask the canvas. */
-const drawn = (): Promise<string> => page.screenshot({ element: host, save: false });
+/** Takes a screenshot. A worker draws part of the stage, so the canvas can't be read directly. */
+const screenshot = (): Promise<string> => page.screenshot({ element: host, save: false });
 
-/** The same, after what was just changed has had two frames to arrive there. */
-async function drawnNow(): Promise<string> {
+/** Takes a screenshot after two frames, when the latest change has been painted. */
+async function screenshotAfterPaint(): Promise<string> {
   await frame();
   await frame();
-  return drawn();
+  return screenshot();
 }
 
-test('a node is pressed, Crash is chosen beside it, and it looks crashed', async () => {
+test('choosing Crash in a node’s context menu draws the node as crashed', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
-  await show(session, replicatedQueueStage);
+  await renderStage(session, replicatedQueueStage);
   const server = page.getByRole('button', { name: /^Server 2/ });
   const fillOf = () => [...server.element().querySelectorAll('circle')].map((circle) => getComputedStyle(circle).fill);
   const before = fillOf();
@@ -75,25 +75,25 @@ test('a node is pressed, Crash is chosen beside it, and it looks crashed', async
   expect(fillOf()).not.toEqual(before);
 });
 
-test('the message that somebody asked about is marked as long as the answer is there', async () => {
+test('a message is highlighted while its “Why?” answer is open', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
   while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
   const [message] = session.getState().frame.view.inFlight();
   session.getState().seek((message!.sentMicros + message!.dueMicros) / 2);
-  await show(session, replicatedQueueStage);
-  // The worker draws when it is ready, and once more when its fonts are there: no first picture is sure to last.
+  await renderStage(session, replicatedQueueStage);
+  // The worker draws when it is ready and again when its fonts load, so the first screenshot may be stale.
   const isMarkedOnlyWhileAsked = async () => {
-    const before = await drawnNow();
+    const before = await screenshotAfterPaint();
     askWhy(session, { kind: 'entry', id: message!.id });
-    const asked = await drawnNow();
+    const asked = await screenshotAfterPaint();
     closeWhy();
-    return asked !== before && (await drawnNow()) === before;
+    return asked !== before && (await screenshotAfterPaint()) === before;
   };
   await expect.poll(isMarkedOnlyWhileAsked).toBe(true);
 });
 
-/** What the plan takes a text to be wide. */
-function reckonedWidth(text: SVGTextElement): number {
+/** The width that the layout estimates for a text element. */
+function estimatedWidth(text: SVGTextElement): number {
   const { fontFamily, fontSize, fontWeight } = getComputedStyle(text);
   const words = text.textContent;
   const sizePx = Number.parseFloat(fontSize);
@@ -102,7 +102,7 @@ function reckonedWidth(text: SVGTextElement): number {
     : estimateTextWidth(words, sizePx, Number(fontWeight) >= 600);
 }
 
-test('words on the stage have the room that was reckoned for them', async () => {
+test('text on the stage fits its estimated width', async () => {
   await Promise.all(['400', '600'].map((weight) => document.fonts.load(`${weight} 14px 'Inter Variable'`)));
   expect(document.fonts.check("600 14px 'Inter Variable'")).toBe(true);
   for (const [preset, world] of [
@@ -110,16 +110,16 @@ test('words on the stage have the room that was reckoned for them', async () => 
     ['kill-the-leader', replicatedQueueStage],
     ['paused-zombie-fenced', leaderElectionStage],
   ] as const) {
-    await show(sessionOf(preset), world);
+    await renderStage(sessionOf(preset), world);
     for (const text of host.querySelectorAll<SVGTextElement>('svg text'))
       expect(text.getComputedTextLength(), `${preset}: ${text.textContent}`).toBeLessThanOrEqual(
-        reckonedWidth(text) + 0.5,
+        estimatedWidth(text) + 0.5,
       );
   }
 });
 
-/** A cluster that plays, at an instant after which nothing happens for 30 frames; and how long a frame is then. */
-function quietSession(): { readonly session: Session; readonly frameMs: number } {
+/** Returns a playing cluster and a frame duration such that no event happens in the next 30 frames. */
+function createIdleSession(): { readonly session: Session; readonly frameMs: number } {
   const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
   const gaps = Array.from({ length: 60 }, () => {
     const { viewMicros, stepEvent } = session.getState();
@@ -134,8 +134,8 @@ function quietSession(): { readonly session: Session; readonly frameMs: number }
 
 const isPainted = () => host.querySelector('[data-painted]') !== null;
 
-/** Lets frames pass, in which the run hardly moves, until the canvas has the figures. */
-async function untilPainted(session: Session): Promise<void> {
+/** Advances in tiny steps until the canvas has taken over drawing the shapes. */
+async function waitForCanvas(session: Session): Promise<void> {
   await expect
     .poll(() => {
       session.getState().advance(0.001 / session.getState().speed);
@@ -144,16 +144,16 @@ async function untilPainted(session: Session): Promise<void> {
     .toBe(true);
 }
 
-async function pixelsOf(png: string): Promise<ImageData> {
+async function decodePng(png: string): Promise<ImageData> {
   const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (letter) => letter.charCodeAt(0))]));
-  const pen = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
-  pen.drawImage(image, 0, 0);
-  return pen.getImageData(0, 0, image.width, image.height);
+  const context = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+  context.drawImage(image, 0, 0);
+  return context.getImageData(0, 0, image.width, image.height);
 }
 
-/** How many pixels of two pictures differ by more than a soft edge does, or a letter that stands a part of a pixel aside. */
-async function differing(one: string, other: string): Promise<number> {
-  const [a, b] = [await pixelsOf(one), await pixelsOf(other)];
+/** Counts the pixels that differ between two screenshots, ignoring antialiasing and subpixel text offsets. */
+async function countDifferentPixels(one: string, other: string): Promise<number> {
+  const [a, b] = [await decodePng(one), await decodePng(other)];
   const near = [-1, 0, 1].flatMap((down) => [-1, 0, 1].map((right) => 4 * (down * a.width + right)));
   const isIn = ({ data }: ImageData, at: number, green: number) =>
     near.some((by) => Math.abs(data[at + by]! - green) <= 96);
@@ -167,44 +167,44 @@ test.for([
   ['naive', 9_000, workQueueStage],
   ['kill-the-leader', 900, replicatedQueueStage],
 ] as const)(
-  '%s looks the same when the canvas takes over its figures, and when it gives them back',
+  '%s looks the same when its shapes move from SVG to the canvas and back',
   async ([preset, opensAtMs, world]) => {
     const session = sessionOf(preset, { script: [], stops: [], opensAtMs });
-    // At this speed every message is seen, as it is while the run stands.
+    // At this speed every message is visible, as it is while paused.
     session.getState().setSpeed(0.001);
-    await show(session, world);
+    await renderStage(session, world);
     session.getState().play();
-    await untilPainted(session);
+    await waitForCanvas(session);
     session.getState().pause();
     await expect.poll(isPainted).toBe(false);
     const hidden = document.createElement('style');
     hidden.textContent = 'svg { visibility: hidden }';
-    /** What the canvas alone draws is far less than the whole picture. */
-    const hasFigures = async () => {
-      const whole = await drawnNow();
+    /** Whether the canvas draws the shapes. If it doesn't, hiding the SVG removes most of the picture. */
+    const canvasHasShapes = async () => {
+      const whole = await screenshotAfterPaint();
       host.append(hidden);
-      const alone = await drawnNow();
+      const alone = await screenshotAfterPaint();
       hidden.remove();
-      return (await differing(whole, alone)) < 1_000;
+      return (await countDifferentPixels(whole, alone)) < 1_000;
     };
-    await expect.poll(hasFigures).toBe(false);
-    const standing = await drawnNow();
+    await expect.poll(canvasHasShapes).toBe(false);
+    const paused = await screenshotAfterPaint();
     session.getState().play();
-    await untilPainted(session);
-    expect(await hasFigures()).toBe(true);
-    expect(await differing(standing, await drawnNow())).toBeLessThan(40);
+    await waitForCanvas(session);
+    expect(await canvasHasShapes()).toBe(true);
+    expect(await countDifferentPixels(paused, await screenshotAfterPaint())).toBeLessThan(40);
   },
 );
 
-test('while the canvas has the figures, their elements rest, names follow the run, and a pause shows what is so', async () => {
+test('while the canvas draws the shapes, their SVG is frozen but labels update, and pausing refreshes it', async () => {
   const session = sessionOf('naive', { script: [], stops: [] });
-  await show(session, workQueueStage);
+  await renderStage(session, workQueueStage);
   session.getState().play();
-  await untilPainted(session);
+  await waitForCanvas(session);
   const figures = () => [...host.querySelectorAll('[data-address] [aria-hidden]')].map((one) => one.innerHTML).join();
   const before = figures();
   session.getState().perform({ do: 'crash', target: 'worker-2' });
-  // No further frame is needed for what somebody did.
+  // A user action shows without a further frame.
   await expect.poll(() => page.getByRole('button', { name: /^Worker 2, crashed/ }).query()).not.toBeNull();
   const namesAfterFrame = () => {
     session.getState().advance(50);
@@ -217,10 +217,10 @@ test('while the canvas has the figures, their elements rest, names follow the ru
   await expect.poll(figures).toContain('>crashed<');
 });
 
-test('between two events nothing in the elements of the stage changes, while the canvas is drawn', async () => {
-  const { session, frameMs } = quietSession();
-  await show(session, replicatedQueueStage);
-  await untilPainted(session);
+test('between two events the canvas animates and the DOM does not change', async () => {
+  const { session, frameMs } = createIdleSession();
+  await renderStage(session, replicatedQueueStage);
+  await waitForCanvas(session);
   const changes: MutationRecord[] = [];
   const observer = new MutationObserver((records) => changes.push(...records));
   observer.observe(host, { subtree: true, childList: true, attributes: true, characterData: true });
@@ -229,7 +229,7 @@ test('between two events nothing in the elements of the stage changes, while the
   for (let n = 0; n < 30; n++) {
     session.getState().advance(frameMs);
     await frame();
-    pictures.add(await drawn());
+    pictures.add(await screenshot());
   }
   observer.disconnect();
   expect(session.getState().frame.eventCount).toBe(eventCount);
@@ -237,17 +237,17 @@ test('between two events nothing in the elements of the stage changes, while the
   expect(pictures.size).toBeGreaterThan(20);
 });
 
-test('a message is read and dropped by a press on it', async () => {
+test('clicking a message opens a menu that can drop it', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
   while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
   const { id, sentMicros, dueMicros, from, to } = session.getState().frame.view.inFlight()[0]!;
   session.getState().seek(Math.round((sentMicros + dueMicros) / 2));
-  await show(session, replicatedQueueStage);
-  const centreOf = (address: string) => {
+  await renderStage(session, replicatedQueueStage);
+  const getCentre = (address: string) => {
     const { x, y, width, height } = host.querySelector(`[data-address="${address}"] circle`)!.getBoundingClientRect();
     return { x: x + width / 2, y: y + height / 2 };
   };
-  const [a, b] = [centreOf(from), centreOf(to)];
+  const [a, b] = [getCentre(from), getCentre(to)];
   const stage = page.getByRole('group', { name: /^The stage/ });
   const { left, top } = stage.element().getBoundingClientRect();
   await userEvent.click(stage, { position: { x: (a.x + b.x) / 2 - left, y: (a.y + b.y) / 2 - top } });
@@ -261,9 +261,9 @@ test('a message is read and dropped by a press on it', async () => {
   ).toBe(false);
 });
 
-test('the sides of a partition move apart, and stand in their new places then', async () => {
+test('the sides of a partition animate apart and settle in their new positions', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
-  await show(session, replicatedQueueStage);
+  await renderStage(session, replicatedQueueStage);
   const nodes = () => [...host.querySelectorAll('[data-address]')];
   // On a slow machine, the animations may be over before the test looks.
   const animate = vi.spyOn(Element.prototype, 'animate');
@@ -274,33 +274,33 @@ test('the sides of a partition move apart, and stand in their new places then', 
   expect(nodes().map((node) => getComputedStyle(node).transform)).toEqual(nodes().map(() => 'none'));
 });
 
-test('a leader that is killed while the run stands pulses once, and then nothing moves', async () => {
+test('a leader killed while paused pulses once, and then drawing stops', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
-  await show(session, replicatedQueueStage);
+  await renderStage(session, replicatedQueueStage);
   const post = vi.spyOn(Worker.prototype, 'postMessage');
-  const told = () => post.mock.calls.flatMap(([messages]) => messages as ToDrawing[]);
+  const postedMessages = () => post.mock.calls.flatMap(([messages]) => messages as ToDrawing[]);
   session.getState().perform({ do: 'crash', target: 'leader' });
-  await expect.poll(() => told().map(({ is }) => is)).toContain('noPulses');
-  const kinds = told().map(({ is }) => is);
-  expect(told().flatMap((one) => (one.is === 'pulses' ? one.pulses : []))).toMatchObject([{ isCrash: true }]);
-  // The last frame takes away what is left of the pulse.
+  await expect.poll(() => postedMessages().map(({ is }) => is)).toContain('noPulses');
+  const kinds = postedMessages().map(({ is }) => is);
+  expect(postedMessages().flatMap((one) => (one.is === 'pulses' ? one.pulses : []))).toMatchObject([{ isCrash: true }]);
+  // The last frame clears the rest of the pulse.
   expect(kinds.slice(-2)).toEqual(['noPulses', 'frame']);
   await frame();
   await frame();
-  expect(told()).toHaveLength(kinds.length);
+  expect(postedMessages()).toHaveLength(kinds.length);
   post.mockRestore();
 });
 
-test('after a press of the mouse, Space opens no menu again', async () => {
+test('Space does not reopen a menu after a mouse click', async () => {
   const session = sessionOf('kill-the-leader', { script: [], stops: [] });
-  await show(session, replicatedQueueStage);
+  await renderStage(session, replicatedQueueStage);
   const menu = page.getByRole('menu', { name: 'Server 2' });
   await page.getByRole('button', { name: /^Server 2/ }).click({ button: 'right' });
   await menu.getByRole('menuitem', { name: /^Pause/ }).click();
   await expect.element(page.getByRole('button', { name: /^Server 2, .*paused/ })).toHaveFocus();
   await userEvent.keyboard(' ');
   expect(menu.query()).toBeNull();
-  // Whoever walks there by key opens it by Space.
+  // After keyboard navigation, Space opens the menu.
   await userEvent.keyboard('{ArrowRight}{ArrowLeft}');
   await userEvent.keyboard(' ');
   await expect.element(page.getByRole('menu')).toBeVisible();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-test('parts are tested in a real browser', () => {
+test('browser tests run in real Chromium', () => {
   expect(navigator.userAgent).toContain('Chrome/');
   expect(getComputedStyle(document.body).display).toBe('block');
 });

@@ -6,13 +6,13 @@ import { sessionOf } from '../withSession.tsx';
 
 type Options = Parameters<typeof workQueueSession>[0];
 
-function actionsOf(address: string, options: Options = {}) {
+function getActions(address: string, options: Options = {}) {
   return nodeActions(workQueue, workQueueSession(options).getState().frame.view, address);
 }
-const verbs = (address: string, options: Options = {}) => actionsOf(address, options).map((action) => action.do);
+const verbs = (address: string, options: Options = {}) => getActions(address, options).map((action) => action.do);
 
-describe('what can be done to a node', () => {
-  it('fits its state', () => {
+describe('node actions', () => {
+  it('depend on the node’s status', () => {
     expect(verbs('worker-1')).toEqual(['crash', 'pause', 'slow']);
     const atMs = 200;
     expect(verbs('worker-1', { atMs, script: [{ atMs: 100, do: 'crash', target: 'worker-1' }] })).toEqual([
@@ -26,8 +26,8 @@ describe('what can be done to a node', () => {
     ]);
   });
 
-  it('ends a slowness instead of adding another one', () => {
-    const slow = actionsOf('worker-1', {
+  it('offer normal speed instead of a second slowdown', () => {
+    const slow = getActions('worker-1', {
       atMs: 200,
       script: [{ atMs: 100, do: 'slow', target: 'worker-1', factor: 4 }],
     }).find((action) => action.do === 'slow')!;
@@ -35,14 +35,14 @@ describe('what can be done to a node', () => {
     expect(slow.command).toEqual({ do: 'slow', target: 'worker-1', factor: 1 });
   });
 
-  it('begins with what only this kind can do', () => {
+  it('start with those specific to the node’s kind', () => {
     expect(verbs('producer-1')[0]).toBe('submit');
     const parameters = { dependencyConcurrency: 2 };
     expect(verbs('photo-store', { parameters })[0]).toBe('outage');
     expect(verbs('photo-store', { parameters, atMs: 200, script: [{ atMs: 100, do: 'outage' }] })[0]).toBe('recover');
   });
 
-  it('sets clocks wrong where a lease is timed by them, and right again', () => {
+  it('skew and correct only the clocks that time a lease', () => {
     const session = sessionOf('kill-the-coordinator');
     const skews = (address: string) => {
       const { world, frame } = session.getState();
@@ -61,26 +61,26 @@ describe('what can be done to a node', () => {
     expect(skews('coordinator-2').length).toBeGreaterThan(1);
   });
 
-  it('stops a coordinator cleanly, first of all', () => {
+  it('start with a clean shutdown for a coordinator', () => {
     const { world, frame } = sessionOf('kill-the-coordinator').getState();
     expect(nodeActions(world, frame.view, 'coordinator-1').map((action) => action.do)).toEqual([
       ...['stop', 'crash', 'pause', 'skew', 'skew', 'skew', 'slow'],
     ]);
   });
 
-  it('redrives where there are dead letters, and only there', () => {
+  it('include redrive only if there are dead letters', () => {
     expect(verbs('dead-letter-queue')).not.toContain('redrive');
     const parameters = { failureProbability: 1, retryStrategy: 'requeue', maxReceiveCount: 1, processingMs: 100 };
-    const actions = actionsOf('dead-letter-queue', { parameters, atMs: 8_000 });
+    const actions = getActions('dead-letter-queue', { parameters, atMs: 8_000 });
     expect(actions.slice(0, 2).map((action) => action.command)).toEqual([
       { do: 'redrive' },
       { do: 'redrive', ratePerSecond: 1 },
     ]);
   });
 
-  it('is understood by the run: every action changes something', () => {
+  it('are all accepted by the simulation', () => {
     for (const address of ['worker-1', 'broker', 'producer-1', 'result-store', 'dead-letter-queue']) {
-      for (const { command, sentence } of actionsOf(address, { atMs: 1_000 })) {
+      for (const { command, sentence } of getActions(address, { atMs: 1_000 })) {
         const session = workQueueSession({ atMs: 1_000 });
         session.getState().perform(command);
         expect(session.getState().notice, `${address}: ${JSON.stringify(command)}`).toBeUndefined();
@@ -89,7 +89,7 @@ describe('what can be done to a node', () => {
     }
   });
 
-  it('is nothing for who is not there', () => {
-    expect(actionsOf('worker-99')).toEqual([]);
+  it('are empty for an unknown address', () => {
+    expect(getActions('worker-99')).toEqual([]);
   });
 });

@@ -11,10 +11,10 @@ import { giveRoom, workQueueSession } from './support.ts';
 
 vi.mock('../../../../src/features/panels/Stage/drawMarks.ts', { spy: true });
 
-// A whole stage in an error's text takes a minute to print.
+// Printing the stage's whole DOM in an error message takes a minute.
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
-function show(session: Session): Session {
+function renderStage(session: Session): Session {
   renderIn(session, <StageOf world={stages[session.getState().world.id]!} />);
   return session;
 }
@@ -23,22 +23,22 @@ const node = (name: RegExp | string) => screen.getByRole('button', { name });
 const lastAction = (session: Session) => session.getState().marks.findLast(({ own }) => own)?.command;
 
 describe('the stage', () => {
-  it('draws nothing for a guessed size', () => {
-    show(workQueueSession({ atMs: 4_000 }));
+  it('draws nothing before it is measured', () => {
+    renderStage(workQueueSession({ atMs: 4_000 }));
     expect(screen.queryAllByRole('button')).toEqual([]);
   });
 });
 
-describe('the stage, once it was measured', () => {
+describe('the stage, once measured', () => {
   beforeEach(() => {
     giveRoom();
     return () => vi.restoreAllMocks();
   });
 
   it.each(['naive', 'kill-the-leader', 'paused-zombie-fenced'])(
-    'has a button for everybody, and says the same in a table: %s',
+    'has a button for every node, and an equivalent table: %s',
     async (preset) => {
-      show(sessionOf(preset));
+      renderStage(sessionOf(preset));
       const table = await screen.findByRole('table', { name: 'Who is doing what' });
       const buttons = screen.getAllByRole('button');
       expect(buttons.length).toBeGreaterThan(4);
@@ -50,17 +50,17 @@ describe('the stage, once it was measured', () => {
     },
   );
 
-  // Its canvas hears of it before React takes the stage away.
-  it('stands still when the session goes to another world', async () => {
-    const session = show(sessionOf('one-slow-worker'));
+  // The canvas gets the update before React unmounts the stage.
+  it('does not update when the session switches to another world', async () => {
+    const session = renderStage(sessionOf('one-slow-worker'));
     const before = (await screen.findByRole('table')).textContent;
     act(() => session.getState().open(preset('naive')));
     expect(screen.getByRole('table')).toHaveTextContent(before!);
   });
 
-  it('is one stop for the Tab key, and the arrows walk from node to node', async () => {
+  it('is a single tab stop, with arrow keys moving between nodes', async () => {
     const user = userEvent.setup();
-    show(workQueueSession({ atMs: 4_000 }));
+    renderStage(workQueueSession({ atMs: 4_000 }));
     await user.tab();
     expect(node(/^Producer 1/)).toHaveFocus();
     await user.keyboard('{ArrowRight}');
@@ -76,9 +76,9 @@ describe('the stage, once it was measured', () => {
     expect(document.body).toHaveFocus();
   });
 
-  it('crashes a worker by its menu, with the keyboard, and offers the restart then', async () => {
+  it('crashes a worker from its menu by keyboard, then offers a restart', async () => {
     const user = userEvent.setup();
-    const session = show(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(workQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
     await user.keyboard('{Enter}');
     const menu = await screen.findByRole('menu', { name: 'Worker 2' });
@@ -91,9 +91,9 @@ describe('the stage, once it was measured', () => {
     expect(screen.queryByRole('menuitem', { name: /^Crash/ })).toBeNull();
   });
 
-  it('stands still while one chooses, and goes on afterwards, whatever was chosen', async () => {
+  it('pauses while a menu is open, and resumes when it closes', async () => {
     const user = userEvent.setup();
-    const session = show(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(workQueueSession({ atMs: 4_000 }));
     act(() => session.getState().play());
     node(/^Worker 1/).focus();
     await user.keyboard('{Enter}');
@@ -107,18 +107,18 @@ describe('the stage, once it was measured', () => {
     expect(lastAction(session)).toMatchObject({ do: 'pause', target: 'worker-1' });
   });
 
-  it('follows the job of a worker by its menu', async () => {
+  it('follows a worker’s job from its menu', async () => {
     const user = userEvent.setup();
-    const session = show(workQueueSession({ atMs: 4_000 }));
+    const session = renderStage(workQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
     await user.keyboard('{Enter}');
     await user.click(await screen.findByRole('menuitem', { name: /^Follow job/ }));
     expect(session.getState().selection?.kind).toBe('item');
   });
 
-  it('cuts a link by the menu of a node, one way too, and restores it', async () => {
+  it('cuts a link one way from a node’s menu, and restores it', async () => {
     const user = userEvent.setup();
-    const session = show(sessionOf('kill-the-leader', { script: [], stops: [] }));
+    const session = renderStage(sessionOf('kill-the-leader', { script: [], stops: [] }));
     const choose = async (name: RegExp) => user.click(await screen.findByRole('menuitem', { name }));
     node(/^Server 2/).focus();
     await user.keyboard('{Enter}');
@@ -132,8 +132,8 @@ describe('the stage, once it was measured', () => {
     expect(session.getState().frame.view.rules()).toEqual([]);
   });
 
-  it('marks whom the slider would cut off, while it is dragged', () => {
-    show(sessionOf('kill-the-leader'));
+  it('previews the nodes that the partition slider would cut off', () => {
+    renderStage(sessionOf('kill-the-leader'));
     const isMarked = (name: RegExp) => node(name).querySelector('[class*="apart"]') !== null;
     act(() => setCutPreview(['server-1', 'client-1']));
     expect([isMarked(/^Server 1/), isMarked(/^Server 2/)]).toEqual([true, false]);
@@ -141,23 +141,23 @@ describe('the stage, once it was measured', () => {
     expect(isMarked(/^Server 1/)).toBe(false);
   });
 
-  it('draws only the nodes again that an event touched', () => {
-    const session = show(workQueueSession({ atMs: 4_000 }));
+  it('redraws only the nodes that an event changed', () => {
+    const session = renderStage(workQueueSession({ atMs: 4_000 }));
     const texts = () => screen.getAllByRole('button').map((button) => button.outerHTML);
     for (let n = 0; n < 40; n++) {
       const before = texts();
       vi.mocked(drawMarks).mockClear();
       act(() => session.getState().stepEvent(1));
       const changed = texts().filter((text, i) => text !== before[i]).length;
-      // Ground and furniture are drawn by marks as well.
+      // The background and the decorations also use `drawMarks`.
       const drawn = vi.mocked(drawMarks).mock.calls.length;
       expect(drawn, `event ${n}`).toBeLessThanOrEqual(changed + 2);
     }
   });
 
-  it('leaves rings to the canvas: heartbeats draw no element again', () => {
+  it('leaves timer rings to the canvas, so heartbeats redraw no SVG', () => {
     const { parameters } = preset('kill-the-leader');
-    const session = show(
+    const session = renderStage(
       sessionOf('kill-the-leader', {
         script: [],
         stops: [],

@@ -13,15 +13,15 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const ROOM = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+const VIEWPORT = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
 const NOW = { viewMicros: 0, inSteps: false, isMoving: true, areMoving: false };
 
-/** A canvas for "naive", and what it has told since one looked last. */
-function listening() {
+/** Creates a canvas for "naive" that records its messages. `take` removes and returns those of one kind. */
+function createRecordingCanvas() {
   const session = sessionOf('naive');
-  const show = createShow(session, stage, ROOM);
-  let told: ToDrawing[] = [];
-  const canvas = createCanvas({ tell: (message) => told.push(message) }, (css) => `resolved ${css}`);
+  const show = createShow(session, stage, VIEWPORT);
+  let messages: ToDrawing[] = [];
+  const canvas = createCanvas({ tell: (message) => messages.push(message) }, (css) => `resolved ${css}`);
   return {
     canvas,
     show,
@@ -31,41 +31,41 @@ function listening() {
       canvas.adopt(show.picture());
     },
     take<Kind extends ToDrawing['is']>(is: Kind) {
-      const those = told.filter((message): message is Extract<ToDrawing, { is: Kind }> => message.is === is);
-      told = told.filter((message) => message.is !== is);
-      return those;
+      const matching = messages.filter((message): message is Extract<ToDrawing, { is: Kind }> => message.is === is);
+      messages = messages.filter((message) => message.is !== is);
+      return matching;
     },
   };
 }
 
-it('tells looks, ways and colours once, and before the scene that needs them', () => {
-  const { at, take, canvas, show } = listening();
-  const [looks, ways, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
+it('sends each sprite image, path and colour once, before the scene that needs it', () => {
+  const { at, take, canvas, show } = createRecordingCanvas();
+  const [looks, paths, styles] = [new Set<number>(), new Set<number>(), new Set<string>()];
   let moving: readonly Moving[] = [];
   let rings: readonly Gauge[] = [];
-  let toldAgain = 0;
+  let reusedCount = 0;
   for (let ms = 0; ms < 10_000; ms += 50) {
     at(ms);
     for (const { id } of take('look')) expect(looks.has(id) || !looks.add(id)).toBe(false);
-    for (const { id } of take('way')) expect(ways.has(id) || !ways.add(id)).toBe(false);
+    for (const { id } of take('way')) expect(paths.has(id) || !paths.add(id)).toBe(false);
     for (const { css, value } of take('style')) {
       expect(styles.has(css)).toBe(false);
       expect(value).toBe(`resolved ${css}`);
       styles.add(css);
     }
     const [{ scene }] = take('scene') as [Extract<ToDrawing, { is: 'scene' }>];
-    toldAgain += scene.moving.filter((one) => typeof one === 'number').length;
+    reusedCount += scene.moving.filter((one) => typeof one === 'number').length;
     moving = scene.moving.map((one) => (typeof one === 'number' ? moving[one]! : one));
     rings = scene.rings.map((one) => (typeof one === 'number' ? rings[one]! : one));
     const { travellers, nodes } = show.picture();
     expect(moving.map(({ endMicros }) => endMicros)).toEqual(travellers.map(({ endMicros }) => endMicros));
     expect(rings).toEqual(nodes.flatMap(({ gauges }) => gauges));
     for (const { look } of moving) expect(looks).toContain(look);
-    for (const { way } of moving) expect(ways).toContain(way);
+    for (const { way } of moving) expect(paths).toContain(way);
     for (const { colour } of rings) expect(styles).toContain(colour);
   }
   expect(looks.size).toBeGreaterThan(10);
-  expect(toldAgain).toBeGreaterThan(10);
+  expect(reusedCount).toBeGreaterThan(10);
   canvas.drawAnew();
   expect(
     take('forgotten')
@@ -73,37 +73,37 @@ it('tells looks, ways and colours once, and before the scene that needs them', (
       .sort(),
   ).toEqual([...looks].sort());
   expect(take('style').length).toBeGreaterThan(5);
-  // It may be another one who draws now.
-  const toldWays = take('way').map(({ id }) => id);
+  // The renderer may have been replaced, so the paths are sent again.
+  const sentPathIds = take('way').map(({ id }) => id);
   const needed = take('scene')[0]!.scene.moving.map((one) => (one as Moving).way);
   expect(needed.length).toBeGreaterThan(0);
-  expect(toldWays).toEqual(expect.arrayContaining(needed));
+  expect(sentPathIds).toEqual(expect.arrayContaining(needed));
 });
 
-it('tells of figures only what has changed, and nothing while none has', () => {
-  const { at, take, canvas, show } = listening();
+it('sends only the shapes that changed, and nothing if none did', () => {
+  const { at, take, canvas, show } = createRecordingCanvas();
   let groups: readonly Mark[] = [];
-  let [toldLength, wholeLength] = [0, 0];
+  let [deltaLength, fullLength] = [0, 0];
   for (let ms = 0; ms < 10_000; ms += 50) {
     at(ms);
     canvas.paintFigures('all');
     for (const { changes } of take('figures')) {
       groups = changed(groups, structuredClone(changes));
-      toldLength += JSON.stringify(changes).length;
-      wholeLength += JSON.stringify(groups).length;
+      deltaLength += JSON.stringify(changes).length;
+      fullLength += JSON.stringify(groups).length;
     }
     const { furniture, nodes } = show.picture();
     expect(groups.map(({ marks }) => marks)).toEqual([...furniture, ...nodes].map(({ marks }) => marks));
     canvas.paintFigures('all');
     expect(take('figures')).toEqual([]);
   }
-  expect(toldLength).toBeLessThan(wholeLength / 4);
+  expect(deltaLength).toBeLessThan(fullLength / 4);
 });
 
-it('draws here where the worker cannot start, and tells everything anew', async () => {
+it('falls back to the main thread if the worker fails to start, and asks for a full resend', async () => {
   const posted: unknown[] = [];
   const workers: EventTarget[] = [];
-  class Refused extends EventTarget {
+  class FailingWorker extends EventTarget {
     isOver = false;
     constructor() {
       super();
@@ -116,9 +116,9 @@ it('draws here where the worker cannot start, and tells everything anew', async 
       this.isOver = true;
     }
   }
-  vi.stubGlobal('Worker', Refused);
-  const far = {};
-  Object.assign(HTMLCanvasElement.prototype, { transferControlToOffscreen: () => far });
+  vi.stubGlobal('Worker', FailingWorker);
+  const offscreen = {};
+  Object.assign(HTMLCanvasElement.prototype, { transferControlToOffscreen: () => offscreen });
   const getContext = vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
   const host = document.createElement('div');
   const onAnew = vi.fn();
@@ -126,9 +126,9 @@ it('draws here where the worker cannot start, and tells everything anew', async 
   const first = host.firstElementChild;
   const cleared = { is: 'forgotten', ids: [1] } as const;
   drawing.tell(cleared);
-  expect(posted).toEqual([far]);
+  expect(posted).toEqual([offscreen]);
   drawing.tell({ is: 'frame', now: NOW });
-  expect(posted).toEqual([far, [cleared, { is: 'frame', now: NOW }]]);
+  expect(posted).toEqual([offscreen, [cleared, { is: 'frame', now: NOW }]]);
 
   workers[0]!.dispatchEvent(new Event('error'));
   expect(workers[0]).toHaveProperty('isOver', true);

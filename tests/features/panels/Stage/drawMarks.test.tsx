@@ -14,43 +14,42 @@ const circle = (key: string, fill?: string): Mark => ({
 });
 
 it.each(catalogue.worlds.map(({ id }) => id))(
-  'what is drawn over an earlier moment looks as if nothing had been there: %s',
+  'patching an earlier drawing gives the same SVG as a fresh one: %s',
   async (world) => {
     const stage = await stageLoaders[world]!();
     const scenario = catalogue.presets.find((preset) => preset.world === world)!;
     const session = sessionOf(scenario.preset!);
-    const room = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
-    const show = createShow(session, stage, room);
-    const kept = new Map<string, SVGGElement>();
+    const viewport = { size: { width: 1_310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+    const show = createShow(session, stage, viewport);
+    const groups = new Map<string, SVGGElement>();
     let changed = 0;
     for (const share of [0, 0.3, 0.31, 0.7, 0.5, 1, 0]) {
       session.getState().seek(share * scenario.untilMs * 1_000);
       show.renew();
       const { nodes, furniture, ground } = show.store.getState();
       for (const { key, marks } of [...nodes, ...furniture, { key: 'ground', marks: ground }]) {
-        const over = kept.get(key) ?? group();
-        const before = over.outerHTML;
-        drawMarks(over, marks);
-        const anew = group();
-        drawMarks(anew, marks);
-        expect(attributesSorted(over)).toBe(attributesSorted(anew));
-        if (kept.has(key) && over.outerHTML !== before) changed++;
-        kept.set(key, over);
+        const patched = groups.get(key) ?? group();
+        const before = patched.outerHTML;
+        drawMarks(patched, marks);
+        const fresh = group();
+        drawMarks(fresh, marks);
+        expect(serialize(patched)).toBe(serialize(fresh));
+        if (groups.has(key) && patched.outerHTML !== before) changed++;
+        groups.set(key, patched);
       }
     }
     expect(changed).toBeGreaterThan(2);
   },
 );
 
-/** The order in which attributes were given says nothing. */
-function attributesSorted(element: Element): string {
+/** Serializes an element with sorted attributes, since their order doesn't matter. */
+function serialize(element: Element): string {
   const attributes = [...element.attributes].map(({ name, value }) => `${name}="${value}"`).sort();
-  const inner =
-    element.children.length > 0 ? [...element.children].map(attributesSorted).join('') : element.textContent;
+  const inner = element.children.length > 0 ? [...element.children].map(serialize).join('') : element.textContent;
   return `<${element.tagName} ${attributes.join(' ')}>${inner}`;
 }
 
-it('who leaves the front of a row takes nobody else out of the page, so that the others glide', () => {
+it('removing the first mark of a row does not reinsert the others, so their transitions run', () => {
   const row = group();
   drawMarks(row, [circle('a'), circle('b'), circle('c', 'red')]);
   const [, b, c] = row.children;

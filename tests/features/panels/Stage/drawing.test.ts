@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createDrawing, type Moving, type Now, type Scene } from '../../../../src/features/panels/Stage/drawing.ts';
 
-/** What was drawn, as words: "stroke red [50,200]", "image 30 20". */
+/** Log of the drawing calls, such as "stroke red [50,200]" or "image 30 20". */
 let drawn: string[] = [];
 const images: { closed: boolean }[] = [];
 
-const pen = () => {
+const createFakeContext = () => {
   const state: Record<string, unknown> = { globalAlpha: 1 };
   const canvas = { width: 0, height: 0 };
   return {
@@ -39,7 +39,7 @@ beforeEach(() => {
     class {
       width = 0;
       height = 0;
-      getContext = () => Object.assign(pen(), { canvas: this });
+      getContext = () => Object.assign(createFakeContext(), { canvas: this });
       transferToImageBitmap() {
         const image = { closed: false, close: () => (image.closed = true) };
         images.push(image);
@@ -60,9 +60,9 @@ const CARD: Moving = {
   ...{ look: 1, way: 1 },
 };
 
-/** A drawing that knows one look, 20 pixels wide, and one way from 0 to 100. */
-function drawing() {
-  const canvas = { width: 0, height: 0, getContext: pen };
+/** Creates a renderer with one sprite image, 20 pixels wide, and one path from x = 0 to 100. */
+function setUpRenderer() {
+  const canvas = { width: 0, height: 0, getContext: createFakeContext };
   const hear = createDrawing(canvas as unknown as OffscreenCanvas);
   hear({ is: 'style', css: 'var(--x)', value: 'red' });
   hear({ is: 'look', id: 1, look: { marks: [], halfPx: 10, ratio: 1 } });
@@ -85,30 +85,30 @@ function drawing() {
   };
 }
 
-it('sets a card down where its time has brought it, in steps for those who want less motion', () => {
-  const { show } = drawing();
+it('positions a card by time, in steps with reduced motion', () => {
+  const { show } = setUpRenderer();
   expect(show({ moving: [CARD] }, { viewMicros: 300 })).toEqual(['image 20 40']);
   expect(show({ moving: [CARD] }, { viewMicros: 300, inSteps: true })).toEqual(['image 27.5 40']);
   expect(show({ moving: [CARD] }, { viewMicros: 9_001 })).toEqual([]);
   expect(images).toHaveLength(1);
 });
 
-it('draws behind a message, and for a card nothing, the way that it has come', () => {
-  const { show } = drawing();
+it('draws a trail behind a sprite that has one', () => {
+  const { show } = setUpRenderer();
   expect(show({ moving: [{ ...CARD, tail: 'var(--x)' }] })).toEqual(['stroke red []', 'image 40 40']);
 });
 
-it('fills a ring with time, in the colour that was told', () => {
+it('fills a ring over time, in the resolved colour', () => {
   const ring = { d: 'M0 0', lengthPx: 200, widthPx: 3, colour: 'var(--x)', startMicros: 0, endMicros: 1_000 };
-  const { show } = drawing();
+  const { show } = setUpRenderer();
   expect(show({ rings: [{ ...ring, shows: 'elapsed' }] }, { viewMicros: 250 })).toEqual(['stroke red [50,400]']);
   expect(show({ rings: [{ ...ring, shows: 'left' }] }, { viewMicros: 250 })).toEqual(['stroke red [150,400]']);
-  // Whoever goes to a new place takes rings and cards along.
+  // Rings and cards are hidden while nodes move.
   expect(show({ rings: [{ ...ring, shows: 'left' }], moving: [CARD] }, { areMoving: true })).toEqual([]);
 });
 
-it('takes over from the scene before what is told by its place there', () => {
-  const { hear, show } = drawing();
+it('resolves indexes into the previous scene', () => {
+  const { hear, show } = setUpRenderer();
   show({ moving: [CARD, { ...CARD, endMicros: 2_000 }] });
   drawn = [];
   hear({ is: 'scene', scene: { ...SCENE, moving: [1] } });
@@ -116,8 +116,8 @@ it('takes over from the scene before what is told by its place there', () => {
   expect(drawn).toEqual(['image 15 40']);
 });
 
-it('draws a look anew for other fonts, and another run on an empty stage', () => {
-  const { hear, show } = drawing();
+it('redraws sprite images when fonts load, and clears the canvas for another run', () => {
+  const { hear, show } = setUpRenderer();
   show({ moving: [CARD] });
   drawn = [];
   hear({ is: 'newFonts' });
@@ -131,8 +131,8 @@ it('draws a look anew for other fonts, and another run on an empty stage', () =>
   expect(images.every(({ closed }) => closed)).toBe(true);
 });
 
-it('a pulse grows around its node and fades, and is gone after its time or when no more frames come', () => {
-  const { hear } = drawing();
+it('a pulse grows around its node and fades, until it expires or is cancelled', () => {
+  const { hear } = setUpRenderer();
   const shapesAfter = (ms: number) => {
     vi.advanceTimersByTime(ms);
     drawn = [];

@@ -14,8 +14,8 @@ const FAULTS = ['Crash', 'Pause', 'Slow down'];
 const LEASE_CLOCKS = ['Clock too slow', 'Clock too fast', 'Clock an hour ahead'];
 
 /**
- * Of each world a run with all its kinds, and what a press on each of them offers to do. A world without a row shows its first
- * scenario, and offers the faults.
+ * For each world, a run with all its process kinds, and the menu items of each kind. An unlisted world uses its first
+ * scenario, and an unlisted kind offers `FAULTS`.
  */
 const WORLDS: {
   readonly [world: string]: {
@@ -63,7 +63,7 @@ beforeEach(() => giveRoom(1_900, 900));
 afterEach(() => vi.restoreAllMocks());
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
-  'a press on anybody offers what its kind can do, and crashes it: %s',
+  'every node’s menu offers the actions of its kind, and can crash it: %s',
   async (id, world) => {
     const first = catalogue.presets.find((one) => one.world === id)!;
     const row = WORLDS[id] ?? { scenario: first.preset!, parameters: {}, offers: {} };
@@ -71,17 +71,17 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
     const session = sessionOf(scenario, { parameters: { ...preset(scenario).parameters, ...parameters }, script: [] });
     session.getState().seek(session.getState().untilMicros / 2);
     renderIn(session, <StageOf world={await stageLoaders[id]!()} />);
-    const pressed = new Set<string>();
+    const clickedKinds = new Set<string>();
     const buttons = screen.getAllByRole('button');
     for (const button of buttons) {
       const address = button.dataset.address!;
       const { kind } = parseAddress(address);
-      pressed.add(kind);
+      clickedKinds.add(kind);
       fireEvent.click(button);
       const items = within(await screen.findByRole('menu')).getAllByRole('menuitem');
       const labels = items.map((item) => document.getElementById(item.getAttribute('aria-labelledby')!)!.textContent);
       expect(labels, address).toEqual(expect.arrayContaining([...(offers[kind] ?? FAULTS)]));
-      // Nobody stands there without a word to anybody.
+      // Every node has a link to another one.
       expect(
         labels.some((label) => label!.startsWith('Cut the link to')),
         address,
@@ -89,6 +89,6 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       fireEvent.click(items[labels.indexOf('Crash')]!);
       expect(session.getState().frame.view.process(address)!.status, address).toBe('crashed');
     }
-    expect([...pressed, ...unseen].toSorted()).toEqual(world.cast.map(({ kind }) => kind).toSorted());
+    expect([...clickedKinds, ...unseen].toSorted()).toEqual(world.cast.map(({ kind }) => kind).toSorted());
   },
 );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { brokenMarksOf, halfOf, marksOf } from '../../../../src/features/panels/Stage/faces.ts';
 import type { Mark, MessageAppearance } from '../../../../src/scene/scene.ts';
 
-const FACES: readonly MessageAppearance[] = [
+const APPEARANCES: readonly MessageAppearance[] = [
   ...[1, 2, 3].map(
     (width): MessageAppearance => ({
       form: 'card',
@@ -16,8 +16,8 @@ const FACES: readonly MessageAppearance[] = [
   { form: 'dot' },
 ];
 
-/** The farthest that marks reach from the origin; curves and words lie within what is around them. */
-const reachOf = (marks: readonly Mark[]): number =>
+/** How far marks extend from the origin. Assumes that curves and text lie within the surrounding shapes. */
+const getExtent = (marks: readonly Mark[]): number =>
   Math.max(
     ...marks.map(({ attributes, marks: inner }) => {
       const number = (name: string) => Number(attributes[name] ?? 0);
@@ -25,18 +25,18 @@ const reachOf = (marks: readonly Mark[]): number =>
         const transform = String(attributes.transform ?? '');
         const [, x = 0, y = 0] = /translate\((\S+) (\S+)\)/.exec(transform) ?? [];
         const [, scale = 1] = /scale\((\S+)\)/.exec(transform) ?? [];
-        return Math.max(Math.abs(Number(x)), Math.abs(Number(y))) + reachOf(inner) * Number(scale);
+        return Math.max(Math.abs(Number(x)), Math.abs(Number(y))) + getExtent(inner) * Number(scale);
       }
       const ends = [number('x'), number('x') + number('width'), number('y'), number('y') + number('height')];
       return Math.max(...ends.map(Math.abs)) + number('strokeWidth') / 2;
     }),
   );
 
-describe('a message on its way is drawn whole', () => {
-  it.each(FACES)('$form $job.width', (face) => {
+describe('a message in flight fits its sprite image', () => {
+  it.each(APPEARANCES)('$form $job.width', (appearance) => {
     for (const unit of [0.7, 1, 2]) {
-      expect(reachOf(marksOf(face, unit, true))).toBeLessThanOrEqual(halfOf(face) * unit);
-      expect(reachOf(brokenMarksOf(face, unit))).toBeLessThanOrEqual(halfOf(face) * unit);
+      expect(getExtent(marksOf(appearance, unit, true))).toBeLessThanOrEqual(halfOf(appearance) * unit);
+      expect(getExtent(brokenMarksOf(appearance, unit))).toBeLessThanOrEqual(halfOf(appearance) * unit);
     }
   });
 });

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { createFlows } from '../../../../src/features/panels/Stage/flows.ts';
 import type { EdgeFlow } from '../../../../src/scene/scene.ts';
 
-/** Messages that need 60 ms for their way. */
+/** A flow of messages with a latency of 60 ms. */
 const flow = (count: number): EdgeFlow => ({ key: 'a>b', d: 'M0 0', count, latencyMicros: 60_000 });
 
-/** Looks at every frame of ten seconds; `countAt` says how many messages are on their way. */
-function watched(countAt: (ms: number) => number) {
+/** Samples 600 frames, about ten seconds. `countAt` gives the number of messages in flight. */
+function sampleFlows(countAt: (ms: number) => number) {
   const flows = createFlows();
   return Array.from({ length: 600 }, (_, frame) => {
     const ms = frame * 16;
@@ -15,24 +15,26 @@ function watched(countAt: (ms: number) => number) {
   });
 }
 
-describe('a way with more than can be followed', () => {
-  test('says how many pass it in a second', () => {
-    // One every 62.5 ms, so that there is nearly always one on its way.
-    const rates = watched((ms) => (ms % 62.5 < 60 ? 1 : 0))
+describe('an edge with too many messages to draw one by one', () => {
+  test('shows the rate per second', () => {
+    // One every 62.5 ms, so one is nearly always in flight.
+    const rates = sampleFlows((ms) => (ms % 62.5 < 60 ? 1 : 0))
       .filter(({ ms }) => ms > 5_000)
       .map(({ shown }) => shown[0]!.perSecond!);
     expect(Math.min(...rates)).toBeGreaterThan(14);
     expect(Math.max(...rates)).toBeLessThan(18);
   });
 
-  test('claims no rate for one message now and then', () => {
-    const rates = watched((ms) => (ms % 5_000 < 60 ? 1 : 0)).flatMap(({ shown }) => shown.map((one) => one.perSecond));
+  test('shows no rate for occasional messages', () => {
+    const rates = sampleFlows((ms) => (ms % 5_000 < 60 ? 1 : 0)).flatMap(({ shown }) =>
+      shown.map((one) => one.perSecond),
+    );
     expect(rates.length).toBeGreaterThan(0);
     expect(rates.filter((rate) => rate !== undefined)).toEqual([]);
   });
 
-  test('is empty half a second after the last message, and at once in another run', () => {
-    const all = watched((ms) => (ms < 4_000 ? 3 : 0));
+  test('clears half a second after the last message, and immediately for another run', () => {
+    const all = sampleFlows((ms) => (ms < 4_000 ? 3 : 0));
     expect(all.find(({ ms }) => ms > 4_200)!.shown).toHaveLength(1);
     expect(all.filter(({ ms, shown }) => ms > 4_520 && shown.length > 0)).toEqual([]);
     const flows = createFlows();

@@ -3,7 +3,7 @@ import { shareOf } from '../../../../src/features/panels/Stage/gauge.ts';
 import { standOf } from '../../../../src/features/panels/Stage/motion.ts';
 import type { Gauge, Sprite } from '../../../../src/scene/scene.ts';
 
-const traveller: Sprite = {
+const sprite: Sprite = {
   key: 'm1',
   kind: 'message',
   face: { form: 'dot' },
@@ -16,21 +16,21 @@ const traveller: Sprite = {
   isSelected: false,
 };
 
-it('moves linearly, because time is the meaning; with reduced motion in four steps', () => {
-  const xAt = (micros: number, inSteps = false) => standOf(traveller, micros, inSteps)?.x;
+it('moves a sprite linearly with time, or in four steps with reduced motion', () => {
+  const xAt = (micros: number, inSteps = false) => standOf(sprite, micros, inSteps)?.x;
   expect([1_000, 1_100, 1_750, 2_000, 2_500].map((micros) => xAt(micros))).toEqual([0, 10, 75, 100, 100]);
   expect([1_000, 1_100, 1_300, 1_990].map((micros) => xAt(micros, true))).toEqual([12.5, 12.5, 37.5, 87.5]);
   expect(xAt(3_001)).toBeUndefined();
 });
 
-it('leaves what was lost where it broke, and lets it fade', () => {
-  const lost: Sprite = { ...traveller, kind: 'lost', breaksAt: 0.4, startMicros: 1_000, endMicros: 1_000 };
+it('fades a lost message where it was dropped', () => {
+  const lost: Sprite = { ...sprite, kind: 'lost', breaksAt: 0.4, startMicros: 1_000, endMicros: 1_000 };
   expect(standOf(lost, 1_000)).toMatchObject({ x: 40, opacity: 1 });
   expect(standOf(lost, 2_900)).toMatchObject({ x: 40 });
   expect(standOf(lost, 2_900)!.opacity).toBeLessThan(0.2);
 });
 
-it('lets a ring run down, and stand still while it is frozen', () => {
+it('counts a ring down, and holds it while frozen', () => {
   const gauge: Gauge = {
     d: '',
     lengthPx: 1,

@@ -32,7 +32,7 @@ export function workQueueSession({
   });
 }
 
-/** Gives the stage its room: jsdom lays nothing out and has no canvas. */
+/** Mocks the stage's size and canvas context: jsdom has no layout and no canvas. */
 export function giveRoom(width = 1_310, height = 546): void {
   vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(width);
   vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(height);

@@ -11,7 +11,7 @@ import { preset, renderIn, sessionOf } from '../withSession.tsx';
 
 const INSETS = { top: 52, bottom: 48 };
 
-function show(id: string, atMs: number, changes: Partial<Scenario> = {}, canSeek = true) {
+function renderStates(id: string, atMs: number, changes: Partial<Scenario> = {}, canSeek = true) {
   const session = sessionOf(id, changes);
   session.getState().seek(atMs * 1_000);
   renderIn(session, <States insets={INSETS} canSeek={canSeek} />);
@@ -43,7 +43,7 @@ beforeEach(() => {
 
 describe('the States view', () => {
   it('shows each server in its state, and follows the leader', async () => {
-    const session = show('kill-the-leader-scripted', 1_000);
+    const session = renderStates('kill-the-leader-scripted', 1_000);
     const [first, second] = getElections(session);
     await findButton(`${toName(second!)}: leader`);
     button(`${toName(first!)}: down`);
@@ -54,7 +54,7 @@ describe('the States view', () => {
   });
 
   it('counts what has happened up to the moment on screen, also after rewinding', async () => {
-    const session = show('kill-the-leader-scripted', 1_500);
+    const session = renderStates('kill-the-leader-scripted', 1_500);
     await findButton('Candidate to leader: wins a majority. Taken 2 times');
     const [first] = getElections(session);
     act(() => session.getState().seek(first!.atMicros));
@@ -64,7 +64,7 @@ describe('the States view', () => {
   });
 
   it('forgets the transitions of a future that an action has replaced', async () => {
-    const session = show('kill-the-leader-scripted', 1_500);
+    const session = renderStates('kill-the-leader-scripted', 1_500);
     await findButton(/^Candidate to leader.*2 times/);
     act(() => {
       session.getState().removeEntry(session.getState().scenario.script.findIndex((entry) => entry.do === 'crash'));
@@ -74,7 +74,7 @@ describe('the States view', () => {
   });
 
   it('jumps to when an arrow was last taken, and steps between its times', async () => {
-    const session = show('kill-the-leader-scripted', 1_500);
+    const session = renderStates('kill-the-leader-scripted', 1_500);
     const [first, second] = getElections(session);
     const expectAt = ({ atMicros, address }: TraceEntry) =>
       expect(session.getState()).toMatchObject({ viewMicros: atMicros, selection: { id: address } });
@@ -91,7 +91,7 @@ describe('the States view', () => {
   });
 
   it('steps through processes that took an arrow at the same instant', async () => {
-    const session = show('kill-the-leader', 100);
+    const session = renderStates('kill-the-leader', 100);
     await userEvent.click(await findButton(/^Down to follower.*Taken/));
     await userEvent.click(await findButton('Previous time: S4 at 0.000 s'));
     expect(session.getState().selection).toEqual({ kind: 'address', id: 'server-4' });
@@ -99,26 +99,26 @@ describe('the States view', () => {
   });
 
   it('marks the processes on the smaller side of a partition', async () => {
-    show('kill-the-leader', 10, { script: [{ atMs: 1, do: 'partition', sides: [['rest'], ['server-2']] }] });
+    renderStates('kill-the-leader', 10, { script: [{ atMs: 1, do: 'partition', sides: [['rest'], ['server-2']] }] });
     await findButton('Server 2: follower, cut off');
     button('Server 3: follower');
   });
 
   it('follows the leader rather than a coordinator that has stepped down', async () => {
-    show('one-way-cut', 14_000);
+    renderStates('one-way-cut', 14_000);
     await findButton('Coordinator 1: stepped down');
     button(/^Choose a process.*Coordinator 3 leader$/);
   });
 
   it('does not run ahead to an arrow that has not been taken, which would spoil a bet', async () => {
-    const session = show('kill-the-leader-scripted', 750);
+    const session = renderStates('kill-the-leader-scripted', 750);
     await userEvent.click(await findButton(/^Pre-candidate to follower.*Not taken/));
     screen.getByText(/not taken yet/);
     expect(session.getState()).toMatchObject({ viewMicros: 750_000, frontierMicros: 750_000 });
   });
 
   it('only explains an arrow where the run may not be rewound', async () => {
-    const session = show('kill-the-leader-scripted', 1_500, {}, false);
+    const session = renderStates('kill-the-leader-scripted', 1_500, {}, false);
     await userEvent.click(await findButton(/^Candidate to leader.*aken/));
     screen.getByText(/wins a majority \(2×\)/);
     expect(screen.queryByRole('button', { name: /^Previous time/ })).toBeNull();
@@ -126,7 +126,7 @@ describe('the States view', () => {
   });
 
   it('counts self-transitions, which the trace does not show', async () => {
-    show('split-vote', preset('split-vote').untilMs);
+    renderStates('split-vote', preset('split-vote').untilMs);
     await findButton(/^Candidate again: times out, tries again\. Taken \d+ times/);
     expect(screen.queryByRole('group', { name: 'Pre-candidate' })).toBeNull();
   });
@@ -136,15 +136,15 @@ describe('the States view', () => {
       { atMs: 1, do: 'pause', target: 'server-1' },
       { atMs: 1, do: 'crash', target: 'server-2' },
     ];
-    show('kill-the-leader', 20, { script });
+    renderStates('kill-the-leader', 20, { script });
     await findButton('Server 1: follower, paused');
     await userEvent.click(button('Server 2: down'));
     await details().findByText(/Its memory is gone/);
     expect(screen.queryByText('Term')).toBeNull();
   });
 
-  it('folds a crowd into a menu, and always shows the selected process', async () => {
-    const session = show('naive', 0, withParams('naive', { workers: 30 }));
+  it('collapses many processes into a menu, and always shows the selected one', async () => {
+    const session = renderStates('naive', 0, withParams('naive', { workers: 30 }));
     const shown = (await screen.findAllByRole('button', { name: /^Worker \d+: / })).length;
     await userEvent.click(button(new RegExp(`\\+${30 - shown}$`)));
     await userEvent.click(screen.getByRole('menuitem', { name: 'Worker 30' }));
@@ -154,7 +154,7 @@ describe('the States view', () => {
   });
 
   it('shows the kind of the selected process, unless that has only one state', async () => {
-    const session = show('naive', 1_000);
+    const session = renderStates('naive', 1_000);
     select(session, 'producer-1');
     await findButton('Producer 1: producing');
     select(session, 'result-store');
@@ -166,7 +166,7 @@ describe('the States view', () => {
   });
 });
 
-it('the inspector leads with the key facts, and folds the raw data away', () => {
+it('the inspector shows the key facts first, and collapses the raw data', () => {
   const session = sessionOf('kill-the-leader-scripted');
   session.getState().seek(1_500_000);
   const leader = getElections(session).at(-1)!.address;

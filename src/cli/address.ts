@@ -4,16 +4,16 @@ import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { lessonOf, lessonProblemOf } from '../state/lessonOf.ts';
 import { linkTextOf } from '../state/queryLink.ts';
 
-/** The page of a library scenario that shows a preview (`scripts/previews.ts`). */
-const PREVIEW = /\/s\/([\w-]+)\/?(?:index\.html)?(?:\?[^#]*)?(?:#([^/].*)?)?$/;
-const LESSON = /#\/learn\/([\w-]+)[?&]?(.*)$/;
+/** Matches the URL of a preset's preview page (`scripts/previews.ts`). */
+const PREVIEW_URL = /\/s\/([\w-]+)\/?(?:index\.html)?(?:\?[^#]*)?(?:#([^/].*)?)?$/;
+const LESSON_URL = /#\/learn\/([\w-]+)[?&]?(.*)$/;
 
-/** The link that an address of the site opens: of a run, of a lesson, or of a scenario's own page. */
-export function linkAt(address: string): Checked<string> {
-  const text = normaliseLink(address);
-  const [, preset, more] = PREVIEW.exec(text) ?? [];
-  if (preset !== undefined) return accept(`#/play?s=${preset}${more ? `&${more}` : ''}`);
-  const [, lesson, keys] = LESSON.exec(text) ?? [];
+/** Converts the URL of a run, a lesson or a preset's preview page to the scenario link that it opens. */
+export function linkAt(url: string): Checked<string> {
+  const text = normaliseLink(url);
+  const [, preset, params] = PREVIEW_URL.exec(text) ?? [];
+  if (preset !== undefined) return accept(`#/play?s=${preset}${params ? `&${params}` : ''}`);
+  const [, lesson, keys] = LESSON_URL.exec(text) ?? [];
   if (lesson === undefined) return accept(text);
   const query = new URLSearchParams(keys);
   query.set('lesson', lesson);

@@ -7,16 +7,16 @@ import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type Command, type Context, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
-/** Prints the figures and promises of two runs in two columns. */
+/** Prints the metrics and invariant results of two runs in two columns. */
 export const compareCommand: Command = {
   name: 'compare',
   usage: 'compare SCENARIO [SCENARIO] [--seed N] [--until-ms N] [--set name=value …]',
   sentence: 'two runs of one world side by side: figures and promises; one SCENARIO where that has two sides',
   options: SCENARIO_OPTIONS,
   async run(context) {
-    const given = await givenSides(context);
-    if (!given.ok) return given;
-    const { world, columns } = given.value;
+    const loaded = await loadColumns(context);
+    if (!loaded.ok) return loaded;
+    const { world, columns } = loaded.value;
     const runs = columns.map(({ scenario }) => {
       const simulation = startRun(scenario, world);
       simulation.runUntil(msToMicros(scenario.untilMs));
@@ -24,37 +24,37 @@ export const compareCommand: Command = {
       return { figures: getMetricValues(simulation, world), promises };
     });
     const [first, second] = runs as [(typeof runs)[0], (typeof runs)[0]];
-    const figures = [...first.figures, ...second.figures.filter((one) => !first.figures.some(isLike(one)))];
+    const metrics = [...first.figures, ...second.figures.filter((one) => !first.figures.some(isSameMetric(one)))];
     const rows = [
       ['', ...columns.map(({ label }) => label)],
-      ...figures.map((one) => [
+      ...metrics.map((one) => [
         `${one.label}${one.window === 'sliding' ? ', lately' : ''}`,
-        ...runs.map((run) => wordsOf(run.figures.find(isLike(one)))),
+        ...runs.map((run) => formatMetric(run.figures.find(isSameMetric(one)))),
       ]),
       ...world.watchers.map(({ id, title }) => [
         title,
-        ...runs.map(({ promises }) => verdictOf(promises.find((one) => one.id === id)!)),
+        ...runs.map(({ promises }) => formatVerdict(promises.find((one) => one.id === id)!)),
       ]),
     ];
-    await write(context.stdout, `${columns.map(({ about }) => `${about}\n`).join('')}\n${table(rows)}`);
+    await write(context.stdout, `${columns.map(({ about }) => `${about}\n`).join('')}\n${formatTable(rows)}`);
     return accept(0);
   },
 };
 
 type Column = { readonly label: string; readonly about: string; readonly scenario: Scenario };
 
-async function givenSides(context: Context): Promise<Checked<{ world: World; columns: readonly Column[] }>> {
+async function loadColumns(context: Context): Promise<Checked<{ world: World; columns: readonly Column[] }>> {
   const { operands } = context.words;
   if (operands.length > 2)
     return refuse('SCENARIO', `there are ${operands.length} scenarios: expected two, or one that has two sides`);
-  const given = [];
-  for (const word of operands.length === 0 ? [undefined] : operands) {
-    const words = { ...context.words, operands: word === undefined ? [] : [word] };
+  const loaded = [];
+  for (const operand of operands.length === 0 ? [undefined] : operands) {
+    const words = { ...context.words, operands: operand === undefined ? [] : [operand] };
     const one = await givenScenario({ ...context, words });
     if (!one.ok) return one;
-    given.push(one.value);
+    loaded.push(one.value);
   }
-  const [{ scenario, world }, other] = given as [(typeof given)[0], (typeof given)[0] | undefined];
+  const [{ scenario, world }, other] = loaded as [(typeof loaded)[0], (typeof loaded)[0] | undefined];
   const column = (label: string, one: Scenario): Column => ({
     label,
     about: `${label} · ${world.title} · seed ${one.seed} · ${one.untilMs / 1000} s`,
@@ -64,7 +64,7 @@ async function givenSides(context: Context): Promise<Checked<{ world: World; col
     if (other.world === world)
       return accept({
         world,
-        columns: given.map((one) => column(one.scenario.title, getSideScenario(one.scenario, 'first'))),
+        columns: loaded.map((one) => column(one.scenario.title, getSideScenario(one.scenario, 'first'))),
       });
     return refuse('SCENARIO', `the scenarios are of the worlds ${world.id} and ${other.world.id}: expected one world`);
   }
@@ -74,23 +74,23 @@ async function givenSides(context: Context): Promise<Checked<{ world: World; col
   return accept({ world, columns: SIDES.map((side) => column(compare[side].label, getSideScenario(scenario, side))) });
 }
 
-const isLike =
+const isSameMetric =
   ({ id, window }: MetricValue) =>
   (other: MetricValue): boolean =>
     other.id === id && other.window === window;
 
-function wordsOf(figure: MetricValue | undefined): string {
-  if (figure?.value === undefined) return '–';
-  const value = Number(figure.value.toFixed(2));
-  return figure.unit === 'ms' ? `${value} ms` : String(value);
+function formatMetric(metric: MetricValue | undefined): string {
+  if (metric?.value === undefined) return '–';
+  const value = Number(metric.value.toFixed(2));
+  return metric.unit === 'ms' ? `${value} ms` : String(value);
 }
 
-function verdictOf({ kept, brokenAtMs = 0 }: InvariantResult): string {
+function formatVerdict({ kept, brokenAtMs = 0 }: InvariantResult): string {
   if (kept === null) return 'open';
   return kept ? 'kept' : `broken at ${(brokenAtMs / 1000).toFixed(3)} s`;
 }
 
-function table(rows: readonly (readonly string[])[]): string {
+function formatTable(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   const lines = rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column]!)).join('  '));
   return lines.map((line) => `${line.trimEnd()}\n`).join('');

@@ -18,17 +18,17 @@ import { readWhole, type Words } from './options.ts';
 import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
 
-/** What learners' rules run in. */
+/** The environment for running learners' rules. */
 export type RuleHost = Omit<ProgramOptions, 'onLog' | 'needs'> & {
   /** `quickjs.wasm` */
   readonly engineUrl: URL;
   /** `docs/csharp/` */
   readonly csharpUrl: URL;
-  /** The page to which links lead, unless `--base` says so. */
+  /** Base URL of generated links, unless `--base` overrides it. */
   readonly page?: string;
 };
 
-/** What a command works with: its words, what there is, and the way in and out. */
+/** What a command receives: its parsed arguments, the catalogue and the standard streams. */
 export type Context = {
   readonly words: Words;
   readonly catalogue: Catalogue;
@@ -39,7 +39,7 @@ export type Context = {
   readonly ruleHost?: RuleHost;
 };
 
-/** A command returns its exit status, or what is wrong with its input (exit status 2). */
+/** `run` returns the exit status, or an input error (exit status 2). */
 export type Command = {
   readonly name: string;
   readonly usage: string;
@@ -48,37 +48,41 @@ export type Command = {
   readonly run: (context: Context) => Promise<Checked<number>>;
 };
 
-/** The options that change a scenario before it is used. */
+/** Options that override parts of a scenario. */
 export const SCENARIO_OPTIONS: readonly string[] = ['--seed', '--until-ms', '--set'];
 
-/** Why a run with a recorded rule can't be changed and played again. */
+/** Error for a command that must change and rerun a scenario, when the scenario has a recorded rule. */
 export const RULE_CANNOT_ANSWER =
   'This run follows a recorded rule, which can’t answer new questions: expected a run without a rule';
 
-/** Why a run can't be played to its end: people have not finished it, or something was changed in it. */
+/** Error for a run whose recorded decisions end early, because it is unfinished or was edited. */
 export const RULE_IS_OPEN =
   'This run follows recorded decisions, and asks something that none of them answers: expected a run that was recorded to its end';
 
 export type Given = { readonly scenario: Scenario; readonly world: World; readonly link: OpenedLink };
 
-/** The one SCENARIO of a command, with `--seed`, `--until-ms` and `--set` laid over it. A link's notice goes to stderr. */
-export async function givenScenario(context: Context, what = 'SCENARIO'): Promise<Checked<Given>> {
-  const [word, ...more] = context.words.operands;
-  if (word === undefined) {
+/**
+ * Loads the command's single SCENARIO operand and applies `--seed`, `--until-ms` and `--set`. A link's notice goes to
+ * stderr.
+ */
+export async function givenScenario(context: Context, operandName = 'SCENARIO'): Promise<Checked<Given>> {
+  const [operand, ...more] = context.words.operands;
+  if (operand === undefined) {
     const expected = 'a scenario of the library, a JSON file, - for standard input, or a link';
-    return refuse(what, `${what} is missing: expected ${expected}`);
+    return refuse(operandName, `${operandName} is missing: expected ${expected}`);
   }
-  if (more.length > 0) return refuse(what, `there is more than one ${what} (${oneOf([word, ...more])}): expected one`);
-  const link = await readScenario(word, context.catalogue, context.stdin);
+  if (more.length > 0)
+    return refuse(operandName, `there is more than one ${operandName} (${oneOf([operand, ...more])}): expected one`);
+  const link = await readScenario(operand, context.catalogue, context.stdin);
   if (!link.ok) return link;
   if (link.value.notice !== undefined) context.stderr.write(`${link.value.notice}\n`);
-  const scenario = changed(link.value.scenario, context);
+  const scenario = applyOverrides(link.value.scenario, context);
   if (!scenario.ok) return scenario;
   const world = findWorld(context.catalogue, scenario.value.world);
   return world.ok ? accept({ scenario: scenario.value, world: world.value, link: link.value }) : world;
 }
 
-function changed(scenario: Scenario, { words, catalogue }: Context): Checked<Scenario> {
+function applyOverrides(scenario: Scenario, { words, catalogue }: Context): Checked<Scenario> {
   const world = findWorld(catalogue, scenario.world);
   if (!world.ok) return world;
   let next = scenario;
@@ -102,14 +106,14 @@ function changed(scenario: Scenario, { words, catalogue }: Context): Checked<Sce
   return next === scenario ? accept(scenario) : checkScenario(next, catalogue);
 }
 
-/** The value of a parameter as an option writes it: `0.5`, `true`, `exponential`, `3~5~8`. */
+/** Parses a parameter value in command-line syntax: `0.5`, `true`, `exponential`, `3~5~8`. */
 export function parameterValue(world: World, name: string, text: string, option: string): Checked<Json> {
   const description = findParameter(world, name, option);
   if (!description.ok) return refuse(option, `${option}: ${description.problem.sentence}`);
   return readParameterText(description.value, text, `${option}: parameter ${name}`);
 }
 
-/** The promise that `--promise` names; undefined where it is absent. */
+/** The invariant id given with `--promise`, or undefined without that option. */
 export function givenPromise({ words }: Context, world: World): Checked<string | undefined> {
   const wanted = words.values.get('--promise');
   const ids = world.watchers.map(({ id }) => id);

@@ -19,20 +19,19 @@ import { readWhole } from './options.ts';
 import { showProgress, write } from './output.ts';
 import { type Start, startProgram } from './program.ts';
 
-const RUNS_MOST = 10_000;
-/** So many questions are asked once more at the end. */
-const ASKED_AGAIN = 50;
-const SAVED_EVERY_MS = 200;
-/** Lines that a rule may print. */
-const PRINTED_MOST = 100;
-/** Where `npm run dev` shows the page. */
-const PAGE = 'http://localhost:5173/';
-/** A single C# file runs without a project. It is not compiled for publishing: that would fetch a compiler, and read no JSON. */
+const MAX_RUNS = 10_000;
+/** This many questions are repeated at the end, to check that the rule is deterministic. */
+const DETERMINISM_SAMPLE_SIZE = 50;
+const WATCH_INTERVAL_MS = 200;
+const MAX_LOG_LINES = 100;
+/** The URL of `npm run dev`. */
+const DEV_SERVER_URL = 'http://localhost:5173/';
+/** Runs a single C# file without a project. Native AOT is off: it would download a compiler and break JSON parsing. */
 const DOTNET = ['dotnet', 'run', '-p:PublishAot=false', '--file'] as const;
 const NEEDS_DOTNET =
   'it has ended before its first answer. If dotnet names no mistake above: it needs the .NET SDK, version 10 or newer.';
 
-/** Tries a rule that a learner wrote, in a file or in a program of any language. */
+/** Tests a learner's rule, given as a file or as a program in any language. */
 export const exerciseCommand: Command = {
   name: 'exercise',
   usage: 'exercise list | exercise ID FILE.ts|FILE.cs [--watch] | exercise ID --exec COMMAND [--runs N] [--base URL]',
@@ -42,7 +41,7 @@ export const exerciseCommand: Command = {
     const { operands, values, flags } = context.words;
     const [id, file, ...more] = operands;
     if (id === 'list' && operands.length === 1) {
-      await write(context.stdout, list());
+      await write(context.stdout, formatExerciseList());
       return accept(0);
     }
     const exercise = exercises.find((one) => one.id === id);
@@ -56,18 +55,18 @@ export const exerciseCommand: Command = {
       return refuse('FILE', 'expected one file, such as my-rule.ts, or what starts your program: --exec "dotnet run"');
     if (file === undefined && flags.has('--watch'))
       return refuse('--watch', '--watch needs a file, such as my-rule.ts');
-    const runs = readWhole('--runs', values.get('--runs') ?? '100', 1, RUNS_MOST);
+    const runs = readWhole('--runs', values.get('--runs') ?? '100', 1, MAX_RUNS);
     if (!runs.ok) return runs;
-    const base = readBase(values.get('--base') ?? context.ruleHost?.page ?? PAGE);
+    const base = readBase(values.get('--base') ?? context.ruleHost?.page ?? DEV_SERVER_URL);
     if (!base.ok) return base;
     if (context.ruleHost === undefined) throw new Error('there is nothing to run a rule in: expected ruleHost');
     const attempt = { exercise, runs: runs.value, base: base.value, context, host: context.ruleHost };
-    if (command !== undefined) return judge(attempt, ofProgram(attempt, command)).catch(refuseMistake);
-    return flags.has('--watch') ? tryAtEachSave(attempt, file!) : tryFile(attempt, file!);
+    if (command !== undefined) return grade(attempt, startProgramRule(attempt, command)).catch(refuseRuleError);
+    return flags.has('--watch') ? gradeOnSave(attempt, file!) : gradeFile(attempt, file!);
   },
 };
 
-function list(): string {
+function formatExerciseList(): string {
   const width = Math.max(...exercises.map(({ id }) => id.length));
   return exercises
     .map(({ id, workshop, question }) => `${id.padEnd(width)}  Workshop ${workshop}  ${question}\n`)
@@ -82,38 +81,38 @@ type Attempt = {
   readonly host: RuleHost;
 };
 
-/** A rule that a learner wrote, wherever it runs. It throws a `RuleCodeError` where it goes wrong. */
-type LearnersRule = {
+/** A learner's rule, in the sandbox or in a child process. Its methods throw `RuleCodeError` on failure. */
+type LearnerRule = {
   decide(question: Json): Json;
-  /** Decides once more, when all runs are over. */
+  /** Repeats a decision after all runs, for the determinism check. */
   decideAgain(question: Json): Json;
-  /** Hears that another run is over in every situation. */
+  /** Called each time one more run has finished in every situation. */
   onRun?(): void;
   readonly code?: string;
   close(): void | Promise<void>;
 };
 
-/** Writes what a rule prints in the first run, up to a cap: thousands of questions follow the first ones. */
-function printedBy({ context }: Attempt) {
-  let left = PRINTED_MOST;
+/** Forwards the rule's output to stderr, capped and for the first run only, since thousands of questions follow. */
+function createRuleLogger({ context }: Attempt) {
+  let remaining = MAX_LOG_LINES;
   const onLog = (line: string) => {
-    if (left > 0) context.stderr.write(`${line}\n`);
-    if (left === 0) context.stderr.write('… What else your rule prints is left out.\n');
-    left--;
+    if (remaining > 0) context.stderr.write(`${line}\n`);
+    if (remaining === 0) context.stderr.write('… What else your rule prints is left out.\n');
+    remaining--;
   };
   const onRun = () => {
-    left = -1;
+    remaining = -1;
   };
   return { onLog, onRun };
 }
 
-function ofProgram(attempt: Attempt, start: Start, needs?: string): LearnersRule {
-  const { onLog, onRun } = printedBy(attempt);
+function startProgramRule(attempt: Attempt, start: Start, needs?: string): LearnerRule {
+  const { onLog, onRun } = createRuleLogger(attempt);
   const { decide, close } = startProgram(attempt.exercise, start, { ...attempt.host, needs, onLog });
   return { decide, decideAgain: decide, onRun, close };
 }
 
-async function ofFile(attempt: Attempt, file: string): Promise<LearnersRule> {
+async function loadFileRule(attempt: Attempt, file: string): Promise<LearnerRule> {
   const { exercise, context, host } = attempt;
   const path = resolve(host.folder, file);
   const isCSharp = path.endsWith('.cs');
@@ -121,94 +120,97 @@ async function ofFile(attempt: Attempt, file: string): Promise<LearnersRule> {
     ? readFileSync(new URL(`${exercise.id}/Program.cs`, host.csharpUrl), 'utf8')
     : starterFile(exercise);
   if (begin(path, text)) context.stderr.write(`${file} is new. It has the rule to begin with.\n`);
-  if (isCSharp) return ofProgram(attempt, [...DOTNET, path], NEEDS_DOTNET);
-  const { onLog, onRun } = printedBy(attempt);
+  if (isCSharp) return startProgramRule(attempt, [...DOTNET, path], NEEDS_DOTNET);
+  const { onLog, onRun } = createRuleLogger(attempt);
   return { ...(await openFile(exercise, path, host.engineUrl, onLog)), onRun };
 }
 
-async function tryFile(attempt: Attempt, file: string): Promise<Checked<number>> {
+async function gradeFile(attempt: Attempt, file: string): Promise<Checked<number>> {
   try {
-    return await judge(attempt, await ofFile(attempt, file));
+    return await grade(attempt, await loadFileRule(attempt, file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== undefined) return refuse(file, `${describeValue(file)} can't be read (${code})`);
-    return refuseMistake(error, file);
+    return refuseRuleError(error, file);
   }
 }
 
-/** Goes on until somebody ends the process. */
-async function tryAtEachSave(attempt: Attempt, file: string): Promise<never> {
+/** Runs until the process is terminated. */
+async function gradeOnSave(attempt: Attempt, file: string): Promise<never> {
   const { stderr } = attempt.context;
-  const tryNow = async () => {
-    const tried = await tryFile(attempt, file);
-    if (!tried.ok) stderr.write(`${tried.problem.sentence}\n`);
+  const gradeNow = async () => {
+    const result = await gradeFile(attempt, file);
+    if (!result.ok) stderr.write(`${result.problem.sentence}\n`);
     stderr.write(`Save ${file} to try it again. Ctrl+C ends this.\n\n`);
   };
-  let latest = tryNow();
-  watchFile(resolve(attempt.host.folder, file), { interval: SAVED_EVERY_MS }, () => {
-    latest = latest.then(tryNow);
+  let latest = gradeNow();
+  watchFile(resolve(attempt.host.folder, file), { interval: WATCH_INTERVAL_MS }, () => {
+    latest = latest.then(gradeNow);
   });
   return new Promise(() => {});
 }
 
-function refuseMistake(error: unknown, file?: string) {
+function refuseRuleError(error: unknown, file?: string) {
   if (!(error instanceof RuleCodeError)) throw error;
   const { sentence, line } = error.mistake;
-  const place = line === undefined ? file : `${file}, line ${line}`;
-  return refuse('', place === undefined ? sentence : `${place}: ${sentence}`);
+  const location = line === undefined ? file : `${file}, line ${line}`;
+  return refuse('', location === undefined ? sentence : `${location}: ${sentence}`);
 }
 
-async function judge(attempt: Attempt, rule: LearnersRule): Promise<Checked<number>> {
+async function grade(attempt: Attempt, rule: LearnerRule): Promise<Checked<number>> {
   const { exercise, runs, context } = attempt;
   try {
-    const known = new Map<string, Json>();
+    const cache = new Map<string, Json>();
     const decide = (question: Json): Json => {
       const key = JSON.stringify(question);
-      if (!known.has(key)) known.set(key, rule.decide(question));
-      return known.get(key)!;
+      if (!cache.has(key)) cache.set(key, rule.decide(question));
+      return cache.get(key)!;
     };
     let checks: readonly StressTestCheck[] = [];
-    for await (const attacked of stressTestRule(exercise, async (use) => use(decide), runs)) {
-      throwIfRuleFailed(attacked);
-      checks = attacked.checks;
-      if (attacked.runs === 0) continue;
+    for await (const progress of stressTestRule(exercise, async (use) => use(decide), runs)) {
+      throwIfRuleFailed(progress);
+      checks = progress.checks;
+      if (progress.runs === 0) continue;
       rule.onRun?.();
-      showProgress(context.stderr, attacked.runs, runs);
+      showProgress(context.stderr, progress.runs, runs);
     }
-    const again = sample([...known], ASKED_AGAIN);
-    const others = again.filter(
+    const repeated = sample([...cache], DETERMINISM_SAMPLE_SIZE);
+    const mismatches = repeated.filter(
       ([key, before]) => JSON.stringify(rule.decideAgain(JSON.parse(key))) !== JSON.stringify(before),
     );
-    if (others.length > 0)
+    if (mismatches.length > 0)
       throw new RuleCodeError(
-        `Same question, other answer (${others.length} of ${again.length}). Take time and chance from the question, and keep nothing between two questions.`,
+        `Same question, other answer (${mismatches.length} of ${repeated.length}). Take time and chance from the question, and keep nothing between two questions.`,
       );
-    await write(context.stdout, `${table(checks, runs)}${whereToWatch(attempt, checks, rule.code)}`);
+    await write(context.stdout, `${formatChecks(checks, runs)}${exportFirstFailure(attempt, checks, rule.code)}`);
     return accept(checks.every(({ held }) => held === runs) ? 0 : 1);
   } finally {
     await rule.close();
   }
 }
 
-/** So many of them, evenly spread, the last ones first. */
-function sample<T>(all: readonly T[], most: number): readonly T[] {
-  const step = Math.max(1, all.length / most);
-  return Array.from({ length: Math.min(most, all.length) }, (_, k) => all[Math.floor(k * step)]!).reverse();
+/** Up to `count` evenly spaced items, in reverse order. */
+function sample<T>(all: readonly T[], count: number): readonly T[] {
+  const step = Math.max(1, all.length / count);
+  return Array.from({ length: Math.min(count, all.length) }, (_, k) => all[Math.floor(k * step)]!).reverse();
 }
 
-function table(checks: readonly StressTestCheck[], runs: number): string {
+function formatChecks(checks: readonly StressTestCheck[], runs: number): string {
   const width = Math.max(...checks.map(({ title }) => title.length));
   return checks
     .map(({ title, held, first }) => {
       const count = `${held}`.padStart(`${runs}`.length);
-      const said = first ? `   ${first.fault.because}` : '';
-      return `${first ? '✗' : '✓'} ${title.padEnd(width)}   ${count} of ${runs}${said}\n`;
+      const reason = first ? `   ${first.fault.because}` : '';
+      return `${first ? '✗' : '✓'} ${title.padEnd(width)}   ${count} of ${runs}${reason}\n`;
     })
     .join('');
 }
 
-/** The first run that broke a check, as its decisions: it opens without the program. What is too long for a link becomes a file. */
-function whereToWatch(
+/**
+ * Returns a line with a link to the first failing run. The run has its decisions recorded, so it opens without the
+ * program. If the link would be too long, writes a file instead.
+ */
+function exportFirstFailure(
   { exercise, base, context, host }: Attempt,
   checks: readonly StressTestCheck[],
   code?: string,

@@ -4,15 +4,14 @@ import { readLog } from '../log-parser/index.ts';
 import { isLog, MAX_LOG_BYTES } from '../log-parser/isLog.ts';
 import { summarizeLog } from '../log-parser/summary.ts';
 
-/** A file in a folder of logs, and one sentence about it. */
+/** The result of reading a file in a watched folder. */
 export type FoundLog = {
-  /** Undefined where it is no log. */
+  /** Undefined if the file is not a usable log. */
   readonly log?: { readonly name: string; readonly bytes: Uint8Array };
-  /** Nothing where nobody would take the file for a log. */
+  /** A summary or an error. Undefined if the file should be ignored silently. */
   readonly sentence?: string;
 };
 
-/** Reads a file that appeared in a folder of logs. */
 export function readFound(path: string): FoundLog {
   let bytes: Uint8Array;
   try {
@@ -21,14 +20,14 @@ export function readFound(path: string): FoundLog {
     bytes = readFileSync(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // It may be gone again.
+    // The file may have been deleted meanwhile.
     return code === 'ENOENT' ? {} : { sentence: `The file can’t be read (${code}).` };
   }
   if (!isLog(path, bytes)) return path.endsWith('.json') ? {} : { sentence: 'This is no log of a queue.' };
-  const reading = readLog(bytes);
+  const result = readLog(bytes);
   const log = { name: basename(path), bytes };
-  if (reading.ok) return { log, sentence: summarizeLog(reading.log) };
-  const { sentence } = reading.problem;
-  // The page asks what the columns mean.
-  return reading.columns.length > 0 || reading.question !== undefined ? { log, sentence } : { sentence };
+  if (result.ok) return { log, sentence: summarizeLog(result.log) };
+  const { sentence } = result.problem;
+  // An ambiguous log is still sent, because the page can ask what its columns mean.
+  return result.columns.length > 0 || result.question !== undefined ? { log, sentence } : { sentence };
 }

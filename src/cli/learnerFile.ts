@@ -4,7 +4,10 @@ import type { Json } from '../simulation/kernel/types.ts';
 import { decodeText } from '../simulation/scenarios/encoding.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
-/** The rule in a learner's own TypeScript file, which runs in the sandbox. `decideAgain` remembers nothing of what `decide` was asked. */
+/**
+ * A rule from a learner's TypeScript file, running in the sandbox. `decideAgain` uses a separate instance, which shares
+ * no state with `decide`.
+ */
 export type LearnerFile = {
   readonly code: string;
   decide(question: Json): Json;
@@ -12,7 +15,10 @@ export type LearnerFile = {
   close(): void;
 };
 
-/** Throws a `RuleCodeError` where the code can't run. `engineUrl` is `quickjs.wasm`; `onPrint` hears `console.log`. */
+/**
+ * Throws a `RuleCodeError` if the code can't run. `engineUrl` points to `quickjs.wasm`; `onPrint` receives
+ * `console.log` output.
+ */
 export async function openFile(
   exercise: Exercise,
   path: string,
@@ -23,8 +29,8 @@ export async function openFile(
   const text = decodeText(readFileSync(path), 'it');
   if (!text.ok) throw new RuleCodeError(text.problem.sentence);
   const code = text.value;
-  const open = compileRule(await loadEngine(readFileSync(engineUrl)), exercise, code);
-  const [first, second] = [await open(onPrint), await open()];
+  const instantiate = compileRule(await loadEngine(readFileSync(engineUrl)), exercise, code);
+  const [first, second] = [await instantiate(onPrint), await instantiate()];
   return {
     code,
     decide: first.decide,
@@ -36,7 +42,7 @@ export async function openFile(
   };
 }
 
-/** What a learner begins with in TypeScript. */
+/** The TypeScript starter file of an exercise. */
 export function starterFile(exercise: Exercise): string {
   const width = Math.max(...exercise.words.map(({ word }) => word.length));
   const lines = [
@@ -49,7 +55,7 @@ export function starterFile(exercise: Exercise): string {
   return `${lines.map((line) => `// ${line}`.trimEnd()).join('\n')}\n\n${exercise.starter.code.trimEnd()}\n`;
 }
 
-/** Writes a new file, and answers whether it did: one that is there stays as it is. */
+/** Writes a file unless it exists. Returns whether it was created. */
 export function begin(path: string, text: string): boolean {
   try {
     writeFileSync(path, text, { flag: 'wx' });
@@ -60,5 +66,5 @@ export function begin(path: string, text: string): boolean {
   }
 }
 
-/** The code without the lines above it, which explain the words. */
+/** Removes the leading comment block, which documents the rule's API. */
 export const withoutHeading = (code: string): string => code.replace(/^(?:\s*\/\/.*\r?\n|\s*\n)+/, '');

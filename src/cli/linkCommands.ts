@@ -5,7 +5,7 @@ import { accept, describeValue, refuse } from '../simulation/scenarios/validatio
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { write } from './output.ts';
 
-/** Prints the link to a scenario: from `#/`, or a whole address with `--base`. */
+/** Prints a scenario's link: the fragment from `#/`, or a full URL with `--base`. */
 export const linkCommand: Command = {
   name: 'link',
   usage: 'link SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--base URL]',
@@ -14,23 +14,21 @@ export const linkCommand: Command = {
   async run(context) {
     const base = readBase(context.words.values.get('--base'));
     if (!base.ok) return base;
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const { scenario, link } = given.value;
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const { scenario, link } = loaded.value;
     const { viewMs, ...view } = link.view;
-    const stillThere = viewMs !== undefined && viewMs <= scenario.untilMs;
-    const address = base.value + writeLink(scenario, stillThere ? { ...view, viewMs } : view, context.catalogue);
-    await write(context.stdout, `${address}\n`);
-    if (linkClass(address.length) === 'file') {
-      context.stderr.write(
-        `This link is ${address.length} characters long; many programs cut it off. A file is safer.\n`,
-      );
+    const isViewInRange = viewMs !== undefined && viewMs <= scenario.untilMs;
+    const url = base.value + writeLink(scenario, isViewInRange ? { ...view, viewMs } : view, context.catalogue);
+    await write(context.stdout, `${url}\n`);
+    if (linkClass(url.length) === 'file') {
+      context.stderr.write(`This link is ${url.length} characters long; many programs cut it off. A file is safer.\n`);
     }
     return accept(0);
   },
 };
 
-/** The address of a page, before the `#` of a link. */
+/** Validates `--base`, the part of a link before the `#`. */
 export function readBase(text: string | undefined): Checked<string> {
   if (text === undefined) return accept('');
   if (!/^https?:\/\/[^\s#]+$/.test(text)) {
@@ -42,16 +40,16 @@ export function readBase(text: string | undefined): Checked<string> {
   return accept(text);
 }
 
-/** Prints the scenario that a link opens, as a file. */
+/** Prints the scenario that a link opens, as JSON. */
 export const openCommand: Command = {
   name: 'open',
   usage: 'open LINK',
   sentence: 'the scenario that a link opens, as JSON',
   options: SCENARIO_OPTIONS,
   async run(context) {
-    const given = await givenScenario(context, 'LINK');
-    if (!given.ok) return given;
-    await write(context.stdout, exportScenario(given.value.scenario, given.value.world));
+    const loaded = await givenScenario(context, 'LINK');
+    if (!loaded.ok) return loaded;
+    await write(context.stdout, exportScenario(loaded.value.scenario, loaded.value.world));
     return accept(0);
   },
 };

@@ -2,19 +2,19 @@ import { closeSync, type Dirent, openSync, readdirSync, readSync, statSync } fro
 import { join } from 'node:path';
 import { hasLogExtension } from '../log-parser/isLog.ts';
 
-/** A program may pause while it writes. After this time without a change, its file counts as written. */
+/** A writer may pause, so a file only counts as complete after this long without a change. */
 export const QUIET_MS = 3_000;
-/** The last line of `docs/csharp/Recording.cs`. */
+/** The last line that `docs/csharp/Recording.cs` writes. */
 const LAST_LINE = /"event":"over"\}\s*$/;
-const LAST_BYTES = 100;
+const TAIL_BYTES = 100;
 
-/** What programs put there for themselves. */
-const OTHERS = /^(?:\..*|node_modules|obj)$/;
+/** Hidden and tool-generated folders. */
+const IGNORED_FOLDERS = /^(?:\..*|node_modules|obj)$/;
 
-type File = { readonly path: string; readonly sizeBytes: number; readonly changedMs: number };
-type KnownFile = File & { readonly sinceMs: number; readonly isTold: boolean };
+type FileInfo = { readonly path: string; readonly sizeBytes: number; readonly changedMs: number };
+type KnownFile = FileInfo & { readonly sinceMs: number; readonly isTold: boolean };
 
-/** Notices which logs appear or change in a folder, and below it. It has no clock: somebody looks again and again. */
+/** Detects new and changed logs in a folder tree. It has no timer: the caller polls `scan`. */
 export class LogFolder {
   readonly #folder: string;
   #files: ReadonlyMap<string, KnownFile> | undefined;
@@ -24,12 +24,12 @@ export class LogFolder {
   }
 
   /**
-   * The files that were written since the last look, the newest last; at the first look, all that have been there for a while. Undefined
-   * where the folder is gone.
+   * Returns the files completed since the last scan, newest last. The first scan returns all that are already complete.
+   * Returns undefined if the folder is gone.
    */
   look(nowMs: number): readonly string[] | undefined {
-    const found = filesIn(this.#folder);
-    // It may come back as it was.
+    const found = listLogFiles(this.#folder);
+    // Keep the known files, because the folder may reappear unchanged.
     if (found === undefined) return undefined;
     const files = found.map((file): KnownFile => {
       const known = this.#files?.get(file.path);
@@ -37,22 +37,24 @@ export class LogFolder {
       const sinceMs = this.#files === undefined ? Math.min(nowMs, file.changedMs) : nowMs;
       return isSame ? known : { ...file, sinceMs, isTold: false };
     });
-    const written = files.filter((file) => !file.isTold && isWritten(file, nowMs));
-    this.#files = new Map(files.map((file) => [file.path, { ...file, isTold: file.isTold || written.includes(file) }]));
-    return written.sort((a, b) => a.changedMs - b.changedMs).map(({ path }) => path);
+    const completed = files.filter((file) => !file.isTold && isComplete(file, nowMs));
+    this.#files = new Map(
+      files.map((file) => [file.path, { ...file, isTold: file.isTold || completed.includes(file) }]),
+    );
+    return completed.sort((a, b) => a.changedMs - b.changedMs).map(({ path }) => path);
   }
 }
 
-function isWritten({ path, sizeBytes, sinceMs }: KnownFile, nowMs: number): boolean {
-  return nowMs - sinceMs >= QUIET_MS || LAST_LINE.test(endOf(path, sizeBytes));
+function isComplete({ path, sizeBytes, sinceMs }: KnownFile, nowMs: number): boolean {
+  return nowMs - sinceMs >= QUIET_MS || LAST_LINE.test(readTail(path, sizeBytes));
 }
 
-function endOf(path: string, sizeBytes: number): string {
+function readTail(path: string, sizeBytes: number): string {
   try {
     const file = openSync(path, 'r');
     try {
-      const bytes = Buffer.alloc(LAST_BYTES);
-      return bytes.toString('utf8', 0, readSync(file, bytes, 0, LAST_BYTES, Math.max(0, sizeBytes - LAST_BYTES)));
+      const bytes = Buffer.alloc(TAIL_BYTES);
+      return bytes.toString('utf8', 0, readSync(file, bytes, 0, TAIL_BYTES, Math.max(0, sizeBytes - TAIL_BYTES)));
     } finally {
       closeSync(file);
     }
@@ -61,8 +63,8 @@ function endOf(path: string, sizeBytes: number): string {
   }
 }
 
-/** All files that may be logs by their names. What vanishes meanwhile, or may not be read, is left out. */
-function filesIn(folder: string): File[] | undefined {
+/** Lists the files with a log's extension, recursively. Skips what is unreadable or disappears meanwhile. */
+function listLogFiles(folder: string): FileInfo[] | undefined {
   let entries: Dirent[];
   try {
     entries = readdirSync(folder, { withFileTypes: true });
@@ -71,12 +73,10 @@ function filesIn(folder: string): File[] | undefined {
   }
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return OTHERS.test(entry.name) ? [] : (filesIn(path) ?? []);
+    if (entry.isDirectory()) return IGNORED_FOLDERS.test(entry.name) ? [] : (listLogFiles(path) ?? []);
     if (!entry.isFile() || !(hasLogExtension(entry.name) || entry.name.endsWith('.json'))) return [];
-    const status = statSync(path, { throwIfNoEntry: false });
-    // A program that has just opened its file writes soon.
-    return status === undefined || status.size === 0
-      ? []
-      : [{ path, sizeBytes: status.size, changedMs: status.mtimeMs }];
+    const stats = statSync(path, { throwIfNoEntry: false });
+    // Skip empty files: their writer has only just opened them.
+    return stats === undefined || stats.size === 0 ? [] : [{ path, sizeBytes: stats.size, changedMs: stats.mtimeMs }];
   });
 }

@@ -3,21 +3,21 @@ import { accept, describeValue, oneOf, refuse } from '../simulation/scenarios/va
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 
-/** Prints the few lines with which a system gives its log. */
+/** Prints the queries that export a log from each supported system. */
 export const logsCommand: Command = {
   name: 'logs',
   usage: 'logs [SYSTEM]',
   sentence: 'how you get the log of your own queue, which all commands take in place of a SCENARIO: ready queries',
   options: [],
   async run({ words, stdout }) {
-    const wanted = words.operands.join(' ').toLowerCase();
-    const found = logSources.filter(({ system }) => system.toLowerCase().includes(wanted));
+    const search = words.operands.join(' ').toLowerCase();
+    const found = logSources.filter(({ system }) => system.toLowerCase().includes(search));
     if (found.length === 0) {
       const systems = logSources.map(({ system }) => system);
-      return refuse('SYSTEM', `there is no query for ${describeValue(wanted)}: expected ${oneOf(systems)}`);
+      return refuse('SYSTEM', `there is no query for ${describeValue(search)}: expected ${oneOf(systems)}`);
     }
-    const told = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
-    await write(stdout, told.join('\n\n'));
+    const sections = found.map(({ system, about, code, source }) => `${system}\n${about}\n\n${code}\n\n${source}\n`);
+    await write(stdout, sections.join('\n\n'));
     return accept(0);
   },
 };

@@ -24,15 +24,15 @@ import { weakCommand } from './weakCommand.ts';
 import { whyCommand } from './whyCommand.ts';
 import { worldsCommand } from './worldsCommand.ts';
 
-/** What the command line stands on; all but the worker's address falls back to this process's own. */
+/** The CLI's injectable dependencies. The streams default to those of this process. */
 export type Surroundings = {
   /** The bundled `analysis/nodeWorker.ts`. */
   readonly workerUrl?: URL;
   readonly createWorker?: () => AnalysisWorker;
   readonly ruleHost?: RuleHost;
-  /** How people call the command line. */
+  /** The command as users type it, for the help text. */
   readonly call?: string;
-  /** What the same call also understands, and others perform. */
+  /** Commands that the same executable handles elsewhere, listed in the help and in suggestions. */
   readonly others?: readonly Pick<Command, 'name' | 'usage' | 'sentence'>[];
   readonly catalogue?: Catalogue;
   readonly stdin?: Readable;
@@ -57,34 +57,35 @@ export const COMMANDS: readonly Command[] = [
   exerciseCommand,
 ];
 
-const BAD_INPUT = 2;
+const EXIT_BAD_INPUT = 2;
 
-/** A sentence about a name that the catalogue doesn't have, without a guess which one was meant. */
-const IS_LISTED = /there is no (?:scenario|parameter) [^?]+$/;
+/** Matches an error about an unknown scenario or parameter that has no "did you mean" suggestion. */
+const UNKNOWN_NAME_ERROR = /there is no (?:scenario|parameter) [^?]+$/;
 
 /**
- * Runs one command line. Exit status: 0 the run ended, promises kept or not; 1 as the command says, and where a promise broke and
- * `--fail-on-broken` was asked; 2 bad input, with one line on standard error that says what, where and what was expected.
+ * Runs one command line and returns the exit status. 0: the run finished, whether or not its invariants held. 1:
+ * command-specific, or an invariant broke under `--fail-on-broken`. 2: bad input, with one line on stderr that says
+ * what is wrong, where, and what was expected.
  */
-export async function main(argv: readonly string[], surroundings: Surroundings = {}): Promise<number> {
-  const { stdout = process.stdout, stderr = process.stderr } = surroundings;
-  const outcome = await perform(argv, surroundings, stdout, stderr);
+export async function main(argv: readonly string[], environment: Surroundings = {}): Promise<number> {
+  const { stdout = process.stdout, stderr = process.stderr } = environment;
+  const outcome = await dispatch(argv, environment, stdout, stderr);
   if (outcome.ok) return outcome.value;
   const sentence = outcome.problem.sentence.replace(/\s+/g, ' ');
-  stderr.write(`${sentence}${IS_LISTED.test(sentence) ? ' (the command "worlds" lists them all)' : ''}\n`);
-  return BAD_INPUT;
+  stderr.write(`${sentence}${UNKNOWN_NAME_ERROR.test(sentence) ? ' (the command "worlds" lists them all)' : ''}\n`);
+  return EXIT_BAD_INPUT;
 }
 
-async function perform(
+async function dispatch(
   argv: readonly string[],
-  surroundings: Surroundings,
+  environment: Surroundings,
   stdout: Sink,
   stderr: Sink,
 ): Promise<Checked<number>> {
-  const { call = 'npm run --silent sim --', others = [] } = surroundings;
+  const { call = 'npm run --silent sim --', others = [] } = environment;
   const [name = 'help', ...rest] = argv;
   if (['help', '--help', '-h'].includes(name) || rest.includes('--help')) {
-    await write(stdout, help(call, [...COMMANDS, ...others]));
+    await write(stdout, formatHelp(call, [...COMMANDS, ...others]));
     return { ok: true, value: 0 };
   }
   const command = COMMANDS.find((candidate) => candidate.name === name);
@@ -93,16 +94,16 @@ async function perform(
     const guess = didYouMean(name, names) || `: expected ${oneOf(names)}`;
     return refuse('command', `there is no command ${describeValue(name)}${guess}`);
   }
-  const words = readWords(rest, name, command.options);
-  if (!words.ok) return words;
+  const args = readWords(rest, name, command.options);
+  if (!args.ok) return args;
   const context: Context = {
-    words: words.value,
-    catalogue: surroundings.catalogue ?? released,
-    createWorker: surroundings.createWorker ?? nodeWorkers(() => workerUrlOf(surroundings)),
-    stdin: surroundings.stdin ?? process.stdin,
+    words: args.value,
+    catalogue: environment.catalogue ?? released,
+    createWorker: environment.createWorker ?? nodeWorkers(() => requireWorkerUrl(environment)),
+    stdin: environment.stdin ?? process.stdin,
     stdout,
     stderr,
-    ruleHost: surroundings.ruleHost,
+    ruleHost: environment.ruleHost,
   };
   try {
     return await command.run(context);
@@ -112,12 +113,12 @@ async function perform(
   }
 }
 
-function workerUrlOf({ workerUrl }: Surroundings): URL {
+function requireWorkerUrl({ workerUrl }: Surroundings): URL {
   if (workerUrl === undefined) throw new Error('no worker was bundled: expected its address as workerUrl');
   return workerUrl;
 }
 
-function help(call: string, commands: readonly Pick<Command, 'usage' | 'sentence'>[]): string {
+function formatHelp(call: string, commands: readonly Pick<Command, 'usage' | 'sentence'>[]): string {
   const lines = commands.map(({ usage, sentence }) => `  ${usage}\n      ${sentence}\n`);
   return `Lockstep in a terminal. Use: ${call} COMMAND …
 

@@ -5,19 +5,19 @@ import type { AnalysisResponse } from '../analysis/worker.ts';
 import { worldOf } from '../worlds/index.ts';
 
 /**
- * Makes the workers of one sweep. The first is this very thread, which has all code loaded and would only wait; each
- * further one is a worker thread. Between two jobs the thread hears what the others have finished.
+ * Returns a worker factory for one sweep. The first worker runs on the main thread, which has all code loaded and would
+ * otherwise idle; it yields between jobs to receive the others' results. The rest are worker threads.
  */
-export function nodeWorkers(urlOf: () => URL): () => AnalysisWorker {
+export function nodeWorkers(getUrl: () => URL): () => AnalysisWorker {
   let isFirst = true;
   return () => {
-    if (!isFirst) return createNodeWorker(urlOf());
+    if (!isFirst) return createNodeWorker(getUrl());
     isFirst = false;
     return createLocalWorker(worldOf, setImmediate);
   };
 }
 
-/** The lab's worker as a worker thread. */
+/** Runs an analysis worker in a worker thread. */
 export function createNodeWorker(url: URL): AnalysisWorker {
   const thread = new Worker(url);
   let isStopped = false;

@@ -1,7 +1,7 @@
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, didYouMean, oneOf, refuse } from '../simulation/scenarios/validation.ts';
 
-/** `flag`: stands alone · `value`: one value follows · `pairs`: one or more `name=value` follow. */
+/** `flag` takes no value, `value` takes one, and `pairs` takes one or more `name=value`. */
 type OptionKind = 'flag' | 'value' | 'pairs';
 
 const OPTIONS: { readonly [name: string]: OptionKind } = {
@@ -36,7 +36,7 @@ const OPTIONS: { readonly [name: string]: OptionKind } = {
   '--help': 'flag',
 };
 
-/** A command's words, sorted: what stands alone, and what was asked for by name. */
+/** A command's positional operands and named options. */
 export type Words = {
   readonly operands: readonly string[];
   readonly values: ReadonlyMap<string, string>;
@@ -44,38 +44,38 @@ export type Words = {
   readonly pairs: ReadonlyMap<string, readonly (readonly [name: string, value: string])[]>;
 };
 
-/** Sorts the words after the command. `allowed` names the options that the command takes. */
+/** Parses the arguments after the command name. `allowed` lists the options that the command accepts. */
 export function readWords(argv: readonly string[], command: string, allowed: readonly string[]): Checked<Words> {
   const operands: string[] = [];
   const values = new Map<string, string>();
   const flags = new Set<string>();
   const pairs = new Map<string, (readonly [string, string])[]>();
-  for (let at = 0; at < argv.length; at++) {
-    const word = argv[at]!;
-    if (!word.startsWith('--') || word === '--') {
-      if (word !== '--') operands.push(word);
+  for (let index = 0; index < argv.length; index++) {
+    const arg = argv[index]!;
+    if (!arg.startsWith('--') || arg === '--') {
+      if (arg !== '--') operands.push(arg);
       continue;
     }
-    const equals = word.indexOf('=');
-    const name = equals < 0 ? word : word.slice(0, equals);
-    const attached = equals < 0 ? undefined : word.slice(equals + 1);
+    const equals = arg.indexOf('=');
+    const name = equals < 0 ? arg : arg.slice(0, equals);
+    const inlineValue = equals < 0 ? undefined : arg.slice(equals + 1);
     const kind = OPTIONS[name];
     if (kind === undefined || !allowed.includes(name)) {
       const guess = didYouMean(name, allowed) || `: expected ${oneOf(allowed) || 'none'}`;
       return refuse(name, `${command} has no option ${describeValue(name)}${guess}`);
     }
     if (kind === 'flag') {
-      if (attached !== undefined)
-        return refuse(name, `${name} is ${describeValue(attached)}: expected nothing after it`);
+      if (inlineValue !== undefined)
+        return refuse(name, `${name} is ${describeValue(inlineValue)}: expected nothing after it`);
       flags.add(name);
     } else if (kind === 'value') {
-      const value = attached ?? argv[++at];
+      const value = inlineValue ?? argv[++index];
       if (value === undefined || value === '') return refuse(name, `${name} has no value: expected one after it`);
       if (values.has(name)) return refuse(name, `${name} appears twice: expected it once`);
       values.set(name, value);
     } else {
-      const given = attached === undefined ? pairsAfter(argv, at + 1) : [attached];
-      if (attached === undefined) at += given.length;
+      const given = inlineValue === undefined ? takePairs(argv, index + 1) : [inlineValue];
+      if (inlineValue === undefined) index += given.length;
       if (given.length === 0) return refuse(name, `${name} has no value: expected name=value after it`);
       for (const pair of given) {
         const split = pair.indexOf('=');
@@ -92,34 +92,38 @@ export function readWords(argv: readonly string[], command: string, allowed: rea
   return accept({ operands, values, flags, pairs });
 }
 
-/** `--set a=1 b=2`: all words that look like a pair, and at least the next one. */
-function pairsAfter(argv: readonly string[], from: number): string[] {
+/**
+ * Takes all following arguments that look like pairs (`--set a=1 b=2`). If none does, takes the next non-option, so
+ * that it is reported as malformed.
+ */
+function takePairs(argv: readonly string[], from: number): string[] {
   const given: string[] = [];
-  for (let at = from; at < argv.length && /^[A-Za-z][A-Za-z0-9]*=/.test(argv[at]!); at++) given.push(argv[at]!);
+  for (let index = from; index < argv.length && /^[A-Za-z][A-Za-z0-9]*=/.test(argv[index]!); index++)
+    given.push(argv[index]!);
   const next = argv[from];
   return given.length === 0 && next !== undefined && !next.startsWith('--') ? [next] : given;
 }
 
-/** A whole number from an option, within bounds. */
+/** Parses an option as an integer from `min` to `max`. */
 export function readWhole(name: string, text: string, min: number, max: number): Checked<number> {
   if (/^[0-9]{1,16}$/.test(text) && Number(text) >= min && Number(text) <= max) return accept(Number(text));
   return refuse(name, `${name} is ${describeValue(text)}: expected a whole number from ${min} to ${max}`);
 }
 
-/** `1..1000`, or one number. */
+/** Parses a range such as `1..1000`, or a single number. */
 export function readRange(name: string, text: string, max: number): Checked<{ first: number; last: number }> {
-  const form = /^([0-9]{1,10})(?:\.\.([0-9]{1,10}))?$/.exec(text);
-  const first = Number(form?.[1]);
-  const last = Number(form?.[2] ?? form?.[1]);
-  if (form !== null && first <= last && last <= max) return accept({ first, last });
+  const match = /^([0-9]{1,10})(?:\.\.([0-9]{1,10}))?$/.exec(text);
+  const first = Number(match?.[1]);
+  const last = Number(match?.[2] ?? match?.[1]);
+  if (match !== null && first <= last && last <= max) return accept({ first, last });
   return refuse(name, `${name} is ${describeValue(text)}: expected first..last, each from 0 to ${max}, e.g. 1..1000`);
 }
 
-/** `2/4`: the second of four parts. */
+/** Parses a shard such as `2/4`, the second of four. */
 export function readShard(name: string, text: string): Checked<{ index: number; of: number }> {
-  const form = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text);
-  const index = Number(form?.[1]);
-  const of = Number(form?.[2]);
-  if (form !== null && index >= 1 && index <= of) return accept({ index, of });
+  const match = /^([0-9]{1,6})\/([0-9]{1,6})$/.exec(text);
+  const index = Number(match?.[1]);
+  const of = Number(match?.[2]);
+  if (match !== null && index >= 1 && index <= of) return accept({ index, of });
   return refuse(name, `${name} is ${describeValue(text)}: expected part/parts, e.g. 1/4`);
 }

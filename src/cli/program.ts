@@ -3,90 +3,92 @@ import { RuleCodeError } from '../grader/ruleCodeError.ts';
 import type { Json } from '../simulation/kernel/types.ts';
 import type { Exercise } from '../worlds/exercise.ts';
 
-/** How long a program may take for an answer. Before the first one it is compiled. */
+/** Timeouts for a program's answers. The first is longer because it includes compilation. */
 export type Patience = { readonly firstMs: number; readonly nextMs: number };
 
-const PATIENCE: Patience = { firstMs: 60_000, nextMs: 5_000 };
-/** An answer may follow a printed line at once. After so long without one, somebody should know. */
-const SILENT_MS = 1_000;
+const DEFAULT_TIMEOUTS: Patience = { firstMs: 60_000, nextMs: 5_000 };
+/** How long to wait for an answer after a line of other output, before warning the user. */
+const NO_ANSWER_WARNING_MS = 1_000;
 
-/** A learner's program, which answers questions line by line. `decide` throws a `RuleCodeError` where it does not do so. */
+/** A learner's program that answers one line per question. `decide` throws a `RuleCodeError` if it fails to. */
 export type Program = { decide(question: Json): Json; close(): Promise<void> };
 
-/** What starts a program: a line for the shell, or its name and words. */
+/** A shell command line, or an executable with its arguments. */
 export type Start = string | readonly [name: string, ...words: string[]];
 
 export type ProgramOptions = {
   /** `scripts/programThread.mjs` */
   readonly threadUrl: URL;
-  /** Where the command runs. */
+  /** The working directory. */
   readonly folder: string;
   readonly patience?: Patience;
-  /** What somebody should know whose program ends before its first answer. */
+  /** The error message if the program exits before its first answer. */
   readonly needs?: string;
-  /** Hears the lines that are no answers. */
+  /** Receives output lines that are not answers. */
   readonly onLog: (line: string) => void;
 };
 
-type News = { readonly line: string } | { readonly ended: string };
+type ThreadMessage = { readonly line: string } | { readonly ended: string };
 
 /**
- * Starts a program. The simulation can't wait for events, so this thread waits until an answer is there, and a second thread speaks
- * with the program.
+ * Starts a learner's program. The simulation is synchronous, so this thread blocks on `Atomics.wait` while a worker
+ * thread does the I/O.
  */
 export function startProgram(
   { rule, refuse, words, starter }: Pick<Exercise, 'rule' | 'refuse' | 'words' | 'starter'>,
   command: Start,
-  { threadUrl, folder, patience = PATIENCE, needs, onLog }: ProgramOptions,
+  { threadUrl, folder, patience: timeouts = DEFAULT_TIMEOUTS, needs, onLog }: ProgramOptions,
 ): Program {
   const { port1: port, port2 } = new MessageChannel();
   const bell = new Int32Array(new SharedArrayBuffer(4));
   const thread = new Worker(threadUrl, { workerData: { command, folder, port: port2, bell }, transferList: [port2] });
-  const gone = new Promise<void>((resolve) => thread.once('exit', () => resolve()));
-  let limitMs = patience.firstMs;
+  const exited = new Promise<void>((resolve) => thread.once('exit', () => resolve()));
+  let timeoutMs = timeouts.firstMs;
   let hasAnswered = false;
   const helpers = words.flatMap(({ word, code }) => (code === undefined ? [] : [word.replace(/\(.*/, '')]));
-  /** What somebody prints who forgot the JSON. */
+  /** Matches an answer that was printed as plain text instead of JSON. */
   const bareAnswer = new RegExp(`^["']?(?:${[...helpers, 'true', 'false', 'yes', 'no'].join('|')})\\b`, 'i');
 
-  function hear(until: number): News | undefined {
+  function receive(deadline: number): ThreadMessage | undefined {
     for (;;) {
-      const rung = Atomics.load(bell, 0);
-      const news = receiveMessageOnPort(port);
-      if (news !== undefined) return news.message;
-      const leftMs = until - performance.now();
-      if (leftMs <= 0) return undefined;
-      Atomics.wait(bell, 0, rung, leftMs);
+      const signalCount = Atomics.load(bell, 0);
+      const received = receiveMessageOnPort(port);
+      if (received !== undefined) return received.message;
+      const remainingMs = deadline - performance.now();
+      if (remainingMs <= 0) return undefined;
+      Atomics.wait(bell, 0, signalCount, remainingMs);
     }
   }
 
   return {
     decide(question) {
-      const asked = JSON.stringify({ rule, ...(question as object) });
-      port.postMessage(asked);
-      const until = performance.now() + limitMs;
+      const request = JSON.stringify({ rule, ...(question as object) });
+      port.postMessage(request);
+      const deadline = performance.now() + timeoutMs;
       let printed: string | undefined;
       for (;;) {
-        const news = hear(printed === undefined ? until : Math.min(until, performance.now() + SILENT_MS));
-        if (news === undefined && printed !== undefined && performance.now() < until) {
-          const expected = `an answer is one line of JSON, such as ${exampleFor(starter, question)}`;
+        const received = receive(
+          printed === undefined ? deadline : Math.min(deadline, performance.now() + NO_ANSWER_WARNING_MS),
+        );
+        if (received === undefined && printed !== undefined && performance.now() < deadline) {
+          const expected = `an answer is one line of JSON, such as ${formatExampleAnswer(starter, question)}`;
           if (bareAnswer.test(printed)) throw new RuleCodeError(`Your program has answered ${printed}: ${expected}`);
           onLog(`Your program has printed this, and no answer yet: ${expected}`);
           printed = undefined;
           continue;
         }
-        if (news === undefined)
+        if (received === undefined)
           throw new RuleCodeError(
-            `Your program has not answered ${asked} within ${limitMs / 1_000} s. Does it write one line for each line it reads, and flush?`,
+            `Your program has not answered ${request} within ${timeoutMs / 1_000} s. Does it write one line for each line it reads, and flush?`,
           );
-        if ('ended' in news && needs !== undefined && !hasAnswered) throw new RuleCodeError(needs);
-        if ('ended' in news)
-          throw new RuleCodeError(`Your program has ended (${news.ended}) instead of answering ${asked}`);
-        const line = news.line.replace(/^\uFEFF/, '');
+        if ('ended' in received && needs !== undefined && !hasAnswered) throw new RuleCodeError(needs);
+        if ('ended' in received)
+          throw new RuleCodeError(`Your program has ended (${received.ended}) instead of answering ${request}`);
+        const line = received.line.replace(/^\uFEFF/, '');
         if (line.startsWith('{')) {
-          limitMs = patience.nextMs;
+          timeoutMs = timeouts.nextMs;
           hasAnswered = true;
-          return decisionIn(line, refuse);
+          return parseDecision(line, refuse);
         }
         onLog(line);
         printed = line;
@@ -94,29 +96,29 @@ export function startProgram(
     },
     close() {
       port.close();
-      return gone;
+      return exited;
     },
   };
 }
 
-function exampleFor({ decide }: Exercise['starter'], question: Json): string {
+function formatExampleAnswer({ decide }: Exercise['starter'], question: Json): string {
   const decision = decide(question as never);
   return JSON.stringify(typeof decision === 'object' ? decision : { answer: decision });
 }
 
 type Fields = { readonly [name: string]: Json };
 
-/** `{"do":"retryNow"}` is a decision itself. One that is no object, such as yes or no, stands in `answer`. */
-function decisionIn(line: string, refuse: Exercise['refuse']): Json {
-  const fields = fieldsOf(line);
-  const decision = 'answer' in fields ? fields.answer! : needed(fields, refuse);
+/** An object such as `{"do":"retryNow"}` is the decision itself. A primitive decision is wrapped in `answer`. */
+function parseDecision(line: string, refuse: Exercise['refuse']): Json {
+  const fields = parseFields(line);
+  const decision = 'answer' in fields ? fields.answer! : stripExtraFields(fields, refuse);
   const expected = refuse(decision);
   if (expected === undefined) return decision;
   const example = refuse(true) === undefined ? ', such as {"answer":true}' : '';
   throw new RuleCodeError(`Your program has answered ${line}: expected ${expected}${example}.`);
 }
 
-function fieldsOf(line: string): Fields {
+function parseFields(line: string): Fields {
   try {
     return JSON.parse(line);
   } catch {
@@ -124,8 +126,8 @@ function fieldsOf(line: string): Fields {
   }
 }
 
-/** Without the fields that only the program itself knows. */
-function needed(decision: Fields, refuse: Exercise['refuse']): Fields {
+/** Removes every field that the decision is valid without. */
+function stripExtraFields(decision: Fields, refuse: Exercise['refuse']): Fields {
   return Object.keys(decision).reduce((kept, name) => {
     const { [name]: _, ...rest } = kept;
     return refuse(rest) === undefined ? rest : kept;

@@ -12,9 +12,9 @@ export const runCommand: Command = {
   sentence: 'runs it to its end: promises, measures and where everybody ended, as JSON; both sides where it has two',
   options: [...SCENARIO_OPTIONS, '--trace', '--hash', '--fail-on-broken'],
   async run(context) {
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const { scenario, world } = given.value;
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const { scenario, world } = loaded.value;
     const { values, flags } = context.words;
     const path = values.get('--trace');
     const trace = path === undefined ? undefined : openTrace(path);

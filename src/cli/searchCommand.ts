@@ -14,7 +14,10 @@ import { type Command, type Context, givenPromise, givenScenario, SCENARIO_OPTIO
 import { readRange, readWhole } from './options.ts';
 import { showProgress, write } from './output.ts';
 
-/** Seed after seed with random faults, until a promise breaks. The short run goes to standard output, the sentence and the link to standard error. */
+/**
+ * Fuzzes seeds with random faults until an invariant breaks. Writes the shrunk scenario to stdout, and the explanation
+ * and link to stderr.
+ */
 export const searchCommand: Command = {
   name: 'search',
   usage:
@@ -23,18 +26,18 @@ export const searchCommand: Command = {
     'looks for random faults that break a promise, and prints a short run that does as JSON; 1 where it found one',
   options: [...SCENARIO_OPTIONS, '--promise', '--seeds', '--faults', '--every-ms', '--longest-ms'],
   async run(context) {
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const { world } = given.value;
-    const scenario = getSideScenario(given.value.scenario, 'first');
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const { world } = loaded.value;
+    const scenario = getSideScenario(loaded.value.scenario, 'first');
     if (scenario.rule !== undefined) return refuse('SCENARIO', RECORDING_EXHAUSTED_MESSAGE);
-    const promise = givenPromise(context, world);
-    if (!promise.ok) return promise;
+    const invariantOption = givenPromise(context, world);
+    if (!invariantOption.ok) return invariantOption;
     const seeds = readRange('--seeds', context.words.values.get('--seeds') ?? '1..1000', MAX_SEED);
     if (!seeds.ok) return seeds;
-    const mix = readMix(context, scenario, world);
+    const mix = parseFaultMix(context, scenario, world);
     if (!mix.ok) return mix;
-    const promises = promise.value === undefined ? world.watchers.map(({ id }) => id) : [promise.value];
+    const promises = invariantOption.value === undefined ? world.watchers.map(({ id }) => id) : [invariantOption.value];
     const { first, last } = seeds.value;
     const total = last - first + 1;
     for (let seed = first; seed <= last; seed++) {
@@ -53,17 +56,17 @@ export const searchCommand: Command = {
   },
 };
 
-function readMix({ words: { values } }: Context, scenario: Scenario, world: World): Checked<FaultMix> {
-  const usual = getDefaultFaultMix(scenario, world);
-  const everyMs = readWhole('--every-ms', values.get('--every-ms') ?? `${usual.everyMs}`, 1, HOUR_MS);
+function parseFaultMix({ words: { values } }: Context, scenario: Scenario, world: World): Checked<FaultMix> {
+  const defaults = getDefaultFaultMix(scenario, world);
+  const everyMs = readWhole('--every-ms', values.get('--every-ms') ?? `${defaults.everyMs}`, 1, HOUR_MS);
   if (!everyMs.ok) return everyMs;
-  const longestMs = readWhole('--longest-ms', values.get('--longest-ms') ?? `${usual.longestMs}`, 1, HOUR_MS);
+  const longestMs = readWhole('--longest-ms', values.get('--longest-ms') ?? `${defaults.longestMs}`, 1, HOUR_MS);
   if (!longestMs.ok) return longestMs;
   const possible = getApplicableFaultKinds(scenario, world);
-  const wanted = values.get('--faults')?.split(',') ?? possible;
-  const unknown = wanted.find((kind) => !possible.includes(kind as FaultKind));
+  const requested = values.get('--faults')?.split(',') ?? possible;
+  const unknown = requested.find((kind) => !possible.includes(kind as FaultKind));
   if (unknown !== undefined)
     return refuse('--faults', `--faults names ${describeValue(unknown)}: expected one or more of ${oneOf(possible)}`);
-  const kinds = FAULT_KINDS.filter((kind) => wanted.includes(kind));
+  const kinds = FAULT_KINDS.filter((kind) => requested.includes(kind));
   return accept({ kinds, everyMs: everyMs.value, longestMs: longestMs.value });
 }

@@ -8,29 +8,29 @@ import { type Command, givenPromise, givenScenario, SCENARIO_OPTIONS } from './c
 import { readWhole } from './options.ts';
 import { write } from './output.ts';
 
-const RUNS_MOST = 100_000;
+const MAX_RUNS = 100_000;
 
-/** What did it take to break a promise? The short run goes to standard output as a scenario, the sentence to standard error. */
+/** Shrinks a run that violates an invariant. Writes the shrunk scenario to stdout and the explanation to stderr. */
 export const shrinkCommand: Command = {
   name: 'shrink',
   usage: 'shrink SCENARIO [--promise ID] [--runs N] [--seed N] [--set name=value …]',
   sentence: 'leaves out whatever a promise breaks without, and prints the short run as JSON; 1 where no promise breaks',
   options: [...SCENARIO_OPTIONS, '--promise', '--runs'],
   async run(context) {
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const { world } = given.value;
-    const scenario = getSideScenario(given.value.scenario, 'first');
-    const promised = givenPromise(context, world);
-    if (!promised.ok) return promised;
-    const wanted = promised.value;
-    const runs = readWhole('--runs', context.words.values.get('--runs') ?? '300', 1, RUNS_MOST);
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const { world } = loaded.value;
+    const scenario = getSideScenario(loaded.value.scenario, 'first');
+    const invariantOption = givenPromise(context, world);
+    if (!invariantOption.ok) return invariantOption;
+    const requestedId = invariantOption.value;
+    const runs = readWhole('--runs', context.words.values.get('--runs') ?? '300', 1, MAX_RUNS);
     if (!runs.ok) return runs;
-    const promise = wanted ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
-    const shrunk = promise && shrink(scenario, world, promise, { maxRuns: runs.value });
+    const invariantId = requestedId ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
+    const shrunk = invariantId && shrink(scenario, world, invariantId, { maxRuns: runs.value });
     if (!shrunk) {
       context.stderr.write(
-        wanted === undefined ? 'This run breaks no promise.\n' : `This run does not break ${wanted}.\n`,
+        requestedId === undefined ? 'This run breaks no promise.\n' : `This run does not break ${requestedId}.\n`,
       );
       return accept(1);
     }

@@ -17,9 +17,9 @@ export const sweepCommand: Command = {
   sentence: 'many runs: one JSON line each, in order of the seeds',
   options: [...SCENARIO_OPTIONS, '--seeds', '--vary', '--shard', '--hash', '--verdicts', '--fail-on-broken'],
   async run(context) {
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const plan = readPlan(context, given.value);
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const plan = parsePlan(context, loaded.value);
     if (!plan.ok) return plan;
     const total = plan.value.jobs.length;
     let done = 0;
@@ -38,7 +38,7 @@ export const sweepCommand: Command = {
   },
 };
 
-function readPlan(context: Context, { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World }) {
+function parsePlan(context: Context, { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World }) {
   const { values, flags, pairs } = context.words;
   const seedsText = values.get('--seeds');
   const seeds =
@@ -48,7 +48,7 @@ function readPlan(context: Context, { scenario, world }: { scenario: Parameters<
   if (!seeds.ok) return seeds;
   const shard = values.has('--shard') ? readShard('--shard', values.get('--shard')!) : accept({ index: 1, of: 1 });
   if (!shard.ok) return shard;
-  const vary = readVariations(world, pairs.get('--vary') ?? []);
+  const vary = parseVariations(world, pairs.get('--vary') ?? []);
   if (!vary.ok) return vary;
   return planSweep(scenario, context.catalogue, {
     seeds: seeds.value,
@@ -59,7 +59,7 @@ function readPlan(context: Context, { scenario, world }: { scenario: Parameters<
   });
 }
 
-function readVariations(world: World, pairs: readonly (readonly [string, string])[]): Checked<readonly Variation[]> {
+function parseVariations(world: World, pairs: readonly (readonly [string, string])[]): Checked<readonly Variation[]> {
   const variations: Variation[] = [];
   for (const [name, text] of pairs) {
     const values: Variation['values'][number][] = [];

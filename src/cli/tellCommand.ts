@@ -10,22 +10,22 @@ import { outageOf } from '../worlds/outages.ts';
 import { type Command, givenScenario, SCENARIO_OPTIONS } from './context.ts';
 import { timeColumn, write } from './output.ts';
 
-/** Simulated time between two writes, so that a long story appears while it is told. */
+/** Simulated time between two writes, so that a long run's output streams. */
 const SLICE_MICROS = 1_000_000;
 
-/** Prints the run as sentences, one a line with its time, and at the end the counts by outcome and the promises. */
+/** Prints the run's event log with timestamps, followed by its counts and invariant results. */
 export const tellCommand: Command = {
   name: 'tell',
   usage: 'tell SCENARIO [--short] [--seed N] [--until-ms N] [--set name=value …]',
   sentence: 'the run as sentences, with counts at the end; --short: only the captions that the stage shows',
   options: [...SCENARIO_OPTIONS, '--short'],
   async run(context) {
-    const given = await givenScenario(context);
-    if (!given.ok) return given;
-    const { world } = given.value;
-    const scenario = getSideScenario(given.value.scenario, 'first');
+    const loaded = await givenScenario(context);
+    if (!loaded.ok) return loaded;
+    const { world } = loaded.value;
+    const scenario = getSideScenario(loaded.value.scenario, 'first');
     if (context.words.flags.has('--short')) {
-      const captions = narrate(given.value.scenario, world).filter(({ text }) => text !== scenario.watch);
+      const captions = narrate(loaded.value.scenario, world).filter(({ text }) => text !== scenario.watch);
       await write(context.stdout, captions.map(({ atMs, text }) => `${timeColumn(atMs * 1_000)}  ${text}\n`).join(''));
       return accept(0);
     }
@@ -40,31 +40,31 @@ export const tellCommand: Command = {
     await write(context.stdout, `${scenario.title} · ${world.title} · seed ${scenario.seed}\n\n`);
     while (simulation.nowMicros < untilMicros) {
       simulation.runUntil(Math.min(untilMicros, simulation.nowMicros + SLICE_MICROS));
-      const told = lines;
+      const chunk = lines;
       lines = '';
-      if (told !== '') await write(context.stdout, told);
+      if (chunk !== '') await write(context.stdout, chunk);
     }
     const { promises } = getRunResult(simulation, scenario, world, {});
     const ending = `${timeColumn(untilMicros)}  The run ends.\n`;
     await write(
       context.stdout,
-      `${ending}\n${counts(getMetricValues(simulation, world))}\n${verdicts(promises, world)}`,
+      `${ending}\n${formatCounts(getMetricValues(simulation, world))}\n${formatVerdicts(promises, world)}`,
     );
-    await write(context.stdout, reality(scenario.preset));
+    await write(context.stdout, formatOutageNote(scenario.preset));
     return accept(0);
   },
 };
 
-/** Where the run plays a real outage: what was different there, and the report of it. */
-function reality(preset: string | undefined): string {
+/** If the preset models a real outage, describes how reality differed and cites the incident report. */
+function formatOutageNote(preset: string | undefined): string {
   const outage = outageOf(preset);
   if (outage === undefined) return '';
   const { at, date, report, different } = outage;
   return `\nWhat was different\n  ${different}\n  ${at}, ${date}: ${report.title}\n  ${report.url}\n`;
 }
 
-function counts(figures: readonly MetricValue[]): string {
-  const counted = figures.filter(
+function formatCounts(metrics: readonly MetricValue[]): string {
+  const counted = metrics.filter(
     ({ unit, value, window }) => unit === 'count' && window !== 'sliding' && value !== undefined,
   );
   const width = Math.max(0, ...counted.map(({ label }) => label.length));
@@ -74,12 +74,12 @@ function counts(figures: readonly MetricValue[]): string {
   return `Counts\n${lines.join('')}`;
 }
 
-function verdicts(promises: readonly InvariantResult[], world: World): string {
-  const lines = promises.map((promise) => {
-    const title = world.watchers.find((watcher) => watcher.id === promise.id)?.title ?? promise.id;
-    const because = promise.because === undefined ? '' : `: ${withDisplayNames(world, promise.because)}`;
-    const moment = promise.brokenAtMs === undefined ? '' : ` at ${(promise.brokenAtMs / 1000).toFixed(3)} s`;
-    const verdict = promise.kept === null ? 'open' : promise.kept ? 'kept' : 'broken';
+function formatVerdicts(promises: readonly InvariantResult[], world: World): string {
+  const lines = promises.map((result) => {
+    const title = world.watchers.find((checker) => checker.id === result.id)?.title ?? result.id;
+    const because = result.because === undefined ? '' : `: ${withDisplayNames(world, result.because)}`;
+    const moment = result.brokenAtMs === undefined ? '' : ` at ${(result.brokenAtMs / 1000).toFixed(3)} s`;
+    const verdict = result.kept === null ? 'open' : result.kept ? 'kept' : 'broken';
     return `  ${verdict.padEnd(6)}  ${title}${moment}${because}\n`;
   });
   return `Promises\n${lines.join('')}`;

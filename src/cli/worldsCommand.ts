@@ -5,7 +5,7 @@ import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import type { Command } from './context.ts';
 import { write } from './output.ts';
 
-/** Prints the catalogue as JSON: all that a scenario may speak of. */
+/** Prints the catalogue as JSON: everything that a scenario can refer to. */
 export const worldsCommand: Command = {
   name: 'worlds',
   usage: 'worlds',

@@ -16,7 +16,7 @@ export const PAST_CHANGED = 'You changed the past. The run before is kept.';
 export const RUN_STARTED_AGAIN = 'The run starts again with this change. The run before is kept.';
 export const RUN_HAS_ENDED = 'A run can’t go on for longer. Rewind to act.';
 
-type Acting = Pick<
+type EditActions = Pick<
   SessionActions,
   | 'perform'
   | 'setParameter'
@@ -30,91 +30,93 @@ type Acting = Pick<
 >;
 
 /**
- * Switches by which a run follows the record of a real system. That says what happened, and not what would have: from the first action on, the
- * settings decide.
+ * Names of the enabled parameters that make the run replay a real system's log. A log says what happened, not what
+ * would have happened, so the first user action turns them off.
  */
-const followedIn = ({ parameters }: World, now: Parameters): readonly string[] =>
-  parameters.flatMap(({ name, ofRecord }) => (ofRecord && now[name] === true ? [name] : []));
+const getLogReplayParameters = ({ parameters }: World, values: Parameters): readonly string[] =>
+  parameters.flatMap(({ name, ofRecord }) => (ofRecord && values[name] === true ? [name] : []));
 
-/** What changes the scenario that is open. */
-export function actingOn(deck: Deck): Acting {
-  const { recording, playhead, undoStack } = deck;
+/** Creates the session actions that edit the open scenario. */
+export function actingOn(core: Deck): EditActions {
+  const { recording, playhead, undoStack } = core;
   const isAtFrontierZero = (): boolean => recording.history.frontierMicros === 0;
 
-  /** Whether the schema takes the changed scenario. If it does not, says why: such a run could not be shared. */
-  function isWritable(scenario: Scenario): boolean {
+  /**
+   * Checks the edited scenario against the schema and shows a notice if it fails. An invalid run could not be shared.
+   */
+  function validate(scenario: Scenario): boolean {
     const checked = checkChange(recording.world, scenario);
-    if (!checked.ok) deck.store.setState({ notice: asSentence(`nothing was changed: ${checked.problem.sentence}`) });
+    if (!checked.ok) core.store.setState({ notice: asSentence(`nothing was changed: ${checked.problem.sentence}`) });
     return checked.ok;
   }
 
-  /** Goes on with a changed scenario; the change can be undone. */
-  function change(next: OwnedScenario): void {
+  /** Switches to the edited scenario and pushes an undo step. */
+  function applyEdit(next: OwnedScenario): void {
     undoStack.steps = undoStack.with({ state: recording.current, atMicros: playhead.micros });
     recording.adopt({ ...next, scenario: withRemarksChecked(next.scenario, recording.opened, recording.preset) });
   }
 
-  /** Where the run ends if something is done at this instant: late enough to show what comes of it. */
-  function endAfter(atMicros: Micros): number {
+  /** The run's end time after an action at `atMicros`, extended if needed so that the action's effects are visible. */
+  function getEndMsAfterAction(atMicros: Micros): number {
     const { opened, current } = recording;
     const endMs = microsToMs(atMicros) + aftermathMs(playhead.moment.view, opened.untilMs);
     const { untilMs } = current.scenario;
     return endMs <= untilMs ? untilMs : Math.min(getMaxRunMs(untilMs), roundedUpMs(endMs, opened.untilMs));
   }
 
-  /** Changes an entry in place. Where its instant was executed already, this is a branch. */
-  function changeEntry(entry: ScenarioEntry, next: OwnedScenario): void {
-    if (!isWritable(next.scenario)) return;
+  /** Applies an edit of one script entry. Branches the run if the entry was already executed. */
+  function applyEntryEdit(entry: ScenarioEntry, next: OwnedScenario): void {
+    if (!validate(next.scenario)) return;
     const atMicros = momentOf(entry);
     const isPast = atMicros <= recording.history.frontierMicros;
-    const runA = isPast ? recording.asRun() : deck.state.runA;
+    const runA = isPast ? recording.asRun() : core.state.runA;
     const toEvent = playhead.micros < atMicros ? playhead.event : undefined;
-    change(next);
-    deck.go({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+    applyEdit(next);
+    core.go({ toMicros: playhead.micros, toEvent }, { runA, notice: isPast ? PAST_CHANGED : undefined });
   }
 
-  /** A change that no script entry can carry: the run begins again. */
-  function beginAgain(scenario: Scenario): void {
-    if (!isWritable(scenario)) return;
+  /** Restarts the run, for a change that cannot be expressed as a script entry. */
+  function restartWith(scenario: Scenario): void {
+    if (!validate(scenario)) return;
     const isPast = !isAtFrontierZero();
-    const { runA, playing } = deck.state;
+    const { runA, playing } = core.state;
     const before = isPast ? recording.asRun() : runA;
-    change({ ...recording.current, scenario });
-    deck.stopping.startAgain();
-    deck.go(
+    applyEdit({ ...recording.current, scenario });
+    core.stopping.startAgain();
+    core.go(
       { toMicros: isPast ? recording.openingMicros : 0 },
       { runA: before, playing: !isPast && playing, notice: isPast ? RUN_STARTED_AGAIN : undefined },
     );
   }
 
-  const actions: Acting = {
+  const actions: EditActions = {
     perform(command, stepMicros = 1) {
       const { current, history, world, side } = recording;
-      const soonest = Math.max(playhead.moment.lastEventMicros, playhead.micros) + 1;
-      const atMicros = Math.ceil(soonest / stepMicros) * stepMicros;
-      // A round ends when it ends, whatever a hand does in it.
-      const untilMs = stepMicros > 1 ? current.scenario.untilMs : endAfter(atMicros);
+      const earliestMicros = Math.max(playhead.moment.lastEventMicros, playhead.micros) + 1;
+      const atMicros = Math.ceil(earliestMicros / stepMicros) * stepMicros;
+      // A game round has a fixed length, so player actions don't extend it.
+      const untilMs = stepMicros > 1 ? current.scenario.untilMs : getEndMsAfterAction(atMicros);
       if (atMicros > msToMicros(untilMs)) {
-        deck.store.setState({ notice: RUN_HAS_ENDED });
+        core.store.setState({ notice: RUN_HAS_ENDED });
         return;
       }
       const opened: OwnedScenario = { ...current, scenario: { ...current.scenario, untilMs } };
-      const freed = followedIn(world, playhead.moment.view.parameters)
+      const withoutLogReplay = getLogReplayParameters(world, playhead.moment.view.parameters)
         .filter((name) => name !== command.parameter)
         .reduce((state, name) => withAction(state, atMicros, { do: 'set', parameter: name, value: false }), opened);
-      const next = withAction(freed, atMicros, command);
-      if (!isWritable(next.scenario)) return;
+      const next = withAction(withoutLogReplay, atMicros, command);
+      if (!validate(next.scenario)) return;
       const isPast = atMicros <= history.frontierMicros || next.left > 0;
-      const runA = isPast ? recording.asRun() : deck.state.runA;
-      change(next);
-      const tellMissed = (): void => {
+      const runA = isPast ? recording.asRun() : core.state.runA;
+      applyEdit(next);
+      const reportIfMissed = (): void => {
         const entry = next.scenario.script[next.index]!;
-        const missed = missedCommandsOf(deck.state.frontier).find((one) => isGivenBy(entry, one));
+        const missed = missedCommandsOf(core.state.frontier).find((one) => isGivenBy(entry, one));
         if (missed === undefined) return;
         const sentence = missedSentence({ world, scenario: next.scenario }, side, missed.reason);
-        deck.store.setState({ notice: isPast ? `${sentence} ${PAST_CHANGED}` : sentence });
+        core.store.setState({ notice: isPast ? `${sentence} ${PAST_CHANGED}` : sentence });
       };
-      deck.go({ toMicros: atMicros, arrive: tellMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
+      core.go({ toMicros: atMicros, arrive: reportIfMissed }, { runA, notice: isPast ? PAST_CHANGED : undefined });
     },
 
     setParameter(name, value) {
@@ -125,30 +127,30 @@ export function actingOn(deck: Deck): Acting {
       const { parameters } = isFromTheStart ? getSideScenario(scenario, side) : playhead.moment.view;
       if (JSON.stringify(parameters[name]) === JSON.stringify(value)) return;
       if (!isFromTheStart) return actions.perform({ do: 'set', parameter: name, value });
-      const freed = followedIn(world, parameters)
+      const withoutLogReplay = getLogReplayParameters(world, parameters)
         .filter((one) => one !== name)
         .reduce((state, one) => withParameter(state, one, false), scenario);
-      beginAgain(withParameter(freed, name, value));
+      restartWith(withParameter(withoutLogReplay, name, value));
     },
 
     setSeed(seed) {
       const { scenario } = recording.current;
-      if (seed !== scenario.seed) beginAgain(withSeed(scenario, seed));
+      if (seed !== scenario.seed) restartWith(withSeed(scenario, seed));
     },
 
     setRule(rule, code) {
       const { current } = recording;
-      const runA = current.scenario.code === code ? deck.state.runA : recording.asRun();
+      const runA = current.scenario.code === code ? core.state.runA : recording.asRun();
       const next = { ...current.scenario, rule, code };
       recording.adopt({ ...current, scenario: withRemarksChecked(next, recording.opened, recording.preset) });
-      deck.go({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_MS);
+      core.go({ toMicros: playhead.micros }, { runA, notice: undefined }, RULE_MS);
     },
 
     write(words) {
       const { current, opened, preset } = recording;
       noteRemarks({ scenario: current.scenario, opened, preset }, words.stops ?? []);
-      change({ ...current, scenario: { ...current.scenario, ...words } });
-      deck.show({ notice: undefined });
+      applyEdit({ ...current, scenario: { ...current.scenario, ...words } });
+      core.show({ notice: undefined });
     },
 
     changeSide(name, side) {
@@ -156,24 +158,24 @@ export function actingOn(deck: Deck): Acting {
       const { scenario } = current;
       if (scenario.compare === undefined) return;
       const next = { ...scenario, compare: { ...scenario.compare, [name]: side } };
-      if (!isWritable(next)) return;
-      change({ ...current, scenario: next });
-      deck.go({ toMicros: playhead.micros }, { notice: undefined });
+      if (!validate(next)) return;
+      applyEdit({ ...current, scenario: next });
+      core.go({ toMicros: playhead.micros }, { notice: undefined });
     },
 
     removeEntry(index) {
       const entry = recording.current.scenario.script[index];
-      if (entry !== undefined) changeEntry(entry, withoutEntry(recording.current, index));
+      if (entry !== undefined) applyEntryEdit(entry, withoutEntry(recording.current, index));
     },
 
     putEntryBack(place) {
       const one = recording.current.off.find((off) => off.place === place);
-      if (one !== undefined) changeEntry(one.entry, withEntryAgain(recording.current, place));
+      if (one !== undefined) applyEntryEdit(one.entry, withEntryAgain(recording.current, place));
     },
 
     editEntry(index, command) {
       const entry = recording.current.scenario.script[index];
-      if (entry !== undefined) changeEntry(entry, withCommand(recording.current, index, command));
+      if (entry !== undefined) applyEntryEdit(entry, withCommand(recording.current, index, command));
     },
   };
   return actions;

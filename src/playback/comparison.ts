@@ -4,24 +4,26 @@ import type { Playable } from './player.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
 import type { SessionActions } from './types.ts';
 
-/** The session of the second side, where the scenario has two. */
+/** `second` is the second side's session, if the scenario is a comparison. */
 export type Sides = { readonly second: Session | undefined };
 
-/** Both runs of a scenario on one clock. The page's own session is the first side, and leads. */
+/** Both runs of a comparison on one clock. The page's own session is the first side, and the second follows it. */
 export type Comparison = StoreApi<Sides> & {
-  /** Drives both with the share of one frame. */
+  /** Advances both sessions within one frame's time budget. */
   readonly playable: Playable;
 };
 
-/** What the second side answers for itself; all else that is done there is done on both. */
-const OWN: readonly string[] = ['advance', 'tell'] satisfies readonly (keyof SessionActions)[];
+/** Actions that the second session handles itself. All others are delegated to the first session. */
+const NON_DELEGATED_ACTIONS: readonly string[] = ['advance', 'tell'] satisfies readonly (keyof SessionActions)[];
 
 const comparisons = new WeakMap<Session, Comparison>();
 
-/** Keeps a second session in step with `first` whenever its scenario has two sides, as long as `first` lives. */
+/**
+ * Returns the cached comparison of `first`, which keeps a second session in sync whenever the scenario has two sides.
+ */
 export function comparisonOf(first: Session): Comparison {
-  const known = comparisons.get(first);
-  if (known !== undefined) return known;
+  const cached = comparisons.get(first);
+  if (cached !== undefined) return cached;
   const comparison = createComparison(first);
   comparisons.set(first, comparison);
   return comparison;
@@ -29,17 +31,17 @@ export function comparisonOf(first: Session): Comparison {
 
 export function createComparison(first: Session, options: Pick<SessionOptions, 'now'> = {}): Comparison {
   const store = createStore<Sides>(() => ({ second: undefined }));
-  /** Set while a frame is drawn: the wall time since the one before. */
+  /** Wall time since the previous frame. Only set while a frame advances. */
   let frameMs: number | undefined;
 
   function open(): void {
     const { world, opened, scenario, viewMicros, speed, selection } = first.getState();
     if (scenario.compare === undefined) return store.setState({ second: undefined });
     const second = createSession({ ...options, world, scenario: opened, viewMicros, side: 'second' });
-    const led = Object.entries(first.getState()).filter(
-      ([key, one]) => typeof one === 'function' && !OWN.includes(key),
+    const delegated = Object.entries(first.getState()).filter(
+      ([key, value]) => typeof value === 'function' && !NON_DELEGATED_ACTIONS.includes(key),
     );
-    second.setState({ ...(Object.fromEntries(led) as Partial<SessionActions>), speed, selection });
+    second.setState({ ...(Object.fromEntries(delegated) as Partial<SessionActions>), speed, selection });
     second.follow(first, PRESS_MS, 0);
     store.setState({ second });
   }
@@ -82,24 +84,24 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     setState: (change) => first.setState(change),
     subscribe(listener) {
       let before = state();
-      const hear = () => {
+      const notify = () => {
         const now = state();
         const last = before;
         before = now;
         listener(now, last);
       };
-      let stopSecond = store.getState().second?.subscribe(hear);
-      const stops = [
-        first.subscribe(hear),
+      let unsubscribeSecond = store.getState().second?.subscribe(notify);
+      const subscriptions = [
+        first.subscribe(notify),
         store.subscribe(({ second }) => {
-          stopSecond?.();
-          stopSecond = second?.subscribe(hear);
-          hear();
+          unsubscribeSecond?.();
+          unsubscribeSecond = second?.subscribe(notify);
+          notify();
         }),
       ];
       return () => {
-        stopSecond?.();
-        for (const stopHearing of stops) stopHearing();
+        unsubscribeSecond?.();
+        for (const unsubscribe of subscriptions) unsubscribe();
       };
     },
   };

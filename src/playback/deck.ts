@@ -10,23 +10,25 @@ import { Stopping } from './stopping.ts';
 import type { SessionActions, SessionState } from './types.ts';
 import { type Steps, UndoStack } from './undoStack.ts';
 
-/** The run stands still for no reason of its own. */
+/** State patch that clears the stop explanation and its highlighted processes. */
 export const GOES_ON = { stoppedBecause: undefined, meant: [] } as const;
 
-/** A frame spends at most this much wall time on executing. */
+/** Wall time that one frame may spend on simulating. */
 export const FRAME_MS = 8;
-/** A press may take a few frames' share: most ways are over by then, and nobody sees pictures of what lies on them. */
+/** A user action may block for a few frames. Most seeks finish by then, so no intermediate state is drawn. */
 export const PRESS_MS = 4 * FRAME_MS;
-/** With another rule the run is executed from its beginning, and the stage should not go there for it. */
+/**
+ * A rule change reruns the simulation from the start. The larger budget keeps the stage from jumping back meanwhile.
+ */
 export const RULE_MS = 100;
 
 export type SessionOptions = RecordingOptions & {
   readonly viewMicros?: Micros;
-  /** The steps of an earlier session that led to this scenario. */
+  /** Undo history inherited from an earlier session. */
   readonly steps?: Steps | undefined;
 };
 
-/** A recording, its playhead, and the store that shows what is there: what all actions of a session work on. */
+/** What all session actions operate on: the recording, its playhead, the undo stack and the store. */
 export class Deck {
   readonly recording: Recording;
   readonly playhead: Playhead;
@@ -34,7 +36,7 @@ export class Deck {
   readonly stopping = new Stopping();
   readonly store: StoreApi<SessionState & SessionActions>;
 
-  constructor(options: SessionOptions, actionsOn: (deck: Deck) => SessionActions) {
+  constructor(options: SessionOptions, createActions: (deck: Deck) => SessionActions) {
     this.recording = new Recording(options);
     this.playhead = new Playhead(this.recording);
     this.undoStack = new UndoStack(options.steps);
@@ -43,7 +45,7 @@ export class Deck {
       toMicros: options.viewMicros === undefined ? openingMicros : this.recording.inBounds(options.viewMicros),
       arrive: this.sayRemark,
     };
-    const opening = this.playhead.proceed(PRESS_MS);
+    const initialPatch = this.playhead.proceed(PRESS_MS);
     const speed = boundedSpeed(opened.speed);
     this.store = createStore<SessionState & SessionActions>(() => ({
       ...this.look(true),
@@ -56,13 +58,13 @@ export class Deck {
       stageView: 'picture',
       notice: undefined,
       ...GOES_ON,
-      ...opening,
-      ...actionsOn(this),
+      ...initialPatch,
+      ...createActions(this),
     }));
     if (this.playhead.journey === undefined) this.sayRemark();
   }
 
-  /** Says why the run stands here, and whom that is about. A role may be nobody's. */
+  /** Shows why the run stopped and highlights the processes concerned. Roles that no process holds are skipped. */
   standFor({ why, at = [] }: Pick<Stop, 'why' | 'at'>): void {
     const { view } = this.playhead.moment;
     const { kernel } = this.recording.world;
@@ -70,50 +72,48 @@ export class Deck {
     this.store.setState({ stoppedBecause: why, meant });
   }
 
-  /** A run that opens at a remark says it. */
+  /** Shows the stop at the playhead's position, if there is one. Called when a run opens. */
   readonly sayRemark = (): void => {
-    const here = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
-    if (here !== undefined) this.standFor(here);
+    const stop = this.state.stops.find(({ when }) => 'atMs' in when && msToMicros(when.atMs) === this.playhead.micros);
+    if (stop !== undefined) this.standFor(stop);
   };
 
   get state(): SessionState {
     return this.store.getState();
   }
 
-  /** `isLooked` as in `Shown.of`. */
-  show(change: Partial<SessionState> = {}, isLooked = true): void {
-    this.store.setState({ ...this.look(isLooked), ...change });
+  /** Writes the derived state and `change` to the store. See `DerivedStateCache.compute` for `forceRefresh`. */
+  show(change: Partial<SessionState> = {}, forceRefresh = true): void {
+    this.store.setState({ ...this.look(forceRefresh), ...change });
   }
 
-  /**
-   * Goes to an instant: within this call where a press's share of wall time is enough, else frame by frame (`advance`).
-   */
-  go(to: Journey, change: Partial<SessionState> = {}, withinMs = PRESS_MS): void {
+  /** Seeks to a target: synchronously if the time budget allows, otherwise over several frames through `advance`. */
+  go(target: Journey, change: Partial<SessionState> = {}, withinMs = PRESS_MS): void {
     this.playhead.carryMicros = 0;
-    this.playhead.journey = to;
+    this.playhead.journey = target;
     this.goFurther(withinMs, { ...GOES_ON, ...change });
   }
 
   goFurther(withinMs: number, change: Partial<SessionState> = {}): void {
     const { playhead } = this;
     const { arrive } = playhead.journey!;
-    const last = playhead.proceed(withinMs);
-    this.show({ ...change, ...last }, playhead.journey === undefined);
+    const seekPatch = playhead.proceed(withinMs);
+    this.show({ ...change, ...seekPatch }, playhead.journey === undefined);
     if (playhead.journey === undefined) arrive?.();
   }
 
-  /** Takes up a scenario of whichever world, from its beginning. */
+  /** Loads a scenario of any world and rewinds to its start. */
   takeUp(scenario: Scenario, state: OwnedScenario): void {
     this.recording.takeUp(scenario, state);
     this.playhead.toBeginning();
     this.stopping.startAgain();
   }
 
-  private look(isLooked: boolean) {
+  private look(forceRefresh: boolean) {
     const { undone, redone } = this.undoStack.steps;
     const { playhead } = this;
     return {
-      ...playhead.look(isLooked),
+      ...playhead.look(forceRefresh),
       canUndo: undone.length > 0,
       canRedo: redone.length > 0,
       goingMicros: playhead.journey?.toMicros,

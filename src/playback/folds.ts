@@ -6,22 +6,22 @@ import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ScenarioEntry, SideName } from '../simulation/scenarios/types.ts';
 import type { Frame, SessionState } from './types.ts';
 
-/** A command as it was given. A run has more of them than its script where its settings ask for random faults. */
-type Given = { readonly atMicros: Micros; readonly command: Command };
+/** A command that the kernel issued. With random faults, a run has more of these than its script has entries. */
+type IssuedCommand = { readonly atMicros: Micros; readonly command: Command };
 
-/** A command that found nothing to act on, and why. */
-export type MissedCommand = Given & { readonly reason: string };
+/** A command that had no target, with the reason. */
+export type MissedCommand = IssuedCommand & { readonly reason: string };
 
-/** A command that names a role, such as the leader, and the process that had it. */
-export type HitCommand = Given & { readonly address: Address };
+/** A command aimed at a role, such as the leader, with the process that the role resolved to. */
+export type HitCommand = IssuedCommand & { readonly address: Address };
 
-type Commands = {
-  readonly last: (Given & { readonly id: number }) | undefined;
+type CommandLog = {
+  readonly last: (IssuedCommand & { readonly id: number }) | undefined;
   readonly missed: readonly MissedCommand[];
   readonly hit: readonly HitCommand[];
 };
 
-const commands: Fold<Commands, WorldTypes, KernelEntryKind> = {
+const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
   id: 'commands',
   entryKinds: [
     'commandGiven',
@@ -46,12 +46,12 @@ const commands: Fold<Commands, WorldTypes, KernelEntryKind> = {
   },
 };
 
-/** Whether a command is what this entry of a script gave. */
-export function isGivenBy({ atMs, ...command }: ScenarioEntry, given: Given): boolean {
+/** Whether `given` came from this script entry. */
+export function isGivenBy({ atMs, ...command }: ScenarioEntry, given: IssuedCommand): boolean {
   return msToMicros(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
 }
 
-const DROPS_KEPT = 40;
+const MAX_RECENT_DROPS = 40;
 
 type Drops = readonly KernelEntry<'messageDropped'>[];
 
@@ -60,11 +60,11 @@ const recentDropsFold: Fold<Drops, WorldTypes, 'messageDropped'> = {
   id: 'recentDrops',
   entryKinds: ['messageDropped'],
   start: [],
-  step: (state, entry) => [...state.slice(-(DROPS_KEPT - 1)), entry],
+  step: (state, entry) => [...state.slice(-(MAX_RECENT_DROPS - 1)), entry],
 };
 
-/** Folds of playback itself, open in every run besides the world's watchers and measures. */
-export const playbackFolds: readonly Fold[] = [commands, recentDropsFold];
+/** Folds that playback adds to every run, besides the world's checkers and metrics. */
+export const playbackFolds: readonly Fold[] = [commandsFold, recentDropsFold];
 
 /** `messageDropped` entries up to the frame's instant, at most 40, oldest first. */
 export function recentDropsOf(frame: Frame): Drops {
@@ -72,14 +72,14 @@ export function recentDropsOf(frame: Frame): Drops {
 }
 
 export function missedCommandsOf(frame: Frame): readonly MissedCommand[] {
-  return frame.fold<Commands>(commands.id).missed;
+  return frame.fold<CommandLog>(commandsFold.id).missed;
 }
 
 export function hitCommandsOf(frame: Frame): readonly HitCommand[] {
-  return frame.fold<Commands>(commands.id).hit;
+  return frame.fold<CommandLog>(commandsFold.id).hit;
 }
 
-/** That a command found nothing to act on; where two runs are compared, in which. */
+/** The notice for a command that had no target. In a comparison it names the side. */
 export function missedSentence(
   { world, scenario }: Pick<SessionState, 'world' | 'scenario'>,
   side: SideName,

@@ -7,8 +7,8 @@ import type { RunView } from './history.ts';
 import type { Frame, PromiseLamp } from './types.ts';
 
 /**
- * A frame of a moment. Fold states are taken at once, they are immutable; figures and verdicts are computed when first
- * asked for. `view` reads through to the simulation and so is good while the session shows this frame.
+ * A `Frame` backed by a `RunView`. Fold states are immutable and captured immediately; metrics and verdicts are
+ * computed lazily. `view` reads from the live simulation, so it is only valid while the session shows this frame.
  */
 export class MomentFrame implements Frame {
   readonly atMicros: Micros;
@@ -33,8 +33,10 @@ export class MomentFrame implements Frame {
 
   get figures(): ReadonlyMap<string, MetricValue> {
     this.knownFigures ??= new Map(
-      this.world.measures.flatMap((measure) =>
-        measure.figures(this.states.get(measure.id), this.atMicros).map((figure) => [figure.id, figure] as const),
+      this.world.measures.flatMap((metric) =>
+        metric
+          .figures(this.states.get(metric.id), this.atMicros)
+          .map((metricValue) => [metricValue.id, metricValue] as const),
       ),
     );
     return this.knownFigures;
@@ -42,11 +44,11 @@ export class MomentFrame implements Frame {
 
   get promises(): readonly PromiseLamp[] {
     const ending = { atMicros: this.atMicros, view: this.view };
-    this.knownPromises ??= this.world.watchers.map((watcher) => ({
-      id: watcher.id,
-      title: watcher.title,
-      sentence: watcher.sentence,
-      verdict: named(this.world, watcher.verdict(this.states.get(watcher.id), ending)),
+    this.knownPromises ??= this.world.watchers.map((checker) => ({
+      id: checker.id,
+      title: checker.title,
+      sentence: checker.sentence,
+      verdict: toDisplayVerdict(this.world, checker.verdict(this.states.get(checker.id), ending)),
     }));
     return this.knownPromises;
   }
@@ -55,13 +57,13 @@ export class MomentFrame implements Frame {
     return this.states.get(id) as S;
   }
 
-  /** The lines of the charts until this instant. */
+  /** The chart series up to this frame's time. */
   series(): readonly (Series & { readonly chart: string })[] {
-    return this.world.measures.flatMap((measure) => measure.series?.(this.states.get(measure.id)) ?? []);
+    return this.world.measures.flatMap((metric) => metric.series?.(this.states.get(metric.id)) ?? []);
   }
 }
 
-/** A promise's reason as people read it: with names, not addresses. */
-function named(world: World, verdict: Verdict): Verdict {
+/** Replaces addresses with display names in a verdict's reason. */
+function toDisplayVerdict(world: World, verdict: Verdict): Verdict {
   return 'because' in verdict ? { ...verdict, because: withDisplayNames(world, verdict.because) } : verdict;
 }

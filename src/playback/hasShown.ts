@@ -1,11 +1,11 @@
 import type { RunCondition } from '../simulation/scenarios/types.ts';
 import type { Mark, SessionState } from './types.ts';
 
-type Run = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;
+type RunState = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;
 
-/** Whether a run shows something at the visible moment. Only the end of a run shows that a promise was kept. */
-export function hasShown(shown: RunCondition, run: Run): boolean {
-  const { after, figure, promise, is = 'broken', min = -Infinity, max = Infinity } = shown;
+/** Whether the condition holds at the viewed time. An invariant only counts as kept at the end of the run. */
+export function hasShown(condition: RunCondition, run: RunState): boolean {
+  const { after, figure, promise, is = 'broken', min = -Infinity, max = Infinity } = condition;
   if (after !== undefined && lastAction(after, run) === undefined) return false;
   if (figure !== undefined) {
     const value = run.frame.figures.get(figure)?.value;
@@ -16,8 +16,8 @@ export function hasShown(shown: RunCondition, run: Run): boolean {
   return is === 'broken' ? isBroken : run.viewMicros >= run.untilMicros && !isBroken;
 }
 
-/** The last action with this verb that the picture knows of. */
-export function lastAction(verb: string, { frame, marks }: Pick<Run, 'frame' | 'marks'>): Mark | undefined {
+/** The last script entry with this verb that took effect at or before the frame's time. */
+export function lastAction(verb: string, { frame, marks }: Pick<RunState, 'frame' | 'marks'>): Mark | undefined {
   return marks.findLast(
     ({ command, missed, atMicros }) => command.do === verb && !missed && atMicros <= frame.atMicros,
   );

@@ -5,35 +5,35 @@ import { PAUSED_WHILE_AWAY, type Playable } from './player.ts';
 import type { OwnedScenario } from './scripts.ts';
 import type { Session } from './session.ts';
 
-/** Where the run on the wall stood at a moment of the wall's own clock, and how fast it goes on from there: 0 where it stands. */
+/** The presenter's playback position at time `atMs` of the presenter's clock. `speed` is 0 while paused. */
 export type Anchor = {
   readonly viewMicros: Micros;
   readonly atMs: number;
   readonly speed: number;
-  /** One instant can hold several events: after how many in all it stands. */
+  /** The event count, to distinguish events with the same timestamp. */
   readonly event?: number | undefined;
 };
 
-/** A phone stays so far behind the wall, so that news that is late by less still comes in time. */
+/** Participants lag the presenter by this much, as a jitter buffer for late updates. */
 export const BEHIND_MS = 120;
-/** After the last news a phone goes on for so long, and then waits: it must not overtake a wall that hangs. */
+/** Extrapolation stops this long after the last update, so that a participant never overtakes a frozen presenter. */
 export const TRUST_MS = 800;
-/** The quickest of so many anchors says how the clocks of both stand. */
-const REMEMBERED = 12;
-/** Going back by less would only look like a tremble: the view waits until the wall is there, too. */
-const TREMBLE_MS = 500;
+/** The clock offset is the minimum over this many recent anchors. */
+const OFFSET_SAMPLES = 12;
+/** A smaller backward correction would look like jitter, so the view waits for the presenter instead. */
+const MIN_REWIND_MS = 500;
 
-/** Reckons where the run on the wall is now, from anchors that came over a network: late, in bursts, or not at all. */
+/** Estimates the presenter's playback position from anchors that may arrive late, in bursts or not at all. */
 export class WallClock {
-  /** By how much this page's clock is ahead of the wall's, and the way of the news on top of it. */
+  /** Recent samples of local clock minus presenter clock, including network latency. */
   private offsetsMs: number[] = [];
   private anchor: Anchor | undefined;
   private lastMicros: Micros = 0;
 
   hear(anchor: Anchor, nowMs: number): void {
-    // Another wall, or one whose clock was set: what its clock said before says nothing any more.
+    // The presenter or its clock has changed, so the old offsets are invalid.
     if (anchor.atMs < (this.anchor?.atMs ?? 0)) this.offsetsMs = [];
-    this.offsetsMs = [...this.offsetsMs.slice(1 - REMEMBERED), nowMs - anchor.atMs];
+    this.offsetsMs = [...this.offsetsMs.slice(1 - OFFSET_SAMPLES), nowMs - anchor.atMs];
     if (anchor.speed === 0) this.lastMicros = anchor.viewMicros;
     this.anchor = anchor;
   }
@@ -42,28 +42,28 @@ export class WallClock {
     return this.anchor !== undefined && this.anchor.speed > 0;
   }
 
-  /** After which event the view belongs; undefined where the time alone says it. */
+  /** The event count to show, or undefined if the time alone determines the position. */
   get event(): number | undefined {
     return this.anchor?.event;
   }
 
-  /** Where the view belongs at this moment; undefined before the first news. */
+  /** The estimated position, or undefined before the first anchor. */
   at(nowMs: number): Micros | undefined {
     const { anchor, lastMicros } = this;
     if (anchor === undefined || anchor.speed === 0) return anchor?.viewMicros;
     const sinceMs = nowMs - Math.min(...this.offsetsMs) - anchor.atMs - BEHIND_MS;
-    const wanted = Math.max(0, Math.round(anchor.viewMicros + Math.min(TRUST_MS, sinceMs) * 1000 * anchor.speed));
-    const isTrembling = wanted < lastMicros && lastMicros - wanted < TREMBLE_MS * 1000 * anchor.speed;
-    this.lastMicros = isTrembling ? lastMicros : wanted;
+    const estimate = Math.max(0, Math.round(anchor.viewMicros + Math.min(TRUST_MS, sinceMs) * 1000 * anchor.speed));
+    const isJitter = estimate < lastMicros && lastMicros - estimate < MIN_REWIND_MS * 1000 * anchor.speed;
+    this.lastMicros = isJitter ? lastMicros : estimate;
     return this.lastMicros;
   }
 }
 
-/** A session that follows the run on the wall. */
+/** Makes a session follow the presenter's run. */
 export type Follower = {
-  /** For the player: moves the view as the wall's clock says. */
+  /** Lets the player move the view according to the presenter's clock. */
   readonly playable: Playable;
-  /** Goes on with the wall's run as it is now, and with its latest anchor. */
+  /** Applies the presenter's current run and latest anchor. */
   hear(run: OwnedScenario, anchor: Anchor | undefined): void;
 };
 
@@ -71,7 +71,7 @@ export function followWall(session: Session, comparison: Comparison, nowMs: () =
   const { playable } = comparison;
   const clock = new WallClock();
   let run = session.present();
-  let heard: Anchor | undefined;
+  let lastAnchor: Anchor | undefined;
 
   const leader = {
     present: () => run,
@@ -84,7 +84,7 @@ export function followWall(session: Session, comparison: Comparison, nowMs: () =
   const move = (wallMs: number, withinMs: number) => session.follow(leader, withinMs, wallMs);
   const advance = (wallMs: number) => {
     const second = comparison.getState().second?.getState();
-    // The first side may be there already.
+    // The second side may still be seeking after the first has arrived.
     if (second?.goingMicros !== undefined) second.advance(wallMs);
     move(wallMs, FRAME_MS);
   };
@@ -93,13 +93,13 @@ export function followWall(session: Session, comparison: Comparison, nowMs: () =
     playable: {
       ...playable,
       getState: () => ({ ...playable.getState(), pause: () => {}, advance }),
-      // Someone who comes back is simply where the wall is.
+      // Don't pause after an absence: a returning participant jumps to the presenter's position.
       setState: (change) => change.notice !== PAUSED_WHILE_AWAY && playable.setState(change),
     },
     hear(next, anchor) {
       run = next;
-      if (anchor !== undefined && anchor !== heard) clock.hear(anchor, nowMs());
-      heard = anchor;
+      if (anchor !== undefined && anchor !== lastAnchor) clock.hear(anchor, nowMs());
+      lastAnchor = anchor;
       move(0, PRESS_MS);
     },
   };

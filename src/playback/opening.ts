@@ -6,64 +6,72 @@ import { boundedSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';
 import { NO_STEPS, type Step, type Steps } from './undoStack.ts';
 
-/** Whether `next` is another form of the same scenario: other settings, its twin, alone, or with something beside it. */
-const isFormOf = (scenario: Scenario, next: Scenario): boolean =>
+/**
+ * Whether `next` is a variant of the same scenario: with other settings, its twin, or with a comparison added or
+ * removed.
+ */
+const isVariantOf = (scenario: Scenario, next: Scenario): boolean =>
   scenario.world === next.world &&
   (scenario.preset === undefined || next.preset === undefined
     ? scenario.title === next.title
     : [scenario.preset, ...(scenario.pair ?? [])].includes(next.preset));
 
-type Opening = Pick<SessionActions, 'open' | 'openTwin' | 'undo' | 'redo' | 'swapRunA'>;
+type OpenActions = Pick<SessionActions, 'open' | 'openTwin' | 'undo' | 'redo' | 'swapRunA'>;
 
-/** What puts one scenario in the place of another: a new one, or one that stood there before. */
-export function openingOn(deck: Deck): Opening {
-  const { recording, playhead, undoStack } = deck;
-  /** The twin that was left, so that the actions done in it are there on return. */
+/** Creates the session actions that replace the scenario with a new or an earlier one. */
+export function openingOn(core: Deck): OpenActions {
+  const { recording, playhead, undoStack } = core;
+  /** The twin that was last open, so that switching back restores its user actions. */
   let otherTwin: { readonly opened: Scenario; readonly current: OwnedScenario } | undefined;
 
-  /** What stands here, to be taken up again after `step` was undone or done again. */
-  function standing({ atMicros, opened: other }: Pick<Step, 'atMicros' | 'opened'>): Step {
+  /** Captures the current state as the inverse of a step that is being undone or redone. */
+  function captureStep({ atMicros, opened: other }: Pick<Step, 'atMicros' | 'opened'>): Step {
     const { current, opened } = recording;
-    return { state: current, atMicros, ...(other !== undefined && { opened, runA: deck.state.runA }) };
+    return { state: current, atMicros, ...(other !== undefined && { opened, runA: core.state.runA }) };
   }
 
-  /** Goes back to where a change was made, with the scenario of before, or forward again. */
-  function stepTo(step: Step | undefined): void {
+  /** Restores a step's scenario and seeks to the time of its change. */
+  function restoreStep(step: Step | undefined): void {
     if (step === undefined) return;
     const isOpening = step.opened !== undefined;
     const runA = isOpening ? step.runA : recording.asRun();
-    if (isOpening) deck.takeUp(step.opened, step.state);
+    if (isOpening) core.takeUp(step.opened, step.state);
     else recording.adopt(step.state);
-    deck.go(
+    core.go(
       { toMicros: recording.inBounds(step.atMicros) },
       { runA, playing: false, notice: undefined, ...(isOpening && { selection: undefined, ghost: [] }) },
     );
   }
 
-  /** The steps after a scenario took the place of the one that stands here, as a change of it. */
-  const stepsWithThis = (): Steps => undoStack.with(standing({ atMicros: playhead.micros, opened: recording.opened }));
+  /** The undo history with the current scenario pushed, for a replacement that can be undone. */
+  const historyWithCurrent = (): Steps =>
+    undoStack.with(captureStep({ atMicros: playhead.micros, opened: recording.opened }));
 
-  /** Another form of what stands here is a change of it; any other scenario is a visit of its own. */
-  function stepsInto(scenario: Scenario): Steps {
-    if (!isFormOf(recording.opened, scenario)) return NO_STEPS;
-    return isSameScenario(recording.current.scenario, scenario) ? undoStack.steps : stepsWithThis();
+  /** Opening a variant of the current scenario can be undone. Any other scenario starts with an empty history. */
+  function historyAfterOpening(scenario: Scenario): Steps {
+    if (!isVariantOf(recording.opened, scenario)) return NO_STEPS;
+    return isSameScenario(recording.current.scenario, scenario) ? undoStack.steps : historyWithCurrent();
   }
 
-  function replaceBy(scenario: Scenario, state: OwnedScenario, steps: Steps): void {
+  function replaceScenario(scenario: Scenario, state: OwnedScenario, steps: Steps): void {
     const before = recording.current.scenario;
-    deck.takeUp(scenario, state);
+    core.takeUp(scenario, state);
     undoStack.leave(before, steps);
   }
 
   return {
     open(scenario, at) {
-      replaceBy(scenario, asOpened(scenario), at?.isByAddress ? undoStack.leftWith(scenario) : stepsInto(scenario));
+      replaceScenario(
+        scenario,
+        asOpened(scenario),
+        at?.isByAddress ? undoStack.leftWith(scenario) : historyAfterOpening(scenario),
+      );
       otherTwin = undefined;
       const speed = boundedSpeed(scenario.speed);
-      deck.go(
+      core.go(
         {
           toMicros: at?.viewMicros === undefined ? recording.openingMicros : recording.inBounds(at.viewMicros),
-          arrive: deck.sayRemark,
+          arrive: core.sayRemark,
         },
         {
           ...GOES_ON,
@@ -84,31 +92,31 @@ export function openingOn(deck: Deck): Opening {
       const ghost = playhead.look(true).series;
       const { micros } = playhead;
       const isKnown = otherTwin !== undefined && isSameScenario(otherTwin.opened, scenario);
-      replaceBy(scenario, isKnown ? otherTwin!.current : asOpened(scenario), stepsWithThis());
+      replaceScenario(scenario, isKnown ? otherTwin!.current : asOpened(scenario), historyWithCurrent());
       otherTwin = { opened, current };
-      deck.stopping.passUntil(scenario.stops ?? [], micros);
-      deck.go({ toMicros: recording.inBounds(micros) }, { ghost, runA: undefined, notice: undefined });
+      core.stopping.passUntil(scenario.stops ?? [], micros);
+      core.go({ toMicros: recording.inBounds(micros) }, { ghost, runA: undefined, notice: undefined });
     },
 
     undo() {
-      stepTo(undoStack.undo(standing));
+      restoreStep(undoStack.undo(captureStep));
     },
 
     redo() {
-      stepTo(undoStack.redo(standing));
+      restoreStep(undoStack.redo(captureStep));
     },
 
     swapRunA() {
-      const { runA } = deck.state;
+      const { runA } = core.state;
       if (runA === undefined) return;
-      const present = recording.asRun();
+      const currentRun = recording.asRun();
       recording.adoptRun(runA);
-      deck.go(
+      core.go(
         {
           toMicros: recording.inBounds(playhead.micros),
           frontierMicros: Math.min(runA.frontierMicros, recording.untilMicros),
         },
-        { runA: present, notice: undefined, playing: false },
+        { runA: currentRun, notice: undefined, playing: false },
       );
     },
   };

@@ -2,18 +2,20 @@ import { type ChunkedVector, emptyVector } from '../simulation/kernel/chunkedVec
 import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import type { Frame } from './types.ts';
 
-/** How exactly it is known when two runs part: less than a pixel of the timeline. */
+/** Resolution of the divergence time: less than a pixel of the timeline. */
 const STEP_MICROS: Micros = 50_000;
 
-type Course = {
-  /** Of who did what until now: reasons and counts aside, so that another rule with the same outcome is no difference. */
+type TraceDigests = {
+  /**
+   * Running hash of who did what. Reasons and counts are excluded, so that rules with the same outcome hash the same.
+   */
   readonly digest: number;
   /** The digest at the end of each step. */
   readonly steps: ChunkedVector<number>;
 };
 
-/** What happened to whom, so that two runs can be compared without their traces. */
-export const course: Fold<Course> = {
+/** Hashes the trace step by step, so that two runs can be compared without storing their traces. */
+export const course: Fold<TraceDigests> = {
   id: 'course',
   entryKinds: 'everything',
   start: { digest: 0, steps: emptyVector() },
@@ -21,29 +23,29 @@ export const course: Fold<Course> = {
     const due = Math.floor(atMicros / STEP_MICROS);
     let closed = steps;
     while (closed.size < due) closed = closed.append(digest);
-    return { digest: digestOf(`${atMicros} ${kind} ${address} ${data.to} ${data.itemId}`, digest), steps: closed };
+    return { digest: chainHash(`${atMicros} ${kind} ${address} ${data.to} ${data.itemId}`, digest), steps: closed };
   },
 };
 
-/** FNV-1a, going on from another text's. */
-function digestOf(text: string, before: number): number {
+/** FNV-1a, chained to a previous hash. */
+function chainHash(text: string, before: number): number {
   let digest = before ^ 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) digest = Math.imul(digest ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index++) digest = Math.imul(digest ^ text.charCodeAt(index), 0x01000193);
   return digest;
 }
 
-/** When the first thing happened that did not happen in the other run; undefined as long as both are alike. */
+/** When two runs first differ, or undefined while they are identical. */
 export function partedAt(first: Frame, second: Frame): Micros | undefined {
-  const [a, b] = [first, second].map((frame) => frame.fold<Course | undefined>(course.id)?.steps);
+  const [a, b] = [first, second].map((frame) => frame.fold<TraceDigests | undefined>(course.id)?.steps);
   if (a === undefined || b === undefined) return undefined;
   const length = Math.min(a.size, b.size);
-  // Once apart, digests stay apart.
+  // Digests that differ once differ from then on, which allows a binary search.
   if (length === 0 || a.get(length - 1) === b.get(length - 1)) return undefined;
-  let [alike, apart] = [-1, length - 1];
-  while (apart - alike > 1) {
-    const middle = Math.floor((alike + apart) / 2);
-    if (a.get(middle) === b.get(middle)) alike = middle;
-    else apart = middle;
+  let [lastEqual, firstDifferent] = [-1, length - 1];
+  while (firstDifferent - lastEqual > 1) {
+    const middle = Math.floor((lastEqual + firstDifferent) / 2);
+    if (a.get(middle) === b.get(middle)) lastEqual = middle;
+    else firstDifferent = middle;
   }
-  return apart * STEP_MICROS;
+  return firstDifferent * STEP_MICROS;
 }

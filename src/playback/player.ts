@@ -1,43 +1,43 @@
 import type { SessionActions, SessionState } from './types.ts';
 
-type Moving = Pick<SessionState, 'playing' | 'goingMicros'>;
+type MotionState = Pick<SessionState, 'playing' | 'goingMicros'>;
 
 /** What a player drives: a session, or two on one clock (`comparison.ts`). */
 export type Playable = {
-  getState(): Moving & Pick<SessionActions, 'advance' | 'pause'>;
-  setState(change: { readonly notice: string } & Partial<Moving>): void;
-  subscribe(listener: (state: Moving, before: Moving) => void): () => void;
+  getState(): MotionState & Pick<SessionActions, 'advance' | 'pause'>;
+  setState(change: { readonly notice: string } & Partial<MotionState>): void;
+  subscribe(listener: (state: MotionState, before: MotionState) => void): () => void;
 };
 
-/** What the player needs of the browser, so that tests can hand in their own. */
+/** The browser APIs that the player uses, injectable for tests. */
 export type PlayerHost = {
   requestFrame(callback: (atMs: number) => void): number;
   cancelFrame(id: number): void;
   isHidden(): boolean;
-  /** The time of day in milliseconds. It continues while a phone is locked; the clock of the frames may not. */
+  /** Time of day in milliseconds. Unlike the frame clock, it always keeps running while a phone is locked. */
   wallMs(): number;
-  /** Calls back whenever the page is hidden or shown; answers how to stop listening. */
+  /** Calls `listener` whenever the page is hidden or shown. Returns an unsubscribe function. */
   onVisibility(listener: () => void): () => void;
 };
 
-/** After a longer gap between two frames, the tab was hidden or the machine was suspended. The run does not catch up. */
-const GAP_MS = 500;
-/** After this long, the run pauses until the person presses Play. */
-const AWAY_MS = 10_000;
+/** A longer gap between frames means that the tab was hidden or the machine suspended. The run does not catch up. */
+const MAX_FRAME_GAP_MS = 500;
+/** After an absence this long, the run pauses until the user presses Play. */
+const AUTO_PAUSE_AFTER_MS = 10_000;
 
 export const PAUSED_WHILE_AWAY = 'Paused while you were away.';
 
-const STANDING: Moving = { playing: false, goingMicros: undefined };
+const STOPPED: MotionState = { playing: false, goingMicros: undefined };
 
-const isMoving = ({ playing, goingMicros }: Moving): boolean => playing || goingMicros !== undefined;
+const isMoving = ({ playing, goingMicros }: MotionState): boolean => playing || goingMicros !== undefined;
 
 /**
- * Drives a session by the browser's frames while it plays or goes somewhere. Nothing runs else, nor while the page is hidden.
+ * Advances a session on every animation frame while it plays or seeks. Idle otherwise, and while the page is hidden.
  */
-export function createPlayer(session: Playable, host: PlayerHost = browserHost()): { destroy(): void } {
+export function createPlayer(session: Playable, host: PlayerHost = createBrowserHost()): { destroy(): void } {
   let frameId: number | undefined;
   let lastMs: number | undefined;
-  /** When the page was last seen to run, from Play on. */
+  /** Wall time of the last frame, or of pressing Play. */
   let lastWallMs: number | undefined;
 
   function onFrame(atMs: number): void {
@@ -48,33 +48,33 @@ export function createPlayer(session: Playable, host: PlayerHost = browserHost()
     lastMs = atMs;
     lastWallMs = wallMs;
     try {
-      goOn(gapMs, awayMs);
+      advanceFrame(gapMs, awayMs);
     } catch (error) {
-      // Without a word, the run would stand still for no reason that anybody could see.
-      const because = error instanceof Error ? error.message : String(error);
-      session.setState({ ...STANDING, notice: `Lockstep made a mistake, and the run can’t go on: ${because}` });
+      // Show the error, or the run would freeze without explanation.
+      const message = error instanceof Error ? error.message : String(error);
+      session.setState({ ...STOPPED, notice: `Lockstep made a mistake, and the run can’t go on: ${message}` });
     }
-    follow();
+    syncFrameLoop();
   }
 
-  function goOn(gapMs: number, awayMs: number): void {
-    // A jump to another moment continues after a break.
+  function advanceFrame(gapMs: number, awayMs: number): void {
+    // A seek resumes even after a long gap.
     const { playing, goingMicros } = session.getState();
-    if (goingMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, GAP_MS));
-    else if (awayMs >= AWAY_MS) {
+    if (goingMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, MAX_FRAME_GAP_MS));
+    else if (awayMs >= AUTO_PAUSE_AFTER_MS) {
       session.getState().pause();
       session.setState({ notice: PAUSED_WHILE_AWAY });
-    } else if (gapMs > 0 && gapMs <= GAP_MS) session.getState().advance(gapMs);
+    } else if (gapMs > 0 && gapMs <= MAX_FRAME_GAP_MS) session.getState().advance(gapMs);
   }
 
-  function follow(): void {
+  function syncFrameLoop(): void {
     const isRunning = isMoving(session.getState()) && !host.isHidden();
     if (isRunning && frameId === undefined) frameId = host.requestFrame(onFrame);
     if (!isRunning && frameId !== undefined) {
       host.cancelFrame(frameId);
       frameId = undefined;
     }
-    // A pause of the run is no absence; hiding the page is.
+    // Time spent paused doesn't count as absence, but time spent hidden does.
     if (session.getState().playing) lastWallMs ??= host.wallMs();
     else {
       lastMs = undefined;
@@ -82,23 +82,23 @@ export function createPlayer(session: Playable, host: PlayerHost = browserHost()
     }
   }
 
-  const stopFollowing = session.subscribe((state, before) => {
-    if (isMoving(state) !== isMoving(before) || state.playing !== before.playing) follow();
+  const unsubscribeSession = session.subscribe((state, before) => {
+    if (isMoving(state) !== isMoving(before) || state.playing !== before.playing) syncFrameLoop();
   });
-  const stopWatching = host.onVisibility(follow);
-  follow();
+  const unsubscribeVisibility = host.onVisibility(syncFrameLoop);
+  syncFrameLoop();
 
   return {
     destroy() {
-      stopFollowing();
-      stopWatching();
+      unsubscribeSession();
+      unsubscribeVisibility();
       if (frameId !== undefined) host.cancelFrame(frameId);
       frameId = undefined;
     },
   };
 }
 
-function browserHost(): PlayerHost {
+function createBrowserHost(): PlayerHost {
   return {
     requestFrame: (callback) => requestAnimationFrame(callback),
     cancelFrame: (id) => cancelAnimationFrame(id),

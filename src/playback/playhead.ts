@@ -5,52 +5,52 @@ import type { Recording } from './recording.ts';
 import { Shown, type ShownState } from './shown.ts';
 import type { Frame, SessionState } from './types.ts';
 
-/** Where the view is going, and what is done there. */
+/** The target of a seek, and a callback for when it is reached. */
 export type Journey = {
   readonly toMicros: Micros;
-  /** Amid the events of one instant: after so many events in all. */
+  /** The event count, to distinguish events with the same timestamp. */
   readonly toEvent?: number | undefined;
-  /** Ends the journey earlier, at an instant that was reached already. */
+  /** May end the seek early by returning a time that was already executed. */
   readonly findEnd?: ((frontier: Frame) => Micros | undefined) | undefined;
-  /** Then the run is executed up to here, while the view stays. */
+  /** After the view has arrived, the run is executed further, up to this time. */
   readonly frontierMicros?: Micros;
   readonly arrive?: () => void;
 };
 
-/** While it looks for a moment that is worth a look, so much of the run passes between two questions. */
-const LOOKOUT_MICROS: Micros = 20_000;
+/** Simulated time between two calls of `findEnd`. */
+const SCAN_STEP_MICROS: Micros = 20_000;
 
 /**
- * Where the view stands, and how it comes elsewhere in a run that may have to be executed or replayed up to there. On the way
- * it stands where the run has come.
+ * The viewed position in the run. Seeking may require executing or replaying events; until it finishes, the playhead is
+ * at the furthest position reached.
  */
 export class Playhead {
   micros: Micros = 0;
-  /** After stepping by events it may stand amid the events of one instant: at this one. */
+  /** The event count, when the playhead is exactly at an event. Distinguishes events with the same timestamp. */
   event: number | undefined;
-  /** Undefined while it stands, or plays. */
+  /** The seek in progress. Undefined while paused or playing. */
   journey: Journey | undefined;
-  /** While playing, the part of a microsecond that is left over from the frame before. */
+  /** Fraction of a microsecond carried over from the previous frame while playing. */
   carryMicros = 0;
   private readonly shown = new Shown();
 
   constructor(private readonly recording: Recording) {}
 
-  /** The run at the view. */
+  /** The run at the playhead. */
   get moment(): RunView {
     const { history } = this.recording;
     return this.event === undefined ? history.at(this.micros) : history.atEvent(this.event);
   }
 
-  /** Wall time that passed while the run went on. */
+  /** Adds elapsed wall time to the refresh timers of the derived state. */
   ageBy(wallMs: number): void {
     this.shown.ageBy(wallMs);
   }
 
-  /** `isLooked` as in `Shown.of`. */
-  look(isLooked: boolean): ShownState {
+  /** See `DerivedStateCache.compute` for `forceRefresh`. */
+  look(forceRefresh: boolean): ShownState {
     const { recording, micros, moment } = this;
-    return this.shown.of({ recording, viewMicros: micros, here: moment }, isLooked);
+    return this.shown.of({ recording, viewMicros: micros, here: moment }, forceRefresh);
   }
 
   toBeginning(): void {
@@ -59,31 +59,31 @@ export class Playhead {
     this.carryMicros = 0;
   }
 
-  /** Travels for so much wall time, and answers what the end of the journey changes, if it is one. */
+  /** Continues the seek within a time budget. Returns a state patch, which is empty unless the run halted. */
   proceed(withinMs: number): Partial<SessionState> {
-    const isThere = this.travel(this.journey!, withinMs);
+    const isReached = this.travel(this.journey!, withinMs);
     const { toMicros, frontierMicros = 0 } = this.journey!;
     const isStopped =
-      !isThere && this.isHalted(this.micros === toMicros ? Math.max(toMicros, frontierMicros) : toMicros);
-    if (isThere || isStopped) this.journey = undefined;
+      !isReached && this.isHalted(this.micros === toMicros ? Math.max(toMicros, frontierMicros) : toMicros);
+    if (isReached || isStopped) this.journey = undefined;
     return isStopped ? this.halted() : {};
   }
 
-  /** Brings the view to an instant, or as near as the wall time allows. */
+  /** Moves to a time, or as close as the time budget allows. Returns whether it was reached. */
   comeTo(micros: Micros, withinMs: number): boolean {
     const { history } = this.recording;
     const isExecuted = micros < history.frontierMicros || history.advanceTo(micros, withinMs);
-    const here = isExecuted ? history.at(micros, withinMs) : history.frontier;
-    const next = here.nextAtMicros();
-    const isThere = isExecuted && (next === undefined || next > micros);
-    if (isThere) {
+    const run = isExecuted ? history.at(micros, withinMs) : history.frontier;
+    const next = run.nextAtMicros();
+    const isReached = isExecuted && (next === undefined || next > micros);
+    if (isReached) {
       this.micros = micros;
       this.event = undefined;
-    } else this.stand(here);
-    return isThere;
+    } else this.stand(run);
+    return isReached;
   }
 
-  /** Executes one event, and looks at the run right after it. */
+  /** Executes one event and moves to just after it. */
   stepOne(): void {
     const { history } = this.recording;
     this.journey = undefined;
@@ -91,7 +91,7 @@ export class Playhead {
     if (history.stepOne()) this.stand(history.frontier);
   }
 
-  /** Whether the simulation stopped the run on the way to an instant. */
+  /** Whether the run has halted at or before `toMicros`. */
   isHalted(toMicros: Micros): boolean {
     const { halt, frontierMicros } = this.recording.history;
     return halt !== undefined && halt.atMicros <= toMicros && halt.atMicros - 1 <= frontierMicros;
@@ -99,50 +99,50 @@ export class Playhead {
 
   halted(): Partial<SessionState> {
     const { because, question } = this.recording.history.halt!;
-    // People who decide see what they are asked.
-    const isAsked = question !== undefined && this.recording.current.scenario.code === undefined;
-    return { playing: false, notice: isAsked ? undefined : asSentence(because) };
+    // When people decide instead of code, the UI shows them the question, so no notice is needed.
+    const isManualDecision = question !== undefined && this.recording.current.scenario.code === undefined;
+    return { playing: false, notice: isManualDecision ? undefined : asSentence(because) };
   }
 
-  /** Travels for so much wall time; false where that was not enough. */
+  /** Returns false if the time budget ran out before the seek finished. */
   private travel({ toMicros, toEvent, findEnd, frontierMicros = 0 }: Journey, withinMs: number): boolean {
     const { history, now } = this.recording;
     const startedMs = now();
-    const leftMs = (): number => withinMs - (now() - startedMs);
+    const remainingMs = (): number => withinMs - (now() - startedMs);
     if (findEnd !== undefined) {
-      const end = this.lookOut(toMicros, findEnd, leftMs);
+      const end = this.lookOut(toMicros, findEnd, remainingMs);
       if (end === undefined) return false;
       this.journey = { toMicros: end };
-      return this.comeTo(end, leftMs());
+      return this.comeTo(end, remainingMs());
     }
     if (toEvent === undefined) {
-      if (!this.comeTo(toMicros, leftMs())) return false;
+      if (!this.comeTo(toMicros, remainingMs())) return false;
     } else {
-      if (toEvent > history.frontier.eventCount && !this.comeTo(toMicros, leftMs())) return false;
-      this.stand(history.atEvent(toEvent, leftMs()));
+      if (toEvent > history.frontier.eventCount && !this.comeTo(toMicros, remainingMs())) return false;
+      this.stand(history.atEvent(toEvent, remainingMs()));
       if (this.event !== toEvent) return false;
     }
-    return history.frontierMicros >= frontierMicros || history.advanceTo(frontierMicros, leftMs());
+    return history.frontierMicros >= frontierMicros || history.advanceTo(frontierMicros, remainingMs());
   }
 
-  /** Executes the run up to an instant that `findEnd` names, or to the last one; undefined while there is none yet. */
+  /** Executes the run until `findEnd` returns a time, or up to `lastMicros`. Returns undefined if it got to neither. */
   private lookOut(
     lastMicros: Micros,
     findEnd: (frontier: Frame) => Micros | undefined,
-    leftMs: () => number,
+    remainingMs: () => number,
   ): Micros | undefined {
     const { history } = this.recording;
     for (;;) {
       const end = findEnd(this.look(true).frontier);
       if (end !== undefined || history.frontierMicros >= lastMicros) return end ?? lastMicros;
-      const isThere = this.comeTo(Math.min(lastMicros, history.frontierMicros + LOOKOUT_MICROS), leftMs());
-      if (!isThere || leftMs() <= 0) return undefined;
+      const isReached = this.comeTo(Math.min(lastMicros, history.frontierMicros + SCAN_STEP_MICROS), remainingMs());
+      if (!isReached || remainingMs() <= 0) return undefined;
     }
   }
 
-  /** Looks at a run that may stand amid the events of one instant. */
-  private stand(here: RunView): void {
-    this.micros = here.nowMicros;
-    this.event = here.nowMicros === here.lastEventMicros ? here.eventCount : undefined;
+  /** Moves to the position of a run, which may be between events with the same timestamp. */
+  private stand(run: RunView): void {
+    this.micros = run.nowMicros;
+    this.event = run.nowMicros === run.lastEventMicros ? run.eventCount : undefined;
   }
 }

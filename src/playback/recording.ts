@@ -14,19 +14,19 @@ import type { Run } from './types.ts';
 export type RecordingOptions = {
   readonly world: World;
   readonly scenario: Scenario;
-  /** Where another scenario's world is found; without it only scenarios of `world` can be opened. */
+  /** Looks up a world by id. Without it, only scenarios of `world` can be opened. */
   readonly worldOf?: (id: string) => World | undefined;
-  /** Where a library scenario is found: what it says at its stops holds for its own run. */
+  /** Looks up a preset. A preset's stops are only valid for its unmodified run. */
   readonly presetOf?: (id: string | undefined) => Scenario | undefined;
-  /** Wall clock in milliseconds; `performance.now` if absent. */
+  /** Wall clock in milliseconds. Defaults to `performance.now`. */
   readonly now?: () => number;
-  /** Compute the digest of the trace while the run goes on; only tests need it. */
+  /** Whether to compute the trace hash. Only tests need it. */
   readonly hash?: boolean;
-  /** Which side this is of a scenario that has two; the first if absent. The second never plays by itself: it follows. */
+  /** The side of a comparison; defaults to the first. The second side never plays on its own, it follows the first. */
   readonly side?: SideName;
 };
 
-/** The scenario that is played, as it is now, and the recording of its run. */
+/** The current scenario and the history of its run. */
 export class Recording {
   readonly side: SideName;
   readonly now: () => number;
@@ -45,7 +45,7 @@ export class Recording {
     this.history = this.record(this.current.scenario);
   }
 
-  /** The library's own form of what was opened. */
+  /** The unmodified preset of the opened scenario. */
   get preset(): Scenario | undefined {
     return this.options.presetOf?.(this.opened.preset);
   }
@@ -62,11 +62,11 @@ export class Recording {
     return Math.min(this.untilMicros, Math.max(0, Math.round(micros)));
   }
 
-  record(whole: Scenario): History {
+  record(fullScenario: Scenario): History {
     const { world } = this;
-    const scenario = getSideScenario(whole, this.side);
-    const beside = whole.compare === undefined ? [] : [course];
-    const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...beside];
+    const scenario = getSideScenario(fullScenario, this.side);
+    const comparisonFolds = fullScenario.compare === undefined ? [] : [course];
+    const folds: readonly Fold[] = [...world.watchers, ...world.measures, ...playbackFolds, ...comparisonFolds];
     requireDistinctIds(folds);
     return new History({
       world: world.kernel,
@@ -82,7 +82,10 @@ export class Recording {
     });
   }
 
-  /** Goes on with another scenario of the same world: from the first difference where that is in the script, else anew. */
+  /**
+   * Switches to another scenario of the same world. Branches at the first difference if only the script differs, and
+   * otherwise starts a new history.
+   */
   adopt(next: OwnedScenario): void {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
@@ -98,7 +101,7 @@ export class Recording {
     } else this.history = this.record(next.scenario);
   }
 
-  /** Takes up a scenario of whichever world, from its beginning. */
+  /** Loads a scenario of any world with a new history. */
   takeUp(scenario: Scenario, state: OwnedScenario): void {
     if (scenario.world !== this.world.id) {
       const other = this.options.worldOf?.(scenario.world);
@@ -110,12 +113,12 @@ export class Recording {
     this.history = this.record(state.scenario);
   }
 
-  /** Forgets the run, not the script. */
+  /** Discards the executed run but keeps the script. */
   restart(): void {
     this.history.branch(0, toKernelScript(getSideScenario(this.current.scenario, this.side), this.world));
   }
 
-  /** The run as it is now, to be kept as Run A. */
+  /** Captures the current run, to be stored as Run A. */
   asRun(): Run {
     const { scenario, own } = this.current;
     const lastOwn = scenario.script.findLast((_, index) => own[index]);
@@ -127,15 +130,15 @@ export class Recording {
     return run;
   }
 
-  /** Goes on with a run that was kept. */
+  /** Switches to a run that `captureRun` returned. */
   adoptRun(run: Run): void {
     this.adopt(this.stateOfRun.get(run) ?? asOpened(run.scenario));
   }
 }
 
-/** A frame finds folds by id, so no two may share one. */
+/** Frames look up folds by id, so ids must be unique. */
 export function requireDistinctIds(folds: readonly Fold[]): void {
   const ids = folds.map(({ id }) => id);
-  const twice = ids.find((id, index) => ids.indexOf(id) !== index);
-  invariant(twice === undefined, `two folds are called ${twice}`);
+  const duplicate = ids.find((id, index) => ids.indexOf(id) !== index);
+  invariant(duplicate === undefined, `two folds are called ${duplicate}`);
 }

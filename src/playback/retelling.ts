@@ -2,28 +2,27 @@ import type { Micros, TraceEntry } from '../simulation/kernel/types.ts';
 import { BEFORE_BOOT, type History, type OnEntry } from './history.ts';
 import type { Session } from './session.ts';
 
-/** What somebody makes of a stretch of the run while it is told again. */
+/** Collects the replayed entries of one segment of the run. */
 export type Hearer = { readonly addEntry: OnEntry };
 
-type Stretch<Heard> = {
-  readonly heard: Heard;
-  /** How far it has been told, and the instant of its last entry. */
+type Segment<Collector> = {
+  readonly heard: Collector;
+  /** The last replayed event, and the time of the last entry. */
   event: number;
   lastMicros: Micros;
 };
 
-/** A stretch has so many events. */
-const EVENTS_EACH = 1_024;
-/** The clock is read after so many. */
-const EVENTS_AT_ONCE = 32;
+const EVENTS_PER_SEGMENT = 1_024;
+/** The time budget is checked after each batch. */
+const EVENTS_PER_BATCH = 32;
 
 /**
- * The run told again as far as somebody looks: each stretch once, and kept until the run changes. A few milliseconds at a
- * time, so that no frame waits for it.
+ * Replays the trace on demand, in segments that are cached until the run changes. Works a few milliseconds at a time,
+ * so that it never blocks a frame.
  */
 export class Retelling<Heard extends Hearer> {
-  /** Each at its place in the run; where nobody has looked, there is none. */
-  private readonly stretches: (Stretch<Heard> | undefined)[] = [];
+  /** Sparse array, indexed by position in the run. Segments that were never requested are missing. */
+  private readonly stretches: (Segment<Heard> | undefined)[] = [];
   private history: History | undefined;
   private forgotten = 0;
 
@@ -33,54 +32,54 @@ export class Retelling<Heard extends Hearer> {
     private readonly now: () => number = () => performance.now(),
   ) {}
 
-  /** Tells what is missing between two instants, for so long; answers whether that was all. */
+  /** Replays the missing segments between two times, within a time budget. Returns whether it finished. */
   tell(fromMicros: Micros, toMicros: Micros, withinMs: number): boolean {
     const history = this.keepUp();
     const startedMs = this.now();
     const before = history.places().findLast(({ lastEventMicros }) => lastEventMicros < fromMicros);
-    for (let place = Math.floor((before?.eventCount ?? 0) / EVENTS_EACH); ; place++) {
-      const start = place * EVENTS_EACH;
-      const end = start + EVENTS_EACH;
-      const stretch = this.stretches[place] ?? { heard: this.listen(), event: start || BEFORE_BOOT, lastMicros: 0 };
-      this.stretches[place] = stretch;
-      while (stretch.event < end) {
-        if (stretch.lastMicros > toMicros || stretch.event >= history.frontier.eventCount) return true;
-        const leftMs = withinMs - (this.now() - startedMs);
-        if (leftMs <= 0 || !history.comeNear(stretch.event, leftMs)) return false;
-        const next = Math.min(end, stretch.event + EVENTS_AT_ONCE);
-        stretch.event = history.replay(stretch.event, next, (entry, view) => {
-          stretch.lastMicros = entry.atMicros;
-          stretch.heard.addEntry(entry, view);
+    for (let index = Math.floor((before?.eventCount ?? 0) / EVENTS_PER_SEGMENT); ; index++) {
+      const start = index * EVENTS_PER_SEGMENT;
+      const end = start + EVENTS_PER_SEGMENT;
+      const segment = this.stretches[index] ?? { heard: this.listen(), event: start || BEFORE_BOOT, lastMicros: 0 };
+      this.stretches[index] = segment;
+      while (segment.event < end) {
+        if (segment.lastMicros > toMicros || segment.event >= history.frontier.eventCount) return true;
+        const remainingMs = withinMs - (this.now() - startedMs);
+        if (remainingMs <= 0 || !history.comeNear(segment.event, remainingMs)) return false;
+        const next = Math.min(end, segment.event + EVENTS_PER_BATCH);
+        segment.event = history.replay(segment.event, next, (entry, view) => {
+          segment.lastMicros = entry.atMicros;
+          segment.heard.addEntry(entry, view);
         });
       }
-      if (stretch.lastMicros > toMicros) return true;
+      if (segment.lastMicros > toMicros) return true;
     }
   }
 
-  /** What was heard so far, in the order of the run. Between two of them something may be missing. */
+  /** The collectors of all cached segments, in run order. There may be gaps between them. */
   heard(): readonly Heard[] {
     this.keepUp();
-    return this.stretches.flatMap((stretch) => stretch?.heard ?? []);
+    return this.stretches.flatMap((segment) => segment?.heard ?? []);
   }
 
-  /** Two instants between which entries with these ids lie, as near as is known. */
+  /** The narrowest time range, by keyframes, that contains the entries with these ids. */
   stretchWith(ids: readonly number[]): readonly [Micros, Micros] {
     const history = this.keepUp();
     const [first, last] = [Math.min(...ids), Math.max(...ids)];
-    const places = history.places();
-    const from = places.findLast(({ lastId }) => lastId < first);
-    const to = places.find(({ lastId }) => lastId >= last);
+    const positions = history.places();
+    const from = positions.findLast(({ lastId }) => lastId < first);
+    const to = positions.find(({ lastId }) => lastId >= last);
     return [from?.lastEventMicros ?? 0, to?.lastEventMicros ?? history.frontierMicros];
   }
 
-  /** Entries as they were, by their ids; each step looks through a few events. */
+  /** Finds trace entries by id. Each step of the generator replays a few events. */
   *recall(ids: readonly number[]): Generator<void, readonly TraceEntry[]> {
     const found: TraceEntry[] = [];
     for (const id of ids) {
       const history = this.session.history();
       let event = history.places().findLast(({ lastId }) => lastId < id)?.eventCount || BEFORE_BOOT;
       while (event < history.frontier.eventCount && found.at(-1)?.id !== id) {
-        event = history.replay(event, event + EVENTS_AT_ONCE, (entry) => {
+        event = history.replay(event, event + EVENTS_PER_BATCH, (entry) => {
           if (entry.id === id) found.push(entry);
         });
         yield;
@@ -89,14 +88,14 @@ export class Retelling<Heard extends Hearer> {
     return found;
   }
 
-  /** Forgets what the run has forgotten. */
+  /** Drops the cached segments that a branch or a new history has invalidated. */
   private keepUp(): History {
     const history = this.session.history();
     const lastEvent =
       history === this.history ? Math.min(...history.forgottenAfter.slice(this.forgotten)) : BEFORE_BOOT - 1;
     this.history = history;
     this.forgotten = history.forgottenAfter.length;
-    const changed = this.stretches.findIndex((stretch) => stretch !== undefined && stretch.event > lastEvent);
+    const changed = this.stretches.findIndex((segment) => segment !== undefined && segment.event > lastEvent);
     if (changed >= 0) this.stretches.length = changed;
     return history;
   }

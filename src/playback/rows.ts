@@ -1,17 +1,17 @@
 import type { TraceEntry } from '../simulation/kernel/types.ts';
 import type { SessionActions, Told } from './types.ts';
 
-/** What is told of a run up to its frontier, in order. */
+/** The described trace entries of a run up to its frontier, in order. */
 export class Rows {
   private readonly all: Told[] = [];
-  /** The rows of each job: while one is selected, the stage asks for them in every frame. */
+  /** Index by job, because the stage queries the selected job's rows on every frame. */
   private readonly ofItems = new Map<number | undefined, Told[]>();
 
   add(row: Told): void {
     const { itemId } = row.sentence;
-    const ofItem = this.ofItems.get(itemId) ?? [];
-    this.ofItems.set(itemId, ofItem);
-    ofItem.push(row);
+    const itemRows = this.ofItems.get(itemId) ?? [];
+    this.ofItems.set(itemId, itemRows);
+    itemRows.push(row);
     this.all.push(row);
   }
 
@@ -19,7 +19,7 @@ export class Rows {
     while ((this.all.at(-1)?.entry.id ?? 0) > lastId) this.ofItems.get(this.all.pop()!.sentence.itemId)!.pop();
   }
 
-  /** The rows that somebody wants, and none after an entry. */
+  /** The rows that match the filter, up to the entry `lastId`. */
   tell(
     {
       itemId,
@@ -30,18 +30,19 @@ export class Rows {
     lastId: number,
   ): readonly Told[] {
     const rows = itemId === undefined ? this.all : (this.ofItems.get(itemId) ?? []);
-    const wanted: Told[] = [];
-    for (let place = rows.length - 1; place >= 0 && wanted.length < last; place--) {
-      const { entry } = rows[place]!;
+    const matches: Told[] = [];
+    for (let index = rows.length - 1; index >= 0 && matches.length < last; index--) {
+      const { entry } = rows[index]!;
       if (entry.id > lastId || entry.atMicros > untilMicros) continue;
-      if (address === undefined || entry.address === address || targetOf(entry) === address) wanted.push(rows[place]!);
+      if (address === undefined || entry.address === address || getCommandTarget(entry) === address)
+        matches.push(rows[index]!);
     }
-    return wanted.reverse();
+    return matches.reverse();
   }
 }
 
-/** The processes that a command names, so that the story of a worker includes its crash. */
-function targetOf(entry: TraceEntry): unknown {
+/** The target of a command entry, so that a worker's log includes its crash. */
+function getCommandTarget(entry: TraceEntry): unknown {
   const command = entry.data.command;
   return typeof command === 'object' && command !== null && 'target' in command ? command.target : undefined;
 }

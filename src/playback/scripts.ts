@@ -2,35 +2,37 @@ import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Command, Micros } from '../simulation/kernel/types.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
-/** An entry that was switched off. `place` is where it stands among all entries, on and off. */
+/** A disabled script entry. `place` is its index among all entries, enabled and disabled. */
 export type OffEntry = { readonly place: number; readonly entry: ScenarioEntry; readonly own: boolean };
 
-/** A scenario under way, which of its script entries are the person's own actions, and what was switched off. */
+/**
+ * A scenario with its edit state. `own` flags the script entries that are user actions; `off` holds disabled entries.
+ */
 export type OwnedScenario = {
   readonly scenario: Scenario;
   readonly own: readonly boolean[];
   readonly off: readonly OffEntry[];
 };
 
-/** A scenario as it was opened: nothing in it is an own action, and nothing is off. */
+/** The initial edit state: no user actions and no disabled entries. */
 export function asOpened(scenario: Scenario): OwnedScenario {
   return { scenario, own: scenario.script.map(() => false), off: [] };
 }
 
 type Entry = { readonly entry: ScenarioEntry; readonly own: boolean; readonly isOn: boolean };
 
-/** All entries, on and off, in their order. */
-function allOf({ scenario, own, off }: OwnedScenario): readonly Entry[] {
+/** All entries in order, enabled and disabled. */
+function getAllEntries({ scenario, own, off }: OwnedScenario): readonly Entry[] {
   const all: Entry[] = scenario.script.map((entry, index) => ({ entry, own: own[index]!, isOn: true }));
   for (const { place, ...one } of off) all.splice(place, 0, { ...one, isOn: false });
   return all;
 }
 
-function ofAll(scenario: Scenario, all: readonly Entry[]): OwnedScenario {
-  const on = all.filter(({ isOn }) => isOn);
+function fromAllEntries(scenario: Scenario, all: readonly Entry[]): OwnedScenario {
+  const enabled = all.filter(({ isOn }) => isOn);
   return {
-    scenario: { ...scenario, script: on.map(({ entry }) => entry) },
-    own: on.map(({ own }) => own),
+    scenario: { ...scenario, script: enabled.map(({ entry }) => entry) },
+    own: enabled.map(({ own }) => own),
     off: all.flatMap(({ entry, own, isOn }, place) => (isOn ? [] : [{ place, entry, own }])),
   };
 }
@@ -40,8 +42,8 @@ export function momentOf(entry: ScenarioEntry): Micros {
 }
 
 /**
- * Adds an action: every opened entry stays, and every own action at or before its instant; own actions after it
- * leave. It goes behind all entries of its own instant. `index` is its place, `left` says how many actions left.
+ * Inserts a user action after all entries at or before its time. Later user actions are dropped; the scenario's
+ * original entries all stay. `index` is the action's index in the script, and `left` the number of dropped actions.
  */
 export function withAction(
   state: OwnedScenario,
@@ -49,32 +51,32 @@ export function withAction(
   command: Command,
 ): OwnedScenario & { readonly index: number; readonly left: number } {
   const action: Entry = { entry: { atMs: microsToMs(atMicros), ...command }, own: true, isOn: true };
-  const all = allOf(state);
+  const all = getAllEntries(state);
   const before = all.filter(({ entry }) => momentOf(entry) <= atMicros);
   const after = all.filter(({ entry }) => momentOf(entry) > atMicros);
   return {
-    ...ofAll(state.scenario, [...before, action, ...after.filter(({ own }) => !own)]),
+    ...fromAllEntries(state.scenario, [...before, action, ...after.filter(({ own }) => !own)]),
     index: before.filter(({ isOn }) => isOn).length,
     left: after.filter(({ own, isOn }) => own && isOn).length,
   };
 }
 
-/** Switches an entry of the script off; it keeps its place among all. */
+/** Disables a script entry. It keeps its position among all entries. */
 export function withoutEntry(state: OwnedScenario, index: number): OwnedScenario {
   let count = 0;
-  return ofAll(
+  return fromAllEntries(
     state.scenario,
-    allOf(state).map((one) => (one.isOn && count++ === index ? { ...one, isOn: false } : one)),
+    getAllEntries(state).map((one) => (one.isOn && count++ === index ? { ...one, isOn: false } : one)),
   );
 }
 
-/** Switches on again what stands at this place among all. */
+/** Re-enables the entry at this index among all entries. */
 export function withEntryAgain(state: OwnedScenario, place: number): OwnedScenario {
-  const all = allOf(state);
-  return ofAll(state.scenario, all.with(place, { ...all[place]!, isOn: true }));
+  const all = getAllEntries(state);
+  return fromAllEntries(state.scenario, all.with(place, { ...all[place]!, isOn: true }));
 }
 
-/** The same instant, another command. The entry becomes the person's own. */
+/** Replaces an entry's command but not its time. The entry becomes a user action. */
 export function withCommand({ scenario, own, off }: OwnedScenario, index: number, command: Command): OwnedScenario {
   const replaced = (entry: ScenarioEntry, i: number): ScenarioEntry =>
     i === index ? { atMs: entry.atMs, ...command } : entry;
@@ -85,7 +87,7 @@ export function withCommand({ scenario, own, off }: OwnedScenario, index: number
   };
 }
 
-/** The earliest instant from which two scripts may differ, undefined where they are the same. */
+/** The earliest time at which two scripts may differ, or undefined if they are equal. */
 export function firstDifference(a: readonly ScenarioEntry[], b: readonly ScenarioEntry[]): Micros | undefined {
   const length = Math.max(a.length, b.length);
   for (let index = 0; index < length; index++) {

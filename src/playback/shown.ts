@@ -9,15 +9,15 @@ import { momentOf, type OwnedScenario } from './scripts.ts';
 import { stopsThatHold } from './stops.ts';
 import type { Frame, Mark, OffMark, SessionState } from './types.ts';
 
-/** Where a session stands: all that what it shows is computed from. */
-type Situation = {
+/** The inputs of the derived state. */
+type Inputs = {
   readonly recording: Recording;
   readonly viewMicros: Micros;
-  /** The run at the view. */
+  /** The run at the playhead. */
   readonly here: RunView;
 };
 
-/** The part of the session's state that follows from its situation. */
+/** The part of the session state that is derived from the recording and the playhead. */
 export type ShownState = Pick<
   SessionState,
   | 'world'
@@ -36,11 +36,13 @@ export type ShownState = Pick<
   | 'edited'
 >;
 
-/** While playing, lines are drawn anew at most this often, and ageing figures at least that often (wall time). */
-const SERIES_EVERY_MS = 100;
-const FIGURES_EVERY_MS = 250;
+/**
+ * While playing, chart series refresh at most this often and time-dependent metrics at least this often (wall time).
+ */
+const SERIES_INTERVAL_MS = 100;
+const METRICS_INTERVAL_MS = 250;
 
-/** Computes what a session shows, and keeps the identity of whatever has not changed. */
+/** Computes a session's derived state, preserving the identity of unchanged values. */
 export class Shown {
   private last: { readonly state: ShownState; readonly current: OwnedScenario } | undefined;
   private frame: MomentFrame | undefined;
@@ -50,15 +52,15 @@ export class Shown {
   private figuresAgeMs = 0;
   private seriesAgeMs = 0;
 
-  /** Wall time that passed while playing. */
+  /** Adds wall time that elapsed while playing to the refresh timers. */
   ageBy(wallMs: number): void {
     this.figuresAgeMs += wallMs;
     this.seriesAgeMs += wallMs;
   }
 
-  /** `isLooked`: someone looks at another instant, so that everything that depends on the time is computed anew. */
-  of(situation: Situation, isLooked: boolean): ShownState {
-    const { recording, viewMicros } = situation;
+  /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
+  of(inputs: Inputs, forceRefresh: boolean): ShownState {
+    const { recording, viewMicros } = inputs;
     const { world, opened, preset, current, side, history, untilMicros } = recording;
     const before = this.last?.current === current ? this.last.state : undefined;
     if (before === undefined) {
@@ -67,43 +69,43 @@ export class Shown {
       this.seriesOf = undefined;
       this.missed = undefined;
     }
-    const frontier = this.takeFrames(situation, isLooked);
+    const frontier = this.takeFrames(inputs, forceRefresh);
     const state: ShownState = {
       world,
       side,
       opened,
       scenario: current.scenario,
       marks: this.marks(current, frontier, before),
-      offMarks: before?.offMarks ?? offMarksOf(current),
+      offMarks: before?.offMarks ?? createDisabledMarks(current),
       stops: before?.stops ?? stopsThatHold(current.scenario, preset),
       viewMicros,
       frontierMicros: history.frontierMicros,
       untilMicros,
       frame: this.frame!,
       frontier,
-      series: this.series(frontier, before, isLooked),
+      series: this.series(frontier, before, forceRefresh),
       edited: before?.edited ?? !isSameScenario(opened, current.scenario),
     };
     this.last = { state, current };
     return state;
   }
 
-  private takeFrames(situation: Situation, isLooked: boolean): MomentFrame {
-    const { here, recording } = situation;
-    const isAged = isLooked || this.figuresAgeMs >= FIGURES_EVERY_MS;
-    if (isAged) this.figuresAgeMs = 0;
-    const renewed = (frame: MomentFrame | undefined, moment: RunView): MomentFrame => {
+  private takeFrames(inputs: Inputs, forceRefresh: boolean): MomentFrame {
+    const { here, recording } = inputs;
+    const isStale = forceRefresh || this.figuresAgeMs >= METRICS_INTERVAL_MS;
+    if (isStale) this.figuresAgeMs = 0;
+    const refresh = (frame: MomentFrame | undefined, moment: RunView): MomentFrame => {
       const isSame = frame !== undefined && frame.moment === moment && frame.eventCount === moment.eventCount;
-      return isSame && !(isAged && frame.atMicros !== moment.nowMicros) ? frame : frameOf(recording, moment);
+      return isSame && !(isStale && frame.atMicros !== moment.nowMicros) ? frame : createFrame(recording, moment);
     };
-    const frontier = renewed(this.frontier, recording.history.frontier);
-    this.frame = here === recording.history.frontier ? frontier : renewed(this.frame, here);
+    const frontier = refresh(this.frontier, recording.history.frontier);
+    this.frame = here === recording.history.frontier ? frontier : refresh(this.frame, here);
     this.frontier = frontier;
     return frontier;
   }
 
-  private series(frontier: MomentFrame, before: ShownState | undefined, isLooked: boolean): SessionState['series'] {
-    if (before !== undefined && !isLooked && this.seriesAgeMs < SERIES_EVERY_MS) return before.series;
+  private series(frontier: MomentFrame, before: ShownState | undefined, forceRefresh: boolean): SessionState['series'] {
+    if (before !== undefined && !forceRefresh && this.seriesAgeMs < SERIES_INTERVAL_MS) return before.series;
     this.seriesAgeMs = 0;
     if (before !== undefined && this.seriesOf === frontier) return before.series;
     this.seriesOf = frontier;
@@ -114,11 +116,11 @@ export class Shown {
     const missed = missedCommandsOf(frontier);
     if (before !== undefined && missed === this.missed) return before.marks;
     this.missed = missed;
-    return marksOf(current, missed);
+    return createMarks(current, missed);
   }
 }
 
-function frameOf({ world, history }: Recording, moment: RunView): MomentFrame {
+function createFrame({ world, history }: Recording, moment: RunView): MomentFrame {
   return new MomentFrame(
     moment,
     world,
@@ -126,19 +128,19 @@ function frameOf({ world, history }: Recording, moment: RunView): MomentFrame {
   );
 }
 
-function marksOf({ scenario, own }: OwnedScenario, missed: readonly MissedCommand[]): readonly Mark[] {
+function createMarks({ scenario, own }: OwnedScenario, missed: readonly MissedCommand[]): readonly Mark[] {
   return scenario.script.map((entry, index) => ({
-    ...doneBy(entry),
+    ...toTimedCommand(entry),
     index,
     own: own[index] === true,
     missed: missed.some((one) => isGivenBy(entry, one)),
   }));
 }
 
-const offMarksOf = ({ off }: OwnedScenario): readonly OffMark[] =>
-  off.map(({ place, entry, own }) => ({ ...doneBy(entry), place, own }));
+const createDisabledMarks = ({ off }: OwnedScenario): readonly OffMark[] =>
+  off.map(({ place, entry, own }) => ({ ...toTimedCommand(entry), place, own }));
 
-function doneBy(entry: ScenarioEntry): Pick<Mark, 'atMicros' | 'command'> {
+function toTimedCommand(entry: ScenarioEntry): Pick<Mark, 'atMicros' | 'command'> {
   const { atMs: _, ...command } = entry;
   return { atMicros: momentOf(entry), command };
 }

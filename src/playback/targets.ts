@@ -3,39 +3,39 @@ import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { hitCommandsOf, isGivenBy, missedCommandsOf, missedSentence } from './folds.ts';
 import type { Frame, SessionState } from './types.ts';
 
-/** Roles that one alone can have. Any other means somebody out of several: a busy worker, a random one. */
-const ONE_ALONE = /(^|-)leader$|^candidate$|^holder-of:/;
+/** Roles that only one process can hold. Other roles pick one of several, such as a busy or a random worker. */
+const UNIQUE_ROLE = /(^|-)leader$|^candidate$|^holder-of:/;
 
-const targetOf = ({ target }: ScenarioEntry): string => String(target);
+const getTarget = ({ target }: ScenarioEntry): string => String(target);
 
-/** Whom an entry of the script has hit, by name. */
+/** The address that a script entry's role resolved to. */
 export const hitBy = (entry: ScenarioEntry, frame: Frame): string | undefined =>
   hitCommandsOf(frame).find((one) => isGivenBy(entry, one))?.address;
 
-/** The scenario of a run with those called by name whom its commands hit, so that a run beside it loses the same worker. */
+/** Replaces roles in the script with the addresses they resolved to, so that a comparison run loses the same worker. */
 export function withTargetsOf(frontier: Frame, scenario: Scenario): Scenario {
   const script = scenario.script.map((entry) => {
-    const address = ONE_ALONE.test(targetOf(entry)) ? undefined : hitBy(entry, frontier);
+    const address = UNIQUE_ROLE.test(getTarget(entry)) ? undefined : hitBy(entry, frontier);
     return address === undefined ? entry : { ...entry, target: address };
   });
   return { ...scenario, script };
 }
 
-type Shown = Pick<SessionState, 'world' | 'scenario' | 'frame'>;
+type SideState = Pick<SessionState, 'world' | 'scenario' | 'frame'>;
 
-/** Why the latest command did something else in one of two runs than in the other; undefined where it did the same. */
-export function whyNotTheSame(first: Shown, second: Shown): string | undefined {
+/** Explains the latest command that had different effects in the two runs. Returns undefined if there is none. */
+export function whyNotTheSame(first: SideState, second: SideState): string | undefined {
   const { world, scenario } = first;
   if (scenario.compare === undefined) return undefined;
   for (const entry of scenario.script.toReversed()) {
-    const [here, there] = [first, second].map(
+    const [firstReason, secondReason] = [first, second].map(
       ({ frame }) => missedCommandsOf(frame).find((one) => isGivenBy(entry, one))?.reason,
     );
-    if (here !== undefined && there === undefined) return missedSentence(first, 'first', here);
-    if (here === undefined && there !== undefined) return missedSentence(first, 'second', there);
+    if (firstReason !== undefined && secondReason === undefined) return missedSentence(first, 'first', firstReason);
+    if (firstReason === undefined && secondReason !== undefined) return missedSentence(first, 'second', secondReason);
     const [a, b] = [first, second].map(({ frame }) => hitBy(entry, frame));
     if (a === undefined || b === undefined || a === b) continue;
-    const role = withDisplayNames(world, targetOf(entry))
+    const role = withDisplayNames(world, getTarget(entry))
       .replaceAll('-', ' ')
       .replace(/^(any|an?|the) /, '');
     const { compare } = scenario;

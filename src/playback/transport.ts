@@ -4,10 +4,10 @@ import { type Deck, FRAME_MS, GOES_ON } from './deck.ts';
 import { boundedSpeed } from './speed.ts';
 import type { SessionActions } from './types.ts';
 
-/** How quickly the shown speed follows the measured one; frames are uneven. */
+/** Exponential smoothing factor for the displayed speed, because frame times vary. */
 const SPEED_SMOOTHING = 0.2;
 
-type Transport = Pick<
+type TransportActions = Pick<
   SessionActions,
   | 'play'
   | 'pause'
@@ -22,30 +22,30 @@ type Transport = Pick<
   | 'advance'
 >;
 
-/** What moves the view, and changes nothing in the run. */
-export function transportOf(deck: Deck): Transport {
-  const { recording, playhead, stopping } = deck;
+/** Creates the transport controls: the session actions that play, pause and seek. */
+export function transportOf(core: Deck): TransportActions {
+  const { recording, playhead, stopping } = core;
 
   return {
     play() {
       if (playhead.micros >= recording.untilMicros) return;
-      // What is already visible is no reason to stop.
-      stopping.pass(stopping.shown(deck.state));
-      deck.store.setState({ playing: true, notice: undefined, ...GOES_ON });
+      // Don't stop for a condition that already holds.
+      stopping.pass(stopping.shown(core.state));
+      core.store.setState({ playing: true, notice: undefined, ...GOES_ON });
     },
 
     pause() {
       playhead.journey = undefined;
-      deck.show({ playing: false });
+      core.show({ playing: false });
     },
 
     seek(micros, findEnd) {
-      if (Number.isFinite(micros)) deck.go({ toMicros: recording.inBounds(micros), findEnd }, GOES_ON);
+      if (Number.isFinite(micros)) core.go({ toMicros: recording.inBounds(micros), findEnd }, GOES_ON);
     },
 
     lookAt(micros, because, at) {
-      const say = () => deck.standFor({ why: because, at });
-      deck.go({ toMicros: recording.inBounds(micros), arrive: say }, { playing: false, ...GOES_ON });
+      const showReason = () => core.standFor({ why: because, at });
+      core.go({ toMicros: recording.inBounds(micros), arrive: showReason }, { playing: false, ...GOES_ON });
     },
 
     stepEvent(direction) {
@@ -53,36 +53,36 @@ export function transportOf(deck: Deck): Transport {
       const { untilMicros } = recording;
       const count = playhead.moment.eventCount + direction;
       const next = frontier.nextAtMicros();
-      const still = { playing: false, ...GOES_ON };
-      if (count < 0) deck.go({ toMicros: 0 }, still);
-      else if (count <= frontier.eventCount) deck.go({ toMicros: playhead.micros, toEvent: count }, still);
-      else if (next === undefined || next > untilMicros) deck.go({ toMicros: untilMicros }, still);
+      const paused = { playing: false, ...GOES_ON };
+      if (count < 0) core.go({ toMicros: 0 }, paused);
+      else if (count <= frontier.eventCount) core.go({ toMicros: playhead.micros, toEvent: count }, paused);
+      else if (next === undefined || next > untilMicros) core.go({ toMicros: untilMicros }, paused);
       else {
         playhead.stepOne();
-        deck.show(playhead.isHalted(next) ? playhead.halted() : still);
+        core.show(playhead.isHalted(next) ? playhead.halted() : paused);
       }
     },
 
     stepMicros(micros) {
       if (Number.isFinite(micros))
-        deck.go({ toMicros: recording.inBounds(playhead.micros + micros) }, { playing: false, ...GOES_ON });
+        core.go({ toMicros: recording.inBounds(playhead.micros + micros) }, { playing: false, ...GOES_ON });
     },
 
     setSpeed(speed) {
-      const bounded = boundedSpeed(speed);
+      const clamped = boundedSpeed(speed);
       playhead.carryMicros = 0;
-      deck.store.setState({ speed: bounded, effectiveSpeed: bounded });
+      core.store.setState({ speed: clamped, effectiveSpeed: clamped });
     },
 
     restart() {
-      // Nothing is lost: the script keeps every action, and the run to come is the same one.
+      // Nothing is lost: the script keeps every action, so the rerun is identical.
       recording.restart();
       stopping.startAgain();
-      deck.go({ toMicros: recording.openingMicros }, { playing: false, notice: undefined });
+      core.go({ toMicros: recording.openingMicros }, { playing: false, notice: undefined });
     },
 
     goLive() {
-      deck.go({ toMicros: recording.history.frontierMicros });
+      core.go({ toMicros: recording.history.frontierMicros });
     },
 
     goOn() {
@@ -91,37 +91,37 @@ export function transportOf(deck: Deck): Transport {
       const untilMs = Math.min(getMaxRunMs(scenario.untilMs), scenario.untilMs + opened.untilMs);
       if (untilMs > scenario.untilMs) {
         recording.adopt({ ...current, scenario: { ...scenario, untilMs } });
-        deck.show({ playing: true, notice: undefined });
+        core.show({ playing: true, notice: undefined });
       }
     },
 
     advance(wallMs, withinMs = FRAME_MS) {
       if (playhead.journey !== undefined) {
         playhead.ageBy(Math.max(wallMs, FRAME_MS));
-        return deck.goFurther(withinMs);
+        return core.goFurther(withinMs);
       }
-      const { playing, speed, effectiveSpeed, stops } = deck.state;
+      const { playing, speed, effectiveSpeed, stops } = core.state;
       if (!playing || recording.side === 'second' || !(wallMs > 0)) return;
       playhead.ageBy(wallMs);
-      const wanted = wallMs * MICROS_PER_MS * speed + playhead.carryMicros;
-      const whole = Math.floor(wanted);
+      const exactMicros = wallMs * MICROS_PER_MS * speed + playhead.carryMicros;
+      const wholeMicros = Math.floor(exactMicros);
       const until = recording.untilMicros;
       const from = playhead.micros;
-      const timed = stopping.between(stops, from, Math.min(from + whole, until));
-      const target = timed?.atMicros ?? Math.min(from + whole, until);
+      const timed = stopping.between(stops, from, Math.min(from + wholeMicros, until));
+      const target = timed?.atMicros ?? Math.min(from + wholeMicros, until);
       const isReached = target === from || playhead.comeTo(target, withinMs);
-      playhead.carryMicros = isReached ? wanted - whole : 0;
-      if (!isReached && playhead.isHalted(target)) return deck.show(playhead.halted());
+      playhead.carryMicros = isReached ? exactMicros - wholeMicros : 0;
+      if (!isReached && playhead.isHalted(target)) return core.show(playhead.halted());
       const measured = isReached ? speed : microsToMs(playhead.micros - from) / wallMs;
       const smoothed = effectiveSpeed + (measured - effectiveSpeed) * SPEED_SMOOTHING;
       const isEnd = isReached && (timed !== undefined || target === until);
-      const isFull = isReached && smoothed > speed * 0.98;
-      deck.show({ playing: !isEnd, effectiveSpeed: isFull ? speed : Math.min(speed, smoothed) }, isEnd);
-      const stop = isReached ? (timed?.stop ?? stopping.shown(deck.state)[0]) : undefined;
+      const isFullSpeed = isReached && smoothed > speed * 0.98;
+      core.show({ playing: !isEnd, effectiveSpeed: isFullSpeed ? speed : Math.min(speed, smoothed) }, isEnd);
+      const stop = isReached ? (timed?.stop ?? stopping.shown(core.state)[0]) : undefined;
       if (stop === undefined) return;
       stopping.pass([stop]);
-      deck.store.setState({ playing: false });
-      deck.standFor(stop);
+      core.store.setState({ playing: false });
+      core.standFor(stop);
     },
   };
 }

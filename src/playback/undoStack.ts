@@ -4,57 +4,56 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { OwnedScenario } from './scripts.ts';
 import type { Run } from './types.ts';
 
-/** A scenario, and the moment at which it was changed into another one. */
+/** A scenario before a change, and the time of that change. */
 export type Step = {
   readonly state: OwnedScenario;
   readonly atMicros: Micros;
-  /** Only where the other one was opened in its place: what stood there as opened, and its Run A. */
+  /** Only set if the change opened another scenario: the previously opened scenario and its Run A. */
   readonly opened?: Scenario;
   readonly runA?: Run | undefined;
 };
 
-/** What can be taken back, and what can be done again; the latest last. */
+/** `undone` holds the steps to undo and `redone` those to redo, each with the latest last. */
 export type Steps = { readonly undone: readonly Step[]; readonly redone: readonly Step[] };
 
-/** How many changes can be taken back. */
-const STEPS_MOST = 50;
-/** Of so many runs that were left, the steps are there again on return. */
-const LEFT_MOST = 20;
+const MAX_UNDO_STEPS = 50;
+/** Undo history is kept for this many previously visited scenarios. */
+const MAX_SAVED_HISTORIES = 20;
 export const NO_STEPS: Steps = { undone: [], redone: [] };
 
-/** The changes of a scenario, to be undone and done again. */
+/** Undo and redo history of scenario edits. */
 export class UndoStack {
   private left: readonly { readonly scenario: Scenario; readonly steps: Steps }[] = [];
 
   constructor(public steps: Steps = NO_STEPS) {}
 
-  /** The steps with one more change. */
+  /** Returns the history with a new step pushed and the redo list cleared. */
   with(step: Step): Steps {
-    return { undone: [...this.steps.undone, step].slice(-STEPS_MOST), redone: [] };
+    return { undone: [...this.steps.undone, step].slice(-MAX_UNDO_STEPS), redone: [] };
   }
 
-  /** Takes the last change back; `standing` is what stands there now, to be taken up again. */
-  undo(standing: (step: Step) => Step): Step | undefined {
+  /** Pops the last step. `captureCurrent` creates its inverse for the redo list. */
+  undo(captureCurrent: (step: Step) => Step): Step | undefined {
     const { undone, redone } = this.steps;
     const step = undone.at(-1);
-    if (step !== undefined) this.steps = { undone: undone.slice(0, -1), redone: [...redone, standing(step)] };
+    if (step !== undefined) this.steps = { undone: undone.slice(0, -1), redone: [...redone, captureCurrent(step)] };
     return step;
   }
 
-  redo(standing: (step: Step) => Step): Step | undefined {
+  redo(captureCurrent: (step: Step) => Step): Step | undefined {
     const { undone, redone } = this.steps;
     const step = redone.at(-1);
-    if (step !== undefined) this.steps = { undone: [...undone, standing(step)], redone: redone.slice(0, -1) };
+    if (step !== undefined) this.steps = { undone: [...undone, captureCurrent(step)], redone: redone.slice(0, -1) };
     return step;
   }
 
-  /** Goes on with the steps of another scenario; those of this one stay for whoever comes back to it. */
+  /** Saves the current history under `scenario` and switches to `next`. */
   leave(scenario: Scenario, next: Steps): void {
-    this.left = [{ scenario, steps: this.steps }, ...this.left].slice(0, LEFT_MOST);
+    this.left = [{ scenario, steps: this.steps }, ...this.left].slice(0, MAX_SAVED_HISTORIES);
     this.steps = next;
   }
 
-  /** What there was to undo when a scenario was left. */
+  /** The history that was saved when the user left `scenario`. */
   leftWith(scenario: Scenario): Steps {
     return this.left.find((one) => isSameScenario(one.scenario, scenario))?.steps ?? NO_STEPS;
   }

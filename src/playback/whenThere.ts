@@ -1,19 +1,19 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { SessionState } from './types.ts';
 
-/** Does something as soon as the view is where it was going; answers how to give that up. */
+/** Calls `callback` once the pending seek has finished, or immediately if there is none. Returns a cancel function. */
 export function whenThere(
   session: Pick<StoreApi<Pick<SessionState, 'goingMicros'>>, 'getState' | 'subscribe'>,
-  act: () => void,
+  callback: () => void,
 ): () => void {
   if (session.getState().goingMicros === undefined) {
-    act();
+    callback();
     return () => {};
   }
-  const stop = session.subscribe(({ goingMicros }) => {
+  const unsubscribe = session.subscribe(({ goingMicros }) => {
     if (goingMicros !== undefined) return;
-    stop();
-    act();
+    unsubscribe();
+    callback();
   });
-  return stop;
+  return unsubscribe;
 }

@@ -4,7 +4,7 @@ import type { Json, ParamOverrides, WorldTypes } from '../simulation/kernel/type
 import type { FaultMix } from '../simulation/scenarios/faultMix.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 
-/** A way to write the rule: as code to read, and as the same function, which runs here. */
+/** One implementation of a rule, both as source text and as a callable function. */
 export type Version = {
   readonly id: string;
   /** The whole function, as a learner would write it. */
@@ -12,7 +12,7 @@ export type Version = {
   decide(question: never): Json;
 };
 
-/** A run in which the rule has to prove itself: a library scenario with what it has otherwise. */
+/** A test scenario for the rule: a preset with overrides. */
 export type Situation<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "The photo store is down". */
@@ -22,13 +22,13 @@ export type Situation<W extends WorldTypes = WorldTypes> = {
   readonly parameters?: ParamOverrides<W>;
   readonly script?: readonly ScenarioEntry<W>[];
   readonly start?: Json;
-  /** What varies with the seed when the rule is tried many times. */
+  /** Extra parameter overrides for stress tests, which make runs vary with the seed. */
   readonly rough?: ParamOverrides<W>;
-  /** Random faults, other ones for each seed. */
+  /** Random faults, which differ for each seed. */
   readonly faults?: FaultMix;
 };
 
-/** Something that the rule must achieve, in one or several situations. */
+/** A requirement that the rule must meet in one or more situations. */
 export type Check<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "Every job survives the outage". */
@@ -37,63 +37,66 @@ export type Check<W extends WorldTypes = WorldTypes> = {
   judge(run: RecordedRun<W>): CheckFailure | undefined;
 };
 
-/** Something that a learner's code can use, as an editor completes it. */
+/** An identifier available to the learner's code, as listed in the editor's autocompletion. */
 export type Word = {
   /** `failed.attempt`, `retryAfter(ms)` */
   readonly word: string;
   /** "1 after the first failed attempt" */
   readonly means: string;
-  /** What the code can call, as a function in JavaScript: the sandbox has no other. */
+  /** JavaScript source of a helper function. The sandbox provides only these helpers. */
   readonly code?: string;
 };
 
-/** A rule that was made from settings: as a learner would write it, and its lines in C#. */
+/** A rule generated from settings, in TypeScript and in C#. */
 export type GeneratedRule = { readonly code: string; readonly csharp: readonly string[] };
 
-/** One function of a few lines that a learner writes, and that everybody on the stage then uses. */
+/** An exercise: the learner writes one short function, which the simulated processes then use. */
 export type Exercise<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** 1 to 4. */
   readonly workshop: number;
-  /** Where the machines ask it: `afterFailure`. */
+  /** Name of the rule that the state machines call, such as `afterFailure`. */
   readonly rule: string;
-  /** Undefined where this is a decision; else what was expected. */
+  /** Validates a decision. Returns undefined if it is valid, otherwise a description of what was expected. */
   refuse(decision: Json): string | undefined;
   readonly words: readonly Word[];
-  /** What a recorded run holds of an answer, where less than the whole is enough: a worker's name. */
+  /** Reduces an answer to what a recorded run needs to store, such as a worker's name. */
   written?(answer: Json): Json;
   /** "What happens after a failed attempt?" */
   readonly question: string;
   /** What is at stake, in two or three sentences. */
   readonly task: string;
-  /** What to remember, in a sentence: shown beside a rule that keeps every promise. */
+  /** The one-sentence takeaway, shown once the rule passes every check. */
   readonly lesson?: string;
   readonly starter: Version;
-  /** The rule that does the same as these settings: the way from sliders to code. */
+  /** Generates the rule that behaves like these settings, as a bridge from sliders to code. */
   ruleOf?(settings: W['params']): GeneratedRule;
   readonly solution: Version;
   readonly wrong: readonly Version[];
-  /** Ids of the four versions that a phone shows, in the order of the cards A to D. Only the solution keeps every promise. */
+  /**
+   * Ids of the four versions that participants choose from, in the order A to D. Only the solution passes every check.
+   */
   readonly four: readonly [string, string, string, string];
   readonly situations: readonly Situation<W>[];
   readonly checks: readonly Check<W>[];
   /**
-   * What the attack adds: an ordinary situation with random faults, and what must hold there. A fault that no rule survives would
-   * prove nothing, so each exercise has its own.
+   * The extra situation and check of the stress test. Each exercise defines its own random faults, because a fault that
+   * no rule survives would prove nothing.
    */
   readonly randomFaults: { readonly situation: Situation<W>; readonly check: Check<W> };
   readonly hints: readonly Hint[];
 };
 
-/** `about`: the id of the check that it helps with. */
+/** `about` is the id of the check that the hint helps with. */
 export type Hint = { readonly about: string; readonly says: string };
 
-/** All checks, with the one that only the attack makes. */
+/** All checks, including the one that only the stress test runs. */
 export const checksOf = ({ checks, randomFaults }: Exercise): readonly Check[] => [...checks, randomFaults.check];
 
 /**
- * The versions of a rule, from a file that has each as a function, and from that file's text. First the starter, then the solution,
- * then the wrong ones. `end`: what is saved on people's devices is compared with these texts, so each ends as it always did.
+ * Extracts a rule's versions from a module's exported functions and its source text: first the starter, then the
+ * solution, then the wrong ones. `end` is appended to each text, which must stay byte-identical because code saved on
+ * users' devices is compared with it.
  */
 export function versionsIn(
   functions: { readonly [name: string]: (...args: never[]) => Json },
@@ -104,7 +107,7 @@ export function versionsIn(
   const [starter, solution, ...wrong] = [...text.matchAll(/^export function (\w+)(.*?\n})$/gms)].map(
     ([, name, code]): Version => ({
       id: name!.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
-      // Our compiler asks for a `!` that learners need not write.
+      // Strip the non-null assertions that our compiler settings require and learners don't need.
       code: `export function ${rule}${code!.replaceAll('!;', ';')}${end}`,
       decide: (question) => functions[name!]!(...(Object.values(question) as never[])),
     }),
@@ -114,14 +117,14 @@ export function versionsIn(
 
 export const versionsOf = ({ starter, solution, wrong }: Exercise): readonly Version[] => [starter, ...wrong, solution];
 
-/** The situation as a run without a rule. */
+/** Builds the scenario of a situation, without a rule. */
 export function scenarioOf(
   { label, preset, untilMs, parameters, script, start, rough }: Situation,
   library: readonly Scenario[],
   seed?: number,
 ): Scenario {
   const base = library.find((one) => one.preset === preset)!;
-  // What the library asks and expects of its run does not hold for this one, so it names no preset.
+  // Omit `preset`: its question and expectations don't apply to the modified run.
   const { format, world, speed, headline, actions } = base;
   return {
     ...{ format, world, speed, untilMs },
@@ -135,13 +138,13 @@ export function scenarioOf(
   };
 }
 
-/** A fault is watched from a little before, in front of the page. */
-const BEFORE_MS = 4_000;
+/** How long before a failure playback opens, in wall time. */
+const FAILURE_LEAD_IN_MS = 4_000;
 
-/** A run of a rule as it opens to be watched: a little before the fault, where it stops and says what went wrong. */
-export function toWatch(scenario: Scenario, fault: CheckFailure | undefined): Scenario {
-  if (fault === undefined) return scenario;
-  const atMs = fault.atMicros / 1_000;
-  const opensAtMs = Math.max(0, Math.floor(atMs - BEFORE_MS * scenario.speed));
-  return { ...scenario, opensAtMs, stops: [{ when: { atMs }, why: fault.because }] };
+/** Makes a scenario open shortly before the failure, and stop there with the explanation. */
+export function toWatch(scenario: Scenario, failure: CheckFailure | undefined): Scenario {
+  if (failure === undefined) return scenario;
+  const atMs = failure.atMicros / 1_000;
+  const opensAtMs = Math.max(0, Math.floor(atMs - FAILURE_LEAD_IN_MS * scenario.speed));
+  return { ...scenario, opensAtMs, stops: [{ when: { atMs }, why: failure.because }] };
 }

@@ -1,7 +1,7 @@
 import type { Exercise } from './exercise.ts';
 import { byWorld } from './order.ts';
 
-/** In the order of the workshops. */
+/** All exercises, in workshop order. */
 export const exercises: readonly Exercise[] = Object.values(
   byWorld(import.meta.glob<readonly Exercise[]>('./*/exercises/index.ts', { eager: true, import: 'exercises' })),
 ).flat();

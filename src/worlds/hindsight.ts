@@ -1,7 +1,7 @@
 import type { Hindsight } from '../simulation/scenarios/hindsight.ts';
 import { byWorld } from './order.ts';
 
-/** What could have saved a run of each world, by its id. */
+/** Each world's candidate fixes for hindsight analysis, by world id. */
 export const hindsightOf = byWorld(
   import.meta.glob<Hindsight>('./*/hindsight.ts', { eager: true, import: 'hindsight' }),
 );

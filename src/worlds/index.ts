@@ -3,8 +3,6 @@ import { byWorld } from './order.ts';
 
 const byId = byWorld(import.meta.glob<World>('./*/index.ts', { eager: true, import: 'world' }));
 
-/** Every world there is. */
 export const worlds: readonly World[] = Object.values(byId);
 
-/** A world by its id, or undefined. */
 export const worldOf = (id: string): World | undefined => (Object.hasOwn(byId, id) ? byId[id] : undefined);

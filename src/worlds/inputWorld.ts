@@ -4,12 +4,15 @@ import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../simulation/scenarios/types.ts';
 import { worldNamedBy } from './namedWorld.ts';
 
-const NOTHING: Catalogue = { worlds: [], presets: [] };
+const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
 
-/** Which world anything at all speaks of. What is wrong before its world matters is said first, as `checkScenario` says it. */
+/**
+ * Finds the world id in unvalidated input. Errors that don't depend on the world come first, worded as in
+ * `checkScenario`.
+ */
 export function worldOfInput(input: Json): Checked<string> {
-  const early = checkScenario(input, NOTHING);
-  const isOnlyUnknown = !early.ok && ['world', 'preset'].includes(early.problem.where);
+  const precheck = checkScenario(input, EMPTY_CATALOGUE);
+  const isLookupError = !precheck.ok && ['world', 'preset'].includes(precheck.problem.where);
   const isNamed = isObject(input) && (typeof input.world === 'string' || input.preset !== undefined);
-  return isOnlyUnknown && isNamed ? worldNamedBy(input) : (early as Checked<never>);
+  return isLookupError && isNamed ? worldNamedBy(input) : (precheck as Checked<never>);
 }

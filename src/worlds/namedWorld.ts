@@ -4,8 +4,8 @@ import { accept } from '../simulation/scenarios/validation.ts';
 import { worldIndex, worldOfPreset } from './worldIndex.ts';
 
 /**
- * Which world a scenario's data speak of, before anything else is known of them: the preset's, or the one that is named.
- * What names none is refused in the same words as when all worlds are at hand.
+ * Resolves the world id from a scenario's `preset`, or else its `world`, without loading any world. Errors are worded
+ * as in a check against the full catalogue.
  */
 export function worldNamedBy(input: { readonly preset?: unknown; readonly world?: unknown }): Checked<string> {
   const { preset, world } = input;
@@ -17,10 +17,10 @@ export function worldNamedBy(input: { readonly preset?: unknown; readonly world?
       worldIndex.flatMap(({ presets }) => presets),
     );
   }
-  const named = worldIndex.find((one) => one.world === world);
+  const named = worldIndex.find((entry) => entry.world === world);
   if (named !== undefined) return accept(named.world);
   return refuseWorld(
     world,
-    worldIndex.map((one) => one.world),
+    worldIndex.map((entry) => entry.world),
   );
 }

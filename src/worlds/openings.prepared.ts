@@ -2,14 +2,14 @@ import type { StageId } from '../curriculum/lesson.ts';
 import { lessons } from './lessons.ts';
 
 /*
- * What each open lesson begins with, so that its address opens before its words come. The build runs this file
- * (`scripts/prepared.ts`).
+ * Each lesson's initial scenarios, so that a lesson URL can open before the lesson's content has loaded. Evaluated at
+ * build time (`scripts/prepared.ts`).
  */
 
-/** An open lesson, as far as its address needs it. */
+/** The part of a lesson that is needed to resolve its URL. */
 export type Opening = {
   readonly id: string;
-  /** For each stage, the scenario that stands on the stage when the address names none. */
+  /** The default scenario of each lesson stage, used when the URL names none. */
   readonly opens: { readonly [stage in StageId]: string };
 };
 

@@ -1,7 +1,7 @@
-/** Every world there is, in the order of the front door: a line for each. Its folder has this name, and says all the rest. */
+/** All world ids, in front page order. Each is also the name of the folder that defines the world. */
 export const WORLD_IDS = ['work-queue', 'distribution', 'leader-election', 'replicated-queue'];
 
-/** What the folders of the worlds hold in files of one name (`import.meta.glob`), by the world's id, in their order. */
+/** Re-keys the result of an `import.meta.glob` over the world folders by world id, in `WORLD_IDS` order. */
 export const byWorld = <Part>(files: { readonly [path: string]: Part }): { readonly [world: string]: Part } =>
   Object.fromEntries(
     WORLD_IDS.flatMap((id) =>

@@ -1,18 +1,17 @@
-/** A real outage that a scenario of the library plays. */
+/** A real outage that a preset models. */
 export type Outage = {
-  /** The scenario. */
   readonly preset: string;
-  /** The company that had it. */
+  /** The affected company. */
   readonly at: string;
-  /** Its first day, by the clock of the report. */
+  /** The first day of the outage, in the report's time zone. */
   readonly date: string;
-  /** What that company wrote about it. */
+  /** The company's incident report. */
   readonly report: { readonly title: string; readonly url: string };
-  /** What was different in reality: at most three sentences. */
+  /** How reality differed from the scenario, in at most three sentences. */
   readonly different: string;
 };
 
-/** The real outages, in the order of the front page. What we say about them is in their reports. */
+/** The real outages, in front page order. Every statement about them comes from their reports. */
 export const outages: readonly Outage[] = [
   {
     preset: 'github-2018',
@@ -104,6 +103,5 @@ export const outages: readonly Outage[] = [
   },
 ];
 
-/** The outage that a scenario plays, if it plays one. */
 export const outageOf = (preset: string | undefined): Outage | undefined =>
   outages.find((outage) => outage.preset === preset);

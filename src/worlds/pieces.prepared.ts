@@ -3,24 +3,27 @@ import { getLessonSections } from '../curriculum/sections.ts';
 import { lessons } from './lessons.ts';
 import { library } from './released.ts';
 
-const words = import.meta.glob<LessonContent>('./*/lesson/words.ts', { import: 'words', eager: true });
+const contentByPath = import.meta.glob<LessonContent>('./*/lesson/words.ts', { import: 'words', eager: true });
 
-/** What people can take from each workshop into a lesson of their own. The build runs this file, so that nobody loads all words for a list. */
+/**
+ * The sections of each workshop that authors can reuse in their own lessons. Evaluated at build time, so that listing
+ * them doesn't load all lesson content.
+ */
 export const pieces: readonly {
   readonly lesson: string;
   readonly number: number;
-  /** Those on the way through the workshop come first. */
+  /** Core sections come before the optional ones. */
   readonly pieces: readonly { readonly id: string; readonly title: string; readonly isDeeper: boolean }[];
 }[] = lessons.map((lesson) => {
-  const own = words[`./${lesson.world}/lesson/words.ts`]!;
-  const core = new Set(Object.values(own.stages).flatMap(({ cards }) => cards));
+  const content = contentByPath[`./${lesson.world}/lesson/words.ts`]!;
+  const coreCards = new Set(Object.values(content.stages).flatMap(({ cards }) => cards));
   return {
     lesson: lesson.id,
     number: lesson.number,
-    pieces: getLessonSections(lesson, own).map(({ id, title, cards }) => ({
+    pieces: getLessonSections(lesson, content).map(({ id, title, cards }) => ({
       id,
       title: title ?? library.find(({ preset }) => preset === id)!.title,
-      isDeeper: !core.has(cards[0]!),
+      isDeeper: !coreCards.has(cards[0]!),
     })),
   };
 });

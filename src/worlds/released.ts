@@ -3,10 +3,10 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 import { worlds } from './index.ts';
 import { byWorld } from './order.ts';
 
-/** Every library scenario, world by world, in the order of the front door. The page takes one world's at a time. */
+/** All presets, grouped by world in front page order. The page loads only one world's presets at a time. */
 export const library: readonly Scenario[] = Object.values(
   byWorld(import.meta.glob<readonly Scenario[]>('./*/library/index.ts', { eager: true, import: 'library' })),
 ).flat();
 
-/** The worlds and the library of this release: what page and terminal offer. */
+/** The worlds and presets that the page and the CLI offer. */
 export const catalogue = makeCatalogue(worlds, library);

@@ -1,6 +1,8 @@
 import { lessons } from './lessons.ts';
 
-/* The open workshops, as the front door lists them without their words. The build runs this file (`scripts/prepared.ts`). */
+/*
+ * Workshop summaries for the front page, without the lesson content. Evaluated at build time (`scripts/prepared.ts`).
+ */
 
 export type Workshop = {
   readonly lesson: string;

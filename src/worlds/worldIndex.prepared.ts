@@ -2,15 +2,15 @@ import { worlds } from './index.ts';
 import { library } from './released.ts';
 
 /*
- * Which worlds there are and in which of them each library scenario stands, so that the page can tell from a link which world to
- * load. The build runs this file (`scripts/prepared.ts`).
+ * Index of the worlds and their presets, so that the page can tell from a link which world to load. Evaluated at build
+ * time (`scripts/prepared.ts`).
  */
 
-/** A world, as far as it is known before it is loaded. */
+/** What is known about a world before it is loaded. */
 export type IndexedWorld = {
   readonly world: string;
   readonly title: string;
-  /** Ids of its library scenarios, in the library's order. */
+  /** The world's preset ids, in library order. */
   readonly presets: readonly string[];
 };
 

@@ -1,13 +1,13 @@
 import { spawn } from 'node:child_process';
 import process from 'node:process';
 
-/** Opens an address in the browser. `otherwise` is called where that fails, and where no person looks on. */
-export function openInBrowser(address: string, otherwise: () => void): void {
-  if (!process.stdout.isTTY) return otherwise();
-  const [command, ...words] =
+/** Opens a URL in the default browser. Calls `fallback` if that fails or if stdout is not a terminal. */
+export function openInBrowser(url: string, fallback: () => void): void {
+  if (!process.stdout.isTTY) return fallback();
+  const [command, ...args] =
     process.platform === 'win32' ? ['cmd', '/c', 'start', '""'] : [process.platform === 'darwin' ? 'open' : 'xdg-open'];
-  const browser = spawn(command!, [...words, address], { stdio: 'ignore', detached: true });
-  browser.on('error', otherwise);
-  browser.on('exit', (status) => status !== 0 && otherwise());
+  const browser = spawn(command!, [...args, url], { stdio: 'ignore', detached: true });
+  browser.on('error', fallback);
+  browser.on('exit', (status) => status !== 0 && fallback());
   browser.unref();
 }

@@ -3,32 +3,35 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import type { Role } from '../../live-protocol/liveSession.ts';
 
-/** People type the name of a gathering, so no two of these look alike. */
-const LETTERS = '0123456789abcdefghjkmnpqrstvwxyz';
+/** Crockford's Base32: people type session names, so look-alike characters are excluded. */
+const NAME_ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';
 const NAME_LENGTH = 12;
 
-/** What names somebody without telling their key. */
+/** A public id derived from a key, which does not reveal the key. */
 export const printOf = (key: string): string =>
   [...createHash('sha256').update(key).digest().subarray(0, NAME_LENGTH)]
-    .map((byte) => LETTERS[byte % LETTERS.length])
+    .map((byte) => NAME_ALPHABET[byte % NAME_ALPHABET.length])
     .join('');
 
-/** The key of the trainer's own phone: it steers the wall, but can't take its place. */
+/** The key for the presenter's own phone, which can control the presenter view but not replace it. */
 export const notesKeyOf = (secret: string): string =>
   createHmac('sha256', secret).update('notes').digest('base64url').slice(0, 32);
 
-/** A gathering is named after the secret of its trainer, so a server that has forgotten everything still knows who leads. */
+/**
+ * A session's name is derived from the presenter's secret, so the server can authenticate the presenter even after a
+ * restart.
+ */
 export const nameOf = (secret: string): string => printOf(notesKeyOf(secret));
 
-/** Who has this key in the gathering of that name. The one of the trainer's phone comes from the secret, and the name from both. */
+/** The role of a key in the named session, by its place in the hash chain: secret → notes key → session name. */
 export function roleOf(key: string, name: string): Role {
   if (nameOf(key) === name) return 'wall';
   return printOf(key) === name ? 'notes' : 'phone';
 }
 
 /**
- * Whether a request means this server. A stranger's name server can point any name at this computer, and a page under that name could
- * then speak to us; an address in digits can't be bent so.
+ * Checks the Host header against DNS rebinding: an attacker can point any domain at this computer, but an IP literal
+ * can't be rebound.
  */
 export function isOurHost(host: string | undefined, publicHost: string | undefined): boolean {
   if (host === undefined) return false;
@@ -36,10 +39,14 @@ export function isOurHost(host: string | undefined, publicHost: string | undefin
   return isIP(name) !== 0 || name === 'localhost' || host === publicHost;
 }
 
-/** Whether a page of ours asks. Other sites can neither send our header nor hide their origin. */
+/**
+ * Returns the client's key if the request is same-origin (CSRF protection). Other sites can neither send the custom
+ * header nor hide their origin.
+ */
 export function keyOf(headers: IncomingHttpHeaders, publicHost: string | undefined): string | undefined {
   const { origin, host, 'x-lockstep': key } = headers;
-  // Some proxies write their own name for this server into `host`.
-  const isOurs = origin === undefined || (URL.canParse(origin) && [host, publicHost].includes(new URL(origin).host));
-  return isOurs && typeof key === 'string' && /^[\w-]{16,64}$/.test(key) ? key : undefined;
+  // Some proxies rewrite the Host header.
+  const isSameOrigin =
+    origin === undefined || (URL.canParse(origin) && [host, publicHost].includes(new URL(origin).host));
+  return isSameOrigin && typeof key === 'string' && /^[\w-]{16,64}$/.test(key) ? key : undefined;
 }

@@ -3,7 +3,9 @@ import type { AddressInfo } from 'node:net';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, refuse } from '../../simulation/scenarios/validation.ts';
 
-/** Waits until a server listens, and answers at which port. What goes wrong with it later doesn't end it. */
+/**
+ * Starts listening and resolves with the port. The error handler stays, so later server errors don't crash the process.
+ */
 export function listen(server: Server, port: number, host: string): Promise<Checked<number>> {
   return new Promise((resolve) => {
     server.on('error', ({ code, message }: NodeJS.ErrnoException) => {

@@ -9,7 +9,7 @@ import { listen } from './listen.ts';
 import { createLiveServer, type LiveOptions } from './server.ts';
 import { siteAt } from './site.ts';
 
-const help = (
+const formatHelp = (
   call: string,
 ) => `Leads a workshop from this computer. Your browser opens the wall, which is the page that you project.
 Everyone else scans the QR code, and their phones follow the wall. Ctrl+C ends the workshop.
@@ -23,75 +23,75 @@ Everyone else scans the QR code, and their phones follow the wall. Ctrl+C ends t
 For example: ${call} --port 8080
 `;
 
-const BAD_INPUT = 2;
+const EXIT_BAD_INPUT = 2;
 
 export type Surroundings = {
   /** Folder of the built page. */
   readonly page: string;
-  /** Builds it, where it is not there yet. */
+  /** Builds the page if it is missing. */
   readonly build?: () => void;
-  /** How people call this command. */
+  /** The command as users type it, for the help text. */
   readonly call: string;
-  /** Where the page is published, unless `--site` says so. */
+  /** URL of the published site, unless `--site` overrides it. */
   readonly homepage?: string;
 };
 
-/** Serves the page to the room until somebody ends it. A number is the exit status. */
-export async function main(argv: readonly string[], surroundings: Surroundings): Promise<number | undefined> {
-  const { page, build, call, homepage } = surroundings;
-  const refuse = (sentence: string) => {
-    process.stderr.write(`${sentence}\n`);
-    return BAD_INPUT;
+/** Starts the live server, which runs until terminated. Returns an exit status if it did not start. */
+export async function main(argv: readonly string[], environment: Surroundings): Promise<number | undefined> {
+  const { page, build, call, homepage } = environment;
+  const fail = (message: string) => {
+    process.stderr.write(`${message}\n`);
+    return EXIT_BAD_INPUT;
   };
-  const words = readWords(argv, 'live', ['--port', '--host', '--url', '--site', '--many', '--help']);
-  if (!words.ok) return refuse(words.problem.sentence);
-  const { values, flags, operands } = words.value;
+  const args = readWords(argv, 'live', ['--port', '--host', '--url', '--site', '--many', '--help']);
+  if (!args.ok) return fail(args.problem.sentence);
+  const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
-    process.stdout.write(help(call));
+    process.stdout.write(formatHelp(call));
     return 0;
   }
-  if (operands.length > 0) return refuse(`live got ${JSON.stringify(operands[0])}: expected only options`);
+  if (operands.length > 0) return fail(`live got ${JSON.stringify(operands[0])}: expected only options`);
   const port = readWhole('--port', values.get('--port') ?? '4321', 1, 65_535);
-  if (!port.ok) return refuse(port.problem.sentence);
+  if (!port.ok) return fail(port.problem.sentence);
   const url = values.get('--url');
   if (url !== undefined && !(/^https?:\/\//.test(url) && URL.canParse(url)))
-    return refuse(`--url is ${JSON.stringify(url)}: expected an address that begins with https://`);
-  const isForMany = flags.has('--many');
-  if (isForMany && url === undefined) return refuse('--many needs --url: expected the address that people open');
+    return fail(`--url is ${JSON.stringify(url)}: expected an address that begins with https://`);
+  const isMultiSession = flags.has('--many');
+  if (isMultiSession && url === undefined) return fail('--many needs --url: expected the address that people open');
   const published = values.get('--site');
-  const site = siteAt(published ?? (isForMany ? url : homepage));
+  const site = siteAt(published ?? (isMultiSession ? url : homepage));
   if (published !== undefined && site === undefined)
-    return refuse(`--site is ${JSON.stringify(published)}: expected an address that begins with https://`);
+    return fail(`--site is ${JSON.stringify(published)}: expected an address that begins with https://`);
 
   build?.();
   const host = values.get('--host') ?? '0.0.0.0';
   const publicHost = url === undefined ? undefined : new URL(url).host;
   const serve = (options: Pick<LiveOptions, 'secret' | 'addresses'>) =>
     listen(createLiveServer({ page, publicHost, site, ...options }), port.value, host);
-  if (isForMany) {
+  if (isMultiSession) {
     const address = siteAt(url)!;
     const listening = await serve({ addresses: [address] });
-    if (!listening.ok) return refuse(listening.problem.sentence);
+    if (!listening.ok) return fail(listening.problem.sentence);
     process.stdout.write(`Each trainer begins a workshop here: ${address}lead\n`);
     return undefined;
   }
   const found = host === '0.0.0.0' ? rankAddresses(networkInterfaces()) : [host];
   const addresses =
     url === undefined
-      ? found.map((address) => `http://${inAddress(address)}:${port.value}`)
+      ? found.map((address) => `http://${toUrlHost(address)}:${port.value}`)
       : [url.replace(/\/+$/, '')];
   const secret = randomBytes(16).toString('base64url');
   const listening = await serve({ secret, addresses });
-  if (!listening.ok) return refuse(listening.problem.sentence);
-  process.stdout.write(invitation(addresses));
-  openWall(`http://${host === '0.0.0.0' ? 'localhost' : inAddress(host)}:${port.value}/#lead=${secret}`);
+  if (!listening.ok) return fail(listening.problem.sentence);
+  process.stdout.write(formatJoinInstructions(addresses));
+  openPresenterView(`http://${host === '0.0.0.0' ? 'localhost' : toUrlHost(host)}:${port.value}/#lead=${secret}`);
   return undefined;
 }
 
-/** An address of IPv6 has colons of its own. */
-const inAddress = (host: string): string => (host.includes(':') ? `[${host}]` : host);
+/** IPv6 addresses need brackets in a URL. */
+const toUrlHost = (host: string): string => (host.includes(':') ? `[${host}]` : host);
 
-function invitation([best, ...others]: readonly string[]): string {
+function formatJoinInstructions([best, ...others]: readonly string[]): string {
   if (best === undefined)
     return '\nThis computer is in no network, so no phone can come in. Join a Wi-Fi, and start again.\n\n';
   const lines = [`Everyone:            ${best}`, ...others.map((other) => `If it doesn’t open:  ${other}`)];
@@ -100,8 +100,8 @@ function invitation([best, ...others]: readonly string[]): string {
   return `\n${renderUnicodeCompact(best, { border: 2 })}\n\n${lines.join('\n')}\n\n`;
 }
 
-/** Its address is printed only where no browser opens it, because whoever reads it can lead. */
-const openWall = (address: string): void =>
+/** The URL contains the presenter's secret, so it is only printed if no browser opens. */
+const openPresenterView = (address: string): void =>
   openInBrowser(address, () =>
     process.stdout.write(`Open the wall here, and show this address to nobody:\n${address}\n\n`),
   );

@@ -1,36 +1,36 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Listener, LiveSession, Role } from '../../live-protocol/liveSession.ts';
 
-/** An answer goes on for about so long, then the page asks again: so a line that died in silence is found out. */
-const ANSWER_MS = 60_000;
-const BEAT_MS = 5_000;
-/** Where something on the way holds answers back until they end, each has one line, and waits for it no longer than this. */
-const ONE_LINE_MS = 25_000;
+/** A stream is closed after about this long and the client reconnects, which detects connections that died silently. */
+const STREAM_DURATION_MS = 60_000;
+const HEARTBEAT_INTERVAL_MS = 5_000;
+/** Timeout for long polling, the fallback for proxies that buffer responses: each response carries one line. */
+const LONG_POLL_TIMEOUT_MS = 25_000;
 
-type Asked = {
+type StreamOptions = {
   readonly role: Role;
   readonly id: string;
   readonly query: URLSearchParams;
-  /** False as soon as the server has forgotten this gathering. Then the page asks for it again. */
+  /** Returns false once the server has dropped the session. The stream then ends, so that the client reconnects. */
   readonly isKnown: () => boolean;
 };
 
-/** One long answer, with a line for each piece of news. */
+/** Streams a live session's updates as NDJSON. */
 export function answerNews(
-  gathering: LiveSession,
+  session: LiveSession,
   request: IncomingMessage,
   response: ServerResponse,
-  { role, id, query, isKnown }: Asked,
+  { role, id, query, isKnown }: StreamOptions,
 ): void {
-  const isOneLine = query.has('one');
+  const isLongPoll = query.has('one');
   const listener: Listener = {
     role,
-    lastVersion: gathering.parseCursor(query.get('heard') ?? ''),
+    lastVersion: session.parseCursor(query.get('heard') ?? ''),
     send(line) {
-      // A locked phone reads nothing, and must not fill our memory.
+      // Respect backpressure: a locked phone reads nothing and must not fill the server's memory.
       if (response.writableNeedDrain || response.writableEnded) return false;
       response.write(`${line}\n`);
-      if (isOneLine) response.end();
+      if (isLongPoll) response.end();
       return true;
     },
   };
@@ -39,23 +39,26 @@ export function answerNews(
     'Cache-Control': 'no-store, no-transform',
     'X-Accel-Buffering': 'no',
   });
-  // The page learns at once that answers arrive, also where there is no news.
-  if (!isOneLine) response.write('\n');
-  const leave = gathering.subscribe(listener, id, Date.now());
-  if (leave === undefined) {
+  // An initial newline shows the client that streaming works, even if there are no updates.
+  if (!isLongPoll) response.write('\n');
+  const unsubscribe = session.subscribe(listener, id, Date.now());
+  if (unsubscribe === undefined) {
     response.end();
     return;
   }
-  const beat = setInterval(() => {
+  const heartbeat = setInterval(() => {
     if (!isKnown()) response.end();
-    else if (!isOneLine && !response.writableNeedDrain) response.write('\n');
-  }, BEAT_MS);
-  const end = setTimeout(() => response.end(), isOneLine ? ONE_LINE_MS : ANSWER_MS * (0.8 + Math.random() * 0.4));
-  response.on('drain', () => gathering.notify(listener));
+    else if (!isLongPoll && !response.writableNeedDrain) response.write('\n');
+  }, HEARTBEAT_INTERVAL_MS);
+  const timeout = setTimeout(
+    () => response.end(),
+    isLongPoll ? LONG_POLL_TIMEOUT_MS : STREAM_DURATION_MS * (0.8 + Math.random() * 0.4),
+  );
+  response.on('drain', () => session.notify(listener));
   request.on('error', () => {});
   response.on('close', () => {
-    clearInterval(beat);
-    clearTimeout(end);
-    leave(Date.now());
+    clearInterval(heartbeat);
+    clearTimeout(timeout);
+    unsubscribe(Date.now());
   });
 }

@@ -19,25 +19,25 @@ const HELP = `Lockstep shows what happens behind cloud services when many comput
   lockstep live --help     explains how to lead a workshop
 `;
 
-/** Serves the built page to this computer alone, until somebody ends it. A number is the exit status. */
+/** Serves the built page on localhost until terminated. Returns an exit status if it did not start. */
 export async function main(
   argv: readonly string[],
   { page, homepage }: { readonly page: string; readonly homepage?: string },
 ): Promise<number | undefined> {
-  const refuse = (sentence: string) => {
-    process.stderr.write(`${sentence}\n`);
+  const fail = (message: string) => {
+    process.stderr.write(`${message}\n`);
     return 2;
   };
-  const words = readWords(argv, 'lockstep', ['--port', '--help']);
-  if (!words.ok) return refuse(words.problem.sentence);
-  const { values, flags, operands } = words.value;
+  const args = readWords(argv, 'lockstep', ['--port', '--help']);
+  if (!args.ok) return fail(args.problem.sentence);
+  const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
     process.stdout.write(HELP);
     return 0;
   }
-  if (operands.length > 0) return refuse(`lockstep got ${JSON.stringify(operands[0])}: expected a command first`);
+  if (operands.length > 0) return fail(`lockstep got ${JSON.stringify(operands[0])}: expected a command first`);
   const port = readWhole('--port', values.get('--port') ?? '4321', 0, 65_535);
-  if (!port.ok) return refuse(port.problem.sentence);
+  if (!port.ok) return fail(port.problem.sentence);
 
   const site = siteAt(homepage) ?? '';
   const index = readFileSync(join(page, 'index.html'), 'utf8').replace('<html ', `<html data-site="${site}" `);
@@ -48,9 +48,9 @@ export async function main(
     else files(request, response);
   });
   const listening = await listen(server, port.value, '127.0.0.1');
-  if (!listening.ok) return refuse(listening.problem.sentence);
-  const address = `http://localhost:${listening.value}/`;
-  process.stdout.write(`Lockstep is at ${address} until you press Ctrl+C.\n`);
-  openInBrowser(address, () => {});
+  if (!listening.ok) return fail(listening.problem.sentence);
+  const url = `http://localhost:${listening.value}/`;
+  process.stdout.write(`Lockstep is at ${url} until you press Ctrl+C.\n`);
+  openInBrowser(url, () => {});
   return undefined;
 }

@@ -4,17 +4,17 @@ export function answerWith(response: ServerResponse, status: number, message: ob
   response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(message));
 }
 
-export function refuse(response: ServerResponse, status: number, sentence: string): void {
-  response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', Connection: 'close' }).end(sentence);
+export function refuse(response: ServerResponse, status: number, message: string): void {
+  response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', Connection: 'close' }).end(message);
 }
 
-/** What was sent; undefined where it is longer than that. */
-export async function textOf(request: IncomingMessage, most: number): Promise<string | undefined> {
+/** Reads the request body. Returns undefined if it exceeds `maxLength` characters. */
+export async function textOf(request: IncomingMessage, maxLength: number): Promise<string | undefined> {
   let text = '';
   request.setEncoding('utf8');
-  for await (const part of request) {
-    text += part;
-    if (text.length > most) return undefined;
+  for await (const chunk of request) {
+    text += chunk;
+    if (text.length > maxLength) return undefined;
   }
   return text;
 }

@@ -9,126 +9,134 @@ import { isOurHost, keyOf, nameOf, notesKeyOf, printOf, roleOf } from './guards.
 import { answerNews } from './news.ts';
 import { answerWith, refuse, textOf } from './replies.ts';
 
-const COUNT_MS = 200;
+const TICK_INTERVAL_MS = 200;
 
 export type LiveOptions = {
   /** Folder of the built page. */
   readonly page: string;
-  /** Whoever has it leads the only gathering here. Without it, every trainer begins one of their own. */
+  /** The presenter's secret for a single-session server. Without it, each presenter creates their own session. */
   readonly secret?: string | undefined;
-  /** Where phones can come in, the likeliest address first. For many gatherings, the name of each follows. */
+  /** Join URLs, the most likely first. On a multi-session server, the session's name is appended. */
   readonly addresses: readonly string[];
-  /** The name under which a tunnel or a host shows this server, with its port. */
+  /** The host and port under which a tunnel or proxy exposes this server. */
   readonly publicHost?: string | undefined;
-  /** Where the page is published, so that links work tomorrow. */
+  /** URL of the published site, so that shared links outlive this server. */
   readonly site?: string | undefined;
 };
 
-/** Serves the page to everyone in the room, and carries what they say to one another. */
+/** Serves the page and relays messages between the presenter and the participants. */
 export function createLiveServer({ page, secret, addresses, publicHost, site = '' }: LiveOptions): Server {
-  const only = secret === undefined ? undefined : nameOf(secret);
-  const gatherings = new LiveSessionRegistry();
-  const answerFile =
-    only === undefined ? filesForMany(page, site, () => gatherings.hasCapacity()) : filesForOne(page, site, only);
-  let ways = addresses;
-  let hasCome = false;
+  const singleSessionName = secret === undefined ? undefined : nameOf(secret);
+  const sessions = new LiveSessionRegistry();
+  const handleFile =
+    singleSessionName === undefined
+      ? filesForMany(page, site, () => sessions.hasCapacity())
+      : filesForOne(page, site, singleSessionName);
+  let joinUrls = addresses;
+  let hasFirstParticipant = false;
 
-  /** Only its wall begins a gathering. The only one of a laptop is there before. */
-  function gatheringOf(name: string, role: Role, key: string): LiveSession | undefined {
-    const known = gatherings.find(name);
-    if (known !== undefined || (role !== 'wall' && name !== only)) return known;
-    const begun = gatherings.create(name, randomBytes(4).toString('hex'), Date.now());
-    const own = only === undefined ? ways.map((way) => way + name) : ways;
-    begun?.setJoinAddresses({ addresses: own, notesKey: notesKeyOf(secret ?? key) });
-    return begun;
+  /** Only the presenter can create a session, except on a single-session server, where any request does. */
+  function findOrCreateSession(name: string, role: Role, key: string): LiveSession | undefined {
+    const existing = sessions.find(name);
+    if (existing !== undefined || (role !== 'wall' && name !== singleSessionName)) return existing;
+    const created = sessions.create(name, randomBytes(4).toString('hex'), Date.now());
+    const sessionUrls = singleSessionName === undefined ? joinUrls.map((joinUrl) => joinUrl + name) : joinUrls;
+    created?.setJoinAddresses({ addresses: sessionUrls, notesKey: notesKeyOf(secret ?? key) });
+    return created;
   }
 
-  const counting = setInterval(() => gatherings.tick(Date.now()), COUNT_MS).unref();
+  const tickTimer = setInterval(() => sessions.tick(Date.now()), TICK_INTERVAL_MS).unref();
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { headers, method, url = '/' } = request;
     if (!isOurHost(headers.host, publicHost))
       return refuse(response, 421, 'This server is not known by that name. Start it with --url.');
     const { pathname, searchParams } = new URL(url.replace(/^\/+/, '/'), 'http://here');
     const [, name, verb] = /^\/live\/(\w+)\/(news|say|act|steer|lead)$/.exec(pathname) ?? [];
-    if (name === undefined) return answerFile(pathname, request, response);
+    if (name === undefined) return handleFile(pathname, request, response);
 
     const key = keyOf(headers, publicHost);
     if (key === undefined) return refuse(response, 403, 'Only the page of this workshop may ask.');
-    if (only !== undefined && name !== only)
+    if (singleSessionName !== undefined && name !== singleSessionName)
       return refuse(response, 410, 'This workshop is over, and another one is here.');
     const expected = verb === 'news' ? 'GET' : 'POST';
     if (method !== expected) return refuse(response, 405, `Expected ${expected}.`);
     const role = roleOf(key, name);
-    const gathering = gatheringOf(name, role, key);
-    if (gathering === undefined) return refuse(response, 503, role === 'wall' ? FULL : 'Its wall is not here now.');
+    const session = findOrCreateSession(name, role, key);
+    if (session === undefined) return refuse(response, 503, role === 'wall' ? FULL : 'Its wall is not here now.');
     if (verb === 'news') {
-      if (role !== 'wall' && !hasCome) welcomeFirst(gathering, headers.host!);
-      const isKnown = () => gatherings.find(name) === gathering;
-      return answerNews(gathering, request, response, { role, id: printOf(key), query: searchParams, isKnown });
+      if (role !== 'wall' && !hasFirstParticipant) promoteWorkingUrl(session, headers.host!);
+      const isKnown = () => sessions.find(name) === session;
+      return answerNews(session, request, response, { role, id: printOf(key), query: searchParams, isKnown });
     }
     if (verb === 'lead' && role !== 'wall') return refuse(response, 403, 'Only the trainer can lead.');
     if (verb === 'steer' && role !== 'notes') return refuse(response, 403, 'Only the trainer’s phone can do that.');
     const text = await textOf(request, role === 'wall' ? LIVE_LIMITS.lead : LIVE_LIMITS.say);
     if (text === undefined) return refuse(response, 413, 'That is too long.');
-    if (verb === 'lead') return hearLead(gathering, response, text);
-    if (verb === 'say') return hearSaid(gathering, response, printOf(key), text);
-    hearPress(gathering, response, role, printOf(key), text);
+    if (verb === 'lead') return handlePresenterUpdate(session, response, text);
+    if (verb === 'say') return handleParticipantUpdate(session, response, printOf(key), text);
+    handleRemoteAction(session, response, role, printOf(key), text);
   }
 
-  const refuseMessage = (response: ServerResponse) => refuse(response, 400, 'That is no message of the page.');
+  const sendBadRequest = (response: ServerResponse) => refuse(response, 400, 'That is no message of the page.');
 
-  function hearLead(gathering: LiveSession, response: ServerResponse, text: string): void {
-    const led = parsePresenterUpdate(text);
-    if (led === undefined) return refuseMessage(response);
-    if (!gathering.updateFromPresenter(led)) return refuse(response, 409, 'Another window leads.');
+  function handlePresenterUpdate(session: LiveSession, response: ServerResponse, text: string): void {
+    const update = parsePresenterUpdate(text);
+    if (update === undefined) return sendBadRequest(response);
+    if (!session.updateFromPresenter(update)) return refuse(response, 409, 'Another window leads.');
     response.writeHead(204).end();
   }
 
-  function hearSaid(gathering: LiveSession, response: ServerResponse, id: string, text: string): void {
-    const said = parseParticipantUpdate(text);
-    if (said === undefined) return refuseMessage(response);
-    const answered = gathering.updateParticipant(id, said, Date.now());
-    if (answered === undefined) return refuse(response, 429, 'That was too much at once.');
-    answerWith(response, 200, answered);
+  function handleParticipantUpdate(session: LiveSession, response: ServerResponse, id: string, text: string): void {
+    const update = parseParticipantUpdate(text);
+    if (update === undefined) return sendBadRequest(response);
+    const result = session.updateParticipant(id, update, Date.now());
+    if (result === undefined) return refuse(response, 429, 'That was too much at once.');
+    answerWith(response, 200, result);
   }
 
-  function hearPress(gathering: LiveSession, response: ServerResponse, role: Role, id: string, text: string): void {
-    const press = parseRemoteAction(text);
-    if (press === undefined) return refuseMessage(response);
+  function handleRemoteAction(
+    session: LiveSession,
+    response: ServerResponse,
+    role: Role,
+    id: string,
+    text: string,
+  ): void {
+    const action = parseRemoteAction(text);
+    if (action === undefined) return sendBadRequest(response);
     if (role === 'notes') {
-      gathering.remoteControl(press, Date.now());
+      session.remoteControl(action, Date.now());
       response.writeHead(204).end();
       return;
     }
-    if (press.do === 'vote') {
-      const voted = gathering.vote(id, press, Date.now());
+    if (action.do === 'vote') {
+      const voted = session.vote(id, action, Date.now());
       return voted ? answerWith(response, 200, voted) : refuse(response, 403, 'Another server is asked now.');
     }
-    const answered = gathering.act(id, press, Date.now());
-    if (answered === undefined) return refuse(response, 403, 'Nobody may act on the wall’s run now.');
-    const { isTaken, ...words } = answered;
-    answerWith(response, isTaken ? 200 : 429, words);
+    const result = session.act(id, action, Date.now());
+    if (result === undefined) return refuse(response, 403, 'Nobody may act on the wall’s run now.');
+    const { isTaken, ...body } = result;
+    answerWith(response, isTaken ? 200 : 429, body);
   }
 
-  /** The address by which the first phone comes in is right. */
-  function welcomeFirst(gathering: LiveSession, host: string): void {
+  /** Moves the URL that the first participant used to the front, since it is known to work. */
+  function promoteWorkingUrl(session: LiveSession, host: string): void {
     if (secret === undefined || host.startsWith('localhost') || host === publicHost) return;
-    hasCome = true;
-    const right = `http://${host}`;
-    if (!addresses.includes(right)) return;
-    ways = [right, ...addresses.filter((one) => one !== right)];
-    gathering.setJoinAddresses({ addresses: ways, notesKey: notesKeyOf(secret) });
+    hasFirstParticipant = true;
+    const workingUrl = `http://${host}`;
+    if (!addresses.includes(workingUrl)) return;
+    joinUrls = [workingUrl, ...addresses.filter((one) => one !== workingUrl)];
+    session.setJoinAddresses({ addresses: joinUrls, notesKey: notesKeyOf(secret) });
   }
 
   const server = createServer((request, response) => {
-    // No request, however odd, may end a workshop.
-    answer(request, response).catch(() => {
+    // A malformed request must never crash the server.
+    handleRequest(request, response).catch(() => {
       if (response.headersSent) response.destroy();
       else refuse(response, 500, 'Something went wrong here.');
     });
   });
   server.keepAliveTimeout = 30_000;
-  server.on('close', () => clearInterval(counting));
+  server.on('close', () => clearInterval(tickTimer));
   return server;
 }

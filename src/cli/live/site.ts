@@ -1,6 +1,6 @@
-/** How links to a published page begin, whichever of its addresses this is; undefined where it is none. */
-export function siteAt(address: string | undefined): string | undefined {
-  if (address === undefined || !/^https?:\/\//.test(address) || !URL.canParse(address)) return undefined;
-  const { origin, pathname } = new URL(address);
+/** Normalises a published site's URL to the base for links. Returns undefined unless it is an HTTP(S) URL. */
+export function siteAt(url: string | undefined): string | undefined {
+  if (url === undefined || !/^https?:\/\//.test(url) || !URL.canParse(url)) return undefined;
+  const { origin, pathname } = new URL(url);
   return `${origin}${pathname.replace(/(\/index\.html|\/*)$/, '/')}`;
 }

@@ -8,7 +8,7 @@ import { listen } from './listen.ts';
 import { siteAt } from './site.ts';
 import { createWatchServer } from './watchServer.ts';
 
-const help = (
+const formatHelp = (
   call: string,
 ) => `Shows your own runs: your browser opens a page that plays each log as soon as it is written into FOLDER, or below it.
 Nobody but this computer can open the page. Ctrl+C ends it.
@@ -19,44 +19,44 @@ Nobody but this computer can open the page. Ctrl+C ends it.
 For example: ${call} my-tests --keep-names
 `;
 
-const BAD_INPUT = 2;
-const LOOK_EVERY_MS = 300;
-/** In a large folder a look takes time, and the computer has other work. */
-const REST_FACTOR = 10;
+const EXIT_BAD_INPUT = 2;
+const POLL_INTERVAL_MS = 300;
+/** Scanning a large folder is slow, so wait at least this many times the last scan's duration. */
+const POLL_BACKOFF_FACTOR = 10;
 
 export type Surroundings = {
   /** Folder of the built page. */
   readonly page: string;
-  /** Builds it, where it is not there yet. */
+  /** Builds the page if it is missing. */
   readonly build?: () => void;
-  /** How people call this command, and where. */
+  /** The command as users type it, for the help text. */
   readonly call: string;
   readonly folder?: string;
   readonly homepage?: string;
 };
 
-/** Shows each log of a folder until somebody ends it. A number is the exit status. */
-export async function main(argv: readonly string[], surroundings: Surroundings): Promise<number | undefined> {
-  const { page, build, call, homepage, folder: here = process.cwd() } = surroundings;
-  const refuse = (sentence: string) => {
+/** Watches a folder and plays each new log, until terminated. Returns an exit status if it did not start. */
+export async function main(argv: readonly string[], environment: Surroundings): Promise<number | undefined> {
+  const { page, build, call, homepage, folder: cwd = process.cwd() } = environment;
+  const fail = (sentence: string) => {
     process.stderr.write(`${sentence}\n`);
-    return BAD_INPUT;
+    return EXIT_BAD_INPUT;
   };
-  const words = readWords(argv, 'watch', ['--port', '--keep-names', '--help']);
-  if (!words.ok) return refuse(words.problem.sentence);
-  const { values, flags, operands } = words.value;
+  const args = readWords(argv, 'watch', ['--port', '--keep-names', '--help']);
+  if (!args.ok) return fail(args.problem.sentence);
+  const { values, flags, operands } = args.value;
   if (flags.has('--help')) {
-    process.stdout.write(help(call));
+    process.stdout.write(formatHelp(call));
     return 0;
   }
   const [name, ...more] = operands;
-  if (name === undefined || more.length > 0) return refuse('watch expects one folder, such as the one of your tests');
+  if (name === undefined || more.length > 0) return fail('watch expects one folder, such as the one of your tests');
   const port = readWhole('--port', values.get('--port') ?? '4322', 0, 65_535);
-  if (!port.ok) return refuse(port.problem.sentence);
-  const path = resolve(here, name);
+  if (!port.ok) return fail(port.problem.sentence);
+  const path = resolve(cwd, name);
   const folder = new LogFolder(path);
-  const before = folder.look(Date.now());
-  if (before === undefined) return refuse(`${JSON.stringify(name)} is no folder that can be read`);
+  const existingFiles = folder.look(Date.now());
+  if (existingFiles === undefined) return fail(`${JSON.stringify(name)} is no folder that can be read`);
 
   build?.();
   const { server, show } = createWatchServer({
@@ -65,35 +65,35 @@ export async function main(argv: readonly string[], surroundings: Surroundings):
     keepsNames: flags.has('--keep-names'),
   });
   const listening = await listen(server, port.value, '127.0.0.1');
-  if (!listening.ok) return refuse(listening.problem.sentence);
-  const address = `http://localhost:${listening.value}/`;
-  process.stdout.write(`Each new log in ${name} plays at ${address} until you press Ctrl+C.\n`);
+  if (!listening.ok) return fail(listening.problem.sentence);
+  const url = `http://localhost:${listening.value}/`;
+  process.stdout.write(`Each new log in ${name} plays at ${url} until you press Ctrl+C.\n`);
 
-  const tell = (file: string, { log, sentence }: FoundLog) => {
+  const report = (file: string, { log, sentence }: FoundLog) => {
     if (sentence !== undefined) process.stdout.write(`${relative(path, file)}: ${sentence}\n`);
     if (log !== undefined) show(log);
   };
-  tellLatest(before, tell);
-  openInBrowser(address, () => {});
-  lookAgain(folder, name, (file) => tell(file, readFound(file)));
+  reportLatest(existingFiles, report);
+  openInBrowser(url, () => {});
+  pollFolder(folder, name, (file) => report(file, readFound(file)));
   return undefined;
 }
 
-/** Of the files that were there before, only the latest log counts. */
-function tellLatest(files: readonly string[], tell: (file: string, found: FoundLog) => void): void {
+/** Of the files that existed at startup, only the latest log is reported. */
+function reportLatest(files: readonly string[], report: (file: string, result: FoundLog) => void): void {
   for (const file of files.toReversed()) {
-    const found = readFound(file);
-    if (found.log !== undefined) return tell(file, found);
+    const result = readFound(file);
+    if (result.log !== undefined) return report(file, result);
   }
 }
 
-function lookAgain(folder: LogFolder, name: string, onFile: (file: string) => void, wasGone = false): void {
-  const began = performance.now();
+function pollFolder(folder: LogFolder, name: string, onFile: (file: string) => void, wasGone = false): void {
+  const startedMs = performance.now();
   const files = folder.look(Date.now());
   const isGone = files === undefined;
   if (isGone !== wasGone)
     process.stdout.write(isGone ? `${name} is gone. Its logs play again when it is back.\n` : `${name} is back.\n`);
   for (const file of files ?? []) onFile(file);
-  const tookMs = performance.now() - began;
-  setTimeout(() => lookAgain(folder, name, onFile, isGone), Math.max(LOOK_EVERY_MS, tookMs * REST_FACTOR));
+  const tookMs = performance.now() - startedMs;
+  setTimeout(() => pollFolder(folder, name, onFile, isGone), Math.max(POLL_INTERVAL_MS, tookMs * POLL_BACKOFF_FACTOR));
 }

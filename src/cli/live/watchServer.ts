@@ -3,52 +3,51 @@ import { isIndex, servePage } from './files.ts';
 import { isOurHost, keyOf } from './guards.ts';
 import { refuse } from './replies.ts';
 
-/** A page that waits for the next log asks again after this time. */
-const ANSWER_MS = 25_000;
+const LONG_POLL_TIMEOUT_MS = 25_000;
 
 export type WatchOptions = {
   /** Folder of the built page. */
   readonly page: string;
   readonly site: string;
-  /** Whether the page may write the names of jobs into its address. */
+  /** Whether the page may put job names in its URL. */
   readonly keepsNames: boolean;
 };
 
 export type WatchServer = {
   readonly server: Server;
-  /** Gives this log to each page that is open, and to those that are opened before the next one. */
+  /** Sends a log to all open pages, and to any opened before the next log. */
   readonly show: (log: { readonly name: string; readonly bytes: Uint8Array }) => void;
 };
 
-/** Serves the page, and the latest log of a folder to this page alone. */
+/** Serves the page, and the latest log to same-origin requests only. */
 export function createWatchServer({ page, site, keepsNames }: WatchOptions): WatchServer {
   const { answerIndex, answerOther } = servePage(page, site);
   const waiting = new Set<() => void>();
-  // A page that is open while the command starts again has seen numbers of the one before.
-  let number = Date.now();
+  // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
+  let version = Date.now();
   let latest: { readonly name: string; readonly bytes: Uint8Array } | undefined;
 
-  function answerLog(request: IncomingMessage, response: ServerResponse, had: string | null): void {
-    const answer = () => {
+  function handleLogRequest(request: IncomingMessage, response: ServerResponse, clientVersion: string | null): void {
+    const respond = () => {
       clearTimeout(timer);
-      waiting.delete(answer);
-      const isNew = latest !== undefined && had !== String(number);
+      waiting.delete(respond);
+      const isNew = latest !== undefined && clientVersion !== String(version);
       const name = encodeURIComponent(latest?.name ?? '');
       response
         .writeHead(isNew ? 200 : 204, {
           'Content-Type': 'application/octet-stream',
           'Cache-Control': 'no-store',
-          'X-Lockstep-Log': `${number} ${name}`,
+          'X-Lockstep-Log': `${version} ${name}`,
         })
         .end(isNew ? latest!.bytes : undefined);
     };
-    const timer = setTimeout(answer, ANSWER_MS);
+    const timer = setTimeout(respond, LONG_POLL_TIMEOUT_MS);
     request.on('close', () => {
       clearTimeout(timer);
-      waiting.delete(answer);
+      waiting.delete(respond);
     });
-    if (had === null || (latest !== undefined && had !== String(number))) answer();
-    else waiting.add(answer);
+    if (clientVersion === null || (latest !== undefined && clientVersion !== String(version))) respond();
+    else waiting.add(respond);
   }
 
   const server = createServer((request, response) => {
@@ -59,14 +58,14 @@ export function createWatchServer({ page, site, keepsNames }: WatchOptions): Wat
     if (path !== '/watch/log') return answerOther(path, request, response);
     if (keyOf(headers, undefined) === undefined) return refuse(response, 403, 'Only the page of this server may ask.');
     if (method !== 'GET') return refuse(response, 405, 'Expected GET.');
-    answerLog(request, response, new URLSearchParams(query).get('had'));
+    handleLogRequest(request, response, new URLSearchParams(query).get('had'));
   });
   return {
     server,
     show(log) {
       latest = log;
-      number++;
-      for (const answer of [...waiting]) answer();
+      version++;
+      for (const respond of [...waiting]) respond();
     },
   };
 }

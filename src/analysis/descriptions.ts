@@ -23,7 +23,7 @@ export function describeShrinkResult(shrunk: ShrinkResult, world: World): readon
       ? 'It takes no action at all.'
       : `It takes ${of} ${actionsBefore === 1 ? 'action' : 'actions'}${actions > MAX_LISTED_ACTIONS ? '' : `: ${steps.join('; ')}`}.`;
   const needed = settings.map((name) => {
-    const parameter = world.parameters.find((one) => one.name === name)!;
+    const parameter = world.parameters.find((candidate) => candidate.name === name)!;
     return `${parameter.label}: ${formatParameterValue(parameter, scenario.parameters[name]!)}`;
   });
   return [

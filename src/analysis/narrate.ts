@@ -18,7 +18,8 @@ export function narrate(scenario: Scenario, world: World, speed = scenario.speed
     RecordedRun,
   ];
   const differences =
-    differenceOf[world.id]?.(first.entries, second.entries, (one) => withDisplayNames(world, String(one))) ?? [];
+    differenceOf[world.id]?.(first.entries, second.entries, (address) => withDisplayNames(world, String(address))) ??
+    [];
   const captions = { first: narrateRun(first, speed), second: narrateRun(second, speed) };
   return inOneVoice(captions, compare, speed, differencesAsCaptions(differences, scenario, speed));
 }

@@ -67,7 +67,7 @@ export async function runInPool<Line>(work: PoolWork<Line>, options: PoolOptions
 }
 
 function coordinate<Line>(
-  { open, count, jobAt, getResult: lineIn }: PoolWork<Line>,
+  { open, count, jobAt, getResult }: PoolWork<Line>,
   options: PoolOptions<Line>,
   workers: AnalysisWorker[],
   resolve: () => void,
@@ -119,14 +119,14 @@ function coordinate<Line>(
   };
 
   const workerCount = Math.max(1, Math.min(options.workerCount, count));
-  for (let made = 0; made < workerCount; made++) {
+  for (let started = 0; started < workerCount; started++) {
     const worker = options.createWorker();
     workers.push(worker);
     load.set(worker, 0);
     worker.listen(
       (message) => {
         if (message.kind === 'failed') return reject(new Error(message.because));
-        const answer = lineIn(message);
+        const answer = getResult(message);
         if (answer === undefined) return;
         finished.set(answer.index, answer.line);
         load.set(worker, load.get(worker)! - 1);

@@ -72,7 +72,7 @@ export function addRandomFaults(scenario: Scenario, world: World, { kinds, every
   for (const atMs of faultTimes(everyMs, Math.ceil(everyMs / 2), quietMs, () => draw(seed, 'faults', times++))) {
     const stream = `fault:${++number}`;
     const weight = (kind: FaultKind) => draw(seed, `${stream}:${kind}`, 0);
-    const kind = kinds.reduce((one, other) => (weight(other) > weight(one) ? other : one));
+    const kind = kinds.reduce((a, b) => (weight(b) > weight(a) ? b : a));
     let counter = 1;
     const random = () => draw(seed, `${stream}:${kind}`, counter++);
     const durationMs = Math.max(
@@ -167,11 +167,11 @@ const pickTarget = (replicated: readonly Address[], roles: readonly string[], ra
   pickRandom(random() < 0.5 && roles.length > 0 ? roles : replicated, random);
 
 function pickLink(replicated: readonly Address[], all: readonly Address[], random: () => number) {
-  const one = pickRandom(replicated, random);
-  const other = pickRandom(
-    all.filter((address) => address !== one),
+  const first = pickRandom(replicated, random);
+  const second = pickRandom(
+    all.filter((address) => address !== first),
     random,
   );
-  const [from, to] = random() < 0.5 ? [one, other] : [other, one];
+  const [from, to] = random() < 0.5 ? [first, second] : [second, first];
   return { from, to };
 }

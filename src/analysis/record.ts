@@ -38,7 +38,7 @@ export function recordRun(scenario: Scenario, world: World, decider?: Decider): 
       data: { itemId, because },
     }),
   );
-  const bands = world.measures.flatMap((one) => one.bands?.(simulation.foldState(one.id)) ?? []);
+  const bands = world.measures.flatMap((metric) => metric.bands?.(simulation.foldState(metric.id)) ?? []);
   return {
     scenario,
     world,

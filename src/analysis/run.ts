@@ -29,7 +29,7 @@ export type InvariantResult = {
  * is one number per window: `{ "run": 1.9, "sliding": 2.4 }`.
  */
 export type MetricResults = {
-  readonly [figure: string]: number | null | { readonly [window: string]: number | null };
+  readonly [metric: string]: number | null | { readonly [window: string]: number | null };
 };
 
 /** A process at the end, as the inspector shows it; a crashed one shows no data. */
@@ -127,8 +127,8 @@ function toInvariantResult(id: string, verdict: Verdict): InvariantResult {
 
 function toMetricResults(metricValues: readonly MetricValue[]): MetricResults {
   const byId = new Map<string, MetricValue[]>();
-  for (const figure of metricValues) byId.set(figure.id, [...(byId.get(figure.id) ?? []), figure]);
-  const results: { [figure: string]: number | null | { [window: string]: number | null } } = {};
+  for (const metric of metricValues) byId.set(metric.id, [...(byId.get(metric.id) ?? []), metric]);
+  const results: { [metric: string]: number | null | { [window: string]: number | null } } = {};
   for (const [id, windows] of byId) {
     const [first] = windows;
     results[id] =

@@ -57,14 +57,14 @@ const ROUNDING_STEPS_MS = [1_000, 100, 10];
 export function shrink(
   original: Scenario,
   world: World,
-  promise: string,
+  invariantId: string,
   options: ShrinkOptions = {},
 ): ShrinkResult | undefined {
   const { maxRuns: runsMost = MAX_RUNS, isOver = () => false, isFair = () => true } = options;
   let runs = 0;
   let isPartial = false;
   let best = inlineRandomFaults(stripTeachingContent(original), world);
-  let broke = findViolation(best, world, promise);
+  let broke = findViolation(best, world, invariantId);
   if (broke === undefined) return undefined;
   const actionsBefore = groupWithRecoveries(best.script).length;
 
@@ -75,7 +75,7 @@ export function shrink(
       return false;
     }
     runs++;
-    const found = findViolation(other, world, promise);
+    const found = findViolation(other, world, invariantId);
     if (found === undefined || !isFair(other)) return false;
     const untilMs = Math.min(other.untilMs, Math.ceil(found.atMs * END_TIME_FACTOR));
     best = { ...other, untilMs, script: other.script.filter(({ atMs }) => atMs <= found.atMs) };
@@ -149,12 +149,12 @@ export function groupWithRecoveries(script: readonly ScenarioEntry[]): readonly 
   const taken = new Set<ScenarioEntry>();
   return script.flatMap((entry, index) => {
     if (taken.has(entry)) return [];
-    const undoing = RECOVERY_VERBS[entry.do];
+    const recoveryVerb = RECOVERY_VERBS[entry.do];
     const later = script
       .slice(index + 1)
-      .filter((one) => one.do === undoing && !taken.has(one) && !introducesSkew(one));
+      .filter((candidate) => candidate.do === recoveryVerb && !taken.has(candidate) && !introducesSkew(candidate));
     const end =
-      later.find((one) => getTargetKey(one) === getTargetKey(entry)) ??
+      later.find((candidate) => getTargetKey(candidate) === getTargetKey(entry)) ??
       (hasIndirectTarget(entry) ? later[0] : undefined);
     if (end !== undefined) taken.add(end);
     return [end === undefined ? [entry] : [entry, end]];
@@ -172,7 +172,7 @@ const getCountParameters = (world: World): readonly string[] => [
 /** Reduces each count, trying the smallest value first. Never tries 0, which means unlimited for jobs. */
 function reduceCounts(world: World, getBest: () => Scenario, tryCandidate: (other: Scenario) => boolean): void {
   for (const name of getCountParameters(world)) {
-    const described = world.parameters.find((one) => one.name === name);
+    const described = world.parameters.find((candidate) => candidate.name === name);
     const present = getBest().parameters[name];
     if (described?.kind !== 'number' || typeof present !== 'number') continue;
     const min = Math.max(1, described.min);

@@ -51,7 +51,7 @@ export function runUntilViolation(
         ? [{ promise: id, atMs: microsToMs(result.atMicros), because: result.because }]
         : [];
     });
-    if (broken.length > 0) return broken.reduce((one, other) => (other.atMs < one.atMs ? other : one));
+    if (broken.length > 0) return broken.reduce((a, b) => (b.atMs < a.atMs ? b : a));
   }
   return undefined;
 }

@@ -23,7 +23,7 @@ const ROOT_PATH_PATTERN = /^(?:seed$|untilMs$|parameters\.|script\.)/;
 
 export function parseValueReference(text: string): ValueReference {
   const [path = '', form] = text.split(' as ');
-  const as = VALUE_FORMATS.find((one) => one === form);
+  const as = VALUE_FORMATS.find((format) => format === form);
   const dot = path.indexOf('.');
   const isOwn = ROOT_PATH_PATTERN.test(path) || dot < 0;
   const of = isOwn ? path : path.slice(dot + 1);
@@ -39,11 +39,11 @@ export function parseValueReference(text: string): ValueReference {
  * missing. The scenario must come from the catalogue, so that its parameters are complete.
  */
 export function formatScenarioValue(scenario: Scenario, of: string, as?: ValueFormat): string | undefined {
-  const value = lookUp(scenario, of);
+  const value = lookUpPath(scenario, of);
   return value === undefined || value === null ? undefined : formatValue(value, as ?? inferFormat(of));
 }
 
-function lookUp(scenario: Scenario, of: string): Json | undefined {
+function lookUpPath(scenario: Scenario, of: string): Json | undefined {
   const [root = '', ...rest] = of.split('.');
   if (root === 'seed') return scenario.seed;
   if (root === 'untilMs') return scenario.untilMs;

@@ -36,9 +36,9 @@ function toSection(cards: readonly Card[], stage: string): readonly LessonSectio
 /** Lists a workshop's sections, unique by id: the main path first, then the optional material. */
 export function getLessonSections(
   { stages }: Pick<Lesson, 'stages'>,
-  words: Pick<LessonContent, 'stages'>,
+  content: Pick<LessonContent, 'stages'>,
 ): readonly LessonSection[] {
-  const stageContents = stages.map(({ id, title }) => ({ title, ...words.stages[id] }));
+  const stageContents = stages.map(({ id, title }) => ({ title, ...content.stages[id] }));
   const all = [
     ...stageContents.map(({ title, cards }) => ({ title, cards })),
     ...stageContents.flatMap(({ title, deeper = [] }) => deeper.map(({ cards }) => ({ title, cards }))),

@@ -8,7 +8,7 @@ export type VersionWorkerResponse = { readonly id: number; readonly tried: Grade
 self.addEventListener(
   'message',
   ({ data: { id, ...request } }: MessageEvent<GradeVersionRequest & { readonly id: number }>) => {
-    for (const tried of gradeVersion(request)) self.postMessage({ id, tried } satisfies VersionWorkerResponse);
+    for (const graded of gradeVersion(request)) self.postMessage({ id, tried: graded } satisfies VersionWorkerResponse);
     self.postMessage({ id, tried: undefined } satisfies VersionWorkerResponse);
   },
 );

@@ -44,12 +44,12 @@ export async function* handleCodeRequest(
     };
     if (request.do === 'record') yield* recordDecisions(exercise, request.scenario, withRule);
     else {
-      const { noted, remembers } = createStateDetector(withRule);
+      const { withRecording, isStateful } = createStateDetector(withRule);
       yield* request.do === 'try'
-        ? gradeAllSituations(exercise, request.code, noted)
-        : runStressTest(exercise, request, noted);
+        ? gradeAllSituations(exercise, request.code, withRecording)
+        : runStressTest(exercise, request, withRecording);
       onPrint = undefined;
-      if (await remembers()) throw new RuleCodeError(STATEFUL_RULE_MESSAGE);
+      if (await isStateful()) throw new RuleCodeError(STATEFUL_RULE_MESSAGE);
     }
   } catch (error) {
     if (!(error instanceof RuleCodeError)) throw error;
@@ -86,8 +86,10 @@ async function* gradeAllSituations(
   withRule: WithRule,
 ): AsyncGenerator<CodeEvent, void> {
   for (const situation of exercise.situations) {
-    const tried = await withRule((decide) => gradeSituation(exercise, situation, decide, getGradingContext(situation)));
-    yield { kind: 'tried', tried: toGradedSituation(tried, code), ...(tried.mistake && { mistake: tried.mistake }) };
+    const graded = await withRule((decide) =>
+      gradeSituation(exercise, situation, decide, getGradingContext(situation)),
+    );
+    yield { kind: 'tried', tried: toGradedSituation(graded, code), ...(graded.mistake && { mistake: graded.mistake }) };
   }
 }
 
@@ -96,7 +98,7 @@ async function* runStressTest(
   { code, runs }: Extract<CodeRequest, { readonly do: 'attack' }>,
   withRule: WithRule,
 ): AsyncGenerator<CodeEvent, void> {
-  const withCode = (one: BrokenRun): BrokenRun => ({ ...one, scenario: { ...one.scenario, code } });
+  const withCode = (brokenRun: BrokenRun): BrokenRun => ({ ...brokenRun, scenario: { ...brokenRun.scenario, code } });
   let lastProgressMs = Number.NEGATIVE_INFINITY;
   let last: StressTestProgress | undefined;
   let broken: StressTestProgress['broken'] = [];
@@ -104,12 +106,12 @@ async function* runStressTest(
     const checks = last!.checks.map(({ first, ...check }) => (first ? { ...check, first: withCode(first) } : check));
     return {
       kind: 'attacked',
-      attacked: { ...last!, checks, broken: broken.map(([run, one]) => [run, withCode(one)]) },
+      attacked: { ...last!, checks, broken: broken.map(([run, brokenRun]) => [run, withCode(brokenRun)]) },
     };
   };
-  for await (const attacked of stressTestRule(exercise, withRule, runs)) {
-    last = attacked;
-    broken = [...broken, ...attacked.broken];
+  for await (const progress of stressTestRule(exercise, withRule, runs)) {
+    last = progress;
+    broken = [...broken, ...progress.broken];
     if (performance.now() - lastProgressMs < PROGRESS_INTERVAL_MS) continue;
     yield progressEvent();
     broken = [];
@@ -126,12 +128,12 @@ const STATEFUL_RULE_MESSAGE =
  * Detects a stateful rule: records its calls, replays them in reverse in a fresh sandbox, and compares the decisions.
  */
 function createStateDetector(withRule: WithRule): {
-  readonly noted: WithRule;
-  readonly remembers: () => Promise<boolean>;
+  readonly withRecording: WithRule;
+  readonly isStateful: () => Promise<boolean>;
 } {
   const calls: (readonly [question: Json, decision: Json])[] = [];
   return {
-    noted: (use) =>
+    withRecording: (use) =>
       withRule((decide) =>
         use((question) => {
           const decision = decide(question);
@@ -139,7 +141,7 @@ function createStateDetector(withRule: WithRule): {
           return decision;
         }),
       ),
-    remembers: () =>
+    isStateful: () =>
       withRule((decide) =>
         calls.reverse().some(([question, decision]) => sortedJson(decide(question)) !== sortedJson(decision)),
       ),

@@ -19,20 +19,20 @@ function post(message: FromCodeWorker): void {
   self.postMessage(message);
 }
 
-async function run(id: number, wish: CodeRequest): Promise<void> {
+async function run(id: number, request: CodeRequest): Promise<void> {
   const engine = await fetchEngine();
   const heartbeat = () => performance.now() - lastPostMs > HEARTBEAT_INTERVAL_MS && post({ id });
   if (latestRequestId === id) post({ id });
-  for await (const news of handleCodeRequest(wish, engine, heartbeat)) {
+  for await (const event of handleCodeRequest(request, engine, heartbeat)) {
     if (latestRequestId !== id) return;
-    post({ id, news });
+    post({ id, news: event });
     // Yield to the event loop: a newer request may be waiting.
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
-self.addEventListener('message', ({ data: { id, wish } }: MessageEvent<ToCodeWorker>) => {
+self.addEventListener('message', ({ data: { id, wish: request } }: MessageEvent<ToCodeWorker>) => {
   latestRequestId = id;
   // Report it as an uncaught error: a rejected promise would not reach the page's `error` listener.
-  if (wish !== undefined) run(id, wish).catch((error) => setTimeout(() => reportError(error)));
+  if (request !== undefined) run(id, request).catch((error) => setTimeout(() => reportError(error)));
 });

@@ -18,8 +18,8 @@ export type GradeVersionRequest = { readonly exercise: string; readonly version:
 
 /** Grades a built-in version of a rule in each situation of its exercise. */
 export function* gradeVersion({ exercise: id, version: name }: GradeVersionRequest): Generator<GradedSituation> {
-  const exercise = exercises.find((one) => one.id === id);
-  const version = exercise && versionsOf(exercise).find((one) => one.id === name);
+  const exercise = exercises.find((candidate) => candidate.id === id);
+  const version = exercise && versionsOf(exercise).find((candidate) => candidate.id === name);
   if (exercise === undefined || version === undefined) throw new Error(`there is no version ${name} of ${id}`);
   for (const situation of exercise.situations)
     yield toGradedSituation(

@@ -20,26 +20,31 @@ export async function* stressTestRule(
 ): AsyncGenerator<StressTestProgress, void> {
   const { randomFaults } = exercise;
   let checks: readonly StressTestCheck[] = checksOf(exercise).map(({ id, title }) => ({ id, title, held: 0 }));
-  let held = 0;
-  yield { runs: 0, held, checks, broken: [] };
+  let passedRuns = 0;
+  yield { runs: 0, held: passedRuns, checks, broken: [] };
   for (let run = 0; run < runs; run++) {
     const broken = new Map<string, BrokenRun>();
     let hasStopped = false;
     for (const situation of [...exercise.situations, randomFaults.situation]) {
-      const place = { ...getGradingContext(situation), ...(run > 0 && { seed: run }) };
-      const tried = await withRule((decide) => gradeSituation(exercise, situation, decide, place));
-      const { scenario, mistake } = tried;
-      for (const { check, fault } of tried.checks)
+      const context = { ...getGradingContext(situation), ...(run > 0 && { seed: run }) };
+      const graded = await withRule((decide) => gradeSituation(exercise, situation, decide, context));
+      const { scenario, mistake } = graded;
+      for (const { check, fault } of graded.checks)
         if (fault && !broken.has(check.id)) broken.set(check.id, { scenario, fault, ...(mistake && { mistake }) });
       hasStopped = mistake !== undefined;
       if (hasStopped) break;
     }
-    if (broken.size === 0) held++;
-    checks = checks.map((one) => {
-      const first = one.first ?? broken.get(one.id);
-      return { ...one, held: one.held + (hasStopped || broken.has(one.id) ? 0 : 1), ...(first && { first }) };
+    if (broken.size === 0) passedRuns++;
+    checks = checks.map((check) => {
+      const first = check.first ?? broken.get(check.id);
+      return { ...check, held: check.held + (hasStopped || broken.has(check.id) ? 0 : 1), ...(first && { first }) };
     });
-    yield { runs: run + 1, held, checks, broken: [...broken.values()].slice(0, 1).map((one) => [run, one]) };
+    yield {
+      runs: run + 1,
+      held: passedRuns,
+      checks,
+      broken: [...broken.values()].slice(0, 1).map((brokenRun) => [run, brokenRun]),
+    };
     if (hasStopped) return;
   }
   const first = checks.find(({ id }) => id === randomFaults.check.id)?.first;
@@ -47,8 +52,8 @@ export async function* stressTestRule(
   const shrunk = await withRule((decide) => shrinkBrokenRun(exercise, first, decide));
   yield {
     runs,
-    held,
-    checks: checks.map((one) => (one.first === first ? { ...one, first: shrunk } : one)),
+    held: passedRuns,
+    checks: checks.map((check) => (check.first === first ? { ...check, first: shrunk } : check)),
     broken: [],
   };
 }
@@ -73,9 +78,9 @@ function shrinkBrokenRun(exercise: Exercise, original: BrokenRun, decide: Decide
   const earlier = groupWithRecoveries(plain.script).filter(([first]) => first!.atMs * 1_000 <= original.fault.atMicros);
   const stillFails = (units: readonly (typeof earlier)[number][]): boolean => {
     if (++attempts > MAX_SHRINK_ATTEMPTS) return false;
-    const fewer = { ...plain, script: units.flat().sort((a, b) => a.atMs - b.atMs) };
+    const reduced = { ...plain, script: units.flat().sort((a, b) => a.atMs - b.atMs) };
     const findFault = (by: Decide) => {
-      const { scenario, checks, mistake } = gradeScenario(exercise, situation, fewer, by, world);
+      const { scenario, checks, mistake } = gradeScenario(exercise, situation, reduced, by, world);
       const fault = checks[0]?.fault;
       return fault && !mistake && { scenario, fault };
     };

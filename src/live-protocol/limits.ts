@@ -1,5 +1,6 @@
 /** Resource limits of one server, so that no client can exhaust its memory or CPU. */
 export const LIVE_LIMITS = {
+  /** Maximum number of live sessions, and of participants in each. */
   gatherings: 500,
   people: 500,
   /** Maximum message length in characters: from the presenter (it may hold a run as a link), and from anyone else. */

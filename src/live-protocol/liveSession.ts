@@ -11,7 +11,6 @@ import type {
   SessionUpdate,
   TextAnswers,
 } from './messages.ts';
-import { pickUniqueName } from './names.ts';
 
 /** A participant, identified by a hash of a key that only their own page knows. */
 type Participant = {
@@ -120,8 +119,8 @@ export class LiveSession {
   }
 
   /** Publishes the join addresses (best first) and the key for the presenter's phone. */
-  setJoinAddresses(ways: NonNullable<SessionUpdate['ways']>): void {
-    this.set('ways', ways);
+  setJoinAddresses(addresses: NonNullable<SessionUpdate['ways']>): void {
+    this.set('ways', addresses);
     this.broadcast();
   }
 
@@ -146,29 +145,29 @@ export class LiveSession {
    * Queues a participant's action on the presenter's run. Returns undefined if actions are disabled or the sender is
    * rate-limited. `isTaken` is false during their cooldown.
    */
-  act(id: string, press: RemoteAction, nowMs: number): (ParticipantReply & { readonly isTaken: boolean }) | undefined {
+  act(id: string, action: RemoteAction, nowMs: number): (ParticipantReply & { readonly isTaken: boolean }) | undefined {
     const person = this.takeToken(id, nowMs);
     if (person === undefined || !this.isOpen) return undefined;
     const isTaken = nowMs >= person.cooldownEndsAtMs || person.cooldownEndsAtMs - nowMs > this.cooldownMs();
     if (isTaken) {
       person.cooldownEndsAtMs = nowMs + this.cooldownMs();
-      this.enqueueAction({ press, by: this.ensureName(person) }, nowMs);
+      this.enqueueAction({ press: action, by: this.ensureName(person) }, nowMs);
     }
     return { ...toReply(person, nowMs), isTaken };
   }
 
   /** Queues a vote for the server being asked. Returns undefined if that server isn't assigned to this participant. */
-  vote(id: string, press: RemoteAction, nowMs: number): ParticipantReply | undefined {
+  vote(id: string, action: RemoteAction, nowMs: number): ParticipantReply | undefined {
     const person = this.takeToken(id, nowMs);
     const { asked, servers } = this.votes;
     if (person === undefined || asked === undefined || !servers[asked.voter]?.includes(person.name)) return undefined;
-    this.enqueueAction({ press, by: person.name }, nowMs);
+    this.enqueueAction({ press: action, by: person.name }, nowMs);
     return toReply(person, nowMs);
   }
 
   /** Queues a remote-control action from the presenter's phone. */
-  remoteControl(press: RemoteAction, nowMs: number): void {
-    this.enqueueAction({ press }, nowMs);
+  remoteControl(action: RemoteAction, nowMs: number): void {
+    this.enqueueAction({ press: action }, nowMs);
   }
 
   /** Subscribes a listener. Returns an unsubscribe function, or undefined if the session is full. */
@@ -211,7 +210,7 @@ export class LiveSession {
     const places = here.flatMap(({ bet }) => (bet?.ask === this.ask && this.ask !== '' ? [bet.place] : []));
     const bets = Array.from(
       { length: Math.max(-1, ...places) + 1 },
-      (_, at) => places.filter((one) => one === at).length,
+      (_, at) => places.filter((choice) => choice === at).length,
     );
     this.setIfChanged('counts', { here: here.length, ask: this.ask, bets } satisfies BetCounts);
     this.setIfChanged(
@@ -273,12 +272,12 @@ export class LiveSession {
     this.broadcast();
   }
 
-  private setPendingActions(presses: typeof this.pendingActions): void {
-    if (presses.length === 0 && this.pendingActions.length === 0) return;
-    this.pendingActions = presses;
+  private setPendingActions(actions: typeof this.pendingActions): void {
+    if (actions.length === 0 && this.pendingActions.length === 0) return;
+    this.pendingActions = actions;
     this.set(
       'presses',
-      presses.map(({ atMs: _, ...pressed }) => pressed),
+      actions.map(({ atMs: _, ...pressed }) => pressed),
     );
   }
 
@@ -288,7 +287,7 @@ export class LiveSession {
   }
 
   private pickName(person: Participant, preferred: string): string {
-    const others = [...this.people.values()].filter((one) => one !== person);
+    const others = [...this.people.values()].filter((other) => other !== person);
     return pickUniqueName(preferred, new Set(others.map(({ name }) => name)));
   }
 
@@ -339,11 +338,11 @@ export class LiveSession {
   }
 
   private serializeUpdate({ role, lastVersion: heard }: Listener): string | undefined {
-    const news = [...this.topics].filter(
+    const changed = [...this.topics].filter(
       ([topic, { version }]) => version > heard && TOPIC_ROLES[topic]?.includes(role) !== false,
     );
-    if (news.length === 0) return undefined;
-    const values = Object.fromEntries(news.map(([topic, { value }]) => [topic, value]));
+    if (changed.length === 0) return undefined;
+    const values = Object.fromEntries(changed.map(([topic, { value }]) => [topic, value]));
     return JSON.stringify({ heard: `${this.boot}.${this.version}`, ...values });
   }
 }
@@ -352,3 +351,26 @@ const toReply = ({ name, cooldownEndsAtMs: actsAtMs }: Participant, nowMs: numbe
   name,
   waitMs: Math.max(0, actsAtMs - nowMs),
 });
+
+/** Default names: short, distinct when read aloud, and not personal names. */
+const ANIMALS =
+  'Otter Heron Badger Lynx Robin Beaver Falcon Hedgehog Moose Newt Owl Panda Quail Raven Seal Toad Viper Walrus Yak Zebra Alpaca Bison Crab Dingo Eagle Ferret Gecko Hare Ibis Jackal Koala Lemur Mole Narwhal Ocelot Puffin Rhino Stork Tapir Urchin Vole Wombat Camel Dolphin Emu Finch Giraffe Hippo Iguana Jaguar Kiwi Llama Magpie Nandu Osprey Pelican Shrimp Turtle Weasel Wren'.split(
+    ' ',
+  );
+
+/** Appends a number, truncating the name so that the result stays within the length limit. */
+function withSuffix(name: string, round: number): string {
+  const number = ` (${round})`;
+  return `${[...name].slice(0, LIVE_LIMITS.name - number.length).join('')}${number}`;
+}
+
+/** Returns an unused name: the preferred one, numbered if it is taken, or an animal if there is no preference. */
+function pickUniqueName(preferred: string, taken: ReadonlySet<string>): string {
+  const candidates = preferred === '' ? ANIMALS : [preferred];
+  for (let round = 1; ; round++) {
+    const free = candidates
+      .map((name) => (round === 1 ? name : withSuffix(name, round)))
+      .find((name) => !taken.has(name));
+    if (free !== undefined) return free;
+  }
+}

@@ -34,7 +34,7 @@ export class LiveSessionRegistry {
   }
 
   private findEmptySession(): string | undefined {
-    for (const [name, { participantCount: here }] of this.byName) if (here === 0) return name;
+    for (const [name, { participantCount }] of this.byName) if (participantCount === 0) return name;
     return undefined;
   }
 }

@@ -38,13 +38,13 @@ const clock = v.strictObject({
 });
 
 /** The current bet question; empty if there is none. */
-const ask = v.pipe(v.string(), v.maxLength(500));
+const betQuestion = v.pipe(v.string(), v.maxLength(500));
 
 /**
  * The presenter's lesson and stage; both empty if there is none. A custom lesson is sent as a link and a card index.
  */
 const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
-const place = v.strictObject({
+const lessonLocation = v.strictObject({
   lesson: name,
   stage: name,
   own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link, card: nonNegativeInteger })),
@@ -69,10 +69,10 @@ const votes = v.strictObject({
 const presenterUpdate = v.strictObject({
   sinceMs: nonNegativeNumber,
   run: v.optional(run),
-  place: v.optional(place),
+  place: v.optional(lessonLocation),
   view: v.optional(view),
   clock: v.optional(clock),
-  ask: v.optional(ask),
+  ask: v.optional(betQuestion),
   /** Whether participants may act on the run now. */
   isOpen: v.optional(v.boolean()),
   /** A description of the last participant action. */
@@ -85,13 +85,13 @@ const presenterUpdate = v.strictObject({
 });
 
 /** Text answers by field id. */
-const sentences = v.pipe(
+const textAnswers = v.pipe(
   v.record(v.pipe(v.string(), v.regex(/^[a-z][a-z-]{0,40}$/)), sanitizedText(LIVE_LIMITS.sentence)),
   v.check((fields) => Object.keys(fields).length <= LIVE_LIMITS.sentences),
 );
 
 /** A participant's exercise result: checks passed, stress test runs passed, and a run to replay. */
-const tried = v.strictObject({
+const exerciseResult = v.strictObject({
   exercise: v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/)),
   kept: nonNegativeInteger,
   checks: nonNegativeInteger,
@@ -104,26 +104,26 @@ const tried = v.strictObject({
 const participantUpdate = v.strictObject({
   name: v.optional(sanitizedText(LIVE_LIMITS.name)),
   /** The question, and the index of the chosen answer. */
-  bet: v.optional(v.strictObject({ ask, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
-  sentences: v.optional(sentences),
-  tried: v.optional(tried),
+  bet: v.optional(v.strictObject({ ask: betQuestion, place: v.pipe(nonNegativeInteger, v.maxValue(9)) })),
+  sentences: v.optional(textAnswers),
+  tried: v.optional(exerciseResult),
 });
 
 /**
  * An action for the presenter's page: a command for its run, or a step from the remote control. Only that page
  * validates its content.
  */
-const press = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
+const remoteAction = v.looseObject({ do: v.pipe(v.string(), v.maxLength(40)) });
 
 export type PresenterRun = v.InferOutput<typeof run>;
-export type PresenterLocation = v.InferOutput<typeof place>;
+export type PresenterLocation = v.InferOutput<typeof lessonLocation>;
 export type PresenterView = v.InferOutput<typeof view>;
 export type PresenterClock = v.InferOutput<typeof clock>;
 export type PresenterVotes = v.InferOutput<typeof votes>;
 export type PresenterUpdate = v.InferOutput<typeof presenterUpdate>;
 export type ParticipantUpdate = v.InferOutput<typeof participantUpdate>;
-export type ExerciseScore = v.InferOutput<typeof tried>;
-export type RemoteAction = v.InferOutput<typeof press>;
+export type ExerciseScore = v.InferOutput<typeof exerciseResult>;
+export type RemoteAction = v.InferOutput<typeof remoteAction>;
 
 /** The reply to a participant: their assigned name and remaining cooldown. */
 export type ParticipantReply = { readonly name: string; readonly waitMs: number };
@@ -178,4 +178,4 @@ const createParser =
 /** These parsers return undefined for an invalid message. */
 export const parsePresenterUpdate = createParser<PresenterUpdate>(presenterUpdate);
 export const parseParticipantUpdate = createParser<ParticipantUpdate>(participantUpdate);
-export const parseRemoteAction = createParser<RemoteAction>(press);
+export const parseRemoteAction = createParser<RemoteAction>(remoteAction);

@@ -19,10 +19,10 @@ export type ImportChoices = {
 };
 
 export type CellReader = {
-  text(meaning: ColumnRole, row: Row): string;
+  text(role: ColumnRole, row: Row): string;
   /** A column's name in quotes. */
-  name(meaning: ColumnRole): string;
-  timestamp(meaning: ColumnRole, row: Row): number | undefined;
+  name(role: ColumnRole): string;
+  timestamp(role: ColumnRole, row: Row): number | undefined;
   durationMs(row: Row): number | undefined;
   /** The row's event type; undefined for an unrecognised word. */
   eventType(row: Row): JobEventType | 'nothing' | undefined;
@@ -39,15 +39,15 @@ const isNullTimestamp = (text: string): boolean =>
 const UNITS = { seconds: 1_000, milliseconds: 1 };
 
 export function createCellReader(table: Table, columns: ColumnMapping, choices: ImportChoices): CellReader {
-  const getHeader = (meaning: ColumnRole) => table.head[columns[meaning] ?? -1] ?? '';
-  const text = (meaning: ColumnRole, { cells }: Row) => cells[columns[meaning] ?? -1] ?? '';
-  const name = (meaning: ColumnRole) => describeValue(getHeader(meaning));
+  const getHeader = (role: ColumnRole) => table.head[columns[role] ?? -1] ?? '';
+  const text = (role: ColumnRole, { cells }: Row) => cells[columns[role] ?? -1] ?? '';
+  const name = (role: ColumnRole) => describeValue(getHeader(role));
   const refusal = ({ line }: Row, sentence: string, question?: ImportQuestion) =>
     new LogParseError(`${table.counts.toLowerCase()} ${line}`, `${table.counts} ${line}: ${sentence}`, question);
   const customWords = new Map(Object.entries(choices.words ?? {}));
   const toEventType = (value: string) => customWords.get(value) ?? parseEventType(value);
 
-  const timeColumns = TIMESTAMP_ROLES.flatMap((meaning) => columns[meaning] ?? []);
+  const timeColumns = TIMESTAMP_ROLES.flatMap((role) => columns[role] ?? []);
   const order =
     choices.dateOrder ??
     detectDateOrder(timeColumns.flatMap((column) => table.rows.map(({ cells }) => cells[column]!)));
@@ -65,15 +65,15 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
     text,
     name,
     error: refusal,
-    timestamp(meaning, row) {
-      const value = text(meaning, row);
+    timestamp(role, row) {
+      const value = text(role, row);
       if (isNullTimestamp(value)) return undefined;
       const ms = parseTimestampMs(value, order);
       if (ms !== undefined) return resolveDay(ms, row);
       const hint = diagnoseTimestamp(value);
       throw refusal(
         row,
-        `${name(meaning)} is ${describeValue(value)}, which is no date with a time.${hint ? ` ${hint}` : ''}`,
+        `${name(role)} is ${describeValue(value)}, which is no date with a time.${hint ? ` ${hint}` : ''}`,
       );
     },
     durationMs(row) {
@@ -96,9 +96,9 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
         return isDone ? (hasTime ? 'done' : undefined) : 'failed';
       }
       if (/^succe/i.test(getHeader('outcome')) && /^[01]$/.test(value)) return value === '1' ? 'done' : 'failed';
-      const happening = toEventType(value);
-      if (happening === 'done' || happening === 'failed') return happening;
-      if (happening !== undefined || !hasTime) return undefined;
+      const eventType = toEventType(value);
+      if (eventType === 'done' || eventType === 'failed') return eventType;
+      if (eventType !== undefined || !hasTime) return undefined;
       throw refusal(row, `${name('outcome')} is ${describeValue(value)}. Does that mean done or failed?`, {
         about: 'word',
         word: value,

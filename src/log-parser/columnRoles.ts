@@ -15,12 +15,12 @@ export const columnRoleLabels = {
 export type ColumnRole = keyof typeof columnRoleLabels;
 
 /** The column index for each role. */
-export type ColumnMapping = { readonly [meaning in ColumnRole]?: number };
+export type ColumnMapping = { readonly [role in ColumnRole]?: number };
 
 export const TIMESTAMP_ROLES: readonly ColumnRole[] = ['arrived', 'started', 'ended', 'at'];
 
 /** Common column names for each role, best match first: lower case, letters only. */
-const KNOWN_NAMES: { readonly [meaning in ColumnRole]: string } = {
+const KNOWN_NAMES: { readonly [role in ColumnRole]: string } = {
   job: 'jobid taskid messageid msgid jid uuid requestid id job auftrag auftragsnummer task message',
   attempt:
     'attempt attempts attemptnumber attemptsmade deliverycount receivecount approximatereceivecount retrycount retries try versuch',
@@ -58,8 +58,8 @@ const normalizeName = (name: string): string =>
     .replace(/[^a-zäöüß]/g, '');
 
 const RANKS = new Map(
-  Object.entries(KNOWN_NAMES).map(([meaning, names]) => [
-    meaning as ColumnRole,
+  Object.entries(KNOWN_NAMES).map(([role, names]) => [
+    role as ColumnRole,
     new Map(names.split(' ').map((name, rank) => [name, rank])),
   ]),
 );
@@ -67,14 +67,14 @@ const RANKS = new Map(
 /** No known name is longer, but a title above the table may be. */
 const MAX_NAME_LENGTH = 60;
 
-export type RoleCandidate = { readonly meaning: ColumnRole; readonly rank: number };
+export type RoleCandidate = { readonly role: ColumnRole; readonly rank: number };
 
 /** The roles that a column's name suggests. Rank 0 is the best match. */
 export function getRoleCandidates(name: string): readonly RoleCandidate[] {
   if (name.length > MAX_NAME_LENGTH) return [];
   const word = normalizeName(name);
-  return [...RANKS].flatMap(([meaning, ranks]) => {
+  return [...RANKS].flatMap(([role, ranks]) => {
     const rank = ranks.get(word) ?? ranks.get(word.replace(TIME_SUFFIX, 'at'));
-    return rank === undefined ? [] : [{ meaning, rank }];
+    return rank === undefined ? [] : [{ role, rank }];
   });
 }

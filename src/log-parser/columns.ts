@@ -45,11 +45,11 @@ type ColumnSamples = readonly (readonly string[])[];
 
 /** Assigns roles greedily, best rank first. */
 function assignRoles(candidates: readonly ColumnCandidate[]): ColumnMapping {
-  const found: { [meaning in ColumnRole]?: number } = {};
+  const found: { [role in ColumnRole]?: number } = {};
   const taken = new Set<number>();
-  for (const { meaning, column } of candidates.toSorted((a, b) => a.rank - b.rank)) {
-    if (found[meaning] !== undefined || taken.has(column)) continue;
-    found[meaning] = column;
+  for (const { role, column } of candidates.toSorted((a, b) => a.rank - b.rank)) {
+    if (found[role] !== undefined || taken.has(column)) continue;
+    found[role] = column;
     taken.add(column);
   }
   return found;
@@ -63,19 +63,19 @@ export function detectColumns(table: Table): ColumnMapping {
   const values = table.head.map((_, column) => sampleValues(table, column));
   const { innerFrom = table.head.length } = table;
   const candidates = table.head.flatMap((name, column) =>
-    getRoleCandidates(name).map(({ meaning, rank }) => ({
-      meaning,
+    getRoleCandidates(name).map(({ role, rank }) => ({
+      role,
       rank: column < innerFrom ? rank : rank + NESTED_FIELD_PENALTY,
       column,
     })),
   );
   const agreeing = candidates.filter(
-    ({ meaning, column }) => possibleRoles(values[column]!).includes(meaning) || isErrorColumn(table.head[column]!),
+    ({ role, column }) => possibleRoles(values[column]!).includes(role) || isErrorColumn(table.head[column]!),
   );
   const agreed = assignRoles(dropConstantWorkerColumns(agreeing, values));
   // If no timestamp parses, ignore the values: an error about the bad timestamp helps more than one about a missing
   // column.
-  const found = TIMESTAMP_ROLES.some((meaning) => agreed[meaning] !== undefined) ? agreed : assignRoles(candidates);
+  const found = TIMESTAMP_ROLES.some((role) => agreed[role] !== undefined) ? agreed : assignRoles(candidates);
   return asEventColumns(found, findEventColumn(candidates, found, values), innerFrom) ?? asAttemptColumns(found);
 }
 
@@ -85,8 +85,8 @@ function findEventColumn(
   { job }: ColumnMapping,
   values: ColumnSamples,
 ): number | undefined {
-  const named = (meaning: ColumnRole) =>
-    candidates.filter((candidate) => candidate.meaning === meaning).sort((a, b) => a.rank - b.rank);
+  const named = (role: ColumnRole) =>
+    candidates.filter((candidate) => candidate.role === role).sort((a, b) => a.rank - b.rank);
   return [...named('event'), ...named('outcome')].find(
     ({ column }) => column !== job && looksLikeEvents(values[column]!),
   )?.column;
@@ -103,9 +103,9 @@ function dropConstantWorkerColumns(
   const countDistinct = ({ column }: ColumnCandidate) => new Set(values[column]).size;
   const identifiesWorkers = (candidate: ColumnCandidate) =>
     countDistinct(candidate) > 1 && countDistinct(candidate) <= values[candidate.column]!.length / 5;
-  const workers = candidates.filter(({ meaning }) => meaning === 'worker');
+  const workers = candidates.filter(({ role }) => role === 'worker');
   return workers.some(identifiesWorkers)
-    ? candidates.filter((candidate) => candidate.meaning !== 'worker' || countDistinct(candidate) > 1)
+    ? candidates.filter((candidate) => candidate.role !== 'worker' || countDistinct(candidate) > 1)
     : candidates;
 }
 
@@ -135,7 +135,7 @@ export function describeColumns(table: Table, columns: ColumnMapping): readonly 
     const values = sampleValues(table, column);
     return {
       name,
-      meaning: (Object.keys(columns) as ColumnRole[]).find((meaning) => columns[meaning] === column),
+      meaning: (Object.keys(columns) as ColumnRole[]).find((role) => columns[role] === column),
       values: [...new Set(values)].slice(0, 3),
       mayMean: possibleRoles(values),
     };

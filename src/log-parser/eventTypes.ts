@@ -72,7 +72,7 @@ export function parseEventType(text: string): JobEventType | 'nothing' | undefin
  * "failed".
  */
 export function looksLikeEvents(words: readonly string[]): boolean {
-  const known = words.map(parseEventType).filter((one) => one !== undefined && one !== 'nothing');
-  const ends = known.filter((one) => one === 'done' || one === 'failed').length;
+  const known = words.map(parseEventType).filter((type) => type !== undefined && type !== 'nothing');
+  const ends = known.filter((type) => type === 'done' || type === 'failed').length;
   return known.length > 0 && ends <= 0.75 * known.length;
 }

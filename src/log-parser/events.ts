@@ -9,7 +9,7 @@ import { LogParseError } from './logParseError.ts';
 import type { ParsedAttempt } from './parsedAttempt.ts';
 import type { Row, Table } from './table.ts';
 
-type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly happening: JobEventType };
+type Event = { readonly row: Row; readonly atMs: number; readonly job: string; readonly eventType: JobEventType };
 
 const END_EVENTS: readonly JobEventType[] = ['done', 'failed'];
 
@@ -20,15 +20,15 @@ function parseEvents(table: Table, cells: CellReader, warnings: string[]): reado
   for (const row of table.rows) {
     const atMs = cells.timestamp('at', row);
     const job = cells.text('job', row);
-    const happening = cells.eventType(row);
-    if (atMs === undefined || job === '' || happening === 'nothing') continue;
-    if (happening === undefined) unknown.push(row);
-    else events.push({ row, atMs, job, happening });
+    const eventType = cells.eventType(row);
+    if (atMs === undefined || job === '' || eventType === 'nothing') continue;
+    if (eventType === undefined) unknown.push(row);
+    else events.push({ row, atMs, job, eventType });
   }
   const [firstUnknown] = unknown;
   const word = firstUnknown && cells.text('event', firstUnknown);
   // A log without end events is accepted if all its words are known: the queue may be stuck.
-  if (events.length === 0 || (unknown.length > 0 && !events.some(({ happening }) => END_EVENTS.includes(happening))))
+  if (events.length === 0 || (unknown.length > 0 && !events.some(({ eventType }) => END_EVENTS.includes(eventType))))
     throw new LogParseError(
       'columns',
       `${cells.name('event')} never says that a job ended: expected words such as done, completed or failed.`,
@@ -41,7 +41,7 @@ function parseEvents(table: Table, cells: CellReader, warnings: string[]): reado
   const unique = removeDuplicates(
     events,
     {
-      getKey: ({ row, atMs, job, happening }) => [atMs, job, happening, cells.text('worker', row)],
+      getKey: ({ row, atMs, job, eventType }) => [atMs, job, eventType, cells.text('worker', row)],
       getTime: ({ atMs }) => atMs,
     },
     warnings,
@@ -59,13 +59,13 @@ export function parseEventRows(
 ): readonly ParsedAttempt[] {
   const events = parseEvents(table, cells, warnings);
   const hasDuration = columns.lasted !== undefined;
-  const startEvent = hasDuration || events.some(({ happening }) => happening === 'started') ? 'started' : 'received';
+  const startEvent = hasDuration || events.some(({ eventType }) => eventType === 'started') ? 'started' : 'received';
   const jobs = new Map<string, LoggedJob>();
   const attempts: ParsedAttempt[] = [];
-  for (const { row, atMs, job, happening } of events) {
+  for (const { row, atMs, job, eventType } of events) {
     const worker = cells.text('worker', row) || undefined;
-    const end = happening === 'done' || happening === 'failed' ? happening : undefined;
-    const isArrival = end === undefined && happening !== startEvent && happening !== 'delayed';
+    const end = eventType === 'done' || eventType === 'failed' ? eventType : undefined;
+    const isArrival = end === undefined && eventType !== startEvent && eventType !== 'delayed';
     let logged = jobs.get(job);
     // An id may be reused for a new job once the old one is done.
     if (logged === undefined || (isArrival && logged.isDone)) {
@@ -74,9 +74,9 @@ export function parseEventRows(
       jobs.set(job, logged);
     }
     const arrivedMs = isArrival ? atMs : cells.timestamp('arrived', row);
-    if (happening === 'delayed' || (isArrival && logged.hasArrived)) logged.requeue(atMs);
+    if (eventType === 'delayed' || (isArrival && logged.hasArrived)) logged.requeue(atMs);
     if (arrivedMs !== undefined) logged.arrive(arrivedMs);
-    if (happening === startEvent) logged.start({ atMs, worker });
+    if (eventType === startEvent) logged.start({ atMs, worker });
     else if (end !== undefined) logged.end(atMs, worker, end, () => (hasDuration ? cells.durationMs(row) : undefined));
     logged.markSeen(atMs);
   }

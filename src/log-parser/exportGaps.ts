@@ -27,9 +27,9 @@ export function dropJobsLostInGaps(attempts: readonly ParsedAttempt[], warnings:
   if (longest === undefined) return attempts;
   const lastGapMs = gaps.at(-1)!.fromMs;
   const last = new Map<string, ParsedAttempt>();
-  const startOf = ({ startedMs = 0 }: ParsedAttempt) => startedMs;
+  const getStartMs = ({ startedMs = 0 }: ParsedAttempt) => startedMs;
   for (const attempt of attempts)
-    if (startOf(attempt) >= startOf(last.get(attempt.job) ?? attempt)) last.set(attempt.job, attempt);
+    if (getStartMs(attempt) >= getStartMs(last.get(attempt.job) ?? attempt)) last.set(attempt.job, attempt);
   const isUnseen = ({ job }: ParsedAttempt) => {
     const attempt = last.get(job)!;
     return attempt.endedMs === undefined && Math.max(...getTimestamps(attempt)) <= lastGapMs;

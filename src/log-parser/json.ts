@@ -27,7 +27,7 @@ function tryParseJson(text: string): unknown {
 /** Finds an array of objects: the value itself, or one of its properties. */
 function findObjectArray(value: unknown): readonly unknown[] | undefined {
   const lists = isObject(value) && !isTrace(value) ? Object.values(value) : [value];
-  return lists.find((one): one is unknown[] => Array.isArray(one) && isObject(one[0]));
+  return lists.find((list): list is unknown[] => Array.isArray(list) && isObject(list[0]));
 }
 
 /** Parses JSON Lines, skipping other output between them. */
@@ -66,8 +66,9 @@ function* flattenFields(entry: unknown): Generator<readonly [name: string, value
   for (const [name, value] of Object.entries(entry))
     if (!isObject(value)) yield [name, toCellText(value)];
     else
-      for (const [inner, one] of Object.entries(value))
-        if (typeof one !== 'object') yield [Object.hasOwn(entry, inner) ? `${name}.${inner}` : inner, toCellText(one)];
+      for (const [inner, nested] of Object.entries(value))
+        if (typeof nested !== 'object')
+          yield [Object.hasOwn(entry, inner) ? `${name}.${inner}` : inner, toCellText(nested)];
 }
 
 /** Converts JSON entries to a table with one column per field. */

@@ -45,7 +45,7 @@ export class LoggedJob {
   }
 
   end(endedMs: number, worker: string | undefined, end: 'done' | 'failed', lastedMs: () => number | undefined): void {
-    const attempt = this.open.findLast((one) => (one.worker ?? worker) === (worker ?? one.worker));
+    const attempt = this.open.findLast((candidate) => (candidate.worker ?? worker) === (worker ?? candidate.worker));
     const worked = attempt ? undefined : lastedMs();
     const startedMs = worked === undefined ? attempt?.atMs : endedMs - worked;
     this.close(attempt, { startedMs, endedMs, worker: worker ?? attempt?.worker, end });
@@ -61,7 +61,7 @@ export class LoggedJob {
   private close(attempt: OpenAttempt | undefined, known: Partial<ParsedAttempt>): void {
     const { job, arrivedMs, seenMs: notBeforeMs } = this;
     this.attempts.push({ job, arrivedMs, startedMs: attempt?.atMs, notBeforeMs, worker: attempt?.worker, ...known });
-    this.open = this.open.filter((one) => one !== attempt);
+    this.open = this.open.filter((candidate) => candidate !== attempt);
     this.hasAttempts = true;
   }
 }

@@ -19,19 +19,23 @@ export function findLostWorkers(
 ): readonly LostWorker[] {
   const medianMs = median(jobs.flat().flatMap(({ startMs, endMs }) => (endMs === undefined ? [] : [endMs - startMs])));
   const lost = jobs.flatMap((attempts) =>
-    attempts.flatMap((one, index) => {
+    attempts.flatMap((attempt, index) => {
       const next = attempts[index + 1];
-      const backMs = workers.getNextAttempt(one)?.startMs;
-      if (one.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
-      const goneMs = Math.min(one.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
-      return [{ one, next, goneMs, backMs }];
+      const backMs = workers.getNextAttempt(attempt)?.startMs;
+      if (attempt.endMs !== undefined || (backMs === undefined && next === undefined)) return [];
+      const goneMs = Math.min(attempt.startMs + medianMs, backMs ?? Number.POSITIVE_INFINITY);
+      return [{ attempt, next, goneMs, backMs }];
     }),
   );
   if (lost.length <= MAX_INFERRED_CRASHES)
-    return lost.map(({ one, goneMs, backMs }) => ({ worker: workers.getWorkerNumber(one), atMs: goneMs, backMs }));
-  for (const { one, next, goneMs } of lost) {
-    one.endMs = Math.min(goneMs, next?.startMs ?? goneMs);
-    one.end = next === undefined ? 'done' : 'failed';
+    return lost.map(({ attempt, goneMs, backMs }) => ({
+      worker: workers.getWorkerNumber(attempt),
+      atMs: goneMs,
+      backMs,
+    }));
+  for (const { attempt, next, goneMs } of lost) {
+    attempt.endMs = Math.min(goneMs, next?.startMs ?? goneMs);
+    attempt.end = next === undefined ? 'done' : 'failed';
   }
   warnings.push(`${formatCounted(lost.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
   return [];

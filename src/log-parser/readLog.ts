@@ -35,7 +35,7 @@ export type LogParseFailure = {
 };
 
 const toColumnMapping = (meanings: readonly (ColumnRole | undefined)[]): ColumnMapping =>
-  Object.fromEntries(meanings.flatMap((meaning, column) => (meaning === undefined ? [] : [[meaning, column]])));
+  Object.fromEntries(meanings.flatMap((role, column) => (role === undefined ? [] : [[role, column]])));
 
 /** Parses a queue's log. Bad input gives a failure result, not an exception. */
 export function readLog(file: Uint8Array | string, choices: ImportChoices = {}): ParsedLog | LogParseFailure {

@@ -12,12 +12,12 @@ const MIN_SAMPLES = 5;
 function betweenJobsMs(timeline: readonly TimelineAttempt[], precisionMs: number): number {
   const last = new Map<number, TimelineAttempt>();
   const gaps: number[] = [];
-  for (const one of timeline) {
-    const previous = last.get(one.worker);
+  for (const attempt of timeline) {
+    const previous = last.get(attempt.worker);
     // A retry may have waited for its backoff.
-    if (previous !== undefined && previous.end !== 'unknown' && one.retry === 0 && one.readyMs < previous.endMs)
-      gaps.push(one.startMs - previous.endMs);
-    last.set(one.worker, one);
+    if (previous !== undefined && previous.end !== 'unknown' && attempt.retry === 0 && attempt.readyMs < previous.endMs)
+      gaps.push(attempt.startMs - previous.endMs);
+    last.set(attempt.worker, attempt);
   }
   if (gaps.length < MIN_SAMPLES || precisionMs > 1) return 2;
   const max = OUTLIER_FACTOR * Math.max(1, median(gaps));
@@ -30,9 +30,9 @@ function betweenJobsMs(timeline: readonly TimelineAttempt[], precisionMs: number
  */
 function visibilityTimeoutMs({ jobs }: QueueLog, longestMs: number): number {
   const hidden = jobs.flatMap(({ attempts }) =>
-    attempts.slice(1).flatMap((one, index) => {
+    attempts.slice(1).flatMap((attempt, index) => {
       const previous = attempts[index]!;
-      return previous.end === 'unknown' ? [one.startMs - previous.startMs] : [];
+      return previous.end === 'unknown' ? [attempt.startMs - previous.startMs] : [];
     }),
   );
   const hiddenMs = median(hidden);
@@ -45,7 +45,7 @@ function visibilityTimeoutMs({ jobs }: QueueLog, longestMs: number): number {
  */
 function maxAttempts({ jobs, lengthMs }: QueueLog, timeline: readonly TimelineAttempt[]): number {
   const longestPauseMs = timeline.reduce(
-    (a, one) => (one.retry > 0 && !one.isCutOff ? Math.max(a, one.startMs - one.readyMs) : a),
+    (a, attempt) => (attempt.retry > 0 && !attempt.isCutOff ? Math.max(a, attempt.startMs - attempt.readyMs) : a),
     0,
   );
   const isGivenUp = jobs.some(({ attempts }) => {
@@ -69,7 +69,7 @@ export function inferSettings(log: QueueLog): Parameters {
   const betweenMs = betweenJobsMs(timeline, log.precisionMs);
   const durations = timeline.flatMap(({ end, workMs }) => (end === 'done' ? [workMs] : []));
   const longestMs = durations.reduce((a, b) => Math.max(a, b), 0);
-  const meanMs = durations.reduce((sum, one) => sum + one, 0) / Math.max(1, durations.length);
+  const meanMs = durations.reduce((sum, ms) => sum + ms, 0) / Math.max(1, durations.length);
   return {
     workers: Math.max(1, log.workers.length),
     itemCount: log.jobs.length,

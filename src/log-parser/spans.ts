@@ -43,7 +43,7 @@ const KIND_BY_SPAN_KIND: { readonly [kind: string]: Span['kind'] } = {
 };
 
 const toObjectArray = (value: unknown): readonly Json[] =>
-  Array.isArray(value) ? value.filter((one) => typeof one === 'object' && one !== null) : [];
+  Array.isArray(value) ? value.filter((item) => typeof item === 'object' && item !== null) : [];
 
 function parseAttributes(holder: unknown): Attributes {
   const list = toObjectArray((holder as Json | undefined)?.attributes);
@@ -91,9 +91,9 @@ export const isTrace = (value: unknown): boolean => getResources(value) !== unde
 export function parseSpans(values: readonly unknown[]): readonly Span[] {
   return values
     .flatMap((value) => getResources(value) ?? [])
-    .flatMap((one) => {
-      const resource = parseAttributes(one.resource);
-      const scopes = toObjectArray(one.scopeSpans ?? one.instrumentationLibrarySpans);
+    .flatMap((resourceSpans) => {
+      const resource = parseAttributes(resourceSpans.resource);
+      const scopes = toObjectArray(resourceSpans.scopeSpans ?? resourceSpans.instrumentationLibrarySpans);
       return scopes.flatMap(({ spans }) => toObjectArray(spans).flatMap((span) => parseSpan(span, resource) ?? []));
     });
 }

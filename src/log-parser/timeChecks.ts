@@ -55,8 +55,8 @@ export function countMissingAttempts(jobs: Jobs): readonly number[] {
   );
   // Some programs count from 0. Unstarted jobs are excluded, because they may say 0 too.
   const firstCount = Math.min(1, minimum(counts.map(minimum)));
-  return counts.map((ofJob, job) =>
-    ofJob.reduce((max, count) => Math.max(max, count - firstCount + 1 - jobs[job]!.length), 0),
+  return counts.map((jobCounts, job) =>
+    jobCounts.reduce((max, count) => Math.max(max, count - firstCount + 1 - jobs[job]!.length), 0),
   );
 }
 

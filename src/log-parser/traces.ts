@@ -6,7 +6,7 @@ import { parseSpans, type Span } from './spans.ts';
 function mostCommon(names: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts].reduce((most, one) => (one[1] > most[1] ? one : most))[0];
+  return [...counts].reduce((best, entry) => (entry[1] > best[1] ? entry : best))[0];
 }
 
 /**
@@ -14,10 +14,10 @@ function mostCommon(names: readonly string[]): string {
  * job: that attempt has failed, and the next belongs to the same job.
  */
 function traceOrigins(sends: readonly Span[], processSpans: readonly Span[]) {
-  const byId = new Map(sends.flatMap((one) => [[one.id, one] as const, [one.messageId || one.id, one] as const]));
-  const processSpanById = new Map(processSpans.map((one) => [one.id, one]));
+  const byId = new Map(sends.flatMap((span) => [[span.id, span] as const, [span.messageId || span.id, span] as const]));
+  const processSpanById = new Map(processSpans.map((span) => [span.id, span]));
   const findSend = ({ messageId, linkIds, parentId }: Span): Span | undefined =>
-    [messageId, ...linkIds, parentId].map((id) => byId.get(id)).find((one) => one !== undefined);
+    [messageId, ...linkIds, parentId].map((id) => byId.get(id)).find((span) => span !== undefined);
   const putBack = new Set<Span>();
   const origins = new Map<Span, Span>();
   for (const send of sends.toSorted((a, b) => a.startMs - b.startMs)) {
@@ -40,22 +40,22 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
       'file',
       'No span in this file says that a message was processed: expected spans with messaging.operation.type "process".',
     );
-  const queues = processSpans.map((one) => one.queue);
+  const queues = processSpans.map((span) => span.queue);
   const queue = mostCommon(queues);
   const others = new Set(queues).size - 1;
   if (others > 0)
     warnings.push(`We read the queue ${describeValue(queue)}, and leave out ${others} with fewer messages.`);
   warnings.push('If only some messages were traced, the real queue was longer.');
 
-  const isInQueue = (one: Span) => one.queue === queue;
+  const isInQueue = (span: Span) => span.queue === queue;
   const { putBack, originOf, origins } = traceOrigins(
     spans.filter(({ kind }) => kind === 'send'),
     processSpans,
   );
-  const tried = new Set<Span>();
+  const visited = new Set<Span>();
   const attempts = processSpans.filter(isInQueue).map((work): ParsedAttempt => {
     const origin = originOf(work);
-    if (origin) tried.add(origin);
+    if (origin) visited.add(origin);
     return {
       job: origin?.id ?? (work.messageId || work.linkIds[0] || work.parentId || work.id),
       arrivedMs: origin?.endMs,
@@ -65,6 +65,6 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
       end: work.isFailed || putBack.has(work) ? 'failed' : 'done',
     };
   });
-  const waiting = [...new Set(origins.values())].filter((origin) => isInQueue(origin) && !tried.has(origin));
+  const waiting = [...new Set(origins.values())].filter((origin) => isInQueue(origin) && !visited.has(origin));
   return [...attempts, ...waiting.map(({ id, endMs }) => ({ job: id, arrivedMs: endMs }))];
 }

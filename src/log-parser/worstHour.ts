@@ -39,9 +39,9 @@ function findEmptyQueueBefore(jobs: readonly RecordedJob[], index: number): numb
 }
 
 /** Clips an attempt at `zeroMs`, and makes its times relative to it. */
-function clipAttempt(one: RecordedAttempt, zeroMs: number): RecordedAttempt {
-  const startMs = Math.max(one.startMs, zeroMs);
-  return { ...one, startMs: startMs - zeroMs, workMs: one.startMs + one.workMs - startMs };
+function clipAttempt(attempt: RecordedAttempt, zeroMs: number): RecordedAttempt {
+  const startMs = Math.max(attempt.startMs, zeroMs);
+  return { ...attempt, startMs: startMs - zeroMs, workMs: attempt.startMs + attempt.workMs - startMs };
 }
 
 /**
@@ -58,7 +58,7 @@ export function extractWorstHour(log: QueueLog): QueueLog {
     if (job.arrivedMs > endMs) return [];
     const attempts = job.attempts.filter(({ startMs, workMs }) => startMs + workMs > zeroMs || startMs >= zeroMs);
     if (index < from && attempts.length === 0) return [];
-    const clipped = attempts.map((one) => clipAttempt(one, zeroMs));
+    const clipped = attempts.map((attempt) => clipAttempt(attempt, zeroMs));
     return [
       { name: job.name, arrivedMs: index < from ? clipped[0]!.startMs : job.arrivedMs - zeroMs, attempts: clipped },
     ];
@@ -68,18 +68,18 @@ export function extractWorstHour(log: QueueLog): QueueLog {
     lengthMs,
     jobs: jobs.sort((a, b) => a.arrivedMs - b.arrivedMs).slice(0, MAX_JOBS),
     outages: log.outages
-      .filter((one) => one.toMs > zeroMs && one.fromMs < endMs)
-      .map((one) => ({
-        ...one,
-        fromMs: Math.max(0, one.fromMs - zeroMs),
-        toMs: Math.min(lengthMs, one.toMs - zeroMs),
+      .filter((item) => item.toMs > zeroMs && item.fromMs < endMs)
+      .map((outage) => ({
+        ...outage,
+        fromMs: Math.max(0, outage.fromMs - zeroMs),
+        toMs: Math.min(lengthMs, outage.toMs - zeroMs),
       })),
     lostWorkers: log.lostWorkers
       .filter(({ atMs, backMs = endMs }) => atMs < endMs && backMs > zeroMs)
-      .map((one) => ({
-        ...one,
-        atMs: Math.max(0, one.atMs - zeroMs),
-        backMs: one.backMs === undefined || one.backMs > endMs ? undefined : one.backMs - zeroMs,
+      .map((item) => ({
+        ...item,
+        atMs: Math.max(0, item.atMs - zeroMs),
+        backMs: item.backMs === undefined || item.backMs > endMs ? undefined : item.backMs - zeroMs,
       })),
   };
 }

@@ -29,14 +29,14 @@ export const faultLines = <W extends WorldTypes, More extends Claim>(
 ): readonly Line[] => withPriority(options as unknown as FaultCaptionOptions);
 
 const withPriority = (options: FaultCaptionOptions): readonly Line[] =>
-  createRules(options).map((one) => ({
-    ...one,
+  createRules(options).map((rule) => ({
+    ...rule,
     isDeed: true,
     weight(entry, story) {
       const counts =
         !story.isOneOfMany(entry) ||
         (['crashed', 'paused'].includes(entry.kind) && options.wasLeader?.(entry.address, story) === true);
-      return counts ? one.weight(entry, story) : 0;
+      return counts ? rule.weight(entry, story) : 0;
     },
   }));
 
@@ -67,10 +67,10 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     id: 'restarted',
     hears: ['restarted'],
     weight: () => 4,
-    claim(entries, story, told) {
+    claim(entries, story, timesShown) {
       const who = uniqueAddresses(entries).filter((address) => story.body(address) === 'up');
       if (who.length === 0) return undefined;
-      return { who, isFromDisk: told === 0 && who.length === 1 && hasDisk?.(who[0]!) === true };
+      return { who, isFromDisk: timesShown === 0 && who.length === 1 && hasDisk?.(who[0]!) === true };
     },
     say: ({ who, isFromDisk }, name) =>
       capitalise(
@@ -100,7 +100,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
       // A single non-empty side is no partition.
       if (sides.length < 2) return undefined;
       const inOrder = sides.toSorted((a, b) => a.length - b.length);
-      const isEverybody = story.view.addresses().every((one) => sides.some((side) => side.includes(one)));
+      const isEverybody = story.view.addresses().every((address) => sides.some((side) => side.includes(address)));
       return { apart: inOrder.slice(0, -1), ...(!isEverybody && { from: inOrder.at(-1)! }) };
     },
     say: ({ apart, from }, name) =>
@@ -150,7 +150,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     // Count only links that were cut, not slowed, and that nothing else still blocks.
     claim(entries, story) {
       const count = entries.filter(({ data }) => {
-        const cut = story.last('linkCut', (one) => one.data.id === data.id);
+        const cut = story.last('linkCut', (candidate) => candidate.data.id === data.id);
         return cut !== undefined && story.isConnected(cut.data.from, cut.data.to);
       }).length;
       return count === 0 ? undefined : { count };
@@ -163,7 +163,7 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     weight: (entry) => (isSkewed(entry) ? 5 : 0),
     lasts: isSkewed,
     claim(entries, story) {
-      const entry = entries.findLast((one) => isLatest(one, story));
+      const entry = entries.findLast((candidate) => isLatest(candidate, story));
       if (entry === undefined) return undefined;
       const { ratePpm = TRUE_RATE_PPM, offsetMs = 0 } = entry.data;
       return { who: entry.address, ratePpm, offsetMs };
@@ -180,11 +180,11 @@ const createRules = ({ wasLeader = () => false, crash, hasDisk }: FaultCaptionOp
     hears: ['slowed'],
     weight: ({ data }) => (data.factor === 1 ? 3 : 5),
     lasts: ({ data }) => data.factor !== 1,
-    claim(entries, story, told) {
-      const entry = entries.findLast((one) => isLatest(one, story));
+    claim(entries, story, timesShown) {
+      const entry = entries.findLast((candidate) => isLatest(candidate, story));
       if (entry === undefined) return undefined;
       const { factor } = entry.data;
-      return factor === 1 && told === 0 ? undefined : { who: entry.address, factor };
+      return factor === 1 && timesShown === 0 ? undefined : { who: entry.address, factor };
     },
     say({ who, factor }, name) {
       if (factor === 1) return `${capitalise(name(who))} is as fast as before.`;
@@ -232,10 +232,12 @@ function groupLinks(links: readonly Link[], bothWays: boolean): LinkGroup[] {
   while (remaining.length > 0) {
     const lostBy = (address: Address): readonly Address[] =>
       remaining.flatMap(({ from, to }) => (from === address ? [to] : bothWays && to === address ? [from] : []));
-    const everybody = [...new Set(remaining.flatMap(({ from, to }) => [from, to]))];
-    const mostAffected = everybody.reduce((one, other) => (lostBy(other).length > lostBy(one).length ? other : one));
+    const addresses = [...new Set(remaining.flatMap(({ from, to }) => [from, to]))];
+    const mostAffected = addresses.reduce((a, b) => (lostBy(b).length > lostBy(a).length ? b : a));
     const to = [...new Set(lostBy(mostAffected))].sort();
-    const from = everybody.filter((one) => !to.includes(one) && to.every((other) => lostBy(one).includes(other)));
+    const from = addresses.filter(
+      (address) => !to.includes(address) && to.every((other) => lostBy(address).includes(other)),
+    );
     groups.push({ from, to });
     remaining = remaining.filter((link) => !coversLink({ from, to }, link));
   }

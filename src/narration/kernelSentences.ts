@@ -46,12 +46,12 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
   const { cast, parameters, ofMessage, settings = {} } = names as unknown as WorldNames;
   const described = new Map(parameters.map((parameter) => [parameter.name, parameter]));
   const name = (address: unknown) => withDisplayNames({ cast }, String(address));
-  const labelOf = (parameter: string) => described.get(parameter)?.label ?? parameter;
+  const getLabel = (parameter: string) => described.get(parameter)?.label ?? parameter;
 
   const describeChange = (parameter: string, value: Json): string => {
     const counted = cast.find(({ countParameter }) => countParameter === parameter)?.label;
     if (counted !== undefined) return value === 1 ? `there is now 1 ${counted}` : `there are now ${value} ${counted}s`;
-    return settings[parameter]?.(value) ?? `“${labelOf(parameter)}” is now ${words(parameter, value)}`;
+    return settings[parameter]?.(value) ?? `“${getLabel(parameter)}” is now ${formatValue(parameter, value)}`;
   };
 
   return (entry) => {
@@ -124,7 +124,7 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
   };
 
   /** Formats a parameter value as its control shows it. */
-  function words(name: string, value: Json): string {
+  function formatValue(name: string, value: Json): string {
     const parameter = described.get(name);
     if (parameter?.kind === 'choice') {
       const chosen = parameter.choices.find((choice) => choice.value === value);
@@ -162,14 +162,14 @@ export function createKernelEntryFormatter<W extends WorldTypes>(
 
 /** "the network is split: server 1 and client 1 apart from the others". "The others" are the largest side. */
 function describePartition(sides: readonly (readonly string[])[], name: (address: unknown) => string): string {
-  const largest = sides.reduce((most, side) => (side.length > most.length ? side : most));
+  const largest = sides.reduce((best, side) => (side.length > best.length ? side : best));
   const apart = sides.filter((side) => side !== largest && side.length > 0).map((side) => formatList(side.map(name)));
   if (apart.length === 0) return 'the network is split';
   return `the network is split: ${apart.join('; ')} apart from the others`;
 }
 
-function formatList(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words[words.length - 1]}`;
+function formatList(items: readonly string[]): string {
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items[items.length - 1]}`;
 }
 
 const DROP_REASONS: Readonly<Record<DropReason, string>> = {

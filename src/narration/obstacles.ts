@@ -40,9 +40,9 @@ export function findProcessObstacle(who: Address, run: RunHistory): Obstacle | u
 }
 
 /** The partition or cut link that blocks two processes, in at least one direction. */
-export function findNetworkObstacle(one: Address, other: Address, run: RunHistory): Obstacle | undefined {
+export function findNetworkObstacle(a: Address, b: Address, run: RunHistory): Obstacle | undefined {
   const rules = run.run.end.rules();
-  const rule = findBlockingRule(rules, one, other) ?? findBlockingRule(rules, other, one);
+  const rule = findBlockingRule(rules, a, b) ?? findBlockingRule(rules, b, a);
   const fault = rule && run.last(['partitioned', 'linkCut'], ({ data }) => data.id === rule.id);
   return fault && createObstacle(fault, run);
 }

@@ -44,7 +44,7 @@ export type Silence = { readonly address: Address; readonly sinceMicros: Micros;
 
 export const because = (text: string, ...on: readonly (TraceEntry | undefined)[]): ExplanationSentence => ({
   text,
-  on: on.filter((one) => one !== undefined),
+  on: on.filter((candidate) => candidate !== undefined),
 });
 
 /** Why one process did not hear from another. `unsent` means that nothing was sent, so a setting is at fault. */
@@ -98,8 +98,12 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   /** The causal chain from an entry back to its root. */
   chain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
     const chain: TraceEntry<W>[] = [];
-    for (let one: TraceEntry<W> | undefined = entry; one !== undefined; one = this.byId.get(one.causeId))
-      chain.push(one);
+    for (
+      let current: TraceEntry<W> | undefined = entry;
+      current !== undefined;
+      current = this.byId.get(current.causeId)
+    )
+      chain.push(current);
     return chain;
   }
 
@@ -132,7 +136,10 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     );
     if (lifecycle?.kind === 'crashed' || lifecycle?.kind === 'paused')
       return { how: lifecycle.kind === 'crashed' ? 'down' : 'paused', ...this.fault(lifecycle) };
-    const dropped = this.last('messageDropped', (one) => one.address === to && one.data.from === from && isDuring(one));
+    const dropped = this.last(
+      'messageDropped',
+      (candidate) => candidate.address === to && candidate.data.from === from && isDuring(candidate),
+    );
     if (dropped !== undefined) {
       const wasDown = dropped.data.reason === 'recipientDown';
       const crash = this.last('crashed', ({ address, id }) => wasDown && address === to && id < dropped.id);
@@ -146,7 +153,10 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
       const text = `A message from ${this.name(from)} to ${this.name(to)} got lost ${timeLink(dropped)}.`;
       return { how: 'lost', ...because(text, dropped) };
     }
-    const sent = this.last('messageSent', (one) => one.address === from && one.data.to === to && isDuring(one));
+    const sent = this.last(
+      'messageSent',
+      (candidate) => candidate.address === from && candidate.data.to === to && isDuring(candidate),
+    );
     if (sent !== undefined)
       return { how: 'late', ...because(`The next message from ${this.name(from)} was still on its way.`, sent) };
     return { how: 'unsent', ...because(`${this.nameFirst(from)} had sent nothing in the meantime.`) };
@@ -174,15 +184,15 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
         return isOwn ? `You ${verb} ${name} ${when}.` : `${capitalise(name)} ${verb} ${when}.`;
       }
       case 'paused': {
-        const end = this.first('resumed', (one) => one.address === address && one.id > entry.id);
+        const end = this.first('resumed', (candidate) => candidate.address === address && candidate.id > entry.id);
         const length = end === undefined ? '' : `, for ${formatSpan(msOf(end) - msOf(entry))}`;
         return isOwn ? `You paused ${name} ${when}${length}.` : `${capitalise(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
       case 'partitioned': {
-        const [small = []] = entry.data.sides.toSorted((one, other) => one.length - other.length);
-        const apart = small.filter((one) => !/^(client|producer)/.test(one));
+        const [small = []] = entry.data.sides.toSorted((a, b) => a.length - b.length);
+        const apart = small.filter((address) => !/^(client|producer)/.test(address));
         const who = formatProcesses(apart.length > 0 ? apart : small, this.name);
         return `${isOwn ? 'You split the network' : 'The network split'} ${when}: ${who} could no longer reach the others.`;
       }

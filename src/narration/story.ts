@@ -97,8 +97,8 @@ export class Story<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   }
 
   /** Whether messages can pass in both directions. */
-  isConnected(one: Address, other: Address): boolean {
-    return areConnected(this.rules, one, other);
+  isConnected(a: Address, b: Address): boolean {
+    return areConnected(this.rules, a, b);
   }
 
   /** Whether the network rule that an entry created is still active. */

@@ -20,19 +20,19 @@ const MAX_NAMED = 8;
 /** server-2, server-3 and client-1 → "servers 2 and 3 and client 1". */
 export function formatProcesses(
   addresses: readonly Address[],
-  nameOf: (address: Address) => string,
+  getName: (address: Address) => string,
   conjunction = 'and',
 ): string {
   const byKind = new Map<string, number[]>();
   const alone: string[] = [];
   for (const address of new Set(addresses)) {
     const { kind, number } = parseAddress(address);
-    if (number === undefined) alone.push(nameOf(address));
+    if (number === undefined) alone.push(getName(address));
     else byKind.set(kind, [...(byKind.get(kind) ?? []), number]);
   }
   const groups = [...byKind].map(([kind, numbers]) => {
-    if (numbers.length === 1) return nameOf(`${kind}-${numbers[0]}`);
-    const plural = `${nameOf(`${kind}-1`).replace(/ 1$/, '')}s`;
+    if (numbers.length === 1) return getName(`${kind}-${numbers[0]}`);
+    const plural = `${getName(`${kind}-1`).replace(/ 1$/, '')}s`;
     return numbers.length > MAX_NAMED
       ? `${numbers.length} ${plural}`
       : `${plural} ${formatList(numbers.sort((a, b) => a - b))}`;

@@ -12,35 +12,39 @@ import type { SceneContext, SceneDescription, SideLabel } from './sceneDescripti
  */
 export function drawBackground(
   world: SceneDescription,
-  plan: SceneLayout,
-  moment: SceneContext,
+  layout: SceneLayout,
+  context: SceneContext,
   visited: readonly Address[],
 ): readonly Mark[] {
-  const rules = moment.view.rules();
-  const islands = plan.islands.map(({ members }) => world.describeSide?.(members, moment));
-  const watches = world.watches?.(moment) ?? [];
-  const looks = JSON.stringify([rules.filter(({ kind }) => kind !== 'awaitedMessage'), islands, watches, visited]);
-  if (plan.cache.ground?.looks === looks) return plan.cache.ground.marks;
-  const pen = new Painter(plan.unit, plan.minFontPx);
-  drawIslands(plan, islands, pen);
-  drawEdges(plan, moment.view, pen);
-  for (const [by, of] of watches) drawWatch(plan, by, of, pen);
-  drawTrail(plan, visited, pen);
-  plan.cache.ground = { looks, marks: pen.marks };
-  return pen.marks;
+  const rules = context.view.rules();
+  const islands = layout.islands.map(({ members }) => world.describeSide?.(members, context));
+  const watches = world.watches?.(context) ?? [];
+  const cacheKey = JSON.stringify([rules.filter(({ kind }) => kind !== 'awaitedMessage'), islands, watches, visited]);
+  if (layout.cache.ground?.key === cacheKey) return layout.cache.ground.marks;
+  const painter = new Painter(layout.unit, layout.minFontPx);
+  drawIslands(layout, islands, painter);
+  drawEdges(layout, context.view, painter);
+  for (const [by, of] of watches) drawWatch(layout, by, of, painter);
+  drawTrail(layout, visited, painter);
+  layout.cache.ground = { key: cacheKey, marks: painter.marks };
+  return painter.marks;
 }
 
 /** Draws each side of a partition as an island, with a divider between neighbours. */
-function drawIslands({ islands, unit }: SceneLayout, labels: readonly (SideLabel | undefined)[], pen: Painter): void {
-  islands.forEach(({ box, hasWords, shore }, i) => {
+function drawIslands(
+  { islands, unit }: SceneLayout,
+  labels: readonly (SideLabel | undefined)[],
+  painter: Painter,
+): void {
+  islands.forEach(({ box, hasWords, shore: divider }, i) => {
     const { words, isAble } = labels[i] ?? { words: [], isAble: true };
     const tone = isAble ? 'working' : 'failed';
-    pen.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
+    painter.box(box, { fill: `var(--state-${tone}-soft)`, opacity: 0.55 }, Math.min(28, box.height / unit / 4));
     const at = { x: box.x + 14 * unit, y: box.y + box.height - 18 * unit };
-    if (hasWords) pen.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
-    if (shore === undefined) return;
-    const [from, to] = shore;
-    pen.path(`M${round1(from.x)} ${round1(from.y)}L${round1(to.x)} ${round1(to.y)}`, {
+    if (hasWords) painter.text(at, words, { isStrong: true, tone, px: 15 * unit, widthPx: box.width - 20 * unit });
+    if (divider === undefined) return;
+    const [from, to] = divider;
+    painter.path(`M${round1(from.x)} ${round1(from.y)}L${round1(to.x)} ${round1(to.y)}`, {
       fill: 'none',
       stroke: 'var(--state-failed)',
       strokeWidth: 2.5 * unit,
@@ -50,8 +54,8 @@ function drawIslands({ islands, unit }: SceneLayout, labels: readonly (SideLabel
   });
 }
 
-function drawEdges(plan: SceneLayout, view: WorldView, pen: Painter): void {
-  const rings = plan.groups.flatMap(({ group }) => {
+function drawEdges(layout: SceneLayout, view: WorldView, painter: Painter): void {
+  const rings = layout.groups.flatMap(({ group }) => {
     if (group.as !== 'ring') return [];
     return group.members.flatMap((a, i) => group.members.slice(i + 1).map((b) => [a, b] as const));
   });
@@ -61,25 +65,25 @@ function drawEdges(plan: SceneLayout, view: WorldView, pen: Painter): void {
     rule.kind === 'cut' || rule.kind === 'slowLink' ? [[rule.from, rule.to] as const] : [],
   );
   const drawn = new Set<string>();
-  for (const [a, b] of [...plan.links, ...rings, ...faulty]) {
+  for (const [a, b] of [...layout.links, ...rings, ...faulty]) {
     if (drawn.has(`${b}>${a}`) || drawn.has(`${a}>${b}`)) continue;
     drawn.add(`${a}>${b}`);
-    const edge = getEdge(plan, a, b);
+    const edge = getEdge(layout, a, b);
     if (edge === undefined) continue;
     const forward = findBlockingRule(rules, a, b);
     const back = findBlockingRule(rules, b, a);
     if (forward?.kind === 'partition' || back?.kind === 'partition') continue;
     const isSlow = rules.some((rule) => isSlowOn(rule, a, b));
     const isCut = forward !== undefined && back !== undefined;
-    pen.path(edge.d, {
+    painter.path(edge.d, {
       fill: 'none',
       stroke: isSlow ? 'var(--state-delayed)' : 'var(--line)',
-      strokeWidth: (isSlow ? 3 : 2) * pen.unit,
-      ...(isSlow && { strokeDasharray: `${2 * pen.unit} ${7 * pen.unit}`, strokeLinecap: 'round' }),
-      ...(isCut && { strokeDasharray: `${5 * pen.unit} ${7 * pen.unit}` }),
+      strokeWidth: (isSlow ? 3 : 2) * painter.unit,
+      ...(isSlow && { strokeDasharray: `${2 * painter.unit} ${7 * painter.unit}`, strokeLinecap: 'round' }),
+      ...(isCut && { strokeDasharray: `${5 * painter.unit} ${7 * painter.unit}` }),
     });
     if (forward !== undefined || back !== undefined)
-      drawCut(edge, getCutFraction(plan, a, b), forward === undefined, back === undefined, pen);
+      drawCut(edge, getCutFraction(layout, a, b), forward === undefined, back === undefined, painter);
   }
 }
 
@@ -87,8 +91,8 @@ const isSlowOn = (rule: Rule, a: Address, b: Address): boolean =>
   rule.kind === 'slowLink' && ((rule.from === a && rule.to === b) || (rule.from === b && rule.to === a));
 
 /** Marks a cut link: two bars if both directions are blocked, or one bar and an arrow if one direction still works. */
-function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boolean, pen: Painter): void {
-  const u = pen.unit;
+function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boolean, painter: Painter): void {
+  const u = painter.unit;
   const style = {
     fill: 'none',
     stroke: 'var(--state-failed)',
@@ -101,41 +105,41 @@ function drawCut(edge: Edge, at: number, isOpenForward: boolean, isOpenBack: boo
     return `M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}`;
   };
   const step = (4 * u) / edge.lengthPx;
-  if (!isOpenForward && !isOpenBack) return pen.path(across(at - step) + across(at + step), style);
-  pen.path(across(at), style);
+  if (!isOpenForward && !isOpenBack) return painter.path(across(at - step) + across(at + step), style);
+  painter.path(across(at), style);
   // The arrow points in the open direction.
   const sign = isOpenForward ? 1 : -1;
-  const [tip, foot] = [at + sign * 5 * step, at + sign * 3 * step];
-  const [a, b, c] = [pointOnEdge(edge, foot, 7 * u), pointOnEdge(edge, tip), pointOnEdge(edge, foot, -7 * u)];
-  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}L${round1(c.x)} ${round1(c.y)}`, {
+  const [tip, base] = [at + sign * 5 * step, at + sign * 3 * step];
+  const [a, b, c] = [pointOnEdge(edge, base, 7 * u), pointOnEdge(edge, tip), pointOnEdge(edge, base, -7 * u)];
+  painter.path(`M${round1(a.x)} ${round1(a.y)}L${round1(b.x)} ${round1(b.y)}L${round1(c.x)} ${round1(c.y)}`, {
     ...style,
     stroke: 'var(--state-working)',
   });
 }
 
 /** An arrow from a process to the one it watches. */
-function drawWatch(plan: SceneLayout, by: Address, of: Address, pen: Painter): void {
-  const edge = getEdge(plan, by, of);
+function drawWatch(layout: SceneLayout, by: Address, of: Address, painter: Painter): void {
+  const edge = getEdge(layout, by, of);
   if (edge === undefined) return;
-  const u = pen.unit;
+  const u = painter.unit;
   const style = { fill: 'none', stroke: 'var(--state-suspect)', strokeWidth: round1(2 * u), strokeLinecap: 'round' };
-  const foot = 1 - (9 * u) / edge.lengthPx;
-  const [a, tip, b] = [pointOnEdge(edge, foot, 5 * u), pointOnEdge(edge, 1), pointOnEdge(edge, foot, -5 * u)];
-  pen.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
-  pen.path(`M${round1(a.x)} ${round1(a.y)}L${round1(tip.x)} ${round1(tip.y)}L${round1(b.x)} ${round1(b.y)}`, style);
+  const base = 1 - (9 * u) / edge.lengthPx;
+  const [a, tip, b] = [pointOnEdge(edge, base, 5 * u), pointOnEdge(edge, 1), pointOnEdge(edge, base, -5 * u)];
+  painter.path(pathAlong(edge, 0, 1), { ...style, strokeDasharray: `${u} ${6 * u}` });
+  painter.path(`M${round1(a.x)} ${round1(a.y)}L${round1(tip.x)} ${round1(tip.y)}L${round1(b.x)} ${round1(b.y)}`, style);
 }
 
 /** The path that the followed job has taken. */
-function drawTrail(plan: SceneLayout, visited: readonly Address[], pen: Painter): void {
+function drawTrail(layout: SceneLayout, visited: readonly Address[], painter: Painter): void {
   const drawn = new Set<string>();
   visited.slice(1).forEach((to, i) => {
-    const edge = getEdge(plan, visited[i]!, to);
+    const edge = getEdge(layout, visited[i]!, to);
     if (edge === undefined || drawn.has(edge.d)) return;
     drawn.add(edge.d);
-    pen.path(pathAlong(edge, 0, 1), {
+    painter.path(pathAlong(edge, 0, 1), {
       fill: 'none',
       stroke: 'var(--accent)',
-      strokeWidth: round1(4 * pen.unit),
+      strokeWidth: round1(4 * painter.unit),
       strokeLinecap: 'round',
       opacity: 0.55,
     });

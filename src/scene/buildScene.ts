@@ -5,8 +5,7 @@ import { getPartitionSides } from './islands.ts';
 import { computeLayout, fitsHorizontally, getMainAxis, type SceneLayout } from './layout.ts';
 import { MIN_FONT_PX, Painter } from './painter.ts';
 import { isDeepEqual } from './parts/isDeepEqual.ts';
-import { reuseMarks } from './reuseMarks.ts';
-import type { Scene, SceneNode, SceneObject, Sprite, Viewport } from './scene.ts';
+import type { Mark, Scene, SceneNode, SceneObject, Sprite, Viewport } from './scene.ts';
 import type { LayoutBand, SceneContext, SceneDescription } from './sceneDescription.ts';
 import { getFallingSprites, getLostSprites, getTraffic } from './traffic.ts';
 
@@ -44,26 +43,26 @@ export function layoutScene(
   { fold, isCompared }: SceneOptions,
   viewport: Viewport,
 ): SceneLayout {
-  const moment = { view, fold, isCompared };
-  const bands = world.bands(moment, getMainAxis(viewport));
-  const ground = world.ground?.(moment);
-  const links = world.links(moment);
-  const layoutBands = (subset: readonly LayoutBand[], space = viewport, leastPx?: number): SceneLayout =>
-    computeLayout(subset, ground, links, getPartitionSides(view), space, leastPx);
+  const context = { view, fold, isCompared };
+  const bands = world.bands(context, getMainAxis(viewport));
+  const ground = world.ground?.(context);
+  const links = world.links(context);
+  const layoutBands = (subset: readonly LayoutBand[], space = viewport, minFontPx?: number): SceneLayout =>
+    computeLayout(subset, ground, links, getPartitionSides(view), space, minFontPx);
   if (isCompared !== true) return layoutBands(bands);
   // In a side-by-side comparison, drop optional bands before scaling down. A phone needs both, but its text keeps its
   // size.
-  const needed = bands.filter(({ dropOrder: goes }) => goes === undefined);
+  const needed = bands.filter(({ dropOrder }) => dropOrder === undefined);
   for (const subset of [bands, needed]) {
-    const made = fitsHorizontally(viewport, subset, ground, links) ? layoutBands(subset) : undefined;
-    if (made !== undefined && !made.isCrowded && isInsideViewport(made)) return made;
+    const layout = fitsHorizontally(viewport, subset, ground, links) ? layoutBands(subset) : undefined;
+    if (layout !== undefined && !layout.isCrowded && isInsideViewport(layout)) return layout;
   }
   const smaller = FALLBACK_SCALES.map((scale) => ({ ...viewport, unit: viewport.unit * scale }));
-  const fitting = smaller.filter((one) => fitsHorizontally(one, needed, ground, links));
+  const fitting = smaller.filter((candidate) => fitsHorizontally(candidate, needed, ground, links));
   let best: SceneLayout | undefined;
   for (const space of fitting.length > 0 ? fitting : smaller.slice(-1)) {
-    const made = layoutBands(needed, space, MIN_FONT_PX.y * viewport.unit);
-    if (best === undefined || !made.isCrowded) best = made;
+    const layout = layoutBands(needed, space, MIN_FONT_PX.y * viewport.unit);
+    if (best === undefined || !layout.isCrowded) best = layout;
     if (!best.isCrowded) break;
   }
   return best!;
@@ -71,45 +70,45 @@ export function layoutScene(
 
 const FALLBACK_SCALES = [0.86, 0.72, 0.6, 0.5];
 
-const isInsideViewport = ({ placements: places, islands, size }: SceneLayout): boolean =>
-  [...places.values(), ...islands].every(
+const isInsideViewport = ({ placements, islands, size }: SceneLayout): boolean =>
+  [...placements.values(), ...islands].every(
     ({ box }) => box.x > -1 && box.y > -1 && box.x + box.width < size.width + 1 && box.y + box.height < size.height + 1,
   );
 
 /** Builds a world's scene at one instant. A node keeps its identity while its props are unchanged. */
 export function buildScene(
   world: SceneDescription,
-  made: SceneLayout,
+  layout: SceneLayout,
   view: WorldView,
   viewMicros: Micros,
   options: SceneOptions,
 ): Scene {
-  const moment = { view, fold: options.fold, isCompared: options.isCompared };
+  const context = { view, fold: options.fold, isCompared: options.isCompared };
   const followedJob = options.selection?.kind === 'item' ? options.selection.id : undefined;
   const isPlain = world.hasPlainJobs?.(view) ?? false;
-  const createPainter = () => new Painter(made.unit, made.minFontPx, followedJob, isPlain, made.cache.cards);
+  const createPainter = () => new Painter(layout.unit, layout.minFontPx, followedJob, isPlain, layout.cache.cards);
   const furniture: SceneObject[] = [];
   const nodes: SceneNode[] = [];
-  for (const { group, placements: places } of made.groups) {
+  for (const { group, placements } of layout.groups) {
     const { isRecord = false } = group.shape;
-    for (const place of places) {
-      const looks = group.getProps(place.address, moment);
-      const draw = (painter: Painter): void => group.shape.draw(looks, place, painter);
-      if (made.placements.get(place.address) !== place || view.process(place.address) === undefined) {
+    for (const place of placements) {
+      const props = group.getProps(place.address, context);
+      const draw = (painter: Painter): void => group.shape.draw(props, place, painter);
+      if (layout.placements.get(place.address) !== place || view.process(place.address) === undefined) {
         const key = group.members.join(' ');
-        const box = group.shape.getOccupiedBox?.(looks, place.box, made.unit) ?? place.box;
-        furniture.push(drawCached(made, key, [looks, followedJob, isPlain], createPainter, draw, { box, isRecord }));
+        const box = group.shape.getOccupiedBox?.(props, place.box, layout.unit) ?? place.box;
+        furniture.push(drawCached(layout, key, [props, followedJob, isPlain], createPainter, draw, { box, isRecord }));
         continue;
       }
       const { address, box, body, isRound } = place;
-      const description = world.describeNode(address, moment);
+      const description = world.describeNode(address, context);
       const badges = getFaultBadges(view.process(address)!);
       const drawNode = (painter: Painter): void => {
         draw(painter);
         drawFaultBadges(badges, body, isRound, painter);
       };
       nodes.push(
-        drawCached(made, address, [looks, description, badges, followedJob, isPlain], createPainter, drawNode, {
+        drawCached(layout, address, [props, description, badges, followedJob, isPlain], createPainter, drawNode, {
           address,
           box,
           body,
@@ -120,18 +119,18 @@ export function buildScene(
       );
     }
   }
-  const { travellers, flows } = getTraffic(world, made, view, { speed: options.speed, followedJob });
+  const { sprites, flows } = getTraffic(world, layout, view, { speed: options.speed, followedJob });
   const all = [
-    ...getLostSprites(world, made, view, viewMicros, options.drops, followedJob),
-    ...travellers,
-    ...getFallingSprites(made, world.falls?.(moment) ?? [], furniture, followedJob),
+    ...getLostSprites(world, layout, view, viewMicros, options.drops, followedJob),
+    ...sprites,
+    ...getFallingSprites(layout, world.falls?.(context) ?? [], furniture, followedJob),
   ];
   return {
-    size: made.size,
-    unit: made.unit,
-    axis: made.axis,
-    ground: drawBackground(world, made, moment, options.visited ?? []),
-    islands: made.islands.map(({ box }) => box),
+    size: layout.size,
+    unit: layout.unit,
+    axis: layout.axis,
+    ground: drawBackground(world, layout, context, options.visited ?? []),
+    islands: layout.islands.map(({ box }) => box),
     furniture,
     nodes,
     travellers: isPlain ? all.map(withPlainCard) : all,
@@ -139,26 +138,54 @@ export function buildScene(
   };
 }
 
-const withPlainCard = ({ face, ...traveller }: Sprite): Sprite => ({
-  ...traveller,
-  face: face.job === undefined ? face : { ...face, job: { ...face.job, isPlain: true } },
+const withPlainCard = ({ face: appearance, ...sprite }: Sprite): Sprite => ({
+  ...sprite,
+  face: appearance.job === undefined ? appearance : { ...appearance, job: { ...appearance.job, isPlain: true } },
 });
 
 /** Redraws an object only if its props differ from the cached ones. */
 function drawCached<Extra extends Pick<SceneObject, 'box' | 'isRecord'>>(
-  { cache: memo }: SceneLayout,
+  { cache }: SceneLayout,
   key: string,
-  looks: unknown,
+  props: unknown,
   createPainter: () => Painter,
   draw: (painter: Painter) => void,
   extra: Extra,
 ): SceneObject & Extra {
-  const cached = memo.drawn.get(key);
-  if (cached !== undefined && isDeepEqual(cached.looks, looks)) return cached.drawn as SceneObject & Extra;
+  const cached = cache.drawn.get(key);
+  if (cached !== undefined && isDeepEqual(cached.props, props)) return cached.drawn as SceneObject & Extra;
   const painter = createPainter();
   draw(painter);
   const marks = reuseMarks(cached?.drawn.marks, painter.marks);
-  const made = { ...extra, key, marks, gauges: painter.gauges, cards: painter.cardPlaces };
-  memo.drawn.set(key, { looks, drawn: made });
-  return made;
+  const drawn = { ...extra, key, marks, gauges: painter.gauges, cards: painter.cardPlaces };
+  cache.drawn.set(key, { props, drawn });
+  return drawn;
+}
+
+/**
+ * Structural sharing: returns `after`, with each unchanged mark replaced by its object from `before` so that it is not
+ * redrawn.
+ */
+function reuseMarks(before: readonly Mark[] | undefined, after: readonly Mark[]): readonly Mark[] {
+  if (before === undefined || before === after) return after;
+  const previousByKey = new Map(before.map((mark, i) => [mark.key ?? i, mark]));
+  const reused = after.map((mark, i) => reuseMark(previousByKey.get(mark.key ?? i), mark));
+  return reused.length === before.length && reused.every((mark, i) => mark === before[i]) ? before : reused;
+}
+
+function reuseMark(old: Mark | undefined, mark: Mark): Mark {
+  if (old === undefined || old === mark) return mark;
+  const marks = mark.marks && reuseMarks(old.marks, mark.marks);
+  const isSame =
+    old.tag === mark.tag &&
+    old.text === mark.text &&
+    old.marks === marks &&
+    shallowEqual(old.attributes, mark.attributes);
+  return isSame ? old : marks === undefined ? mark : { ...mark, marks };
+}
+
+function shallowEqual(a: Mark['attributes'], b: Mark['attributes']): boolean {
+  for (const name in a) if (a[name] !== b[name]) return false;
+  for (const name in b) if (!(name in a)) return false;
+  return true;
 }

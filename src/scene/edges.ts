@@ -34,7 +34,9 @@ function createEdge(layout: SceneLayout, from: Address, to: Address): Edge | und
  * Routes an edge so that it crosses no other node: it arcs around members of its own group, and passes between others.
  */
 function routeEdge(a: Placement, b: Placement, layout: SceneLayout): Edge {
-  const others = [...layout.placements.values()].filter((one) => one !== a && one !== b).map(({ body }) => body);
+  const others = [...layout.placements.values()]
+    .filter((placement) => placement !== a && placement !== b)
+    .map(({ body }) => body);
   const isSameLine = areSideBySide(a, b, layout);
   const direct = edgeFromCurves(directRoute(a, b, layout));
   const crossed = getCrossedBodies(direct, others);
@@ -62,7 +64,7 @@ function getCrossedBodies({ points }: Edge, bodies: readonly Box[]): readonly Bo
 function areSideBySide(a: Placement, b: Placement, { groups, axis }: SceneLayout): boolean {
   const length = axis === 'x' ? 'width' : 'height';
   const isLevel = a.body[axis] < b.body[axis] + b.body[length] && b.body[axis] < a.body[axis] + a.body[length];
-  return isLevel && groups.some(({ placements: places }) => places.includes(a) && places.includes(b));
+  return isLevel && groups.some(({ placements }) => placements.includes(a) && placements.includes(b));
 }
 
 /** An arc that leaves and enters on the same side, passing around the nodes in between. */
@@ -103,7 +105,7 @@ function getDetours(a: Placement, b: Placement, crossed: Box, others: readonly B
   return others
     .filter((body) => body[axis] < end && body[axis] + body[length] > start)
     .flatMap((body) => [body[across] - CLEARANCE * unit, body[across] + body[breadth] + CLEARANCE * unit])
-    .toSorted((one, other) => detour(one) - detour(other))
+    .toSorted((a, b) => detour(a) - detour(b))
     .map((lane) => {
       const [into, out] = [at(start, lane), at(end, lane)];
       return [sCurve(from, into, axis), sCurve(into, out, axis), sCurve(out, to, axis)];
@@ -232,7 +234,7 @@ export const getOccupiedBoxes = ({ box, body, words }: Placement): readonly Box[
 
 /** The fraction of an edge nearest to `wanted` at which a symbol covers no node or label. */
 export function findClearFraction(
-  { placements: places, unit }: SceneLayout,
+  { placements, unit }: SceneLayout,
   edge: Edge,
   wanted: number,
   size: number,
@@ -240,7 +242,7 @@ export function findClearFraction(
 ): number | undefined {
   const isClear = (fraction: number): boolean => {
     const sign = centredBox(pointOnEdge(edge, fraction, offset), size * unit, size * unit);
-    return ![...places.values()].flatMap(getOccupiedBoxes).some((box) => overlap(box, sign));
+    return ![...placements.values()].flatMap(getOccupiedBoxes).some((box) => overlap(box, sign));
   };
   const near = [wanted, ...CANDIDATE_FRACTIONS.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))];
   return near.find(isClear);

@@ -39,16 +39,16 @@ export function drawFaultBadges(
   { isPaused, isSlow, clockTurn }: FaultBadges,
   body: Box,
   isRound: boolean,
-  pen: Painter,
+  painter: Painter,
 ): void {
-  const u = pen.unit;
+  const u = painter.unit;
   const { x, y } = getCentre(body);
   const edge = directionAt(-0.125);
   const half = body.width / 2;
   let at = isRound ? { x: x + edge.x * half, y: y + edge.y * half } : { x: body.x + 4 * u, y: body.y + 2 * u };
   const drawBadge = (colour: string, d: string): void => {
-    pen.circle(at, RADIUS * u, { fill: 'var(--surface)', stroke: colour, strokeWidth: round1(2 * u) });
-    pen.path(d, { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * u), strokeLinecap: 'round' });
+    painter.circle(at, RADIUS * u, { fill: 'var(--surface)', stroke: colour, strokeWidth: round1(2 * u) });
+    painter.path(d, { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * u), strokeLinecap: 'round' });
     at = { x: at.x + 2.2 * RADIUS * u, y: at.y };
   };
   if (isPaused) drawBadge('var(--state-suspect)', pauseIcon(at, u));

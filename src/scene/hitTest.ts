@@ -48,7 +48,7 @@ export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: num
 /** The node nearest to a point, within `reachPx`, ignoring anything drawn on top of it. */
 export function nodeAt(nodes: readonly SceneNode[], point: Point, reachPx: number): Address | undefined {
   const away = nodes.map(({ address, box }) => ({ address, px: distanceToBox(point, box) }));
-  const nearest = away.reduce((best, one) => (one.px < best.px ? one : best));
+  const nearest = away.reduce((best, candidate) => (candidate.px < best.px ? candidate : best));
   return nearest.px <= reachPx ? nearest.address : undefined;
 }
 

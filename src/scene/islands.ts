@@ -46,22 +46,25 @@ export function splitPipeline(
   sides: Sides,
   area: Box,
   unit: number,
-  widthOf: (bands: readonly LayoutBand[]) => number,
+  getWidth: (bands: readonly LayoutBand[]) => number,
 ): PipelineIsland[] | undefined {
   const groups = bands.flatMap((band) => band.groups);
   const isPipeline = groups.every(({ as, members }) => as === 'cells' || (as === 'one' && members.length === 1));
   const addresses = groups.flatMap(({ members }) => members);
-  if (!isPipeline || !addresses.every((one) => sides.some((side) => side.includes(one)))) return undefined;
+  if (!isPipeline || !addresses.every((address) => sides.some((side) => side.includes(address)))) return undefined;
   const parts = sides.map((side) => filterBands(bands, side)).filter(({ members }) => members.length > 0);
   if (parts.length < 2) return undefined;
-  const largestSide = parts.reduce((largest, one) => (one.members.length > largest.members.length ? one : largest));
+  const largestSide = parts.reduce((largest, part) => (part.members.length > largest.members.length ? part : largest));
   const isEarly = ({ members }: (typeof parts)[number]): boolean =>
     bands.findIndex(({ groups }) => groups.some((group) => group.members.includes(members[0]!))) < bands.length / 2;
   const others = parts.filter((part) => part !== largestSide);
   const inOrder = [...others.filter(isEarly), largestSide, ...others.filter((part) => !isEarly(part))];
   const pad = ISLAND.pad * unit;
   const widths = new Map(
-    others.map((one) => [one, Math.max(Math.min(LABEL_WIDTH * unit, area.width / 8), widthOf(one.bands) + 2 * pad)]),
+    others.map((part) => [
+      part,
+      Math.max(Math.min(LABEL_WIDTH * unit, area.width / 8), getWidth(part.bands) + 2 * pad),
+    ]),
   );
   const taken = [...widths.values()].reduce((sum, width) => sum + width + ISLAND.gap * unit, 0);
   let x = area.x;
@@ -88,7 +91,7 @@ function filterBands(bands: readonly LayoutBand[], side: readonly Address[]) {
     .map((band) => {
       const groups = band.groups.map((group) => ({
         ...group,
-        members: group.members.filter((one) => side.includes(one)),
+        members: group.members.filter((member) => side.includes(member)),
       }));
       return { ...band, groups: groups.filter(({ members }) => members.length > 0) };
     })
@@ -141,7 +144,7 @@ export function withDividers(islands: readonly Island[]): Island[] {
     const { x, y, width, height } = island.box;
     const isBeside = x >= before.x + before.width;
     const [acrossX, acrossY] = [(before.x + before.width + x) / 2, (before.y + before.height + y) / 2];
-    const shore: Island['shore'] = isBeside
+    const divider: Island['shore'] = isBeside
       ? [
           { x: acrossX, y: y + 6 },
           { x: acrossX, y: y + height - 6 },
@@ -150,6 +153,6 @@ export function withDividers(islands: readonly Island[]): Island[] {
           { x: x + 6, y: acrossY },
           { x: x + width - 6, y: acrossY },
         ];
-    return { ...island, shore };
+    return { ...island, shore: divider };
   });
 }

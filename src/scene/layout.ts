@@ -6,7 +6,7 @@ import { placeRing } from './ring.ts';
 import type { Mark, SceneObject, Sprite, Viewport } from './scene.ts';
 import type { LayoutBand, LayoutGroup, Placement, ShapeSize, Span } from './sceneDescription.ts';
 
-/** A way between two places: what is drawn, and points along it at equal distances, on which messages travel. */
+/** A path between two nodes: its SVG path data, and evenly spaced points for animating messages along it. */
 export type Edge = { readonly d: string; readonly points: readonly Point[]; readonly lengthPx: number };
 
 /*
@@ -30,13 +30,13 @@ export type SceneLayout = {
   readonly links: Links;
   /** Caches of what was last drawn. They never affect the result. */
   readonly cache: {
-    readonly drawn: Map<string, { readonly looks: unknown; readonly drawn: SceneObject }>;
+    readonly drawn: Map<string, { readonly props: unknown; readonly drawn: SceneObject }>;
     readonly ways: Map<string, Edge | undefined>;
     readonly points: Map<string, readonly Point[]>;
     readonly travellers: WeakMap<InFlight, Sprite>;
     /** Card marks, keyed by everything they depend on. */
     readonly cards: Map<string, readonly Mark[]>;
-    ground?: { readonly looks: string; readonly marks: readonly Mark[] };
+    ground?: { readonly key: string; readonly marks: readonly Mark[] };
   };
 };
 
@@ -93,8 +93,8 @@ export function computeLayout(
     });
   }
   // A shape shared by several processes is not the placement of any of them.
-  const places = groups.flatMap((one) =>
-    one.group.as === 'one' && one.group.members.length > 1 ? [] : one.placements,
+  const places = groups.flatMap((sized) =>
+    sized.group.as === 'one' && sized.group.members.length > 1 ? [] : sized.placements,
   );
   return {
     size,
@@ -153,8 +153,8 @@ function arrangeTogether(
 ): Arrangement {
   const bands = given.map((band) => ({ ...band, groups: band.groups.map((group) => splitGroup(group, sides)) }));
   const lines = axis === 'x' ? bands.map((band) => [band]) : joinRows(bands);
-  const made = fit(lines, links, axis, area, unit) ?? squeeze(lines, links, axis, area, unit);
-  return { made: level(made, axis, area, unit), islands: [] };
+  const sizedGroups = fit(lines, links, axis, area, unit) ?? fitSmallest(lines, links, axis, area, unit);
+  return { made: level(sizedGroups, axis, area, unit), islands: [] };
 }
 
 /** Lays out one pipeline per partition side, side by side. Undefined if they don't fit. */
@@ -165,17 +165,17 @@ function arrangeByPartition(
   area: Box,
   unit: number,
 ): Arrangement | undefined {
-  const linesOf = (some: readonly LayoutBand[]): LayoutBand[][] => some.map((band) => [band]);
-  const widthOf = (some: readonly LayoutBand[]): number =>
-    some.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', area.height / unit), 'x')[1], 0) *
+  const toLines = (subset: readonly LayoutBand[]): LayoutBand[][] => subset.map((band) => [band]);
+  const getWidth = (subset: readonly LayoutBand[]): number =>
+    subset.reduce((sum, { groups }) => sum + spanAlong(sizesAcross(groups, 0, 'x', area.height / unit), 'x')[1], 0) *
     unit;
-  const flows = splitPipeline(bands, sides, area, unit, widthOf);
-  const made = flows?.map((flow) => {
-    const sized = fit(linesOf(flow.bands), links, 'x', flow.inside, unit);
+  const flows = splitPipeline(bands, sides, area, unit, getWidth);
+  const sizedGroups = flows?.map((flow) => {
+    const sized = fit(toLines(flow.bands), links, 'x', flow.inside, unit);
     return sized && level(sized, 'x', flow.inside, unit);
   });
-  if (made === undefined || made.includes(undefined)) return undefined;
-  return { made: made.flatMap((some) => some!), islands: withDividers(flows!.map(({ island }) => island)) };
+  if (sizedGroups === undefined || sizedGroups.includes(undefined)) return undefined;
+  return { made: sizedGroups.flatMap((subset) => subset!), islands: withDividers(flows!.map(({ island }) => island)) };
 }
 
 /** In a vertical layout, a band with `joinsNext` shares a row with the next band. */
@@ -212,9 +212,9 @@ function fit(
 ): SizedGroup[] | undefined {
   const gaps = gapsBetween(lines, links, axis);
   const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
-  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ shape: figure }) => figure.sizes.length)));
+  const max = Math.max(...lines.flat().flatMap(({ groups }) => groups.map(({ shape }) => shape.sizes.length)));
   // Prefer dropping a band to tiny shapes: the smallest sizes are used only when no band is optional.
-  const hasOptionalBand = lines.flat().some(({ dropOrder: goes }) => goes !== undefined);
+  const hasOptionalBand = lines.flat().some(({ dropOrder }) => dropOrder !== undefined);
   for (let level = 0; level < (hasOptionalBand ? Math.min(max, REGULAR_SIZE_COUNT) : max); level++) {
     const sized = lines.map((line) =>
       sizesAcross(
@@ -235,9 +235,15 @@ function fit(
 }
 
 /** The fallback when nothing fits: only the required bands, at their smallest sizes. */
-function squeeze(all: readonly LayoutBand[][], links: Links, axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
+function fitSmallest(
+  all: readonly LayoutBand[][],
+  links: Links,
+  axis: 'x' | 'y',
+  area: Box,
+  unit: number,
+): SizedGroup[] {
   const lines = all
-    .map((line) => line.filter(({ dropOrder: goes }) => goes === undefined))
+    .map((line) => line.filter(({ dropOrder }) => dropOrder === undefined))
     .filter((line) => line.length > 0);
   const across = (axis === 'x' ? area.height : area.width) / unit;
   const smallest = lines.map((line) =>
@@ -259,18 +265,20 @@ const REGULAR_SIZE_COUNT = 3;
 const sumOfMinimums = (spans: readonly Span[]): number => spans.reduce((sum, [min]) => sum + min, 0);
 
 function isLinked(a: readonly LayoutBand[], b: readonly LayoutBand[], links: Links): boolean {
-  const [these, those] = [a, b].map((line) => line.flatMap(({ groups }) => groups.flatMap(({ members }) => members)));
-  return links.some(([from, to]) => these!.includes(from) && those!.includes(to));
+  const [membersA, membersB] = [a, b].map((line) =>
+    line.flatMap(({ groups }) => groups.flatMap(({ members }) => members)),
+  );
+  return links.some(([from, to]) => membersA!.includes(from) && membersB!.includes(to));
 }
 
 /** Starting at size index `from`, shrinks a line's shapes until the line fits on the cross axis. */
 function sizesAcross(groups: readonly LayoutGroup[], from: number, axis: 'x' | 'y', across: number): Line {
   for (let level = from; ; level++) {
-    const sizes = groups.map(({ shape: figure }) => figure.sizes[Math.min(level, figure.sizes.length - 1)]!);
+    const sizes = groups.map(({ shape }) => shape.sizes[Math.min(level, shape.sizes.length - 1)]!);
     const isLong = axis === 'y' && groups.length === 1 && groups[0]!.shape.isLong === true;
     const line = { groups, sizes, files: isLong ? groups[0]!.members.length : 1 };
     if (spanAcross(line, axis)[0] <= across) return line;
-    if (groups.some(({ shape: figure }) => level < figure.sizes.length - 1)) continue;
+    if (groups.some(({ shape }) => level < shape.sizes.length - 1)) continue;
     const max = Math.max(...groups.map(({ members }) => members.length));
     let files = 2;
     while (files < max && spanAcross({ ...line, files }, axis)[0] > across) files++;
@@ -286,7 +294,7 @@ function getGroupSpan(group: LayoutGroup, size: ShapeSize, direction: 'x' | 'y',
   if (group.as === 'one') return span;
   const count = direction === axis ? files : Math.ceil(group.members.length / files);
   const gaps = direction === axis ? repeatGap(count, CELL_GAP) : cellGaps(group, count, files);
-  return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sumOf(gaps.map(([, max]) => max))];
+  return [count * span[0] + sumOfMinimums(gaps), count * span[1] + sumLengths(gaps.map(([, max]) => max))];
 }
 
 function spanAlong({ groups, sizes, files }: Line, axis: 'x' | 'y'): Span {
@@ -312,43 +320,43 @@ function distribute(
   const rest = Math.max(0, area - sumOfMinimums(spans) - sumOfMinimums(gaps));
   // The gaps grow first, by up to 40% of the remaining space, because edges need it.
   const between = grow(gaps, rest * 0.4);
-  const lengths = grow(spans, rest - (sumOf(between) - sumOfMinimums(gaps)));
+  const lengths = grow(spans, rest - (sumLengths(between) - sumOfMinimums(gaps)));
   const wider = grow(
     between.map((gap, i) => [gap, gaps[i]![1]]),
-    area - sumOf(lengths) - sumOf(between),
+    area - sumLengths(lengths) - sumLengths(between),
   );
-  let at = Math.max(0, (area - sumOf(lengths) - sumOf(wider)) / 2);
+  let at = Math.max(0, (area - sumLengths(lengths) - sumLengths(wider)) / 2);
   return lengths.map((length, i) => {
-    const here = { at, length };
+    const segment = { at, length };
     at += length + (wider[i] ?? 0);
-    return here;
+    return segment;
   });
 }
 
-const sumOf = (lengths: readonly number[]): number => lengths.reduce((sum, one) => sum + one, 0);
+const sumLengths = (lengths: readonly number[]): number => lengths.reduce((sum, length) => sum + length, 0);
 
 /** Distributes `extra` among spans, in proportion to how much each can grow. */
 function grow(spans: readonly Span[], extra: number): number[] {
-  const want = sumOf(spans.map(([min, max]) => max - min));
-  const part = want === 0 ? 0 : Math.max(0, Math.min(1, extra / want));
+  const totalSlack = sumLengths(spans.map(([min, max]) => max - min));
+  const part = totalSlack === 0 ? 0 : Math.max(0, Math.min(1, extra / totalSlack));
   return spans.map(([min, max]) => min + (max - min) * part);
 }
 
 const repeatGap = (count: number, gap: Span): Span[] => Array.from({ length: count - 1 }, () => gap);
 
 /** Aligns a single shape with its successor, so that edges are straight where possible. */
-function level(made: readonly SizedGroup[], axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
-  if (axis === 'y') return [...made];
+function level(sizedGroups: readonly SizedGroup[], axis: 'x' | 'y', area: Box, unit: number): SizedGroup[] {
+  if (axis === 'y') return [...sizedGroups];
   const done: SizedGroup[] = [];
-  for (const one of made.toReversed()) {
-    const { box } = one;
+  for (const item of sizedGroups.toReversed()) {
+    const { box } = item;
     const next = done.at(-1);
-    const bodyOf = (sized: SizedGroup): Box =>
+    const getBodyBox = (sized: SizedGroup): Box =>
       sized.group.shape.getBody?.(sized.box, sized.size.name, unit, axis) ?? sized.box;
-    const to = next?.group.as === 'one' ? centreY(bodyOf(next)) : area.y + area.height / 2;
-    const y = box.y + to - centreY(bodyOf(one));
-    const isFree = one.isAlone && y >= area.y && y + box.height <= area.y + area.height;
-    done.push(isFree ? { ...one, box: { ...box, y } } : one);
+    const to = next?.group.as === 'one' ? centreY(getBodyBox(next)) : area.y + area.height / 2;
+    const y = box.y + to - centreY(getBodyBox(item));
+    const isFree = item.isAlone && y >= area.y && y + box.height <= area.y + area.height;
+    done.push(isFree ? { ...item, box: { ...box, y } } : item);
   }
   return done.toReversed();
 }
@@ -363,13 +371,13 @@ function positionLines(
   unit: number,
 ): SizedGroup[] {
   const [along, across] = axis === 'x' ? [area.width, area.height] : [area.height, area.width];
-  const stretches = distribute(
+  const segments = distribute(
     along / unit,
     lines.map((line) => spanAlong(line, axis)),
     gaps,
   );
   return lines.flatMap((line, l) => {
-    const { at, length } = stretches[l]!;
+    const { at, length } = segments[l]!;
     const spans = line.groups.map((group, i) =>
       getGroupSpan(group, line.sizes[i]!, axis === 'x' ? 'y' : 'x', axis, line.files),
     );
@@ -422,13 +430,13 @@ function placeCells(
 }
 
 function createPlacement(
-  { shape: figure }: LayoutGroup,
+  { shape }: LayoutGroup,
   address: Address,
   size: ShapeSize,
   box: Box,
   axis: 'x' | 'y',
   unit: number,
 ): Placement {
-  const body = figure.getBody?.(box, size.name, unit, axis) ?? box;
-  return { address, box, body, isRound: figure.isRound === true, size: size.name };
+  const body = shape.getBody?.(box, size.name, unit, axis) ?? box;
+  return { address, box, body, isRound: shape.isRound === true, size: size.name };
 }

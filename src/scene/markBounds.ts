@@ -26,7 +26,7 @@ function getUntransformedBounds({ tag, attributes, text = '', marks = [] }: Mark
   const line = stroke === 'none' ? 0 : Number(strokeWidth);
   switch (tag) {
     case 'g': {
-      const boxes = marks.flatMap((one) => getMarkBounds(one) ?? []);
+      const boxes = marks.flatMap((child) => getMarkBounds(child) ?? []);
       return boxes.length === 0 ? undefined : boxes.reduce(union);
     }
     case 'rect':
@@ -55,7 +55,7 @@ const inflate = ({ x, y, width, height }: Box, by: number): Box => ({
 const translateBox = (box: Box, right: number, down: number): Box => ({ ...box, x: box.x + right, y: box.y + down });
 
 const boundsOfPoints = (points: readonly Point[]): Box =>
-  points.length === 0 ? centredBox({ x: 0, y: 0 }, 0, 0) : points.map((one) => centredBox(one, 0, 0)).reduce(union);
+  points.length === 0 ? centredBox({ x: 0, y: 0 }, 0, 0) : points.map((point) => centredBox(point, 0, 0)).reduce(union);
 
 const getCorners = ({ x, y, width, height }: Box): Point[] =>
   [x, x + width].flatMap((x) => [y, y + height].map((y) => ({ x, y })));

@@ -62,7 +62,7 @@ export class Painter {
     const px = this.fontSize(options.px);
     const candidates = typeof texts === 'string' ? [texts] : texts;
     const text = isNumber
-      ? candidates.find((one) => estimateNumberWidth(one, px) <= widthPx)
+      ? candidates.find((candidate) => estimateNumberWidth(candidate, px) <= widthPx)
       : fitText(candidates, widthPx, px, isStrong);
     if (text === undefined || text === '') return;
     const attributes = {

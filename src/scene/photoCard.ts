@@ -40,7 +40,7 @@ type PhotoCardOptions = {
 export function drawPhotoCard(
   job: JobAppearance,
   { x, y }: Point,
-  pen: CardPainter,
+  painter: CardPainter,
   { unit, edge, number }: PhotoCardOptions,
 ): void {
   const hue = getItemHue(job.id);
@@ -48,33 +48,33 @@ export function drawPhotoCard(
   const width = WIDTH * (job.width ?? 1);
   const text = String(job.id);
   const px = (text.length > 2 ? 14 : 16) * unit;
-  const digits = pen.fontSize(px);
+  const digits = painter.fontSize(px);
   const drawSubject = (): void => {
-    if (pen.isPlain) return;
-    for (const [tone, d] of getPhotoLayers(job.id)) pen.path(d, { fill: fill(tone) });
+    if (painter.isPlain) return;
+    for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
   };
-  pen.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
+  painter.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
     const strokeWidth = Number(edge.strokeWidth) / unit;
-    pen.box(
+    painter.box(
       { x: -width / 2, y: -HEIGHT / 2, width, height: HEIGHT },
       { ...edge, fill: PAPER, strokeWidth },
-      4 / pen.unit,
+      4 / painter.unit,
     );
     const sky = { x: EDGE - width / 2, y: PHOTO.top, width: width - 2 * EDGE, height: PHOTO.height };
-    pen.box(sky, { fill: fill('sky') }, 0);
+    painter.box(sky, { fill: fill('sky') }, 0);
     // A larger job is a panorama that repeats its subject.
     const maxOffset = (width - WIDTH) / 2;
     if (maxOffset === 0) drawSubject();
     else
       for (let offset = maxOffset; offset >= -maxOffset - 0.1; offset -= WIDTH)
-        pen.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
+        painter.group('subject', { transform: `translate(${Math.round(offset * 10) / 10} 0)` }, drawSubject);
     if (number === undefined) return;
     const [tabWidth, tabHeight] = [(text.length * digits * 0.6) / unit + 2, (digits * 0.74) / unit + 4.5];
     const top = Math.round((HEIGHT / 2 - 1 - tabHeight) * 10) / 10;
     const d = `M${2 - width / 2} ${top}h${Math.round(tabWidth * 10) / 10}q2.5 0 2.5 2.5V14.9H${2 - width / 2}Z`;
-    pen.path(d, { fill: PAPER });
+    painter.path(d, { fill: PAPER });
   });
   if (number === undefined) return;
   const at = { x: x - (width / 2 - 3.2) * unit, y: y + 15 * unit - digits * 0.37 };
-  pen.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
+  painter.text(at, text, { px, isNumber: true, isStrong: true, tone: number.tone });
 }

@@ -64,7 +64,7 @@ function computeRing(group: LayoutGroup, box: Box, sides: readonly (readonly Add
   const { sizes } = group.shape;
   const size = { ...sizes[0]!, width: [sizes.at(-1)!.width[0], sizes[0]!.width[1]] as const };
   const membersBySide = sides
-    .map((side) => group.members.filter((one) => side.includes(one)))
+    .map((side) => group.members.filter((member) => side.includes(member)))
     .filter((side) => side.length > 0);
   if (membersBySide.length < 2) {
     const { guests, rest } = placeGuests(group.guests, group.guests?.members ?? [], box, scale);
@@ -92,14 +92,14 @@ function placeGuests(
   { unit, wordsUnit }: Scale,
 ): { readonly guests: readonly Placement[]; readonly rest: Box } {
   if (guests === undefined || members.length === 0) return { guests: [], rest: box };
-  const { shape: figure } = guests;
-  const size = figure.sizes[wordsUnit === unit ? 0 : figure.sizes.length - 1]!;
+  const { shape } = guests;
+  const size = shape.sizes[wordsUnit === unit ? 0 : shape.sizes.length - 1]!;
   const [width, height] = [size.width[0] * unit, size.height[0] * unit];
   const pitch = Math.min(height + 40 * unit, box.height / members.length);
   const top = box.y + (box.height - pitch * members.length) / 2;
   const places = members.map((address, i): Placement => {
     const own = { x: box.x, y: top + i * pitch + (pitch - height) / 2, width, height };
-    const body = figure.getBody?.(own, size.name, unit, 'x') ?? own;
+    const body = shape.getBody?.(own, size.name, unit, 'x') ?? own;
     return { address, box: own, body, isRound: false, size: size.name };
   });
   const taken = width + (wordsUnit === unit ? 14 : 4) * unit;
@@ -124,28 +124,28 @@ function placeIslands(
   let at = axis === 'x' ? box.x : box.y;
   const islands = membersBySide.map((members): Island => {
     const length = (area * (members.length + 1)) / whole;
-    const here = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
+    const sideBox = axis === 'x' ? { ...box, x: at, width: length } : { ...box, y: at, height: length };
     at += length + gap;
-    return { members, box: here, hasWords: true };
+    return { members, box: sideBox, hasWords: true };
   });
   const inner = islands.map(({ members, box }) => {
     const inside = getIslandInterior(box, wordsUnit);
-    const side = sides.find((one) => one.includes(members[0]!)) ?? [];
-    const own = guests?.members.filter((one) => side.includes(one)) ?? [];
+    const side = sides.find((candidate) => candidate.includes(members[0]!)) ?? [];
+    const own = guests?.members.filter((member) => side.includes(member)) ?? [];
     const received = placeGuests(guests, own, inside, scale);
     return { members, box: received.rest, guests: received.guests };
   });
   // All islands use the same disc size.
   const radius = Math.min(
-    ...inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS).places[0]!.body.width / 2),
+    ...inner.map((part) => fitRing(part.members, size, part.box, settings, ROTATIONS).places[0]!.body.width / 2),
   );
-  const filled = inner.map((one) => fitRing(one.members, size, one.box, settings, ROTATIONS, radius));
+  const filled = inner.map((part) => fitRing(part.members, size, part.box, settings, ROTATIONS, radius));
   return {
     islands: withDividers(islands),
     places: filled.flatMap(({ places }) => places),
-    guests: inner.flatMap((one) => one.guests),
+    guests: inner.flatMap((part) => part.guests),
     score: Math.min(...filled.map(({ score }) => score)),
-    isCrowded: filled.some((one) => one.isCrowded),
+    isCrowded: filled.some((part) => part.isCrowded),
   };
 }
 
@@ -159,17 +159,18 @@ function fitRing(
   turns: readonly number[],
   given?: number,
 ): FittedRing {
-  const [least, most] = size.width.map((width) => (width / 2) * scale.unit) as [number, number];
+  const [minRadius, maxRadius] = size.width.map((width) => (width / 2) * scale.unit) as [number, number];
   const radii: number[] = [];
-  for (let radius = given ?? most; radius >= (given ?? least); radius -= RADIUS_STEP * scale.unit) radii.push(radius);
+  for (let radius = given ?? maxRadius; radius >= (given ?? minRadius); radius -= RADIUS_STEP * scale.unit)
+    radii.push(radius);
   const polygons = turns.map((turn) => ({ turn, shares: polygonVertices(members.length, turn) }));
   const bestForRadius = (radius: number, before: FittedRing | undefined, minScore: number): FittedRing | undefined => {
     let best = before;
     const margins = getMarginCandidates(radius, scale);
     for (const { turn, shares: fractions } of polygons) {
-      const most = radius / scale.unit - (turn === ROTATIONS[0] ? 0 : ROTATION_COST);
+      const maxScore = radius / scale.unit - (turn === ROTATIONS[0] ? 0 : ROTATION_COST);
       for (const margin of margins) {
-        const maxPenalty = most - (best?.score ?? minScore);
+        const maxPenalty = maxScore - (best?.score ?? minScore);
         if (maxPenalty <= 0) break;
         const centres = stretchToBox(fractions, box, margin);
         const placed = placeLabels(centres, radius, box, scale, maxPenalty);
@@ -180,7 +181,7 @@ function fitRing(
           const box = union(body, words[i]!.box);
           return { address: members[i]!, box, body, isRound: true, size: size.name, words: words[i]! };
         });
-        best = { places, score: most - penalty, isCrowded };
+        best = { places, score: maxScore - penalty, isCrowded };
       }
     }
     return best;
@@ -249,7 +250,7 @@ function placeLabels(
   radius: number,
   area: Box,
   scale: LabelSettings,
-  most: number,
+  max: number,
 ): { words: LabelPlacement[]; trouble: number; isCrowded: boolean } | undefined {
   let penalty = 0;
   let isCrowded = false;
@@ -261,12 +262,12 @@ function placeLabels(
       edges.push(edge);
       const shortfall = 2 * radius + 48 * scale.unit - distance(edge.a, edge.b);
       penalty += Math.max(0, shortfall) / scale.unit;
-      if (penalty >= most) return undefined;
+      if (penalty >= max) return undefined;
       isCrowded ||= shortfall > 40 * scale.unit;
     }
   const discs = centres.map((centre) => centredBox(centre, 2 * radius, 2 * radius));
   penalty += discs.filter((disc) => !contains(area, disc, 1)).length * 100;
-  if (penalty >= most) return undefined;
+  if (penalty >= max) return undefined;
   isCrowded ||= penalty >= 100;
   const middle = getCentre(discs.reduce(union));
   const words: LabelPlacement[] = [];
@@ -275,7 +276,7 @@ function placeLabels(
   for (const { a, b } of edges) {
     if (!centres.some((c, i) => c !== a && c !== b && segmentIntersectsBox(a, b, discs[i]!))) continue;
     penalty += 40;
-    if (penalty >= most) return undefined;
+    if (penalty >= max) return undefined;
   }
   for (const centre of centres) {
     let best: { place: LabelPlacement; cost: number } | undefined;
@@ -302,7 +303,7 @@ function placeLabels(
     taken.push(best!.place.box);
     penalty += best!.cost;
     isCrowded ||= best!.cost >= 60;
-    if (penalty >= most) return undefined;
+    if (penalty >= max) return undefined;
   }
   return { words, trouble: penalty, isCrowded };
 }

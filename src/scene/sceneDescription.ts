@@ -63,7 +63,7 @@ export type LayoutGroup<W extends WorldTypes = WorldTypes> = {
   readonly as: 'one' | 'cells' | 'ring';
   // biome-ignore lint/suspicious/noExplicitAny: `group` ties the props to the shape.
   readonly shape: Shape<any>;
-  getProps(address: Address, moment: SceneContext<W>): unknown;
+  getProps(address: Address, context: SceneContext<W>): unknown;
   /** External clients of a ring. They are placed next to it, each on its own side of a partition. */
   readonly guests?: LayoutGroup<W>;
   /** Set by the layout engine during a partition: members from this index on are cut off from the rest. */
@@ -71,12 +71,12 @@ export type LayoutGroup<W extends WorldTypes = WorldTypes> = {
 };
 
 export function group<Props, W extends WorldTypes = WorldTypes>(
-  figure: Shape<Props>,
+  shape: Shape<Props>,
   members: readonly Address[],
-  looksOf: (address: Address, moment: SceneContext<W>) => Props,
+  getProps: (address: Address, context: SceneContext<W>) => Props,
   as: LayoutGroup['as'] = members.length === 1 ? 'one' : 'cells',
 ): LayoutGroup<W> {
-  return { shape: figure, members, getProps: looksOf, as };
+  return { shape, members, getProps, as };
 }
 
 /** A column in a horizontal layout, or a row in a vertical one. */
@@ -125,26 +125,26 @@ export type SideLabel = SideStatus & {
 export type SceneDescription<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** May depend on the cast, the parameters and the axis, but never on process state, so that the layout is stable. */
-  bands(moment: SceneContext<W>, axis: 'x' | 'y'): readonly LayoutBand<W>[];
+  bands(context: SceneContext<W>, axis: 'x' | 'y'): readonly LayoutBand<W>[];
   /** A group that spans the bottom of the scene, below all bands. */
-  ground?(moment: SceneContext<W>): LayoutGroup<W> | undefined;
+  ground?(context: SceneContext<W>): LayoutGroup<W> | undefined;
   /** The edges that are always drawn. A ring's members are connected implicitly. */
-  links(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
+  links(context: SceneContext<W>): readonly (readonly [Address, Address])[];
   /** Further links that are not drawn but can still be cut. */
   hiddenLinks?(view: WorldView<W>): readonly (readonly [Address, Address])[];
   /** Pairs of a watching process and the process whose departure it awaits. */
-  watches?(moment: SceneContext<W>): readonly (readonly [Address, Address])[];
+  watches?(context: SceneContext<W>): readonly (readonly [Address, Address])[];
   getMessageAppearance(message: MessageOf<W>, from: Address, view: WorldView<W>): MessageAppearance | undefined;
   /** Whether the jobs come from a real queue, and so have no photos. */
   hasPlainJobs?(view: WorldView<W>): boolean;
   /** A short summary of a message. Defaults to its kind. */
   read?(message: MessageOf<W>): string;
   /** A node's name and state. */
-  describeNode(address: Address, moment: SceneContext<W>): NodeDescription;
+  describeNode(address: Address, context: SceneContext<W>): NodeDescription;
   /** The label that says what a partition side can do. */
-  describeSide?(members: readonly Address[], moment: SceneContext<W>): SideLabel;
+  describeSide?(members: readonly Address[], context: SceneContext<W>): SideLabel;
   /** Jobs that are currently falling. The ground shape must already reserve slots for their cards. */
-  falls?(moment: SceneContext<W>): readonly Fall[];
+  falls?(context: SceneContext<W>): readonly Fall[];
   /** The processes that the followed job has visited, oldest first, derived from its trace entries. */
   visitedBy?(entries: readonly TraceEntry<W>[]): readonly Address[];
   /** How long a lost message stays visible. */

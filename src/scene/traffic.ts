@@ -34,26 +34,26 @@ export function getTraffic(
   layout: SceneLayout,
   view: WorldView,
   { speed, followedJob }: TrafficOptions,
-): { readonly travellers: Sprite[]; readonly flows: EdgeFlow[] } {
-  const travellers: Sprite[] = [];
-  const counts = new Map<string, { readonly way: Edge; count: number; latencyMicros: number }>();
+): { readonly sprites: Sprite[]; readonly flows: EdgeFlow[] } {
+  const sprites: Sprite[] = [];
+  const counts = new Map<string, { readonly edge: Edge; count: number; latencyMicros: number }>();
   for (const flight of view.inFlight()) {
     const { from, to, message, sentMicros, dueMicros, id, copy } = flight;
-    const face = world.getMessageAppearance(message, from, view);
-    if (face === undefined) continue;
-    const opacity = getOpacity(flight, face.isCourtesy === true, speed);
+    const appearance = world.getMessageAppearance(message, from, view);
+    if (appearance === undefined) continue;
+    const opacity = getOpacity(flight, appearance.isCourtesy === true, speed);
     // Reuse an unchanged sprite, so that it is not sent to the renderer again.
     const cached = layout.cache.travellers.get(flight);
-    const isSelected = concernsJob(followedJob, face, message);
-    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, face)) {
-      travellers.push(cached);
+    const isSelected = concernsJob(followedJob, appearance, message);
+    if (cached?.opacity === opacity && cached.isSelected === isSelected && isDeepEqual(cached.face, appearance)) {
+      sprites.push(cached);
       continue;
     }
     const edge = getEdge(layout, from, to);
     if (edge === undefined) continue;
     if (opacity > 0) {
       const sprite: Sprite = {
-        ...getSpriteBase(layout, edge, `${from}>${to}`, face, message, followedJob),
+        ...getSpriteBase(layout, edge, `${from}>${to}`, appearance, message, followedJob),
         key: `m${id}.${copy}`,
         kind: 'message',
         messageId: id,
@@ -63,38 +63,42 @@ export function getTraffic(
         opacity,
       };
       layout.cache.travellers.set(flight, sprite);
-      travellers.push(sprite);
-    } else if (face.isCourtesy !== true) {
+      sprites.push(sprite);
+    } else if (appearance.isCourtesy !== true) {
       const key = `${from}>${to}`;
-      const flow = counts.get(key) ?? { way: edge, count: 0, latencyMicros: 0 };
+      const flow = counts.get(key) ?? { edge, count: 0, latencyMicros: 0 };
       flow.count++;
       flow.latencyMicros += dueMicros - sentMicros;
       counts.set(key, flow);
     }
   }
-  const flows = [...counts].map(([key, { way: edge, count, latencyMicros }]): EdgeFlow => {
+  const flows = [...counts].map(([key, { edge, count, latencyMicros }]): EdgeFlow => {
     const { x, y } = pointOnEdge(edge, 0.5);
     const at =
       edge.lengthPx > MIN_LABELLED_EDGE_LENGTH * layout.unit ? { at: { x, y: y - 10 * layout.unit } } : undefined;
     return { key, d: edge.d, count, latencyMicros: latencyMicros / count, ...at };
   });
-  return { travellers: [...travellers.filter(isCourtesy), ...travellers.filter((one) => !isCourtesy(one))], flows };
+  return { sprites: [...sprites.filter(isMinor), ...sprites.filter((sprite) => !isMinor(sprite))], flows };
 }
 
 /** The shortest edge with space for a rate label, in layout units. */
 const MIN_LABELLED_EDGE_LENGTH = 130;
 
-const isCourtesy = ({ face }: Sprite): boolean => face.isCourtesy === true;
+const isMinor = ({ face: appearance }: Sprite): boolean => appearance.isCourtesy === true;
 
-const concernsJob = (job: number | undefined, face: MessageAppearance, message: Message): boolean =>
-  job !== undefined && job === (face.job?.id ?? message.itemId ?? message.jobId);
+const concernsJob = (job: number | undefined, appearance: MessageAppearance, message: Message): boolean =>
+  job !== undefined && job === (appearance.job?.id ?? message.itemId ?? message.jobId);
 
 /** A message's opacity; 0 if it is too fast to follow and becomes part of a flow. Minor messages fade earlier. */
-function getOpacity({ held, dueMicros, sentMicros }: InFlight, isCourtesy: boolean, speed: number | undefined): number {
+function getOpacity(
+  { held, dueMicros, sentMicros }: InFlight,
+  isMinorMessage: boolean,
+  speed: number | undefined,
+): number {
   if (speed === undefined || held) return 1;
   const wallMs = (dueMicros - sentMicros) / 1_000 / speed;
   if (wallMs < MIN_VISIBLE_TRAVEL_MS) return 0;
-  if (!isCourtesy) return 1;
+  if (!isMinorMessage) return 1;
   return Math.max(0, Math.min(1, (wallMs - MINOR_HIDDEN_MS) / (MINOR_OPAQUE_MS - MINOR_HIDDEN_MS)));
 }
 
@@ -102,16 +106,16 @@ function getSpriteBase(
   layout: SceneLayout,
   edge: Edge,
   key: string,
-  face: MessageAppearance,
+  appearance: MessageAppearance,
   message: Message,
   followedJob: number | undefined,
 ): Pick<Sprite, 'face' | 'points' | 'asidePx' | 'isSelected' | 'jobId'> {
   return {
-    face,
-    points: getPathPoints(layout, edge, key, face),
-    asidePx: face.form === 'card' ? 0 : SIDE_OFFSET * layout.unit,
-    isSelected: concernsJob(followedJob, face, message),
-    ...(face.job && { jobId: face.job.id }),
+    face: appearance,
+    points: getPathPoints(layout, edge, key, appearance),
+    asidePx: appearance.form === 'card' ? 0 : SIDE_OFFSET * layout.unit,
+    isSelected: concernsJob(followedJob, appearance, message),
+    ...(appearance.job && { jobId: appearance.job.id }),
   };
 }
 
@@ -119,20 +123,20 @@ const PATH_SEGMENTS = 24;
 
 /** A message's path, inset by half its length at both ends so that it never overlaps a node. */
 function getPathPoints(
-  { cache: memo, unit }: SceneLayout,
+  { cache, unit }: SceneLayout,
   edge: Edge,
   key: string,
   { form, job }: MessageAppearance,
 ): readonly Point[] {
   const width = job?.width ?? 1;
   const name = `${key} ${form} ${width}`;
-  const cached = memo.points.get(name);
+  const cached = cache.points.get(name);
   if (cached !== undefined) return cached;
   const half = Math.min(0.5, (HALF_LENGTH[form] * width * unit) / edge.lengthPx);
   const points = Array.from({ length: PATH_SEGMENTS + 1 }, (_, i) =>
     pointOnEdge(edge, half + (1 - 2 * half) * (i / PATH_SEGMENTS)),
   );
-  memo.points.set(name, points);
+  cache.points.set(name, points);
   return points;
 }
 
@@ -180,12 +184,12 @@ export function getLostSprites(
     if (atMicros > viewMicros || goneMicros <= viewMicros) return [];
     const { from, message, reason } = data;
     const edge = getEdge(layout, from, address);
-    const face = edge && world.getMessageAppearance(message, from, view);
-    if (edge === undefined || face === undefined) return [];
+    const appearance = edge && world.getMessageAppearance(message, from, view);
+    if (edge === undefined || appearance === undefined) return [];
     const breaksAt = getBreakFraction(layout, edge, from, address, reason);
-    if (face.job === undefined && breaksAt < 0) return [];
+    if (appearance.job === undefined && breaksAt < 0) return [];
     const broken: Sprite = {
-      ...getSpriteBase(layout, edge, `${from}>${address}`, face, message, followedJob),
+      ...getSpriteBase(layout, edge, `${from}>${address}`, appearance, message, followedJob),
       key: `x${id}`,
       kind: 'lost',
       startMicros: atMicros,
@@ -200,7 +204,7 @@ export function getLostSprites(
     const isAlone =
       shown.every((other) => distance(at, other) > MIN_CROSS_DISTANCE * layout.unit) &&
       !taken.some((box) => overlap(box, cross, 3));
-    if (face.job === undefined && !isAlone) return [];
+    if (appearance.job === undefined && !isAlone) return [];
     shown.push(at);
     return [broken];
   });
@@ -240,8 +244,8 @@ export function getFallingSprites(
 function fractionAtIslandBorder(edge: Edge, { islands }: SceneLayout): number | undefined {
   const isIn = ({ x, y }: Point, box: Box): boolean => contains(box, { x, y, width: 0, height: 0 });
   const islandAt = (point: Point): number => islands.findIndex(({ box }) => isIn(point, box));
-  const home = islandAt(edge.points[0]!);
-  const out = edge.points.findIndex((point) => islandAt(point) !== home);
+  const startIsland = islandAt(edge.points[0]!);
+  const out = edge.points.findIndex((point) => islandAt(point) !== startIsland);
   return out < 0 ? undefined : (out + 1.5) / (edge.points.length - 1);
 }
 

@@ -8,11 +8,11 @@ import { evaluateTrial, type FailingRun, type FixQuery, startTrial, type TrialOu
 export type BranchEvaluator = (change: Intervention, atMicros: Micros) => TrialOutcome;
 
 /** Runs the failing scenario once with snapshots. Each branch resumes from the last snapshot before its change. */
-export function createBranchEvaluator(question: FixQuery, failing: FailingRun): BranchEvaluator {
-  const simulation = startTrial(question, failing.scenario);
+export function createBranchEvaluator(query: FixQuery, failing: FailingRun): BranchEvaluator {
+  const simulation = startTrial(query, failing.scenario);
   const rewind = recordSnapshots(simulation, failing.violationMicros);
   return (change, atMicros) => {
-    rewind(atMicros, toKernelScript(applyInterventionAt(failing.scenario, change, atMicros), question.world));
-    return evaluateTrial(question, failing, simulation);
+    rewind(atMicros, toKernelScript(applyInterventionAt(failing.scenario, change, atMicros), query.world));
+    return evaluateTrial(query, failing, simulation);
   };
 }

@@ -15,8 +15,8 @@ const COST_THRESHOLD_FACTOR = 1.25;
  */
 export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix) => readonly string[] {
   const ids = hindsightOf[world.id]?.prices ?? [];
-  const measures = world.measures.filter((one) => one.figures(one.start, 0).some(({ id }) => ids.includes(id)));
-  const counted = { ...world, watchers: [], measures };
+  const metrics = world.measures.filter((metric) => metric.figures(metric.start, 0).some(({ id }) => ids.includes(id)));
+  const counted = { ...world, watchers: [], measures: metrics };
   const getFinalMetrics = (played: Scenario): readonly MetricValue[] => {
     const simulation = startRun(played, counted);
     simulation.runUntil(msToMicros(played.untilMs));
@@ -29,7 +29,7 @@ export function createCostDescriber(scenario: Scenario, world: World): (fix: Fix
     // An action's cost depends on when it is taken.
     const when = fix.change.kind === 'action' ? `, if done at ${formatDuration(getFixTimeMicros(fix))}` : '';
     const costs = ids.flatMap((id) => {
-      const [before, after] = [baseline!, fixed].map((all) => all.find((one) => one.id === id));
+      const [before, after] = [baseline!, fixed].map((all) => all.find((value) => value.id === id));
       if (
         before?.value === undefined ||
         after?.value === undefined ||

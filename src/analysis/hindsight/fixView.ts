@@ -41,16 +41,16 @@ export function createFixViewBuilder(scenario: Scenario, world: World): (fix: Fi
 export function createPartialFixViewBuilder(
   scenario: Scenario,
   world: World,
-  promise: string,
+  invariantId: string,
 ): (fix: FixDeadline) => PartialFixView | undefined {
-  const findPartialFix = createPartialFixFinder(scenario, world, promise);
+  const findPartialFix = createPartialFixFinder(scenario, world, invariantId);
   return (fix) => {
     const late = findPartialFix(fix);
     if (late === undefined) return undefined;
-    const changes = late.changes.map((one) => ({
-      atMicros: one.atMicros,
-      share: 1 - one.breaks / late.lost.value!,
-      words: describeLateChange(late, one),
+    const changes = late.changes.map((lateChange) => ({
+      atMicros: lateChange.atMicros,
+      share: 1 - lateChange.breaks / late.lost.value!,
+      words: describeLateChange(late, lateChange),
     }));
     return { when: describePartialFix(late), changes };
   };

@@ -10,7 +10,7 @@ export function selectInitialIntervals(
   count: number,
 ): readonly FaultInterval[] {
   const longest = groupIntervals(intervals, 'situation').map((similar) =>
-    similar.reduce((best, one) => (spanMicros([one]) > spanMicros([best]) ? one : best)),
+    similar.reduce((best, interval) => (spanMicros([interval]) > spanMicros([best]) ? interval : best)),
   );
   const perProcess = Math.ceil(count / groupIntervals(intervals, 'address').length);
   const moments = Array.from({ length: perProcess }, (_, index) => (untilMicros * (index + 0.5)) / perProcess);

@@ -40,17 +40,19 @@ const LATE_CHANGES_PER_FIX = 4;
 export function createPartialFixFinder(
   scenario: Scenario,
   world: World,
-  promise: string,
+  invariantId: string,
 ): (row: FixDeadline) => PartialFix | undefined {
-  const metricId = hindsightOf[world.id]?.breakCounts[promise];
+  const metricId = hindsightOf[world.id]?.breakCounts[invariantId];
   let counter: ViolationCounter | undefined;
   return ({ change, untilMicros }) => {
     if (metricId === undefined || change.kind === 'action' || untilMicros === 0) return undefined;
     counter ??= createViolationCounter(scenario, world, metricId);
-    const { lost, readings, breaksWith } = counter;
+    const { lost, readings: parameterReads, breaksWith } = counter;
     if (lost.value! < 2) return undefined;
     const endMicros = msToMicros(scenario.untilMs);
-    const later = getCandidateTimes(world, readings, change, endMicros).filter((atMicros) => atMicros > untilMicros);
+    const later = getCandidateTimes(world, parameterReads, change, endMicros).filter(
+      (atMicros) => atMicros > untilMicros,
+    );
     const tried: LateChange[] = [];
     const lastMicros = findLatestHelpfulTime(later, (atMicros) => {
       const breaks = breaksWith(change, atMicros);
@@ -61,10 +63,10 @@ export function createPartialFixFinder(
     // The times tried before the last helpful one are assumed to help too.
     const helpful = tried.filter(({ atMicros }) => atMicros <= lastMicros).sort((a, b) => b.atMicros - a.atMicros);
     const changes: LateChange[] = [];
-    for (const one of helpful) {
+    for (const candidate of helpful) {
       const next = changes[0];
-      const isApart = !next || next.atMicros - one.atMicros >= (lastMicros - untilMicros) / LATE_CHANGES_PER_FIX;
-      if (isApart) changes.unshift(one);
+      const isApart = !next || next.atMicros - candidate.atMicros >= (lastMicros - untilMicros) / LATE_CHANGES_PER_FIX;
+      if (isApart) changes.unshift(candidate);
     }
     return { lost, changes };
   };
@@ -78,7 +80,7 @@ type ViolationCounter = {
 
 /** Runs the scenario once with snapshots, then to the end from the last snapshot before each change. */
 function createViolationCounter(scenario: Scenario, world: World, metricId: string): ViolationCounter {
-  const metric = world.measures.find((one) => one.figures(one.start, 0).some(({ id }) => id === metricId))!;
+  const metric = world.measures.find((metric) => metric.figures(metric.start, 0).some(({ id }) => id === metricId))!;
   const endMicros = msToMicros(scenario.untilMs);
   const simulation = startRun(scenario, { ...world, watchers: [], measures: [metric] });
   const rewind = recordSnapshots(simulation, endMicros);

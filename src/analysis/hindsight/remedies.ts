@@ -18,9 +18,9 @@ export function getAvailableRemedies(view: WorldView, world: World, hindsight: H
   const cutOff = new Set(faults.flatMap(getIsolatedProcesses));
   const isReplaceable = ({ kind, address }: ProcessView) =>
     replaceable.includes(kind) &&
-    all.some((one) => one.kind === kind && one.address !== address && one.status === 'up');
+    all.some((candidate) => candidate.kind === kind && candidate.address !== address && candidate.status === 'up');
   return [
-    ...all.flatMap((one) => getRecoveries(one, world)),
+    ...all.flatMap((entry) => getRecoveries(entry, world)),
     ...(faults.length === 0
       ? []
       : [{ words: 'Repair the network', commands: faults.map(({ id }) => ({ do: 'heal', id })) }]),
@@ -29,10 +29,10 @@ export function getAvailableRemedies(view: WorldView, world: World, hindsight: H
       .map(({ words, command }) => ({ words, commands: [command] })),
     ...all
       .filter(
-        (one) =>
-          one.status !== 'crashed' &&
-          (!isHealthy(one) || (cutOff.has(one.address) && !hindsight.isOfUse?.(one.address, view))) &&
-          isReplaceable(one),
+        (process) =>
+          process.status !== 'crashed' &&
+          (!isHealthy(process) || (cutOff.has(process.address) && !hindsight.isOfUse?.(process.address, view))) &&
+          isReplaceable(process),
       )
       .map(({ address: target }) => createRemedy('Shut down', { do: 'crash', target }, world)),
   ];
@@ -64,6 +64,6 @@ function getRecoveries(
 function getIsolatedProcesses(rule: Rule): readonly Address[] {
   if (rule.kind === 'awaitedMessage') return [];
   if (rule.kind !== 'partition') return [rule.from, rule.to];
-  const [, ...smaller] = rule.sides.toSorted((one, other) => other.length - one.length);
+  const [, ...smaller] = rule.sides.toSorted((a, b) => b.length - a.length);
   return smaller.flat();
 }

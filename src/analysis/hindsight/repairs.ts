@@ -17,7 +17,7 @@ const FAULT_ENTRY_KINDS = ['crashed', 'restarted', 'paused', 'resumed', 'slowed'
 /** All actions that were available against the run's faults before the violation, latest first. */
 export function findRepairs(
   { world, hindsight }: FixQuery,
-  { scenario, violationMicros: breaksMicros }: FailingRun,
+  { scenario, violationMicros }: FailingRun,
 ): readonly Repair[] {
   const repairs: Repair[] = [];
   const open = new Map<string, Repair>();
@@ -41,12 +41,12 @@ export function findRepairs(
     }
   };
   update(0, getAvailableRemedies(simulation.view, world, hindsight));
-  while ((simulation.nextAtMicros() ?? breaksMicros) < breaksMicros) {
+  while ((simulation.nextAtMicros() ?? violationMicros) < violationMicros) {
     faultsChanged = false;
     simulation.step();
     if (faultsChanged) update(simulation.nowMicros, getAvailableRemedies(simulation.view, world, hindsight));
   }
-  update(breaksMicros, []);
+  update(violationMicros, []);
   return repairs.reverse();
 }
 
@@ -54,7 +54,7 @@ export function findRepairs(
  * Network faults can accumulate, so a repair collects all their commands. One for a fault that hasn't begun has no
  * effect.
  */
-function union(some: readonly Command[], others: readonly Command[]): readonly Command[] {
-  const existing = new Set(some.map((one) => JSON.stringify(one)));
-  return [...some, ...others.filter((one) => !existing.has(JSON.stringify(one)))];
+function union(commands: readonly Command[], others: readonly Command[]): readonly Command[] {
+  const existing = new Set(commands.map((command) => JSON.stringify(command)));
+  return [...commands, ...others.filter((command) => !existing.has(JSON.stringify(command)))];
 }

@@ -1,26 +1,52 @@
 import type { Micros } from '../../simulation/kernel/types.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { type BranchEvaluator, createBranchEvaluator } from './branches.ts';
-import type { Fix } from './fix.ts';
+import { applyFix, type Fix } from './fix.ts';
 import { type ParameterReads, recordParameterReads } from './parameterReads.ts';
-import { createRobustnessTest } from './robustness.ts';
+import { findSimilarRuns, fixesSimilarRuns } from './similarRuns.ts';
+import { createTimingShiftTest } from './timingShift.ts';
 import type { FailingRun, FixQuery } from './trial.ts';
 
 /** The shared context for finding the fixes of one failing run. */
 export type FixSearch = {
-  readonly question: FixQuery;
+  readonly query: FixQuery;
   readonly failing: FailingRun;
   readonly branch: BranchEvaluator;
   readonly parameterReads: ParameterReads;
-  readonly isRobust: (row: Fix) => boolean;
+  readonly isRobust: (fix: Fix) => boolean;
 };
 
-export const createFixSearch = (question: FixQuery, lost: FailingRun): FixSearch => ({
-  question,
-  failing: lost,
-  branch: createBranchEvaluator(question, lost),
-  parameterReads: recordParameterReads(lost.scenario, question.world, lost.violationMicros),
-  isRobust: createRobustnessTest(question, lost),
+export const createFixSearch = (query: FixQuery, failing: FailingRun): FixSearch => ({
+  query,
+  failing,
+  branch: createBranchEvaluator(query, failing),
+  parameterReads: recordParameterReads(failing.scenario, query.world, failing.violationMicros),
+  isRobust: createRobustnessTest(query, failing),
 });
+
+/**
+ * Returns a test of whether a fix is robust: it works for other seeds, and doesn't merely shift the timing. The data
+ * that all fixes share is computed lazily, once.
+ */
+function createRobustnessTest(query: FixQuery, failing: FailingRun): (fix: Fix) => boolean {
+  let similarRuns: readonly FailingRun[] | undefined;
+  let onlyShiftsTiming: ReturnType<typeof createTimingShiftTest> | undefined;
+  const { parameters, seed } = failing.scenario;
+  const hasRandomFaults = (query.world.randomFaults?.(parameters, seed) ?? []).length > 0;
+  return (fix) => {
+    const { change, isCostly } = fix;
+    const changed = (scenario: Scenario) => applyFix(fix, scenario);
+    // Other seeds put random faults at other times, so a timed action doesn't carry over.
+    if (change.kind === 'setting' || !hasRandomFaults) {
+      similarRuns ??= findSimilarRuns(query, failing);
+      if (!fixesSimilarRuns(query, similarRuns, changed, isCostly)) return false;
+    }
+    // An action on a specific fault or its target is meaningless once that fault is moved.
+    if (change.kind === 'action' && change.commands.some(({ target, id }) => (target ?? id) !== undefined)) return true;
+    onlyShiftsTiming ??= createTimingShiftTest(query, failing);
+    return !onlyShiftsTiming(changed);
+  };
+}
 
 /** The number of sample steps, for a change that may help at any time. */
 const SAMPLE_STEPS = 200;

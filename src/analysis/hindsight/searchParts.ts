@@ -1,10 +1,11 @@
+import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 import { hindsightOf } from '../../worlds/hindsight.ts';
 import type { Fix } from './fix.ts';
 import { withSettings } from './intervention.ts';
-import { findRepairFix } from './repairFix.ts';
-import { findRepairs } from './repairs.ts';
-import { createFixSearch, type FixSearch } from './search.ts';
+import { findLatestHelpfulTime } from './latestHelpfulTime.ts';
+import { findRepairs, type Repair } from './repairs.ts';
+import { createFixSearch, type FixSearch, sampleTimes } from './search.ts';
 import { findSettingFix } from './settingFix.ts';
 import { getReplayOffParameters, getSettingAlternatives, type SettingAlternatives } from './settings.ts';
 import { type FixQuery, runFailingScenario } from './trial.ts';
@@ -41,23 +42,22 @@ export function countSearchParts(scenario: Scenario, world: World): number {
  * Whether the invariant is still violated when an imported log's settings are simulated instead of replayed. A
  * simulation that doesn't reproduce the violation can't say what would fix it.
  */
-function failsWithoutReplay(question: FixQuery, scenario: Scenario): boolean {
-  const end = getReplayOffParameters(scenario.parameters, question.world);
-  return Object.keys(end).length === 0 || runFailingScenario(question, withSettings(scenario, end), 1) !== undefined;
+function failsWithoutReplay(query: FixQuery, scenario: Scenario): boolean {
+  const end = getReplayOffParameters(scenario.parameters, query.world);
+  return Object.keys(end).length === 0 || runFailingScenario(query, withSettings(scenario, end), 1) !== undefined;
 }
 
-export function createSearchPartRunner(scenario: Scenario, world: World, promise: string): SearchPartRunner {
+export function createSearchPartRunner(scenario: Scenario, world: World, invariantId: string): SearchPartRunner {
   const settings = getCandidateSettings(scenario, world) ?? [];
-  const question = { world, hindsight: hindsightOf[world.id]!, promise };
-  const failing = runFailingScenario(question, scenario, RUN_LENGTH_FACTOR);
-  if (failing === undefined || !failsWithoutReplay(question, scenario)) return () => ({ isRule: false, rows: [] });
+  const query = { world, hindsight: hindsightOf[world.id]!, promise: invariantId };
+  const failing = runFailingScenario(query, scenario, RUN_LENGTH_FACTOR);
+  if (failing === undefined || !failsWithoutReplay(query, scenario)) return () => ({ isRule: false, rows: [] });
   let search: FixSearch | undefined;
   return (index) => {
     const alternatives = settings[index];
     const isRule = alternatives?.isRule === true;
     // Protocol rules come first, so the context is rarely rebuilt.
-    if (search?.question.isAboutRules !== isRule)
-      search = createFixSearch({ ...question, isAboutRules: isRule }, failing);
+    if (search?.query.isAboutRules !== isRule) search = createFixSearch({ ...query, isAboutRules: isRule }, failing);
     if (alternatives === undefined) return { isRule, rows: findRepairFixes(search) };
     const fix = findSettingFix(search, alternatives.lists);
     return { isRule, rows: fix === undefined ? [] : [fix] };
@@ -67,12 +67,22 @@ export function createSearchPartRunner(scenario: Scenario, world: World, promise
 /** One fix for each action. If a fault recurs, the last occurrence at which the action helps is used. */
 function findRepairFixes(search: FixSearch): readonly Fix[] {
   const rows = new Map<string, Fix>();
-  for (const repair of findRepairs(search.question, search.failing)) {
+  for (const repair of findRepairs(search.query, search.failing)) {
     const { words } = repair.change;
     const fix = rows.has(words) ? undefined : findRepairFix(search, repair);
     if (fix !== undefined) rows.set(words, fix);
   }
   return [...rows.values()];
+}
+
+/** Turns a repair into a fix, if it prevents the violation when applied immediately. */
+function findRepairFix({ branch, isRobust }: FixSearch, { change, fromMicros, toMicros }: Repair): Fix | undefined {
+  const helps = (atMicros: Micros) => branch(change, atMicros) === 'all';
+  const moments = sampleTimes(fromMicros, toMicros);
+  const untilMicros = helps(moments[0]!) ? findLatestHelpfulTime(moments, helps) : undefined;
+  if (untilMicros === undefined) return undefined;
+  const fix = { change, fromMicros, untilMicros, isCostly: false };
+  return isRobust(fix) ? fix : undefined;
 }
 
 /** Selects the fixes to report from the parts finished so far, and says whether the result is final. */

@@ -15,13 +15,13 @@ const MIN_DEADLINE_FRACTION = 0.01;
 
 /** Finds the fix for one setting. If several values work, picks the one with the latest deadline. */
 export function findSettingFix(search: FixSearch, lists: SettingAlternatives['lists']): Fix | undefined {
-  const { question, parameterReads: readings, failing: lost } = search;
+  const { query, parameterReads, failing } = search;
   const fixes = lists.flatMap((changes) => findFirstFix(search, changes) ?? []);
   const timed = fixes
     .filter(({ isCostly }) => !isCostly)
     .map((fix) => {
       const helps = (atMicros: Micros) => search.branch(fix.change, atMicros) === 'all';
-      const moments = getCandidateTimes(question.world, readings, fix.change, lost.violationMicros);
+      const moments = getCandidateTimes(query.world, parameterReads, fix.change, failing.violationMicros);
       let untilMicros = findLatestHelpfulTime(moments, helps) ?? 0;
       if (untilMicros > 0 && isPostponed(search, fix.change, untilMicros)) {
         const earlier = moments.filter((atMicros) => atMicros < untilMicros);
@@ -29,7 +29,7 @@ export function findSettingFix(search: FixSearch, lists: SettingAlternatives['li
           findLatestHelpfulTime(earlier, (atMicros) => helps(atMicros) && !isPostponed(search, fix.change, atMicros)) ??
           0;
       }
-      return { ...fix, untilMicros: untilMicros < MIN_DEADLINE_FRACTION * lost.violationMicros ? 0 : untilMicros };
+      return { ...fix, untilMicros: untilMicros < MIN_DEADLINE_FRACTION * failing.violationMicros ? 0 : untilMicros };
     });
   return timed.length === 0 ? fixes[0] : timed.reduce((best, fix) => (fix.untilMicros > best.untilMicros ? fix : best));
 }
@@ -38,14 +38,14 @@ type SettingFix = Fix & { readonly change: SettingChange };
 
 /** The first change that prevents the violation when applied from the start. Falls back to a costly one. */
 function findFirstFix(search: FixSearch, changes: readonly SettingChange[]): SettingFix | undefined {
-  const { question, failing: lost, isRobust: isCure } = search;
+  const { query, failing, isRobust } = search;
   let costly: SettingFix | undefined;
   for (const change of changes) {
     if (!canTakeEffect(search, change)) continue;
-    const outcome = evaluateTrial(question, lost, startTrial(question, withSettings(lost.scenario, change.set)));
+    const outcome = evaluateTrial(query, failing, startTrial(query, withSettings(failing.scenario, change.set)));
     if (outcome === 'nothing' || (outcome === 'half' && costly !== undefined)) continue;
     const fix = { change, fromMicros: 0, untilMicros: 0, isCostly: outcome === 'half' };
-    if (isPostponed(search, change, 0) || !isCure(fix)) continue;
+    if (isPostponed(search, change, 0) || !isRobust(fix)) continue;
     if (outcome === 'all') return fix;
     costly = fix;
   }
@@ -57,26 +57,27 @@ function findFirstFix(search: FixSearch, changes: readonly SettingChange[]): Set
  * timeout. `atMicros` is when the setting changes, or 0 for the start.
  */
 function isPostponed(search: FixSearch, change: SettingChange, atMicros: Micros): boolean {
-  const { question, failing: lost } = search;
+  const { query, failing } = search;
   const waitsMs = Object.entries(change.set).flatMap(([name, ms]) =>
     name.endsWith('Ms') && typeof ms === 'number' ? [ms] : [],
   );
-  const { scenario, statuses: standings } = lost;
-  const played = atMicros === 0 ? withSettings(scenario, change.set) : applyInterventionAt(scenario, change, atMicros);
-  const wholeMs = (standings.length + 1) * scenario.untilMs + Math.max(0, ...waitsMs);
-  const longer = { ...played, untilMs: Math.min(getMaxRunMs(scenario.untilMs), wholeMs) };
-  if (waitsMs.length > 0 && findViolation(longer, question.world, question.promise) !== undefined) return true;
-  const { isUnfinished } = question.hindsight;
+  const { scenario, statuses } = failing;
+  const modified =
+    atMicros === 0 ? withSettings(scenario, change.set) : applyInterventionAt(scenario, change, atMicros);
+  const extendedMs = (statuses.length + 1) * scenario.untilMs + Math.max(0, ...waitsMs);
+  const longer = { ...modified, untilMs: Math.min(getMaxRunMs(scenario.untilMs), extendedMs) };
+  if (waitsMs.length > 0 && findViolation(longer, query.world, query.promise) !== undefined) return true;
+  const { isUnfinished } = query.hindsight;
   const changed = { ...longer, parameters: { ...longer.parameters, ...change.set } };
-  return isUnfinished?.(changed, 0) === true && isUnfinished(changed, countUsefulWork(question, longer));
+  return isUnfinished?.(changed, 0) === true && isUnfinished(changed, countUsefulWork(query, longer));
 }
 
 const getChangeTiming = (world: World, setting: string) =>
   world.parameters.find(({ name }) => name === setting)!.changes;
 
 /** A parameter that no process reads before the violation can't prevent it. */
-const canTakeEffect = ({ question, parameterReads: readings }: FixSearch, { set }: SettingChange): boolean =>
-  Object.keys(set).some((name) => getChangeTiming(question.world, name) !== 'nextUse' || readings.has(name));
+const canTakeEffect = ({ query, parameterReads }: FixSearch, { set }: SettingChange): boolean =>
+  Object.keys(set).some((name) => getChangeTiming(query.world, name) !== 'nextUse' || parameterReads.has(name));
 
 /**
  * The candidate times for changing a setting: just before each read of it. Empty if the setting only applies from the
@@ -84,7 +85,7 @@ const canTakeEffect = ({ question, parameterReads: readings }: FixSearch, { set 
  */
 export function getCandidateTimes(
   world: World,
-  readings: ParameterReads,
+  parameterReads: ParameterReads,
   { set }: SettingChange,
   untilMicros: Micros,
 ): readonly Micros[] {
@@ -93,6 +94,6 @@ export function getCandidateTimes(
   if (changes.includes('restart')) return [];
   // A process that is notified immediately may react at any time.
   if (changes.includes('now')) return sampleTimes(0, untilMicros);
-  const moments = new Set(names.flatMap((name) => readings.get(name) ?? []));
+  const moments = new Set(names.flatMap((name) => parameterReads.get(name) ?? []));
   return [...moments].flatMap((atMicros) => (atMicros > 1 ? [atMicros - 1] : [])).sort((a, b) => a - b);
 }

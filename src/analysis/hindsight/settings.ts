@@ -30,7 +30,7 @@ export function getSettingAlternatives(
   world: World,
   { choices, rules = [] }: Hindsight,
 ): readonly SettingAlternatives[] {
-  const described = new Map(world.parameters.map((one) => [one.name, one]));
+  const described = new Map(world.parameters.map((candidate) => [candidate.name, candidate]));
   const end = getReplayOffParameters(parameters, world);
   const names = [...new Set(choices.map(({ setting }) => setting))];
   return names.map((setting) => ({

@@ -11,11 +11,11 @@ const MIN_FIXED_FRACTION = 0.8;
 const SEED_STEP = 7_919;
 
 /** Finds other seeds that violate the same invariant. */
-export function findSimilarRuns(question: FixQuery, { scenario }: FailingRun): readonly FailingRun[] {
+export function findSimilarRuns(query: FixQuery, { scenario }: FailingRun): readonly FailingRun[] {
   const similarRuns: FailingRun[] = [];
   for (let tried = 1; tried <= MAX_SEEDS && similarRuns.length < MAX_SIMILAR_RUNS; tried++) {
     const seed = (scenario.seed + SEED_STEP * tried) % (MAX_SEED + 1);
-    const failing = runFailingScenario(question, { ...scenario, seed }, 1);
+    const failing = runFailingScenario(query, { ...scenario, seed }, 1);
     if (failing !== undefined) similarRuns.push(failing);
   }
   return similarRuns;
@@ -23,7 +23,7 @@ export function findSimilarRuns(question: FixQuery, { scenario }: FailingRun): r
 
 /** Whether a change also fixes similar runs, rather than working by luck. */
 export function fixesSimilarRuns(
-  question: FixQuery,
+  query: FixQuery,
   similarRuns: readonly FailingRun[],
   changed: (scenario: Scenario) => Scenario,
   isCostly: boolean,
@@ -33,7 +33,7 @@ export function fixesSimilarRuns(
   for (const [tried, failing] of similarRuns.entries()) {
     // Stop once the remaining runs can't change the result.
     if (helped === needed || helped + similarRuns.length - tried < needed) break;
-    const outcome = evaluateTrial(question, failing, startTrial(question, changed(failing.scenario)));
+    const outcome = evaluateTrial(query, failing, startTrial(query, changed(failing.scenario)));
     if (outcome === 'all' || (isCostly && outcome === 'half')) helped++;
   }
   return helped === needed;

@@ -21,9 +21,9 @@ export function toStripViews(strips: readonly VulnerabilityStrip[], world: World
   const titles = new Map(world.watchers.map(({ id, title }) => [id, title]));
   return strips.map(({ address, stretches }) => ({
     name: withDisplayNamesCapitalised(world, address),
-    stretches: stretches.map(({ fromMicros, toMicros, promise, triedMicros, scenario }) => ({
+    stretches: stretches.map(({ fromMicros, toMicros, promise: invariantId, triedMicros, scenario }) => ({
       ...{ fromMicros, toMicros, scenario, hitMicros: triedMicros },
-      title: titles.get(promise)!,
+      title: titles.get(invariantId)!,
     })),
   }));
 }

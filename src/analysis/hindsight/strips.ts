@@ -21,15 +21,15 @@ export function groupVulnerableIntervals(
   const groups: FaultInterval[][] = [];
   let before: { readonly interval: FaultInterval; readonly promise: string } | undefined;
   for (const interval of intervals) {
-    const promise = results.predictViolation(interval);
-    if (promise === undefined) continue;
+    const invariantId = results.predictViolation(interval);
+    if (invariantId === undefined) continue;
     const isAdjacent =
-      before?.promise === promise &&
+      before?.promise === invariantId &&
       before.interval.address === interval.address &&
       before.interval.toMicros === interval.fromMicros;
     if (isAdjacent) groups.at(-1)!.push(interval);
     else groups.push([interval]);
-    before = { interval, promise };
+    before = { interval, promise: invariantId };
   }
   return groups;
 }

@@ -17,15 +17,15 @@ const RUN_LENGTH_FACTOR = 2;
  * process in the same situation.
  */
 export function createTimingShiftTest(
-  question: FixQuery,
+  query: FixQuery,
   failing: FailingRun,
 ): (changed: (scenario: Scenario) => Scenario) => boolean {
-  const trigger = findTriggerFault(question, failing);
-  const before = trigger && getViolationRate(question, failing.scenario, trigger);
+  const trigger = findTriggerFault(query, failing);
+  const before = trigger && getViolationRate(query, failing.scenario, trigger);
   return (changed) => {
     // No baseline: the fault alone can't be shown to cause the violation.
     if (trigger === undefined || before === undefined || before === 0) return false;
-    const after = getViolationRate(question, changed(failing.scenario), trigger);
+    const after = getViolationRate(query, changed(failing.scenario), trigger);
     return after !== undefined && after >= before / 2;
   };
 }
@@ -34,9 +34,13 @@ export function createTimingShiftTest(
  * The fraction of trials that violate the invariant when the fault hits a process in the same situation. Undefined if
  * that situation never occurs, or if the invariant is violated even without the fault.
  */
-function getViolationRate({ world, promise }: FixQuery, scenario: Scenario, trigger: TriggerFault): number | undefined {
+function getViolationRate(
+  { world, promise: invariantId }: FixQuery,
+  scenario: Scenario,
+  trigger: TriggerFault,
+): number | undefined {
   const withoutFault = { ...scenario, script: scenario.script.filter((entry) => !trigger.entries.includes(entry)) };
-  if (findViolation(withoutFault, world, promise) !== undefined) return undefined;
+  if (findViolation(withoutFault, world, invariantId) !== undefined) return undefined;
   const { moments } = collectProcessMoments(withoutFault, world);
   const endMicros = msToMicros(scenario.untilMs);
   const similar = moments.filter(({ situation, atMicros }) => situation === trigger.situation && atMicros > 0);
@@ -49,12 +53,12 @@ function getViolationRate({ world, promise }: FixQuery, scenario: Scenario, trig
     const sinceMicros = trigger.sinceMicros <= stayMicros ? trigger.sinceMicros : Math.floor(stayMicros / 2);
     const atMicros = moment.atMicros + sinceMicros;
     const isPresent = (address: Address) => {
-      const last = moments.findLast((one) => one.address === address && one.atMicros <= atMicros);
+      const last = moments.findLast((moment) => moment.address === address && moment.atMicros <= atMicros);
       return last !== undefined && last.kind !== 'left';
     };
     const script = mergeScripts(withoutFault.script, trigger.replayAt(moment.address, atMicros, isPresent));
     return (
-      findViolation({ ...withoutFault, untilMs: RUN_LENGTH_FACTOR * scenario.untilMs, script }, world, promise) !==
+      findViolation({ ...withoutFault, untilMs: RUN_LENGTH_FACTOR * scenario.untilMs, script }, world, invariantId) !==
       undefined
     );
   });

@@ -60,9 +60,9 @@ export function startTrial({ world, hindsight }: FixQuery, scenario: Scenario): 
 }
 
 /** The time of the violation, if there has been one so far. */
-function getViolationMicros({ world, promise }: FixQuery, simulation: Simulation): Micros | undefined {
-  const checker = world.watchers.find(({ id }) => id === promise)!;
-  const verdict = checker.verdict(simulation.foldState(promise), {
+function getViolationMicros({ world, promise: invariantId }: FixQuery, simulation: Simulation): Micros | undefined {
+  const checker = world.watchers.find(({ id }) => id === invariantId)!;
+  const verdict = checker.verdict(simulation.foldState(invariantId), {
     atMicros: simulation.nowMicros,
     view: simulation.view,
   });
@@ -72,7 +72,7 @@ function getViolationMicros({ world, promise }: FixQuery, simulation: Simulation
 function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };
   const verdicts = world.watchers.map(({ id, verdict }) => ({ id, ...verdict(simulation.foldState(id), ending) }));
-  const idsWithVerdict = (kind: string) => verdicts.filter((one) => one.kind === kind).map(({ id }) => id);
+  const idsWithVerdict = (kind: string) => verdicts.filter((result) => result.kind === kind).map(({ id }) => id);
   return {
     kept: idsWithVerdict('kept'),
     broken: idsWithVerdict('broken'),
@@ -81,28 +81,28 @@ function getRunStatus({ world }: FixQuery, simulation: Simulation): RunStatus {
 }
 
 /** Runs a scenario for `times` times its length. Returns undefined if the invariant holds at its original end. */
-export function runFailingScenario(question: FixQuery, scenario: Scenario, times: number): FailingRun | undefined {
-  const simulation = startTrial(question, scenario);
-  const standings: RunStatus[] = [];
-  let breaksMicros: Micros | undefined;
-  while (standings.length < times) {
-    simulation.runUntil((standings.length + 1) * msToMicros(scenario.untilMs));
-    breaksMicros ??= getViolationMicros(question, simulation);
-    if (breaksMicros === undefined) return undefined;
-    standings.push(getRunStatus(question, simulation));
+export function runFailingScenario(query: FixQuery, scenario: Scenario, times: number): FailingRun | undefined {
+  const simulation = startTrial(query, scenario);
+  const statuses: RunStatus[] = [];
+  let violationMicros: Micros | undefined;
+  while (statuses.length < times) {
+    simulation.runUntil((statuses.length + 1) * msToMicros(scenario.untilMs));
+    violationMicros ??= getViolationMicros(query, simulation);
+    if (violationMicros === undefined) return undefined;
+    statuses.push(getRunStatus(query, simulation));
   }
-  return { scenario, violationMicros: breaksMicros!, statuses: standings };
+  return { scenario, violationMicros: violationMicros!, statuses };
 }
 
 /** How much useful work a run does until its end. */
-export function countUsefulWork(question: FixQuery, scenario: Scenario): number {
-  const simulation = startTrial(question, scenario);
+export function countUsefulWork(query: FixQuery, scenario: Scenario): number {
+  const simulation = startTrial(query, scenario);
   simulation.runUntil(msToMicros(scenario.untilMs));
   return simulation.foldState<number>(USEFUL_WORK);
 }
 
 /** Continues a changed run and compares it with the failing one. Stops early at a violation. */
-export function evaluateTrial(question: FixQuery, failing: FailingRun, simulation: Simulation): TrialOutcome {
+export function evaluateTrial(query: FixQuery, failing: FailingRun, simulation: Simulation): TrialOutcome {
   const wholeMicros = msToMicros(failing.scenario.untilMs);
   let outcome: TrialOutcome = 'all';
   for (const [index, status] of failing.statuses.entries()) {
@@ -110,9 +110,9 @@ export function evaluateTrial(question: FixQuery, failing: FailingRun, simulatio
     const leftMicros = (index + 1) * wholeMicros - fromMicros;
     for (let poll = 1; poll <= VERDICT_POLLS; poll++) {
       simulation.runUntil(fromMicros + Math.round((leftMicros * poll) / VERDICT_POLLS));
-      if (getViolationMicros(question, simulation) !== undefined) return 'nothing';
+      if (getViolationMicros(query, simulation) !== undefined) return 'nothing';
     }
-    const result = compare(question, status, getRunStatus(question, simulation));
+    const result = compare(query, status, getRunStatus(query, simulation));
     if (result === 'nothing') return result;
     if (result === 'half') outcome = result;
   }
@@ -120,8 +120,13 @@ export function evaluateTrial(question: FixQuery, failing: FailingRun, simulatio
 }
 
 /** A run is fixed if it keeps the invariant, violates no new one, and completes enough work. */
-function compare({ promise, isAboutRules }: FixQuery, failing: RunStatus, changed: RunStatus): TrialOutcome {
-  if (!changed.kept.includes(promise) || !changed.broken.every((id) => failing.broken.includes(id))) return 'nothing';
+function compare(
+  { promise: invariantId, isAboutRules }: FixQuery,
+  failing: RunStatus,
+  changed: RunStatus,
+): TrialOutcome {
+  if (!changed.kept.includes(invariantId) || !changed.broken.every((id) => failing.broken.includes(id)))
+    return 'nothing';
   if (isAboutRules || changed.work >= Math.min(0.9 * failing.work, failing.work - 1)) return 'all';
   return changed.work >= 0.5 * failing.work ? 'half' : 'nothing';
 }

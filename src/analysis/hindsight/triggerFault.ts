@@ -25,10 +25,10 @@ export type TriggerFault = {
 /** The last scripted fault before the violation. Undefined if there is none, or its target had no earlier event. */
 export function findTriggerFault(
   { world, hindsight }: FixQuery,
-  { scenario, violationMicros: breaksMicros }: FailingRun,
+  { scenario, violationMicros }: FailingRun,
 ): TriggerFault | undefined {
   const { moments, faults } = collectProcessMoments(scenario, world);
-  const fault = faults.findLast(({ atMicros }) => atMicros <= breaksMicros);
+  const fault = faults.findLast(({ atMicros }) => atMicros <= violationMicros);
   if (fault === undefined) return undefined;
   const unit = groupWithRecoveries(scenario.script).find(
     ([first]) => first?.do === FAULT_VERB_BY_ENTRY_KIND[fault.kind] && msToMicros(first!.atMs) === fault.atMicros,
@@ -60,7 +60,7 @@ const getAffectedProcesses = (fault: TraceEntry): readonly Address[] => {
 };
 
 const smallerSides = ({ data }: KernelEntry<'partitioned'>): readonly (readonly Address[])[] =>
-  data.sides.toSorted((one, other) => other.length - one.length).slice(1);
+  data.sides.toSorted((a, b) => b.length - a.length).slice(1);
 
 /** The entry's target fields as addresses, because a role may resolve differently at another time. */
 function retarget(

@@ -1,9 +1,9 @@
 import type { QuickJS } from 'quickjs-wasi';
+import { transform } from 'sucrase';
 import type { Json } from '../../simulation/kernel/types.ts';
 import type { Exercise } from '../../worlds/exercise.ts';
 import { RuleCodeError } from '../ruleCodeError.ts';
 import { SANDBOX_PRELUDE } from './prelude.ts';
-import { transpileRule } from './transpile.ts';
 
 /** The file name of the learner's code in stack traces. Other code in the sandbox uses other names. */
 const RULE_FILE = 'rule.ts';
@@ -166,9 +166,36 @@ function toRuleCodeError(error: unknown, { isEndless, code, rule }: ErrorContext
   const line = Number(new RegExp(`${RULE_FILE}:(\\d+)`).exec(String(stack))?.[1]) || undefined;
   if (isEndless) {
     // QuickJS reports an empty loop at the first line of its function, which would mislead.
-    const first = code.split('\n').findIndex((one) => one.includes(`function ${rule}`)) + 1;
+    const first = code.split('\n').findIndex((text) => text.includes(`function ${rule}`)) + 1;
     return new RuleCodeError('This never ends.', line === first ? undefined : line);
   }
   const sentence = ENGINE_ERROR_MESSAGES[message] ?? String(message).slice(0, MAX_MESSAGE_LENGTH);
   return new RuleCodeError(/[.!?]$/.test(sentence) ? sentence : `${sentence}.`, line);
+}
+
+type SucraseError = Error & { readonly pos?: number; readonly loc?: { readonly line: number } };
+
+/** Transpiles a learner's TypeScript to JavaScript, preserving line numbers. */
+function transpileRule(code: string): string {
+  try {
+    return transform(code, {
+      transforms: ['typescript', 'imports'],
+      disableESTransforms: true,
+      preserveDynamicImport: true,
+    }).code;
+  } catch (error) {
+    const { message, pos, loc } = error as SucraseError;
+    if (loc === undefined) throw new RuleCodeError('This is not valid TypeScript.');
+    throw new RuleCodeError(describeSyntaxError(message, code.slice(pos)), loc.line);
+  }
+}
+
+function describeSyntaxError(message: string, rest: string): string {
+  const expected = /expected "(.+)"/.exec(message)?.[1];
+  if (expected !== undefined) return `expected \`${expected}\`.`;
+  const [found] = /^(?:\w+|\S)/.exec(rest.trimStart()) ?? [];
+  if (found === undefined) return 'the code ends too early. Is a `}` missing?';
+  return message.startsWith('Unexpected token')
+    ? `unexpected \`${found}\`.`
+    : `${message.charAt(0).toLowerCase()}${message.slice(1).replace(/ \(\d+:\d+\)$/, '')}.`;
 }

@@ -34,17 +34,17 @@ const Y_TICK_PX = 34;
 /** Lays out a chart against simulated time, on the same axis as the scrub bar: from 0 to the end of the run. */
 export function layoutChart(series: readonly Series[], ghosts: readonly Series[], box: ChartBox): Chart {
   const x = scaleLinear([0, Math.max(1, box.untilMicros)], [0, box.width]);
-  const values = [...series, ...ghosts].flatMap((one) => one.values.filter((value) => value !== undefined));
+  const values = [...series, ...ghosts].flatMap((line) => line.values.filter((value) => value !== undefined));
   const maxValue = extent(values)[1] ?? 0;
   const y = scaleLinear([0, maxValue > 0 ? maxValue : 1], [box.height, 0]).nice(Math.max(2, box.height / Y_TICK_PX));
   return {
-    lines: series.map((one) => {
-      const ghost = ghosts.find(({ id }) => id === one.id);
+    lines: series.map((line) => {
+      const ghost = ghosts.find(({ id }) => id === line.id);
       return {
-        id: one.id,
-        label: one.label,
-        unit: one.unit,
-        path: seriesPath(one, x, y),
+        id: line.id,
+        label: line.label,
+        unit: line.unit,
+        path: seriesPath(line, x, y),
         ghost: ghost && seriesPath(ghost, x, y),
       };
     }),

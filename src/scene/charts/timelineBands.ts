@@ -44,10 +44,10 @@ export function layoutTimelineBands(
       return to > from || band.toMicros === band.fromMicros ? [{ band, from, to, freeTo, lane: laneOf(band) }] : [];
     });
   const leaders = bands.filter((band) => isLeadershipBand(band) && !marks.includes(band));
-  const troubles = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
+  const faultBands = bands.filter((band) => !isLeadershipBand(band) && !marks.includes(band));
   return {
     leaders: place(leaders, leaders),
-    troubles: place(troubles, [], createLaneAllocator()),
+    troubles: place(faultBands, [], createLaneAllocator()),
     marks: place(marks, []),
   };
 }

@@ -4,8 +4,8 @@ import type { Box } from '../parts/box.ts';
 const GAP = 8;
 
 /** Draws a placeholder with four photo corners in each empty slot of an album. */
-export function drawEmptySlots(pen: Painter, box: Box, from: number, count: number, scale: number): void {
-  const u = pen.unit * scale;
+export function drawEmptySlots(painter: Painter, box: Box, from: number, count: number, scale: number): void {
+  const u = painter.unit * scale;
   const [w, h, corner] = [CARD.width * u, CARD.height * u, 5.5 * u];
   const [stepX, stepY] = [w + GAP * u, h + GAP * u];
   const columns = Math.max(1, Math.floor((box.width + GAP * u) / stepX));
@@ -21,8 +21,8 @@ export function drawEmptySlots(pen: Painter, box: Box, from: number, count: numb
     `M${round1(x + w)} ${round1(y + h - corner)}v${round1(corner)}h${round1(-corner)}Z`,
     `M${round1(x + corner)} ${round1(y + h)}h${round1(-corner)}v${round1(-corner)}Z`,
   ]);
-  pen.path(paper.join(''), { fill: 'var(--surface)', stroke: 'var(--line)', strokeWidth: round1(pen.unit) });
-  pen.path(corners.join(''), { fill: 'var(--line-strong)' });
+  painter.path(paper.join(''), { fill: 'var(--surface)', stroke: 'var(--line)', strokeWidth: round1(painter.unit) });
+  painter.path(corners.join(''), { fill: 'var(--line-strong)' });
 }
 
 /** How many photos fit in a box. */

@@ -25,14 +25,14 @@ export const desk: Shape<DeskProps> = {
     { name: 'low', width: [230, 360], height: [136, 190] },
     { name: 'small', width: [170, 360], height: [54, 70] },
   ],
-  draw({ job, comes, then, isLast }, { box, size }, pen) {
-    const u = pen.unit;
+  draw({ job, comes, then, isLast }, { box, size }, painter) {
+    const u = painter.unit;
     const isSmall = size === 'small';
     const [title, row] = isSmall ? [0, 0] : [TITLE_HEIGHT, ROW_HEIGHT];
     const middle = box.x + box.width / 2;
-    pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * u }, 14);
+    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * u }, 14);
     if (!isSmall)
-      pen.text({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
+      painter.text({ x: middle, y: box.y + (title / 2 + 4) * u }, getTitle(job, then.length, isLast), {
         px: 16 * u,
         isStrong: true,
         anchor: 'middle',
@@ -45,17 +45,17 @@ export const desk: Shape<DeskProps> = {
       width: box.width - 24 * u,
       height: CARD.height * u,
     };
-    if (!isSmall && then.length > 0) pen.cards(then, inside, { gap: 6 });
+    if (!isSmall && then.length > 0) painter.cards(then, inside, { gap: 6 });
     if (job === undefined) return;
     const place = { x: middle, y: box.y + ((title - row) * u + box.height) / 2 };
     const available = { width: box.width / u - 32, height: box.height / u - title - row - 20 };
     const scale = Math.min(3, available.width / (CARD.width * 3), available.height / CARD.height);
     const glow = centredBox(place, CARD.width * (job.width ?? 1) * scale * u + 14 * u, (CARD.height * scale + 14) * u);
     const edge = comes === undefined ? 'var(--accent)' : 'none';
-    pen.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * u }, 12);
+    painter.box(glow, { fill: 'var(--accent-soft)', stroke: edge, strokeWidth: 3 * u }, 12);
     const look = { widthPx: 4 * u, colour: 'var(--accent)', shows: 'elapsed' } as const;
-    if (comes !== undefined) pen.gauge(glow, 12 * u, comes, look);
-    pen.card(job, place, { scale });
+    if (comes !== undefined) painter.gauge(glow, 12 * u, comes, look);
+    painter.card(job, place, { scale });
   },
 };
 

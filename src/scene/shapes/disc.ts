@@ -49,45 +49,46 @@ export const disc: Shape<DiscProps> = {
     const y = axis === 'x' ? box.y : box.y + box.height - diameter;
     return { x: box.x + (box.width - diameter) / 2, y, width: diameter, height: diameter };
   },
-  draw(props, place, pen) {
+  draw(props, place, painter) {
     const isPill = place.size === 'pill';
     const body = isPill ? { ...place.box, width: place.box.height } : place.body;
-    const u = pen.unit;
+    const u = painter.unit;
     const centre = getCentre(body);
     const thickness = RING_THICKNESS * body.width;
     const outer = body.width / 2 - thickness / 2;
     const { isDead, isLeader, isGuest, ring, votes } = props;
     const { ground, edge } = getColours(props);
     const px = Math.min(24 * u, body.width * 0.25);
-    if (isPill) pen.box(place.box, { fill: 'var(--surface)', stroke: 'var(--line-strong)', strokeWidth: 1.5 * u }, 40);
-    pen.circle(centre, body.width / 2, { fill: 'var(--surface)' });
-    pen.circle(centre, outer, { fill: 'none', stroke: 'var(--surface-sunk)', strokeWidth: round1(thickness) });
+    if (isPill)
+      painter.box(place.box, { fill: 'var(--surface)', stroke: 'var(--line-strong)', strokeWidth: 1.5 * u }, 40);
+    painter.circle(centre, body.width / 2, { fill: 'var(--surface)' });
+    painter.circle(centre, outer, { fill: 'none', stroke: 'var(--surface-sunk)', strokeWidth: round1(thickness) });
     if (ring !== undefined) {
       const look = { widthPx: thickness, colour: `var(--state-${ring.tone})`, shows: 'left' } as const;
-      pen.gauge(centredBox(centre, 2 * outer, 2 * outer), outer, ring, look);
+      painter.gauge(centredBox(centre, 2 * outer, 2 * outer), outer, ring, look);
     }
-    pen.circle(centre, outer - thickness * 1.15, {
+    painter.circle(centre, outer - thickness * 1.15, {
       fill: ground,
       stroke: edge,
       strokeWidth: (isLeader ? 3 : 2) * u,
       ...((isDead || isGuest) && { strokeDasharray: `${5 * u} ${4 * u}` }),
     });
     const above = { x: centre.x, y: centre.y - px * 0.72 };
-    if (isDead) pen.cross(above, px / u / 4);
-    else if (votes !== undefined && !isLeader) drawVotes(votes, above, px, edge, pen);
-    pen.text({ x: centre.x, y: centre.y + (isLeader || isDead || votes ? px * 0.46 : 0) }, props.name, {
+    if (isDead) painter.cross(above, px / u / 4);
+    else if (votes !== undefined && !isLeader) drawVotes(votes, above, px, edge, painter);
+    painter.text({ x: centre.x, y: centre.y + (isLeader || isDead || votes ? px * 0.46 : 0) }, props.name, {
       px,
       anchor: 'middle',
       isStrong: true,
       tone: isDead ? 'failed' : undefined,
     });
-    if (place.size !== 'bare' || place.words !== undefined) placeLabels(props, place, pen);
+    if (place.size !== 'bare' || place.words !== undefined) placeLabels(props, place, painter);
     // The upright and the fallen crown share a key, so the fall is animated. It is drawn last, or React would reinsert
     // the element to reorder it.
-    if (isLeader) drawCrown(above, px * 0.9, edge, 0, pen);
+    if (isLeader) drawCrown(above, px * 0.9, edge, 0, painter);
     else if (props.wasLeader) {
-      const foot = { x: centre.x + outer * 0.74, y: centre.y + outer * 0.74 };
-      drawCrown(foot, px * 1.15, 'var(--state-failed)', 152, pen);
+      const base = { x: centre.x + outer * 0.74, y: centre.y + outer * 0.74 };
+      drawCrown(base, px * 1.15, 'var(--state-failed)', 152, painter);
     }
   },
 };
@@ -101,12 +102,12 @@ function getColours({ hue, tone, isDead }: DiscProps): { readonly ground: string
 
 const LABEL_HEIGHT = 40;
 
-function placeLabels(props: DiscProps, { body, box, words, size }: Placement, pen: Painter): void {
-  const u = pen.unit;
+function placeLabels(props: DiscProps, { body, box, words, size }: Placement, painter: Painter): void {
+  const u = painter.unit;
   if (size === 'pill') {
     const left = box.x + box.height + 6 * u;
     const inside = { x: left, y: box.y + 7 * u, width: box.x + box.width - left - 4 * u, height: box.height - 14 * u };
-    return drawLabels(props, { box: inside, anchor: 'start' }, pen);
+    return drawLabels(props, { box: inside, anchor: 'start' }, painter);
   }
   // In a row there are neighbours on both sides; in a column the labels may be wider than the disc.
   const isRow = body.y > box.y;
@@ -114,18 +115,18 @@ function placeLabels(props: DiscProps, { body, box, words, size }: Placement, pe
   // Don't extend past the left edge of the scene.
   const more = Math.max(0, Math.min((isRow ? 5 : size === 'small' ? 16 : 30) * u, box.x - 2 * u));
   const below: Box = { x: box.x - more, y, width: box.width + 2 * more, height: LABEL_HEIGHT * u };
-  drawLabels(props, words ?? { box: below, anchor: 'middle' }, pen);
+  drawLabels(props, words ?? { box: below, anchor: 'middle' }, painter);
 }
 
-function drawLabels(props: DiscProps, { box: area, anchor }: LabelPlacement, pen: Painter): void {
-  const u = pen.unit;
+function drawLabels(props: DiscProps, { box: area, anchor }: LabelPlacement, painter: Painter): void {
+  const u = painter.unit;
   const x = anchor === 'middle' ? area.x + area.width / 2 : anchor === 'start' ? area.x : area.x + area.width;
   const line = area.height / 2;
   const more = { anchor, widthPx: area.width, isStrong: true };
   const tone = props.saysTone ?? 'soft';
-  pen.text({ x, y: area.y + line * 0.5 }, props.says, { ...more, px: 16 * u, tone });
+  painter.text({ x, y: area.y + line * 0.5 }, props.says, { ...more, px: 16 * u, tone });
   const number = props.number ?? '';
-  pen.text({ x, y: area.y + line * 1.5 }, number, { ...more, px: 14 * u, hue: props.numberHue, tone: 'soft' });
+  painter.text({ x, y: area.y + line * 1.5 }, number, { ...more, px: 14 * u, hue: props.numberHue, tone: 'soft' });
 }
 
 /** One dot per required vote, filled for each vote received. */
@@ -134,24 +135,28 @@ function drawVotes(
   { x, y }: Point,
   px: number,
   colour: string,
-  pen: Painter,
+  painter: Painter,
 ) {
   const step = px * 0.62;
   for (let i = 0; i < needs; i++) {
     const at = { x: x + (i - (needs - 1) / 2) * step, y };
-    const style = { fill: i < has ? colour : 'var(--surface)', stroke: colour, strokeWidth: round1(1.8 * pen.unit) };
-    pen.circle(at, px * 0.2, style);
+    const style = {
+      fill: i < has ? colour : 'var(--surface)',
+      stroke: colour,
+      strokeWidth: round1(1.8 * painter.unit),
+    };
+    painter.circle(at, px * 0.2, style);
   }
 }
 
-function drawCrown(at: Point, width: number, colour: string, degrees: number, pen: Painter): void {
+function drawCrown(at: Point, width: number, colour: string, degrees: number, painter: Painter): void {
   const [w, h] = [width / 2, width * 0.6];
   const [x, y] = [0, 0];
   const d = `M${round1(x - w)} ${round1(y + h / 2)}v${round1(-h)}l${round1(w / 2)} ${round1(h / 2)}l${round1(w / 2)} ${round1(-h * 0.75)}l${round1(w / 2)} ${round1(h * 0.75)}l${round1(w / 2)} ${round1(-h / 2)}v${round1(h)}Z`;
   const transform = `translate(${round1(at.x)} ${round1(at.y)}) rotate(${degrees})`;
-  const halo = { stroke: 'var(--surface)', strokeWidth: round1(8 * pen.unit), strokeLinejoin: 'round' };
-  pen.group('crown', { className: 'crown', transform }, () => {
-    if (degrees !== 0) pen.path(d, { fill: 'none', ...halo });
-    pen.path(d, { fill: colour, stroke: colour, strokeWidth: 1.5, strokeLinejoin: 'round' });
+  const halo = { stroke: 'var(--surface)', strokeWidth: round1(8 * painter.unit), strokeLinejoin: 'round' };
+  painter.group('crown', { className: 'crown', transform }, () => {
+    if (degrees !== 0) painter.path(d, { fill: 'none', ...halo });
+    painter.path(d, { fill: colour, stroke: colour, strokeWidth: 1.5, strokeLinejoin: 'round' });
   });
 }

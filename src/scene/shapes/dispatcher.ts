@@ -19,12 +19,12 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - 44 * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
-  draw({ says, waiting, isDead }, { box, body, size }, pen) {
-    const u = pen.unit;
+  draw({ says, waiting, isDead }, { box, body, size }, painter) {
+    const u = painter.unit;
     const { x, y, width, height } = body;
     const quarter = width / 4;
     const middle = y + height / 2;
-    pen.path(
+    painter.path(
       `M${round1(x + quarter)} ${round1(y + 2 * u)}H${round1(x + 3 * quarter)}L${round1(x + width)} ${round1(middle)}L${round1(x + 3 * quarter)} ${round1(y + height - 2 * u)}H${round1(x + quarter)}L${round1(x)} ${round1(middle)}Z`,
       {
         fill: isDead ? 'var(--state-failed-soft)' : 'var(--surface)',
@@ -34,9 +34,9 @@ export const dispatcher: Shape<DispatcherProps> = {
       },
     );
     const centre = { x: x + width / 2, y: middle };
-    if (waiting > 0) pen.text(centre, String(waiting), { px: 18 * u, isStrong: true, anchor: 'middle' });
+    if (waiting > 0) painter.text(centre, String(waiting), { px: 18 * u, isStrong: true, anchor: 'middle' });
     else
-      pen.path(
+      painter.path(
         `M${round1(centre.x - 9 * u)} ${round1(middle)}h${18 * u}m${-6 * u} ${-6 * u}l${6 * u} ${6 * u}l${-6 * u} ${6 * u}`,
         {
           fill: 'none',
@@ -48,7 +48,7 @@ export const dispatcher: Shape<DispatcherProps> = {
       );
     if (size !== 'named') return;
     const at = { x: box.x + box.width / 2, y: y + height + 12 * u };
-    pen.text(at, 'dispatcher', { px: 15 * u, isStrong: true, anchor: 'middle', widthPx: box.width });
-    pen.text({ ...at, y: at.y + 18 * u }, says, { tone: 'soft', anchor: 'middle', widthPx: box.width });
+    painter.text(at, 'dispatcher', { px: 15 * u, isStrong: true, anchor: 'middle', widthPx: box.width });
+    painter.text({ ...at, y: at.y + 18 * u }, says, { tone: 'soft', anchor: 'middle', widthPx: box.width });
   },
 };

@@ -27,24 +27,24 @@ export const lane: Shape<QueueLaneProps> = {
     { name: 'slim', width: [104, 120], height: [74, 74] },
   ],
   getBody: (box, _, unit) => ({ ...box, y: box.y + TITLE_HEIGHT * unit, height: box.height - TITLE_HEIGHT * unit }),
-  draw({ title, jobs, count, emptyWords, isDead, later = [] }, { box, body }, pen) {
-    const u = pen.unit;
+  draw({ title, jobs, count, emptyWords, isDead, later = [] }, { box, body }, painter) {
+    const u = painter.unit;
     const inside = {
       x: body.x + 10 * u,
       y: body.y + (body.height - CARD.height * u) / 2,
       width: body.width - 20 * u,
       height: CARD.height * u,
     };
-    pen.text({ x: box.x + 2 * u, y: box.y + 9 * u }, title, { px: 16 * u, isStrong: true, widthPx: box.width });
-    pen.box(body, {
+    painter.text({ x: box.x + 2 * u, y: box.y + 9 * u }, title, { px: 16 * u, isStrong: true, widthPx: box.width });
+    painter.box(body, {
       fill: isDead ? 'var(--state-failed-soft)' : 'var(--ground)',
       stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
       strokeWidth: 1.8 * u,
     });
     const middle = { x: body.x + body.width / 2, y: body.y + body.height / 2 };
-    if (count > 0) pen.cards(jobs, inside, { fromRight: true, gap: 6, count });
-    else pen.text(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
-    drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, pen);
+    if (count > 0) painter.cards(jobs, inside, { fromRight: true, gap: 6, count });
+    else painter.text(middle, emptyWords, { tone: 'soft', anchor: 'middle', widthPx: inside.width });
+    drawRetries(later, { ...inside, y: body.y + body.height + 11 * u }, painter);
   },
 };
 
@@ -63,17 +63,21 @@ export const laneWithRetries: Shape<QueueLaneProps> = {
   }),
 };
 
-function drawRetries(later: NonNullable<QueueLaneProps['later']>, row: Box, pen: Painter): void {
-  const u = pen.unit;
+function drawRetries(later: NonNullable<QueueLaneProps['later']>, row: Box, painter: Painter): void {
+  const u = painter.unit;
   const step = (CARD.width + 10) * u;
   const max = Math.max(1, Math.floor((row.width + 10 * u) / step));
   const shown = later.length <= max ? later : later.slice(0, max - 1);
   const at = (i: number) => ({ x: row.x + row.width - (CARD.width / 2) * u - i * step, y: row.y + row.height / 2 });
   shown.forEach(({ job, until }, i) => {
-    pen.card(job, at(i), { isGhost: true });
+    painter.card(job, at(i), { isGhost: true });
     const edge = centredBox(at(i), (CARD.width + 4) * u, (CARD.height + 4) * u);
-    pen.gauge(edge, 7 * u, until, { widthPx: 3.5 * u, colour: 'var(--state-delayed)', shows: 'left' });
+    painter.gauge(edge, 7 * u, until, { widthPx: 3.5 * u, colour: 'var(--state-delayed)', shows: 'left' });
   });
   if (later.length > shown.length)
-    pen.text(at(shown.length), `+${later.length - shown.length}`, { anchor: 'middle', isStrong: true, tone: 'soft' });
+    painter.text(at(shown.length), `+${later.length - shown.length}`, {
+      anchor: 'middle',
+      isStrong: true,
+      tone: 'soft',
+    });
 }

@@ -44,9 +44,9 @@ export const laneWorker: Shape<LaneWorkerProps> = {
   draw(
     { name, shortName, says, tone, job, work, queue, widest = 1, isDead, isStarting, gate },
     { box, body, size },
-    pen,
+    painter,
   ) {
-    const u = pen.unit;
+    const u = painter.unit;
     const scale =
       size === 'large'
         ? Math.min(1.5, (body.height / u - 16) / CARD.height, body.width / u / (7 * CARD.width))
@@ -63,56 +63,56 @@ export const laneWorker: Shape<LaneWorkerProps> = {
     if (size === 'named' || size === 'large') {
       const y = box.y + 9 * u;
       // Indented to leave space for the fault badge.
-      pen.text({ x: box.x + 16 * u, y }, name, {
+      painter.text({ x: box.x + 16 * u, y }, name, {
         ...(size === 'large' ? { px: 16 * u, isStrong: true } : { tone: 'soft' }),
         widthPx: box.width / 2,
       });
       const right = { x: box.x + box.width, y };
-      if (says !== '') pen.text(right, says, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
+      if (says !== '') painter.text(right, says, { tone, isStrong: true, anchor: 'end', widthPx: box.width / 2 });
     }
-    pen.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * u });
-    if (gate !== undefined) drawGate(lane, gate, pen);
+    painter.box(lane, { fill: 'var(--ground)', stroke: 'var(--line)', strokeWidth: 1.4 * u });
+    if (gate !== undefined) drawGate(lane, gate, painter);
     const isNamed = size === 'named' || size === 'large';
     // In a short lane, the cards would cover the short name.
     const isCovered = lane.width < (PREFIX_WIDTH + 10) * u + Math.min(queue.length, 2) * (cardWidth + 4 * u);
     const prefixPx = isNamed || isCovered ? 0 : PREFIX_WIDTH * u;
     const middle = lane.y + lane.height / 2;
-    if (prefixPx > 0) pen.text({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
+    if (prefixPx > 0) painter.text({ x: lane.x + BADGE_WIDTH * u, y: middle }, shortName, { px: 13 * u, tone: 'soft' });
     if (queue.length > 0) {
       const inside = centredBox(
         { x: lane.x + (lane.width + prefixPx) / 2, y: middle },
         lane.width - prefixPx - 10 * u,
         CARD.height * scale * u,
       );
-      pen.cards(queue, inside, { fromRight: true, gap: 4, count: queue.length, scale });
+      painter.cards(queue, inside, { fromRight: true, gap: 4, count: queue.length, scale });
     }
     const edge = isDead
       ? 'var(--state-failed)'
       : job || isStarting
         ? `var(--state-${tone})`
         : 'var(--state-waiting-fill)';
-    pen.path(roundedRectPath(square, 10 * u), {
+    painter.path(roundedRectPath(square, 10 * u), {
       fill: 'var(--surface)',
       stroke: work ? `var(--state-${tone}-soft)` : edge,
       strokeWidth: 4 * u,
       ...((isDead || isStarting) && { strokeDasharray: '6 5' }),
     });
-    if (work !== undefined) pen.gauge(square, 10 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
+    if (work !== undefined) painter.gauge(square, 10 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
     const at = { x: square.x + square.width / 2, y: square.y + square.height / 2 };
     // A wide card that does not fit is narrowed rather than scaled down, so that its number still fits.
     const maxScale = (square.width - 8 * u) / (CARD.width * u);
     const fitting = Math.min(scale, maxScale);
     if (job !== undefined)
-      pen.card({ ...job, width: Math.min(job.width ?? 1, maxScale / fitting) }, at, { scale: fitting });
+      painter.card({ ...job, width: Math.min(job.width ?? 1, maxScale / fitting) }, at, { scale: fitting });
   },
 };
 
 /** A bar across the lane's entrance, shortened when one job may pass. */
-function drawGate(lane: Box, gate: 'shut' | 'ajar', pen: Painter): void {
-  const u = pen.unit;
+function drawGate(lane: Box, gate: 'shut' | 'ajar', painter: Painter): void {
+  const u = painter.unit;
   const [top, bottom] = [lane.y - 2 * u, lane.y + lane.height + 2 * u];
   const length = gate === 'shut' ? bottom - top : (bottom - top) * 0.4;
-  pen.path(`M${round1(lane.x)} ${round1(top)}v${round1(length)}`, {
+  painter.path(`M${round1(lane.x)} ${round1(top)}v${round1(length)}`, {
     stroke: gate === 'shut' ? 'var(--state-failed)' : 'var(--state-suspect)',
     strokeWidth: 7 * u,
     strokeLinecap: 'round',

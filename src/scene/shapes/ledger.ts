@@ -25,37 +25,37 @@ export const ledger: Shape<LedgerProps> = {
     { name: 'short', width: [176, 232], height: [104, 300] },
     { name: 'slim', width: [158, 176], height: [104, 300] },
   ],
-  draw({ title, highest, rows }, { box }, pen) {
-    const u = pen.unit;
+  draw({ title, highest, rows }, { box }, painter) {
+    const u = painter.unit;
     const count = Math.max(1, Math.floor((box.height - HEADER_HEIGHT * u) / (ROW_HEIGHT * u)));
     const left = box.x + 12 * u;
     const widthPx = box.width - 24 * u;
-    pen.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * u });
-    pen.text({ x: left, y: box.y + 18 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    painter.box(box, { fill: 'var(--ground)', stroke: 'var(--line-strong)', strokeWidth: 2.2 * u });
+    painter.text({ x: left, y: box.y + 18 * u }, title, { px: 16 * u, isStrong: true, widthPx });
     const seen = [`highest token seen: ${highest}`, `highest token ${highest}`, `token ${highest}`];
     const hue = getTermHue(highest);
-    pen.text({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
+    painter.text({ x: left, y: box.y + 40 * u }, seen, { px: 14 * u, isStrong: true, hue, widthPx });
     rows.slice(0, count).forEach((row, i) => {
-      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * u, height: ROW_HEIGHT * u }, pen);
+      drawRow(row, { ...box, y: box.y + (HEADER_HEIGHT + i * ROW_HEIGHT) * u, height: ROW_HEIGHT * u }, painter);
     });
   },
 };
 
-function drawRow(row: LedgerRow, box: Box, pen: Painter): void {
-  const u = pen.unit;
+function drawRow(row: LedgerRow, box: Box, painter: Painter): void {
+  const u = painter.unit;
   const y = box.y + box.height / 2;
   const x = box.x + 72 * u;
   const right = box.x + box.width - 4 * u;
   const says = box.width < 226 * u ? row.says.toReversed() : row.says;
   if (row.isRefused || row.isStale) {
     const background = { x: box.x + 5 * u, y: box.y + u, width: box.width - 10 * u, height: box.height - 2 * u };
-    pen.box(background, { fill: 'var(--state-failed-soft)' }, 6);
+    painter.box(background, { fill: 'var(--state-failed-soft)' }, 6);
   }
-  pen.card(row.job, { x: box.x + 37 * u, y }, { isGhost: row.isRefused });
+  painter.card(row.job, { x: box.x + 37 * u, y }, { isGhost: row.isRefused });
   if (row.isRefused || row.isStale) {
-    pen.text({ x, y }, says, { px: 15 * u, isStrong: true, tone: 'failed', widthPx: right - x });
+    painter.text({ x, y }, says, { px: 15 * u, isStrong: true, tone: 'failed', widthPx: right - x });
     return;
   }
-  pen.text({ x, y }, String(row.token), { px: 15 * u, isNumber: true, hue: getTermHue(row.token) });
-  pen.text({ x: x + 26 * u, y }, says, { px: 14 * u, widthPx: right - x - 26 * u });
+  painter.text({ x, y }, String(row.token), { px: 15 * u, isNumber: true, hue: getTermHue(row.token) });
+  painter.text({ x: x + 26 * u, y }, says, { px: 14 * u, widthPx: right - x - 26 * u });
 }

@@ -17,29 +17,29 @@ export const lock: Shape<LockProps> = {
     { name: 'small', width: [128, 190], height: [52, 60] },
     { name: 'slim', width: [112, 128], height: [52, 60] },
   ],
-  draw({ title, says, hue, lease, isDead }, { box }, pen) {
-    const u = pen.unit;
+  draw({ title, says, hue, lease, isDead }, { box }, painter) {
+    const u = painter.unit;
     const y = box.y + box.height / 2;
     const hasKey = box.width > 170 * u;
     const x = box.x + (hasKey ? 58 : 10) * u;
     const widthPx = box.x + box.width - x - 6 * u;
-    pen.box(box, {
+    painter.box(box, {
       fill: isDead ? 'var(--state-failed-soft)' : 'var(--surface)',
       stroke: isDead ? 'var(--state-failed)' : 'var(--line-strong)',
       strokeWidth: 1.8 * u,
     });
     if (lease !== undefined) {
       const colour = hue === undefined ? 'var(--state-active)' : getStrokeColour(hue);
-      pen.gauge(box, 8 * u, lease, { widthPx: 4 * u, colour, shows: 'left' });
+      painter.gauge(box, 8 * u, lease, { widthPx: 4 * u, colour, shows: 'left' });
     }
     if (hasKey) {
       const stroke = hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
       const style = { fill: 'none', stroke, strokeWidth: 3 * u, strokeLinecap: 'round' };
-      pen.circle({ x: box.x + 19 * u, y }, 6.5 * u, style);
-      pen.path(`M${round1(box.x + 25 * u)} ${round1(y)}h${21 * u}v${6 * u}m${-7 * u} ${-6 * u}v${5 * u}`, style);
+      painter.circle({ x: box.x + 19 * u, y }, 6.5 * u, style);
+      painter.path(`M${round1(box.x + 25 * u)} ${round1(y)}h${21 * u}v${6 * u}m${-7 * u} ${-6 * u}v${5 * u}`, style);
     }
-    pen.text({ x, y: y - 10 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    painter.text({ x, y: y - 10 * u }, title, { px: 16 * u, isStrong: true, widthPx });
     const tone = isDead ? 'failed' : 'soft';
-    pen.text({ x, y: y + 11 * u }, says, { px: 14 * u, isStrong: true, hue, tone, widthPx });
+    painter.text({ x, y: y + 11 * u }, says, { px: 14 * u, isStrong: true, hue, tone, widthPx });
   },
 };

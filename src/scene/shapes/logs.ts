@@ -32,8 +32,8 @@ export const logs: Shape<LogsProps> = {
     { name: 'long', width: [330, 500], height: [290, 360] },
     { name: 'short', width: [230, 330], height: [236, 300] },
   ],
-  draw({ title, legend, firstIndex, lastIndex, sides }, { box }, pen) {
-    const u = pen.unit;
+  draw({ title, legend, firstIndex, lastIndex, sides }, { box }, painter) {
+    const u = painter.unit;
     const rows = sides.flat();
     const maxColumns = Math.floor((box.width - NAME_WIDTH * u) / (CELL_WIDTH * u));
     const first = Math.max(firstIndex, lastIndex - maxColumns + 1);
@@ -41,14 +41,14 @@ export const logs: Shape<LogsProps> = {
     const headerHeight = 54 * u;
     const pitch = Math.min(50 * u, (box.height - headerHeight - 26 * u - (sides.length - 1) * sideGap) / rows.length);
     const height = Math.min(34 * u, pitch - 6 * u);
-    pen.text({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
+    painter.text({ x: box.x, y: box.y + 10 * u }, title, { px: 17 * u, isStrong: true, widthPx: box.width });
     const rowsAt: { readonly row: LogRow; readonly y: number }[] = [];
     let y = box.y + headerHeight;
     sides.forEach((side, s) => {
       if (s > 0) y += sideGap;
       for (const row of side) {
         const tone = row.isDead ? 'failed' : undefined;
-        pen.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
+        painter.text({ x: box.x, y: y + height / 2 }, row.name, { px: 17 * u, isStrong: true, tone });
         rowsAt.push({ row, y });
         y += pitch;
       }
@@ -56,28 +56,28 @@ export const logs: Shape<LogsProps> = {
     // Each column is a keyed group, so a new entry only translates the others and does not redraw them.
     for (let index = first; index <= lastIndex; index++) {
       const x = box.x + (NAME_WIDTH + (index - first) * CELL_WIDTH) * u;
-      pen.group(`entry ${index}`, { transform: `translate(${round1(x)} 0)` }, () => {
+      painter.group(`entry ${index}`, { transform: `translate(${round1(x)} 0)` }, () => {
         const width = (CELL_WIDTH - 4) * u;
-        pen.text({ x: width / 2, y: box.y + 40 * u }, String(index), {
+        painter.text({ x: width / 2, y: box.y + 40 * u }, String(index), {
           anchor: 'middle',
           isNumber: true,
           tone: 'soft',
         });
         for (const { row, y } of rowsAt) {
           const term = row.terms[index - row.firstIndex];
-          if (term !== undefined) drawCell(index, term, row, { x: 0, y, width, height }, pen);
+          if (term !== undefined) drawCell(index, term, row, { x: 0, y, width, height }, painter);
         }
       });
     }
-    pen.text({ x: box.x, y: y + 12 * u }, legend, { tone: 'soft', widthPx: box.width });
+    painter.text({ x: box.x, y: y + 12 * u }, legend, { tone: 'soft', widthPx: box.width });
   },
 };
 
-function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, pen: Painter): void {
-  const u = pen.unit;
+function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at: Box, painter: Painter): void {
+  const u = painter.unit;
   const hue = getTermHue(term);
   const isSafe = index <= safeIndex;
-  pen.box(
+  painter.box(
     at,
     isDead
       ? { fill: 'var(--surface-sunk)', stroke: 'var(--line-strong)', strokeWidth: 1.2 }
@@ -90,5 +90,5 @@ function drawCell(index: number, term: number, { safeIndex, isDead }: LogRow, at
     4,
   );
   const tone = isDead ? 'soft' : undefined;
-  pen.text(getCentre(at), String(term), { px: 15 * u, anchor: 'middle', isNumber: true, tone });
+  painter.text(getCentre(at), String(term), { px: 15 * u, anchor: 'middle', isNumber: true, tone });
 }

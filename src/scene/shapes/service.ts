@@ -15,23 +15,23 @@ export const serviceShape: Shape<ServiceProps> = {
     { name: 'small', width: [140, 340], height: [70, 76] },
     { name: 'slim', width: [132, 140], height: [70, 76] },
   ],
-  draw({ title, says, busy, most, isOut }, { box }, pen) {
-    const u = pen.unit;
+  draw({ title, says, busy, most, isOut }, { box }, painter) {
+    const u = painter.unit;
     const x = box.x + 12 * u;
     const widthPx = box.width - 24 * u;
     const tone = isOut ? 'failed' : busy >= most ? 'suspect' : undefined;
-    pen.box(box, {
+    painter.box(box, {
       fill: tone === undefined ? 'var(--ground)' : `var(--state-${tone}-soft)`,
       stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
       strokeWidth: 1.8 * u,
     });
-    pen.text({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
-    pen.text({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
+    painter.text({ x, y: box.y + 16 * u }, title, { px: 16 * u, isStrong: true, widthPx });
+    painter.text({ x, y: box.y + 36 * u }, says, { px: 14 * u, isStrong: true, tone: tone ?? 'soft', widthPx });
     const step = Math.min(16 * u, widthPx / most);
     for (let i = 0; i < most; i++) {
       const slot = { x: x + i * step, y: box.y + box.height - 19 * u, width: step * 0.75, height: 10 * u };
       const fill = i < busy ? 'var(--state-working)' : 'var(--surface)';
-      pen.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
+      painter.box(slot, { fill, stroke: 'var(--line-strong)', strokeWidth: u }, 2);
     }
   },
 };

@@ -21,11 +21,11 @@ const ALBUM_SCALE = 1.15;
 const draw: Shape<ShelfProps>['draw'] = (
   { title, says = '', jobs, count, tone, emptyWords = '', expected = 0 },
   { box, size },
-  pen,
+  painter,
 ) => {
-  const u = pen.unit;
+  const u = painter.unit;
   const isRow = size === 'row';
-  const titleWidth = pen.measureText(title, 16 * u, true);
+  const titleWidth = painter.measureText(title, 16 * u, true);
   const headerWidth = titleWidth + 24 * u;
   const inside = isRow
     ? {
@@ -36,25 +36,31 @@ const draw: Shape<ShelfProps>['draw'] = (
       }
     : { x: box.x + 12 * u, y: box.y + 40 * u, width: box.width - 24 * u, height: box.height - 50 * u };
   const y = box.y + (isRow ? box.height / 2 : 20 * u);
-  pen.box(box, {
+  painter.box(box, {
     fill: tone === undefined ? 'var(--ground)' : `var(--state-${tone}-soft)`,
     stroke: tone === undefined ? 'var(--line-strong)' : `var(--state-${tone})`,
     strokeWidth: 1.8 * u,
   });
   const heading = { px: 16 * u, isStrong: true, tone, widthPx: box.width - 20 * u };
-  pen.text({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
-  if (isRow) pen.text({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
+  painter.text({ x: box.x + 12 * u, y: isRow && says ? y - 9 * u : y }, title, heading);
+  if (isRow) painter.text({ x: box.x + 12 * u, y: y + 10 * u }, says, { tone: 'soft', widthPx: headerWidth });
   else {
     const widthPx = box.width - titleWidth - 30 * u;
     // Show nothing rather than a truncated number.
-    pen.text({ x: box.x + box.width - 12 * u, y }, [says, ''], { px: 15 * u, tone: 'soft', anchor: 'end', widthPx });
+    painter.text({ x: box.x + box.width - 12 * u, y }, [says, ''], {
+      px: 15 * u,
+      tone: 'soft',
+      anchor: 'end',
+      widthPx,
+    });
   }
   // Empty slots show how many accepted jobs are missing, but not which.
   const fitsAtScale = (scale: number) => !isRow && expected > 0 && expected <= countPhotoSlots(inside, u * scale);
   const scale = fitsAtScale(ALBUM_SCALE) ? ALBUM_SCALE : 1;
-  if (fitsAtScale(scale)) drawEmptySlots(pen, inside, jobs.length, expected, scale);
-  if (jobs.length > 0) pen.cards(jobs, inside, { count: count ?? jobs.length, scale });
-  else pen.text({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
+  if (fitsAtScale(scale)) drawEmptySlots(painter, inside, jobs.length, expected, scale);
+  if (jobs.length > 0) painter.cards(jobs, inside, { count: count ?? jobs.length, scale });
+  else
+    painter.text({ x: inside.x, y: inside.y + inside.height / 2 }, emptyWords, { tone: 'soft', widthPx: inside.width });
 };
 
 /** A titled box that fills with cards, such as an album of results. */

@@ -25,8 +25,8 @@ export const worker: Shape<WorkerProps> = {
     { name: 'card', width: [46, 62], height: [34, 46] },
     { name: 'small card', width: [38, 46], height: [32, 34] },
   ],
-  draw({ name, says, tone, job, work, inLine = 0, isDead }, { body, size }, pen) {
-    const u = pen.unit;
+  draw({ name, says, tone, job, work, inLine = 0, isDead }, { body, size }, painter) {
+    const u = painter.unit;
     const scale = size === 'card' ? 0.74 : size === 'small card' ? 0.62 : 1;
     const isWide = size === 'wide';
     const isBusy = job !== undefined;
@@ -38,21 +38,21 @@ export const worker: Shape<WorkerProps> = {
     const x = slot.x + slot.width + 9 * u;
     const widthPx = isWide ? body.x + body.width - x - 5 * u : body.width - 8 * u;
     const words = inLine > 0 ? [`${says} +${inLine}`, says] : says;
-    pen.path(roundedRectPath(inside, 12 * u), {
+    painter.path(roundedRectPath(inside, 12 * u), {
       fill: 'var(--surface)',
       stroke: isBusy && work ? `var(--state-${tone}-soft)` : edge,
       strokeWidth: 4 * u,
       ...(isDead && { strokeDasharray: '6 5' }),
     });
-    if (work !== undefined) pen.gauge(inside, 12 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
-    if (job === undefined) pen.box(slot, { fill: 'var(--surface-sunk)' }, 5);
-    else pen.card(job, at, { scale });
+    if (work !== undefined) painter.gauge(inside, 12 * u, work, { widthPx: 4 * u, colour: edge, shows: 'elapsed' });
+    if (job === undefined) painter.box(slot, { fill: 'var(--surface-sunk)' }, 5);
+    else painter.card(job, at, { scale });
     const middle = body.y + body.height / 2;
     if (isWide) {
-      pen.text({ x, y: middle - 10 * u }, name, { tone: 'soft', widthPx });
-      pen.text({ x, y: middle + 10 * u }, words, { px: 15 * u, tone, isStrong: true, widthPx });
+      painter.text({ x, y: middle - 10 * u }, name, { tone: 'soft', widthPx });
+      painter.text({ x, y: middle + 10 * u }, words, { px: 15 * u, tone, isStrong: true, widthPx });
     }
     if (size === 'tall')
-      pen.text({ x: at.x, y: cardY + 27 * u }, words, { tone, isStrong: true, anchor: 'middle', widthPx });
+      painter.text({ x: at.x, y: cardY + 27 * u }, words, { tone, isStrong: true, anchor: 'middle', widthPx });
   },
 };

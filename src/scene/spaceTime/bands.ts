@@ -35,19 +35,21 @@ export function getLaneBands(
   const bands: LaneBand[] = [];
   const open = new Map<Address, { readonly id: number; readonly now: LaneStatus; readonly sinceMicros: Micros }>();
   const end = (address: Address, untilMicros: Micros) => {
-    const one = open.get(address);
+    const band = open.get(address);
     const across = lanes.positions.get(address);
     open.delete(address);
-    if (one === undefined || across === undefined || untilMicros <= window.fromMicros || one.sinceMicros >= last)
+    if (band === undefined || across === undefined || untilMicros <= window.fromMicros || band.sinceMicros >= last)
       return;
-    const from = Math.max(lanes.start, at(one.sinceMicros));
+    const from = Math.max(lanes.start, at(band.sinceMicros));
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
-    const { says } = one.now;
+    const { says } = band.now;
     const px = lanes.fontPx - 2;
     const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
     const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
-    const words = hasLabel ? says.find((one) => fitText([one], availablePx, px, true) === one) : undefined;
-    bands.push({ id: one.id, address, standing: one.now, from, to, across, words });
+    const words = hasLabel
+      ? says.find((candidate) => fitText([candidate], availablePx, px, true) === candidate)
+      : undefined;
+    bands.push({ id: band.id, address, standing: band.now, from, to, across, words });
   };
   for (const { changes } of segments)
     for (const { id, address, atMicros, now } of changes) {

@@ -67,11 +67,11 @@ export function findChainMessage(segments: readonly TraceSegment[], id: number):
   let outcome = segment.outcomes[row]!;
   if (outcome === IN_FLIGHT) {
     const end = segments
-      .map(({ earlierMessageEnds: endsOfOthers }) => endsOfOthers.get(id))
-      .find((one) => one !== undefined);
+      .map(({ earlierMessageEnds }) => earlierMessageEnds.get(id))
+      .find((candidate) => candidate !== undefined);
     if (end === undefined) return undefined;
     endMicros = end.atMicros;
-    outcome = end.how;
+    outcome = end.outcome;
   }
   const [from, to, sentMicros] = [segment.from[row]!, segment.to[row]!, segment.sent[row]!];
   return { id, from, to, sentMicros, endMicros, isLost: outcome !== ARRIVED, told: segment, row };
@@ -134,7 +134,7 @@ export function buildCausalChain(
       if (link !== undefined) passed.push(link);
       const event = getEventId(current);
       if (event !== start && events.has(event)) {
-        for (const one of passed) links.set(one.id, one);
+        for (const link of passed) links.set(link.id, link);
         break;
       }
       current = findSegmentEntry(segments, current.cause);
@@ -154,7 +154,7 @@ export function buildCausalChain(
     notes.push(...own.map(toChainEvent));
     if (first !== undefined) numbers.push({ step, ...toChainEvent(first) });
     else if (silence !== undefined) numbers.push({ step, address: silence.address, atMicros: silence.untilMicros });
-    const end = own.find((one) => one !== first && one.who === first?.who);
+    const end = own.find((candidate) => candidate !== first && candidate.who === first?.who);
     if (first !== undefined && end !== undefined && first.who !== 'script' && silence === undefined) {
       const [fromMicros, toMicros] = [first.atMicros, end.atMicros].sort((a, b) => a - b) as [Micros, Micros];
       stays.push({ address: first.who, fromMicros, toMicros, isSilence: false });
@@ -218,7 +218,7 @@ export function placeChainLabels(chain: CausalChain, lanes: LaneLayout, window: 
     const across = address === undefined ? lanes.top - size / 2 : lanes.positions.get(address);
     let along = at(atMicros);
     if (across === undefined || along < start - 1 || along > end + 1) continue;
-    const isTaken = () => labels.some((one) => one.across === across && Math.abs(one.along - along) < size);
+    const isTaken = () => labels.some((label) => label.across === across && Math.abs(label.along - along) < size);
     while (isTaken()) along += size;
     labels.push({ kind: 'number', words: String(step + 1), step, along, across, size });
   }
@@ -251,9 +251,9 @@ export function getChainBoxes(
   const { at } = createTimeScale(lanes, window);
   const side = NUMBER_SIZE * lanes.unit;
   const boxes = labels.map(({ along, across, size }) => centredBox(toDiagramPoint(lanes, along, across), size, side));
-  const line = (from: number, one: number, to: number, other: number) => {
+  const line = (from: number, fromAcross: number, to: number, toAcross: number) => {
     const point = (fraction: number) =>
-      toDiagramPoint(lanes, from + fraction * (to - from), one + fraction * (other - one));
+      toDiagramPoint(lanes, from + fraction * (to - from), fromAcross + fraction * (toAcross - fromAcross));
     for (let piece = 0; piece < BOXES_PER_LINE; piece++) {
       const [a, b] = [
         centredBox(point(piece / BOXES_PER_LINE), 8, 8),

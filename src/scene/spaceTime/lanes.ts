@@ -65,11 +65,11 @@ export type LaneLayoutOptions = {
 
 /** Sorts addresses in pipeline order, as in the scene, and then by number. */
 export function sortByCast(addresses: Iterable<Address>, cast: readonly CastDescription[]): readonly Address[] {
-  const rankOf = (address: Address): number => {
+  const getRank = (address: Address): number => {
     const place = cast.findIndex(({ kind }) => kind === parseAddress(address).kind);
     return place < 0 ? cast.length : place;
   };
-  return [...new Set(addresses)].sort((a, b) => rankOf(a) - rankOf(b) || compareAddresses(a, b));
+  return [...new Set(addresses)].sort((a, b) => getRank(a) - getRank(b) || compareAddresses(a, b));
 }
 
 /**
@@ -78,8 +78,8 @@ export function sortByCast(addresses: Iterable<Address>, cast: readonly CastDesc
  */
 function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
   const [largest] = sides.toSorted((a, b) => b.length - a.length);
-  const sideOf = (address: Address) => sides.find((side) => side.includes(address)) ?? largest;
-  return [...new Set(addresses.map(sideOf))].map((side) => addresses.filter((one) => sideOf(one) === side));
+  const getSide = (address: Address) => sides.find((side) => side.includes(address)) ?? largest;
+  return [...new Set(addresses.map(getSide))].map((side) => addresses.filter((address) => getSide(address) === side));
 }
 
 export function layoutLanes(
@@ -139,7 +139,7 @@ const getNameCandidates = (address: Address, name: string): readonly string[] =>
  */
 function namesThatFit(addresses: readonly Address[], every: number, first: ReadonlySet<Address>): ReadonlySet<Address> {
   if (every === 1) return new Set(addresses);
-  const rankOf = (address: Address): number => {
+  const getRank = (address: Address): number => {
     const { number } = parseAddress(address);
     return first.has(address)
       ? 0
@@ -153,7 +153,7 @@ function namesThatFit(addresses: readonly Address[], every: number, first: Reado
   };
   const taken: number[] = [];
   const shown = new Set<Address>();
-  for (const [place, address] of [...addresses.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
+  for (const [place, address] of [...addresses.entries()].sort(([, a], [, b]) => getRank(a) - getRank(b))) {
     if (taken.some((other) => Math.abs(other - place) < every)) continue;
     taken.push(place);
     shown.add(address);

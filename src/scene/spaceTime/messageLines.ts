@@ -85,8 +85,8 @@ const FAILED_COLOUR = 'var(--state-failed)';
 const DEFAULT_COLOUR = 'var(--line-strong)';
 
 /** The colour of a message's line. `plain` is the fallback. */
-export function getMessageColour(face: MessageAppearance | undefined, plain = DEFAULT_COLOUR): string {
-  const { hue, job, form, isRefused } = face ?? {};
+export function getMessageColour(appearance: MessageAppearance | undefined, plain = DEFAULT_COLOUR): string {
+  const { hue, job, form, isRefused } = appearance ?? {};
   if (isRefused) return FAILED_COLOUR;
   if (job !== undefined) return getStrokeColour(getItemHue(job.id));
   if (hue !== undefined) return getStrokeColour(hue);
@@ -98,7 +98,7 @@ export function forEachMessageLine(
   lanes: LaneLayout,
   segments: readonly TraceSegment[],
   window: TimeWindow,
-  { knownMicros, dueOf, latencyOf, minRank: leastRank = RANK_ACK }: MessageLineOptions,
+  { knownMicros, dueOf, latencyOf, minRank = RANK_ACK }: MessageLineOptions,
   visit: (
     segment: TraceSegment,
     row: number,
@@ -106,7 +106,7 @@ export function forEachMessageLine(
     across1: number,
     along2: number,
     across2: number,
-    how: number,
+    outcome: number,
   ) => void,
   /** Only visit messages that are in flight during this range. */
   { fromMicros, toMicros }: TimeWindow = window,
@@ -114,50 +114,51 @@ export function forEachMessageLine(
   const { at, perMicro } = createTimeScale(lanes, window);
   const known = at(knownMicros);
   segments.forEach((segment, k) => {
-    const { ids, sent, from, to, ended, outcomes: how, ranks, counts } = segment;
+    const { ids, sent, from, to, ended, outcomes, ranks, counts } = segment;
     if (segment.atMicros.length === 0 || segment.atMicros[0]! > toMicros) return;
-    if (counts.every((some, rank) => some === 0 || rank < leastRank)) return;
+    if (counts.every((rankCount, rank) => rankCount === 0 || rank < minRank)) return;
     // In a segment that ended long before the range, only unfinished messages can be visible. The margin covers lost
     // messages, whose lines have no known end.
     const isOver = segment.latestEndMicros < fromMicros - MAX_LOST_LINE_MICROS;
     const rows = isOver ? segment.inFlightRows() : undefined;
     for (let index = 0; index < (rows ?? ids).length; index++) {
       const row = rows?.[index] ?? index;
-      if (ranks[row]! < leastRank) continue;
+      if (ranks[row]! < minRank) continue;
       const sentMicros = sent[row]!;
       if (sentMicros > toMicros || sentMicros > knownMicros) continue;
       let endMicros = ended[row]!;
-      let end = how[row]!;
+      let end = outcomes[row]!;
       if (end === IN_FLIGHT) {
         const id = ids[row]!;
         const other = findMessageEnd(segments, k + 1, id);
         endMicros = other?.atMicros ?? dueOf(id) ?? Number.POSITIVE_INFINITY;
-        if (other !== undefined) end = other.how;
+        if (other !== undefined) end = other.outcome;
         else if (endMicros === Number.POSITIVE_INFINITY) continue;
       }
       if (endMicros < fromMicros && end !== LOST_IN_TRANSIT) continue;
-      const [one, other] = [lanes.positions.get(from[row]!), lanes.positions.get(to[row]!)];
-      if (one === undefined || other === undefined || one === other) continue;
+      const [fromAcross, toAcross] = [lanes.positions.get(from[row]!), lanes.positions.get(to[row]!)];
+      if (fromAcross === undefined || toAcross === undefined || fromAcross === toAcross) continue;
       const start = at(sentMicros);
       if (end === LOST_IN_TRANSIT) {
         const along = start + BREAK_FRACTION * latencyOf(from[row]!, to[row]!) * perMicro;
-        if (along >= lanes.start) visit(segment, row, start, one, along, one + BREAK_FRACTION * (other - one), end);
+        if (along >= lanes.start)
+          visit(segment, row, start, fromAcross, along, fromAcross + BREAK_FRACTION * (toAcross - fromAcross), end);
         continue;
       }
       const stop = at(endMicros);
       if (end === LOST_AT_RECIPIENT) {
         // Stop at the edge of the crashed recipient's band.
-        const edge = other - (Math.sign(other - one) * lanes.bandPx) / 2;
-        visit(segment, row, start, one, stop, edge, end);
-      } else if (stop <= known) visit(segment, row, start, one, stop, other, end);
+        const edge = toAcross - (Math.sign(toAcross - fromAcross) * lanes.bandPx) / 2;
+        visit(segment, row, start, fromAcross, stop, edge, end);
+      } else if (stop <= known) visit(segment, row, start, fromAcross, stop, toAcross, end);
       else
         visit(
           segment,
           row,
           start,
-          one,
+          fromAcross,
           known,
-          one + ((known - start) / Math.max(1e-9, stop - start)) * (other - one),
+          fromAcross + ((known - start) / Math.max(1e-9, stop - start)) * (toAcross - fromAcross),
           IN_FLIGHT,
         );
     }
@@ -186,7 +187,7 @@ export function layoutMessageLines(
   options: DrawingOptions,
 ): MessageLines {
   const counts = countByRank(segments, window);
-  const count = counts.reduce((sum, one) => sum + one, 0);
+  const count = counts.reduce((sum, n) => sum + n, 0);
   /** The lowest rank that is drawn as lines. */
   let minRank = RANK_ACK;
   for (let left = count; left > MAX_LINES && minRank < RANK_DECISIVE; minRank++) left -= counts[minRank]!;
@@ -201,12 +202,12 @@ export function layoutMessageLines(
     segments,
     window,
     { ...options, minRank },
-    (segment, row, along1, across1, along2, across2, how) => {
-      const face = segment.faces[row];
+    (segment, row, along1, across1, along2, across2, outcome) => {
+      const appearance = segment.faces[row];
       const rank = segment.ranks[row]!;
-      const isLost = how === LOST_AT_RECIPIENT || how === LOST_IN_TRANSIT;
-      const colour = isLost ? FAILED_COLOUR : getMessageColour(face);
-      const isDashed = !isLost && face?.isHollow === true;
+      const isLost = outcome === LOST_AT_RECIPIENT || outcome === LOST_IN_TRANSIT;
+      const colour = isLost ? FAILED_COLOUR : getMessageColour(appearance);
+      const isDashed = !isLost && appearance?.isHollow === true;
       const isFaint = !isLost && rank < RANK_ORDINARY;
       const key = `${colour} ${isDashed} ${isFaint}`;
       let stroke = strokes.get(key);
@@ -216,8 +217,8 @@ export function layoutMessageLines(
       }
       stroke.lines.push(along1, across1, along2, across2);
       if (isLost) losses.push(along2, across2);
-      else if (hasSymbols && face !== undefined && !face.isCourtesy && how !== IN_FLIGHT) {
-        const symbol = placeSymbol(lanes, face, [along1, across1, along2, across2], taken);
+      else if (hasSymbols && appearance !== undefined && !appearance.isCourtesy && outcome !== IN_FLIGHT) {
+        const symbol = placeSymbol(lanes, appearance, [along1, across1, along2, across2], taken);
         if (symbol !== undefined) signs.push(symbol);
       }
     },
@@ -249,12 +250,12 @@ const SYMBOL_POSITIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
 /** Places a message's symbol near the middle of its line. Undefined if every candidate is occupied. */
 function placeSymbol(
   lanes: LaneLayout,
-  face: MessageAppearance,
+  appearance: MessageAppearance,
   line: readonly number[],
   taken: Box[],
 ): MessageSymbol | undefined {
   const [along1, across1, along2, across2] = line as [number, number, number, number];
-  const { width, height } = SYMBOL_SIZES[face.form];
+  const { width, height } = SYMBOL_SIZES[appearance.form];
   for (const fraction of SYMBOL_POSITIONS) {
     const along = along1 + fraction * (along2 - along1);
     if (along < lanes.start || along > lanes.end) continue;
@@ -262,7 +263,7 @@ function placeSymbol(
     const box = centredBox(at, width * lanes.unit, height * lanes.unit);
     if (taken.some((other) => overlap(other, box))) continue;
     taken.push(box);
-    return { ...at, face };
+    return { ...at, face: appearance };
   }
   return undefined;
 }
@@ -276,7 +277,7 @@ function computeDensity(
   segments: readonly TraceSegment[],
   window: TimeWindow,
   knownMicros: Micros,
-  leastRank: number,
+  minRank: number,
 ): Density {
   const steps = Math.max(1, Math.ceil((lanes.end - lanes.start) / (DENSITY_STEP * lanes.unit)));
   const gaps = Math.max(1, lanes.lanes.length - 1);
@@ -291,19 +292,19 @@ function computeDensity(
     for (let row = 0; row < sent.length; row++) {
       const sentMicros = sent[row]!;
       const rank = ranks[row]!;
-      if (rank < RANK_MINOR || rank >= leastRank || sentMicros < fromMicros || sentMicros >= toMicros) continue;
-      const one = places.get(from[row]!);
-      const other = places.get(to[row]!);
-      if (one === undefined || other === undefined) continue;
+      if (rank < RANK_MINOR || rank >= minRank || sentMicros < fromMicros || sentMicros >= toMicros) continue;
+      const fromLane = places.get(from[row]!);
+      const toLane = places.get(to[row]!);
+      if (fromLane === undefined || toLane === undefined) continue;
       const step = Math.floor((sentMicros - fromMicros) * perMicro);
-      counts[Math.min(one, other) * steps + step]!++;
-      counts[Math.max(one, other) * steps + step]!--;
+      counts[Math.min(fromLane, toLane) * steps + step]!++;
+      counts[Math.max(fromLane, toLane) * steps + step]!--;
     }
   }
-  let most = 0;
+  let maxCount = 0;
   for (let index = 0; index < gaps * steps; index++) {
     if (index >= steps) counts[index]! += counts[index - steps]!;
-    most = Math.max(most, counts[index]!);
+    maxCount = Math.max(maxCount, counts[index]!);
   }
-  return { steps, gaps, counts: counts.subarray(0, gaps * steps), maxCount: most };
+  return { steps, gaps, counts: counts.subarray(0, gaps * steps), maxCount };
 }

@@ -83,12 +83,12 @@ export function nextStop(
 ): LaneStop | undefined {
   const ordered = direction > 0 ? segments : segments.toReversed();
   for (const segment of ordered) {
-    const { firstId, addresses: who, isStop } = segment;
-    const last = firstId + who.length - 1;
+    const { firstId, addresses, isStop } = segment;
+    const last = firstId + addresses.length - 1;
     if (direction > 0 ? last <= fromId : firstId >= fromId) continue;
     const start = Math.max(firstId, Math.min(last, fromId + direction)) - firstId;
-    for (let k = start; k >= 0 && k < who.length; k += direction)
-      if (who[k] === address && isStop[k]) return stopAt(segment, k);
+    for (let k = start; k >= 0 && k < addresses.length; k += direction)
+      if (addresses[k] === address && isStop[k]) return stopAt(segment, k);
   }
   return undefined;
 }
@@ -118,7 +118,7 @@ export function findOtherEnd(segments: readonly TraceSegment[], id: number): Lan
     const isSent = segment.ids.includes(id);
     if (!isSent) {
       const cause = segment.causes[k]!;
-      const other = segments.find(({ firstId, addresses: who }) => cause >= firstId && cause < firstId + who.length);
+      const other = segments.find(({ firstId, addresses }) => cause >= firstId && cause < firstId + addresses.length);
       return other && stopAt(other, cause - other.firstId);
     }
   }

@@ -59,7 +59,7 @@ export function placeDiagramOverlay(
           width: width + 2 * GAP_PX,
           height: height + 2 * GAP_PX,
         };
-        if (!taken.some((one) => overlap(one, withGap))) best = { box, hidden };
+        if (!taken.some((takenBox) => overlap(takenBox, withGap))) best = { box, hidden };
       }
     if (best !== undefined) return best.box;
   }

@@ -30,7 +30,7 @@ export const RANK_MINOR = 1;
 export const RANK_ORDINARY = 2;
 export const RANK_DECISIVE = 3;
 
-type MessageEnd = { readonly atMicros: Micros; readonly how: number };
+type MessageEnd = { readonly atMicros: Micros; readonly outcome: number };
 
 /** A change of a process's status: "leads term 2", "works on job 3". `now` is undefined for no special status. */
 export type StatusChange = {
@@ -89,14 +89,14 @@ export class TraceSegment {
   constructor(
     private readonly world: LaneWorld,
     /** Interns equal appearances; can be shared between segments. */
-    private readonly looks = new Map<string, MessageAppearance>(),
+    private readonly appearances = new Map<string, MessageAppearance>(),
   ) {}
 
   addEntry(entry: TraceEntry, view: WorldView): void {
     const { id, kind, address, atMicros, causeId } = entry;
     if (this.firstId === 0) {
       this.firstId = id;
-      for (const one of view.addresses()) this.recordStatus(id, one, atMicros, view);
+      for (const address of view.addresses()) this.recordStatus(id, address, atMicros, view);
     }
     if (view.rules() !== this.rules) {
       this.rules = view.rules();
@@ -108,28 +108,34 @@ export class TraceSegment {
     this.isStop.push(!IGNORED_KINDS.has(kind) && kind !== 'stateEntered');
     this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
     if (isKind(entry, 'messageSent')) {
-      this.send(id, atMicros, address, entry.data.to, this.faceOf(entry.data.message, address, view));
+      this.send(id, atMicros, address, entry.data.to, this.getAppearance(entry.data.message, address, view));
     } else if (isKind(entry, 'messageDelivered')) {
-      this.end(causeId, { atMicros, how: ARRIVED });
+      this.end(causeId, { atMicros, outcome: ARRIVED });
     } else if (isKind(entry, 'messageDuplicated')) {
       this.send(entry.data.messageId, atMicros, address, entry.data.to, undefined);
     } else if (isKind(entry, 'messageDropped')) {
       const { messageId, reason } = entry.data;
-      const how = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_RECIPIENT : LOST_IN_TRANSIT;
-      this.end(messageId, { atMicros, how });
+      const outcome = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_RECIPIENT : LOST_IN_TRANSIT;
+      this.end(messageId, { atMicros, outcome });
     } else if (!IGNORED_KINDS.has(kind)) {
       this.recordStatus(id, address, atMicros, view);
     }
   }
 
-  private send(id: number, atMicros: Micros, from: Address, to: Address, face: MessageAppearance | undefined): void {
+  private send(
+    id: number,
+    atMicros: Micros,
+    from: Address,
+    to: Address,
+    appearance: MessageAppearance | undefined,
+  ): void {
     const row = this.ids.length;
     const original = this.open.get(id);
     this.ids.push(id);
     this.sent.push(atMicros);
     this.from.push(from);
     this.to.push(to);
-    this.faces.push(face ?? (original && this.faces[original[0]!]));
+    this.faces.push(appearance ?? (original && this.faces[original[0]!]));
     this.ended.push(Number.POSITIVE_INFINITY);
     this.outcomes.push(IN_FLIGHT);
     const rank = getMessageRank(this.faces[row]);
@@ -140,27 +146,27 @@ export class TraceSegment {
     else original.push(row);
   }
 
-  private faceOf(message: Message, from: Address, view: WorldView): MessageAppearance | undefined {
-    const face = this.world.getMessageAppearance(message, from, view);
-    if (face === undefined) return undefined;
-    const key = JSON.stringify(face);
-    const known = this.looks.get(key);
-    if (known === undefined) this.looks.set(key, face);
-    return known ?? face;
+  private getAppearance(message: Message, from: Address, view: WorldView): MessageAppearance | undefined {
+    const appearance = this.world.getMessageAppearance(message, from, view);
+    if (appearance === undefined) return undefined;
+    const key = JSON.stringify(appearance);
+    const known = this.appearances.get(key);
+    if (known === undefined) this.appearances.set(key, appearance);
+    return known ?? appearance;
   }
 
-  private end(id: number, { atMicros, how }: MessageEnd): void {
+  private end(id: number, { atMicros, outcome }: MessageEnd): void {
     const rows = this.open.get(id);
     if (rows === undefined) {
-      this.earlierMessageEnds.set(id, { atMicros, how });
+      this.earlierMessageEnds.set(id, { atMicros, outcome });
       return;
     }
     const row = rows.shift()!;
     if (rows.length === 0) this.open.delete(id);
     this.ended[row] = atMicros;
-    this.outcomes[row] = how;
+    this.outcomes[row] = outcome;
     this.latestEndMicros = atMicros;
-    if (how === ARRIVED) return;
+    if (outcome === ARRIVED) return;
     this.counts[this.ranks[row]!]!--;
     this.counts[RANK_DECISIVE]++;
     this.ranks[row] = RANK_DECISIVE;
@@ -175,14 +181,14 @@ export class TraceSegment {
   private recordStatus(id: number, address: Address, atMicros: Micros, view: WorldView): void {
     const process = view.process(address);
     if (process === undefined && !this.statusLabels.has(address)) return;
-    const now = process && this.standingOf(process);
+    const now = process && this.getLaneStatus(process);
     const says = now?.says[0];
     if (this.statusLabels.has(address) && this.statusLabels.get(address) === says) return;
     this.statusLabels.set(address, says);
     this.changes.push({ id, address, atMicros, now });
   }
 
-  private standingOf(process: ProcessView): LaneStatus | undefined {
+  private getLaneStatus(process: ProcessView): LaneStatus | undefined {
     if (process.status === 'crashed') return CRASHED;
     if (process.status === 'paused') return PAUSED;
     // A process has no data before it boots.
@@ -193,7 +199,7 @@ export class TraceSegment {
 /** The sides of the last partition in a window, even if it heals within the window, so that lanes don't move. */
 export function getLastPartition(segments: readonly TraceSegment[], { fromMicros, toMicros }: TimeWindow): Sides {
   let last: Sides = [];
-  for (const { atMicros, sides } of segments.flatMap(({ partitions: partings }) => partings)) {
+  for (const { atMicros, sides } of segments.flatMap(({ partitions }) => partitions)) {
     if (atMicros > toMicros) break;
     if (sides.length > 0 || atMicros <= fromMicros) last = sides;
   }
@@ -201,10 +207,11 @@ export function getLastPartition(segments: readonly TraceSegment[], { fromMicros
 }
 
 /** Vote requests, votes and rejections are decisive. */
-function getMessageRank(face: MessageAppearance | undefined): number {
-  if (face === undefined || (face.isCourtesy && face.isHollow && face.form === 'dot')) return RANK_ACK;
-  if (face.isRefused || face.form === 'diamond' || face.form === 'ballot') return RANK_DECISIVE;
-  return face.isCourtesy ? RANK_MINOR : RANK_ORDINARY;
+function getMessageRank(appearance: MessageAppearance | undefined): number {
+  if (appearance === undefined || (appearance.isCourtesy && appearance.isHollow && appearance.form === 'dot'))
+    return RANK_ACK;
+  if (appearance.isRefused || appearance.form === 'diamond' || appearance.form === 'ballot') return RANK_DECISIVE;
+  return appearance.isCourtesy ? RANK_MINOR : RANK_ORDINARY;
 }
 
 const CRASHED: LaneStatus = { says: ['crashed'], tone: 'failed', isDown: true };

@@ -36,10 +36,10 @@ export function findBlockingRule(rules: readonly Rule[], from: Address, to: Addr
 }
 
 /** Whether messages can pass in both directions. */
-export const areConnected = (rules: readonly Rule[], one: Address, other: Address): boolean =>
+export const areConnected = (rules: readonly Rule[], a: Address, b: Address): boolean =>
   rules.length === 0 ||
-  one === other ||
-  (findBlockingRule(rules, one, other) === undefined && findBlockingRule(rules, other, one) === undefined);
+  a === b ||
+  (findBlockingRule(rules, a, b) === undefined && findBlockingRule(rules, b, a) === undefined);
 
 function getExtraDelay(rules: readonly Rule[], from: Address, to: Address): Micros {
   let micros = 0;

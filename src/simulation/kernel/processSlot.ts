@@ -130,10 +130,10 @@ export function createProcessSlot(
 }
 
 /** A copy that shares all immutable parts. */
-export function copyProcessSlot(body: ProcessSlot): ProcessSlot {
-  const { timers, mailbox, syncs } = body;
+export function copyProcessSlot(slot: ProcessSlot): ProcessSlot {
+  const { timers, mailbox, syncs } = slot;
   return {
-    ...body,
+    ...slot,
     timers: new Map(timers),
     mailbox: mailbox.slice(),
     syncs: syncs.slice(),
@@ -145,38 +145,38 @@ export function copyProcessSlot(body: ProcessSlot): ProcessSlot {
 
 /** A live, read-only view of a process slot. */
 export class ProcessSlotView implements ProcessView {
-  constructor(private readonly body: ProcessSlot) {}
+  constructor(private readonly slot: ProcessSlot) {}
   get address(): Address {
-    return this.body.address;
+    return this.slot.address;
   }
   get kind(): string {
-    return this.body.kind;
+    return this.slot.kind;
   }
   get implementation(): object {
-    return this.body.process;
+    return this.slot.process;
   }
   get status(): ProcessStatus {
-    return this.body.status;
+    return this.slot.status;
   }
   get state(): string {
-    return this.body.stateName;
+    return this.slot.stateName;
   }
   get data(): unknown {
     // Processes that join at the same instant boot in turn, so the later ones exist but have no state yet.
-    const isDown = this.body.status === 'crashed' || this.body.state === undefined;
-    return isDown ? undefined : this.body.process.dataOf(this.body.state);
+    const isDown = this.slot.status === 'crashed' || this.slot.state === undefined;
+    return isDown ? undefined : this.slot.process.dataOf(this.slot.state);
   }
   get lastTransitions(): ProcessView['lastTransitions'] {
-    return this.body.state === undefined ? undefined : this.body.process.lastTransitions?.(this.body.state);
+    return this.slot.state === undefined ? undefined : this.slot.process.lastTransitions?.(this.slot.state);
   }
   get disk(): unknown {
-    return this.body.disk;
+    return this.slot.disk;
   }
   get clock(): Clock {
-    return this.body.clock;
+    return this.slot.clock;
   }
   get timers(): readonly RunningTimer[] {
-    return [...this.body.timers.values()].map(({ name, startedMicros, dueMicros, work }) => ({
+    return [...this.slot.timers.values()].map(({ name, startedMicros, dueMicros, work }) => ({
       name,
       startedMicros,
       dueMicros,
@@ -184,20 +184,20 @@ export class ProcessSlotView implements ProcessView {
     }));
   }
   get heldCount(): number {
-    return this.body.mailbox.length;
+    return this.slot.mailbox.length;
   }
   get pausedUntilMicros(): Micros | undefined {
-    return this.body.pausedUntilMicros;
+    return this.slot.pausedUntilMicros;
   }
   get statusSinceMicros(): Micros {
-    return this.body.statusSinceMicros;
+    return this.slot.statusSinceMicros;
   }
   get slowFactor(): number {
-    return this.body.slowFactor;
+    return this.slot.slowFactor;
   }
   inspect(): Json {
-    return this.body.status === 'crashed' || this.body.state === undefined
+    return this.slot.status === 'crashed' || this.slot.state === undefined
       ? null
-      : this.body.process.inspect(this.body.state);
+      : this.slot.process.inspect(this.slot.state);
   }
 }

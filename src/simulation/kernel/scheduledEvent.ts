@@ -38,20 +38,20 @@ export function cancelDelivery(run: Run, seq: number): void {
   run.eventQueue.retain((event) => event.seq !== seq);
 }
 
-function isLive({ slots: bodies }: Run, event: ScheduledEvent): boolean {
+function isLive({ slots }: Run, event: ScheduledEvent): boolean {
   switch (event.what) {
     case 'delivery':
       return true;
     case 'timer': {
-      const running = bodies.get(event.address)?.timers.get(event.name);
+      const running = slots.get(event.address)?.timers.get(event.name);
       return running === event || running?.standIn === event;
     }
     case 'sync':
-      return hasPendingSync(bodies.get(event.address), event.seq);
+      return hasPendingSync(slots.get(event.address), event.seq);
     case 'resume':
-      return bodies.get(event.address)?.resumeSeq === event.seq;
+      return slots.get(event.address)?.resumeSeq === event.seq;
     case 'hasten':
-      return bodies.get(event.address)?.slowUntilSeq === event.seq;
+      return slots.get(event.address)?.slowUntilSeq === event.seq;
     default:
       return assertNever(event);
   }

@@ -11,12 +11,12 @@ export type RuleHook<Decision extends Json> = {
 /** Asks the learner's rule for a decision. Returns undefined if the run has no rule for this hook. */
 export function askLearnerRule<Decision extends Json>(
   { decider }: Pick<Env, 'decider'>,
-  { name, validate: refuse }: RuleHook<Decision>,
+  { name, validate }: RuleHook<Decision>,
   question: () => Json,
 ): Decision | undefined {
   if (decider?.rule !== name) return undefined;
   const decision = decider.decide(question());
-  const expected = refuse(decision);
+  const expected = validate(decision);
   if (expected !== undefined) throw new Error(`${name} decided ${JSON.stringify(decision)}: expected ${expected}`);
   return decision as Decision;
 }

@@ -8,11 +8,11 @@ export const REST = 'rest';
 /** The maximum number of processes of one kind. */
 function getMaxCount(world: World, part: CastDescription): number {
   if (part.countParameter === undefined) return 1;
-  const maxOf = (name: string | undefined) => {
+  const getMax = (name: string | undefined) => {
     const count = world.parameters.find((parameter) => parameter.name === name);
     return count?.kind === 'number' ? count.max : 0;
   };
-  return maxOf(part.countParameter) + maxOf(part.spareParameter);
+  return getMax(part.countParameter) + getMax(part.spareParameter);
 }
 
 /** Whether a world can have this address: its number must be within the count parameter's range. */

@@ -57,7 +57,7 @@ export type Hindsight<W extends WorldTypes = WorldTypes> = {
   /** The ids of the metrics that measure the cost of a change. */
   readonly prices: readonly string[];
   /** By invariant id, the metric that counts its violations. Other invariants are simply violated or not. */
-  readonly breakCounts: { readonly [promise: string]: string };
+  readonly breakCounts: { readonly [invariantId: string]: string };
   /** The process kinds to examine for weak points. */
   readonly exposed: readonly ProcessKind<W>[];
   /** How long the other processes wait for a silent one before they act. */

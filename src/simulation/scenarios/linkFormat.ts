@@ -119,7 +119,7 @@ const EXAMPLE = '#/play?s=<scenario>&r=<seed> …';
 
 function splitQuery(query: string, known: readonly string[]): Checked<Omit<SplitLink, 'engine'>> {
   const keys = new Map<string, string>();
-  const leftOut: string[] = [];
+  const ignored: string[] = [];
   for (const part of query.split('&')) {
     const equals = part.indexOf('=');
     const key = equals < 0 ? part : part.slice(0, equals);
@@ -128,7 +128,7 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
       const suggestion = key.length > 1 ? didYouMean(key, known) : '';
       // Our links end with `e` or `d`, so later keys were added by others. A shorter key may be a damaged `d`.
       if (keys.has('e') && equals >= MIN_FOREIGN_KEY_LENGTH && suggestion === '') {
-        leftOut.push(part);
+        ignored.push(part);
         continue;
       }
       if (key === '') return refuse('link', 'the link has an & with nothing behind it: it was cut off. Copy it again');
@@ -148,7 +148,7 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
     if (keys.has('d')) return refuse(key, `the link has ${key} after d: expected d to come last. Copy it again`);
     keys.set(key, value);
   }
-  return accept({ keys, ignored: leftOut });
+  return accept({ keys, ignored });
 }
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
@@ -166,14 +166,14 @@ export const lacksEndMarker = ({ keys }: SplitLink): boolean =>
 
 /** A notice with one sentence for each reason why the run may differ from the sender's, or undefined. */
 export function getLinkNotice(link: SplitLink, scenario: Scenario): string | undefined {
-  const { engine, ignored: leftOut } = link;
+  const { engine, ignored } = link;
   const sentences: string[] = [];
   if (lacksEndMarker(link))
     sentences.push(
       'This link was cut off on the way or written by hand, so this may not be the run that you were meant to see.',
     );
-  if (leftOut.length > 0)
-    sentences.push(`The end of this link says nothing to this version: ${describeValue(leftOut.join('&'))}.`);
+  if (ignored.length > 0)
+    sentences.push(`The end of this link says nothing to this version: ${describeValue(ignored.join('&'))}.`);
   if (engine > ENGINE_VERSION)
     sentences.push(
       'This link was made with a newer version of Lockstep, so the run may turn out differently than what the sender saw.',

@@ -15,13 +15,13 @@ export const MAX_ON_CALL_ACTIONS = 2;
  * Turns a scenario that violates an invariant into an on-call round. It has no question, and offers both helpful and
  * unhelpful actions.
  */
-export function onCall(outage: Scenario, promise: string, actions: readonly string[]): Scenario {
+export function onCall(outage: Scenario, invariantId: string, actions: readonly string[]): Scenario {
   const { question: _question, answers: _answers, watch: _watch, expects: _expects, ...run } = outage;
   return {
     ...run,
     preset: onCallPreset(outage.preset!),
     title: `On call: ${outage.title.split(':', 1)[0]}`,
     actions,
-    shownWhen: { promise, is: 'broken' },
+    shownWhen: { promise: invariantId, is: 'broken' },
   };
 }

@@ -166,8 +166,8 @@ function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogu
     if ('figure' in expectation) times.push([`${where}.atMs`, expectation.atMs]);
     else {
       if (expectation.byMs !== undefined) times.push([`${where}.byMs`, expectation.byMs]);
-      const promise = checkInvariantId(world, expectation.promise, where);
-      if (!promise.ok) return promise;
+      const checkedId = checkInvariantId(world, expectation.promise, where);
+      if (!checkedId.ok) return checkedId;
     }
   }
   const shown = shaped.shownWhen === undefined ? accept(true) : checkCondition(world, shaped.shownWhen, 'shownWhen');
@@ -197,15 +197,19 @@ function checkTeaching(world: World, shaped: ParsedScenario, catalogue: Catalogu
   return accept(true);
 }
 
-function checkInvariantId(world: World, promise: string, where: string): Checked<true> {
-  const ids = world.watchers.map((watcher) => watcher.id);
-  if (ids.includes(promise)) return accept(true);
-  const suggestion = didYouMean(promise, ids) || `: expected ${oneOf(ids)}`;
-  return refuse(where, `${where}: there is no promise ${describeValue(promise)}${suggestion}`);
+function checkInvariantId(world: World, invariantId: string, where: string): Checked<true> {
+  const ids = world.watchers.map((checker) => checker.id);
+  if (ids.includes(invariantId)) return accept(true);
+  const suggestion = didYouMean(invariantId, ids) || `: expected ${oneOf(ids)}`;
+  return refuse(where, `${where}: there is no promise ${describeValue(invariantId)}${suggestion}`);
 }
 
-function checkCondition(world: World, { after, figure, promise }: RunCondition, where: string): Checked<true> {
-  if ((figure === undefined) === (promise === undefined)) {
+function checkCondition(
+  world: World,
+  { after, figure, promise: invariantId }: RunCondition,
+  where: string,
+): Checked<true> {
+  if ((figure === undefined) === (invariantId === undefined)) {
     return refuse(
       where,
       `${where} names ${figure === undefined ? 'neither figure nor' : 'both figure and'} promise: expected one of them`,
@@ -216,5 +220,5 @@ function checkCondition(world: World, { after, figure, promise }: RunCondition, 
     const suggestion = didYouMean(after, verbs) || `: expected ${oneOf(verbs, 40)}`;
     return refuse(`${where}.after`, `${where}: there is no command ${describeValue(after)}${suggestion}`);
   }
-  return promise === undefined ? accept(true) : checkInvariantId(world, promise, where);
+  return invariantId === undefined ? accept(true) : checkInvariantId(world, invariantId, where);
 }

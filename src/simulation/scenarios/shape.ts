@@ -33,7 +33,7 @@ const number = (isValid: (value: number) => boolean, expected: string) =>
   v.custom<number>((value) => typeof value === 'number' && isValid(value), expected);
 
 const oneOf = <const T extends Json>(values: readonly T[], expected: string) =>
-  v.custom<T>((value) => values.some((one) => one === value), expected);
+  v.custom<T>((value) => values.some((allowed) => allowed === value), expected);
 
 const text = (max: number) => {
   const expected = `expected text of 1 to ${max} characters`;
@@ -225,8 +225,8 @@ function unknownNestedKey(input: JsonObject) {
   }
   const { compare } = input;
   if (!isObject(compare)) return undefined;
-  const sides = Object.entries(compare).flatMap(([name, one]) =>
-    isObject(one) ? (unknownKey(one, Object.keys(side.entries), `compare.${name}`) ?? []) : [],
+  const sides = Object.entries(compare).flatMap(([name, variant]) =>
+    isObject(variant) ? (unknownKey(variant, Object.keys(side.entries), `compare.${name}`) ?? []) : [],
   );
   return unknownKey(compare, Object.keys(comparison.entries), 'compare') ?? sides[0];
 }

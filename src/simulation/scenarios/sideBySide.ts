@@ -7,19 +7,19 @@ import type { Scenario, ScenarioEntry, Side, SideName } from './types.ts';
  * side. `getSideScenario` recovers each original run.
  */
 export function sideBySide(
-  one: Scenario,
-  other: Scenario,
-  labels: { readonly [side in SideName]: string } = { first: one.title, second: other.title },
+  firstRun: Scenario,
+  secondRun: Scenario,
+  labels: { readonly [side in SideName]: string } = { first: firstRun.title, second: secondRun.title },
 ): Scenario {
-  const first = getSideScenario(one, 'first');
-  const second = getSideScenario(other, 'first');
+  const first = getSideScenario(firstRun, 'first');
+  const second = getSideScenario(secondRun, 'first');
   const parameters = Object.entries(second.parameters).filter(
     ([name, value]) => sortedJson(value) !== sortedJson(first.parameters[name]),
   );
   const withSharedScript = (script: readonly ScenarioEntry[]): Scenario => {
-    const own = (one: Scenario) => subtractEntries(one.script, script);
+    const own = (side: Scenario) => subtractEntries(side.script, script);
     return {
-      ...one,
+      ...firstRun,
       parameters: first.parameters,
       untilMs: Math.max(first.untilMs, second.untilMs),
       script,

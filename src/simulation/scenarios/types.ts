@@ -185,7 +185,7 @@ type WorldModel<W extends WorldTypes> = {
   /** The ids of the world's optional panels (`panels/registry.tsx`). */
   readonly panels: readonly string[];
   /** Formats the headline metric shown above the stage. The short form fits the narrowest phone. */
-  headline(id: string, figures: ReadonlyMap<string, MetricValue>, isShort?: boolean): string;
+  headline(id: string, metrics: ReadonlyMap<string, MetricValue>, isShort?: boolean): string;
 };
 
 /** A world's definition. Sliders, validation, the catalogue, invariant indicators and charts derive from it. */

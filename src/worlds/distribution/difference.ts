@@ -14,15 +14,15 @@ export const difference: Difference<Distribution> = (first, second, name) => [
 /** The first client that gives up on one side and retries on the other. */
 function firstDifferentRetry(first: readonly AnyEntry[], second: readonly AnyEntry[]): ReturnType<Difference> {
   const giveUpsByJob = (entries: readonly AnyEntry[]) =>
-    new Map(entries.filter((entry) => entry.kind === 'clientGaveUp').map((one) => [getJobId(one), one]));
+    new Map(entries.filter((entry) => entry.kind === 'clientGaveUp').map((entry) => [getJobId(entry), entry]));
   const sides = [giveUpsByJob(first), giveUpsByJob(second)] as const;
   for (const [sideIndex, entries] of [second, first].entries())
     for (const entry of entries) {
       if (entry.kind !== 'retryPlanned') continue;
       const other = sides[sideIndex]!.get(getJobId(entry));
       if (other === undefined || other.atMicros !== entry.atMicros) continue;
-      const tell = (one: string, two: string) => {
-        const [givesUp, retries] = sideIndex === 0 ? [one, two] : [two, one];
+      const tell = (firstLabel: string, secondLabel: string) => {
+        const [givesUp, retries] = sideIndex === 0 ? [firstLabel, secondLabel] : [secondLabel, firstLabel];
         return `No answer for job ${getJobId(entry)}. ${capitalise(givesUp)}: its client gives up. ${capitalise(retries)}: it asks again.`;
       };
       return [{ atMicros: entry.atMicros, tell }];
@@ -32,7 +32,7 @@ function firstDifferentRetry(first: readonly AnyEntry[], second: readonly AnyEnt
 
 /** The first job that the two sides send to different workers, from the start and after each user action. */
 const firstDifferentWorkers: Difference<Distribution> = (first, second, name) => {
-  const others = new Map(second.filter(isDispatch).map((one) => [getJobId(one), one]));
+  const others = new Map(second.filter(isDispatch).map((entry) => [getJobId(entry), entry]));
   const found: ReturnType<Difference>[number][] = [];
   let isFirstSinceAction = true;
   for (const entry of first) {
@@ -44,8 +44,8 @@ const firstDifferentWorkers: Difference<Distribution> = (first, second, name) =>
     isFirstSinceAction = false;
     found.push({
       atMicros: Math.max(entry.atMicros, other.atMicros),
-      tell: (one, two) =>
-        `Job ${getJobId(entry)}: ${one} ${/^you$/i.test(one) ? 'send' : 'sends'} it to ${name(entry.data.to)}, ${two} to ${name(other.data.to)}.`,
+      tell: (firstLabel, secondLabel) =>
+        `Job ${getJobId(entry)}: ${firstLabel} ${/^you$/i.test(firstLabel) ? 'send' : 'sends'} it to ${name(entry.data.to)}, ${secondLabel} to ${name(other.data.to)}.`,
     });
   }
   return found;
@@ -57,11 +57,13 @@ const isDispatch = (entry: AnyEntry) => entry.kind === 'jobDispatched';
 function failureCounts(first: readonly AnyEntry[], second: readonly AnyEntry[]): ReturnType<Difference> {
   const getFailureTimes = (entries: readonly AnyEntry[]) =>
     entries.filter(({ kind }) => kind === 'workFailed').map(({ atMicros }) => atMicros);
-  const [one, two] = [getFailureTimes(first), getFailureTimes(second)];
+  const [firstTimes, secondTimes] = [getFailureTimes(first), getFailureTimes(second)];
   const found: ReturnType<Difference>[number][] = [];
-  for (let threshold = 8; threshold <= Math.max(one.length, two.length); threshold *= 2) {
-    const atMicros = Math.min(...[one, two].flatMap((times) => times[threshold - 1] ?? []));
-    const [firstCount, secondCount] = [one, two].map((times) => times.filter((at) => at <= atMicros).length);
+  for (let threshold = 8; threshold <= Math.max(firstTimes.length, secondTimes.length); threshold *= 2) {
+    const atMicros = Math.min(...[firstTimes, secondTimes].flatMap((times) => times[threshold - 1] ?? []));
+    const [firstCount, secondCount] = [firstTimes, secondTimes].map(
+      (times) => times.filter((at) => at <= atMicros).length,
+    );
     if (firstCount !== secondCount)
       found.push({
         atMicros,

@@ -149,7 +149,7 @@ function describeDispatch({ policy, to, had, looked }: Entry<'jobDispatched'>['d
       return `it has ${jobs}`;
     case 'twoChoices':
       if (looked === undefined) return 'no other worker can get jobs';
-      return `of two looked at, ${looked.map((one) => `worker ${one.worker} has ${one.unfinished}`).join(' and ')}`;
+      return `of two looked at, ${looked.map((candidate) => `worker ${candidate.worker} has ${candidate.unfinished}`).join(' and ')}`;
     case 'random':
       return 'picked at random';
     case 'byHand':

@@ -37,11 +37,11 @@ export const stage: SceneDescription<Distribution> = {
   id: 'distribution',
   lostMicros: 400_000,
 
-  bands(moment, axis) {
-    const { view } = moment;
-    if (isManual(moment)) {
-      const next = { groups: [group(desk, [DISPATCHER], (_, { view }: Moment) => deskLooks(view))] };
-      const lanes = { groups: [group(largeLaneWorker, getAddressesOfKind(view, 'worker'), manualWorkerLooks)] };
+  bands(context, axis) {
+    const { view } = context;
+    if (isManual(context)) {
+      const next = { groups: [group(desk, [DISPATCHER], (_, { view }: Moment) => getDeskProps(view))] };
+      const lanes = { groups: [group(largeLaneWorker, getAddressesOfKind(view, 'worker'), getManualWorkerProps)] };
       // On a phone the next job is at the bottom, near the thumb.
       return axis === 'x' ? [next, lanes] : [lanes, next];
     }
@@ -60,9 +60,9 @@ export const stage: SceneDescription<Distribution> = {
           group(dispatcher, [DISPATCHER], (_, { view }: Moment) => {
             const { waiting, outside } = jobsAtDispatcher(view);
             const { status } = view.process(DISPATCHER)!;
-            const says = outside > 0 ? [`${outside} outside`] : waiting > 0 ? [`${waiting} waiting`] : [''];
+            const labels = outside > 0 ? [`${outside} outside`] : waiting > 0 ? [`${waiting} waiting`] : [''];
             return {
-              says: status === 'up' ? says : [status],
+              says: status === 'up' ? labels : [status],
               waiting: waiting + outside,
               isDead: status === 'crashed',
             };
@@ -72,7 +72,7 @@ export const stage: SceneDescription<Distribution> = {
       {
         groups: [
           group(laneWorker, getAddressesOfKind(view, 'worker'), (address, { view }: Moment) =>
-            workerLooks(address, view),
+            getWorkerProps(address, view),
           ),
         ],
       },
@@ -88,24 +88,27 @@ export const stage: SceneDescription<Distribution> = {
     ];
   },
 
-  links(moment) {
-    const { view } = moment;
+  links(context) {
+    const { view } = context;
     // In manual mode, jobs move to their lanes without a link.
-    if (isManual(moment)) return [];
+    if (isManual(context)) return [];
     const workers = getAddressesOfKind(view, 'worker');
-    return [[CLIENTS, DISPATCHER], ...workers.flatMap((one) => [[DISPATCHER, one] as const, [one, RESULTS] as const])];
+    return [
+      [CLIENTS, DISPATCHER],
+      ...workers.flatMap((worker) => [[DISPATCHER, worker] as const, [worker, RESULTS] as const]),
+    ];
   },
 
-  hiddenLinks: (view) => getAddressesOfKind(view, 'worker').map((one) => [one, CLIENTS] as const),
+  hiddenLinks: (view) => getAddressesOfKind(view, 'worker').map((worker) => [worker, CLIENTS] as const),
 
   getMessageAppearance(message, _, view) {
     switch (message.kind) {
       case 'upload':
       case 'job':
-        return { form: 'card', job: jobLooks(view)(message.job) };
+        return { form: 'card', job: createJobAppearanceGetter(view)(message.job) };
       case 'take': {
         const [first] = message.jobs;
-        return first && { form: 'card', job: jobLooks(view)(first) };
+        return first && { form: 'card', job: createJobAppearanceGetter(view)(first) };
       }
       case 'result':
         return { form: 'card', job: { id: message.itemId } };
@@ -129,9 +132,9 @@ export const stage: SceneDescription<Distribution> = {
       const { working, queue } = process.data ?? {};
       const waiting = queue?.size ?? 0;
       const isStarting = process.state === 'starting';
-      const does = working === undefined ? 'has nothing to do' : `works on job ${working.id}, ${waiting} waiting`;
+      const activity = working === undefined ? 'has nothing to do' : `works on job ${working.id}, ${waiting} waiting`;
       const isShut = getGate(getWorkerNumber(address), view) === 'shut';
-      const state = isStarting ? 'is starting' : isShut ? `${does}, gets no jobs` : does;
+      const state = isStarting ? 'is starting' : isShut ? `${activity}, gets no jobs` : activity;
       const description = { ...say(state, working ? `job ${working.id}` : ''), ...(working && { jobId: working.id }) };
       // In manual mode, a worker pulses when it is given a job.
       const doneCount = process.data?.done ?? 0;
@@ -162,7 +165,7 @@ const isManual = ({ view, isCompared }: Moment): boolean =>
   view.parameters.dispatchPolicy === 'byHand' && isCompared !== true;
 
 /** A video is as many times wider as it takes longer, up to three times. A copy that no client waits for is grey. */
-const jobLooks = (view: View) => {
+const createJobAppearanceGetter = (view: View) => {
   const { parameters } = view;
   const waiting = parameters.clientTimeoutMs === 0 ? undefined : getProcess(view, CLIENTS)?.data?.waiting;
   return ({ id, isVideo, size, attempt }: Job): JobAppearance => {
@@ -175,23 +178,26 @@ const jobLooks = (view: View) => {
   };
 };
 
-function deskLooks(view: View): DeskProps {
+function getDeskProps(view: View): DeskProps {
   const [next, ...then] = getUnassignedJobs(view);
   const { flight } = next ?? {};
   const { itemCount } = view.parameters;
   return {
     isLast: itemCount > 0 && (getProcess(view, CLIENTS)?.data?.made ?? 0) >= itemCount,
-    job: next && jobLooks(view)(next.job),
+    job: next && createJobAppearanceGetter(view)(next.job),
     comes: flight && { startMicros: flight.sentMicros, endMicros: flight.dueMicros },
-    then: then.map(({ job }) => jobLooks(view)(job)),
+    then: then.map(({ job }) => createJobAppearanceGetter(view)(job)),
   };
 }
 
 /** An assigned job appears in its worker's lane at once, so that the user doesn't assign it twice. */
-function manualWorkerLooks(address: Address, { view }: Moment): LaneWorkerProps {
-  const looks = workerLooks(address, view);
-  const coming = getIncomingJobs(address, view).map((job) => ({ ...jobLooks(view)(job), isComing: true }));
-  return { ...looks, queue: [...looks.queue, ...coming] };
+function getManualWorkerProps(address: Address, { view }: Moment): LaneWorkerProps {
+  const props = getWorkerProps(address, view);
+  const incoming = getIncomingJobs(address, view).map((job) => ({
+    ...createJobAppearanceGetter(view)(job),
+    isComing: true,
+  }));
+  return { ...props, queue: [...props.queue, ...incoming] };
 }
 
 function jobsAtDispatcher(view: View): { readonly waiting: number; readonly outside: number } {
@@ -207,8 +213,8 @@ function getGate(worker: number, view: View): LaneWorkerProps['gate'] {
   return breaker?.is === 'halfOpen' ? 'ajar' : undefined;
 }
 
-function workerLooks(address: Address, view: View): LaneWorkerProps {
-  const getJobLooks = jobLooks(view);
+function getWorkerProps(address: Address, view: View): LaneWorkerProps {
+  const getAppearance = createJobAppearanceGetter(view);
   const process = getProcess(view, 'worker', address)!;
   const { status, state, data, timers, slowFactor } = process;
   const { working, queue } = data ?? {};
@@ -221,7 +227,7 @@ function workerLooks(address: Address, view: View): LaneWorkerProps {
     shortName: `W${number}`,
     says: status === 'up' ? (slowFactor === 1 ? statusLabel : `${slowFactor}× slower`) : status,
     tone: status === 'crashed' ? 'failed' : status === 'paused' || slowFactor > 1 ? 'suspect' : 'working',
-    job: working && getJobLooks(working),
+    job: working && getAppearance(working),
     work:
       working || isStarting
         ? getTimerProgress(
@@ -229,7 +235,7 @@ function workerLooks(address: Address, view: View): LaneWorkerProps {
             timers.find((timer) => timer.work),
           )
         : undefined,
-    queue: [...(queue ?? [])].slice(0, MAX_SHOWN_JOBS).map(getJobLooks),
+    queue: [...(queue ?? [])].slice(0, MAX_SHOWN_JOBS).map(getAppearance),
     widest: view.parameters.bigJobEvery === 0 || view.parameters.showSizes === false ? 1 : MAX_CARD_WIDTH,
     isDead: status === 'crashed',
     isStarting,

@@ -30,9 +30,7 @@ export function getLeadershipStarts(
   beforeId = Number.POSITIVE_INFINITY,
 ): readonly Entry<'leadershipBegan'>[] {
   const all = new Set(run.all('leadershipBegan', ({ id }) => id < beforeId).map(({ address }) => address));
-  return [...all]
-    .flatMap((who) => findLeadershipStart(who, run, beforeId) ?? [])
-    .sort((one, other) => one.id - other.id);
+  return [...all].flatMap((who) => findLeadershipStart(who, run, beforeId) ?? []).sort((a, b) => a.id - b.id);
 }
 
 /**
@@ -43,13 +41,13 @@ export function getLeaderlessGaps(run: Run): readonly LeaderlessGap[] {
   const gaps: LeaderlessGap[] = [{ began: undefined, ended: undefined }];
   const leading = new Set<Address>();
   const paused = new Set<Address>();
-  for (const entry of LEADERSHIP_CHANGES.flatMap((kind) => run.all(kind)).sort((one, other) => one.id - other.id)) {
+  for (const entry of LEADERSHIP_CHANGES.flatMap((kind) => run.all(kind)).sort((a, b) => a.id - b.id)) {
     const { kind, address } = entry;
     if (kind === 'leadershipBegan') leading.add(address);
     if (kind === 'leadershipEnded' || kind === 'crashed') leading.delete(address);
     if (kind === 'paused') paused.add(address);
     if (kind === 'resumed' || kind === 'crashed') paused.delete(address);
-    const hasLeader = [...leading].some((one) => !paused.has(one));
+    const hasLeader = [...leading].some((leader) => !paused.has(leader));
     const last = gaps.at(-1)!;
     const isOpen = last.ended === undefined;
     if (hasLeader && isOpen) gaps[gaps.length - 1] = { ...last, ended: entry };

@@ -52,10 +52,10 @@ export function generateLeaderElectionFaults(
       add(atMs, { do: 'partition', id, sides: [[anyCoordinator()], ['rest']] });
       add(atMs + durationMs, { do: 'heal', id });
     } else if (kind < 0.87) {
-      const one = anyCoordinator();
-      const other = random() < 0.7 ? anyServer() : anyCoordinator();
-      if (one === other) continue;
-      const [from, to] = random() < 0.5 ? [one, other] : [other, one];
+      const first = anyCoordinator();
+      const second = random() < 0.7 ? anyServer() : anyCoordinator();
+      if (first === second) continue;
+      const [from, to] = random() < 0.5 ? [first, second] : [second, first];
       const bothWays = random() < 0.4;
       add(atMs, { do: 'cut', from, to, bothWays });
       add(atMs + durationMs, { do: 'mend', from, to, bothWays });

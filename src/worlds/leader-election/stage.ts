@@ -169,7 +169,7 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, 
   const token = data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
   // A coordinator that led until it went down has crashed; others may have been shut down.
   const isCrashed = status === 'crashed' && process.state === 'leading';
-  const says =
+  const labels =
     status === 'crashed' && !isCrashed
       ? ['down']
       : data === undefined || status !== 'up'
@@ -185,7 +185,7 @@ function getCoordinatorProps(process: ProcessOf<LeaderElection, 'coordinator'>, 
     hue: isLeader && token !== undefined ? getTermHue(token) : undefined,
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: ring && { ...ring, tone: isLeader ? 'active' : 'suspect' },
-    says,
+    says: labels,
     saysTone: isCrashed || isStaleLeader ? 'failed' : status === 'paused' ? 'suspect' : isLeader ? 'active' : undefined,
     number: token === undefined ? '' : `token ${token}`,
     numberHue: token === undefined ? undefined : getTermHue(token),
@@ -256,8 +256,8 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
   const { address } = process;
   switch (process.kind) {
     case 'coordinator': {
-      const { says, number } = getCoordinatorProps(process, view);
-      const state = number ? `${says[0]}, ${number}` : says[0]!;
+      const { says: labels, number } = getCoordinatorProps(process, view);
+      const state = number ? `${labels[0]}, ${number}` : labels[0]!;
       return { state, role: state, holds: '' };
     }
     case 'lock-service':
@@ -265,8 +265,10 @@ function describeProcess(process: ProcessView<LeaderElection>, view: View): Omit
     case 'storage':
       return { state: `highest token ${getLedgerProps(view).highest}`, holds: '' };
     case 'worker': {
-      const { says, job } = getWorkerProps(process);
-      return job === undefined ? { state: says, holds: '' } : { state: says, holds: `job ${job.id}`, jobId: job.id };
+      const { says: labels, job } = getWorkerProps(process);
+      return job === undefined
+        ? { state: labels, holds: '' }
+        : { state: labels, holds: `job ${job.id}`, jobId: job.id };
     }
     default: {
       const { jobs, count = 0 } = address === BROKER ? getBoardProps(view) : getAlbumProps(view);

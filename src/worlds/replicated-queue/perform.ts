@@ -70,9 +70,9 @@ function routeToDisk(
   const { address, kind, status, data } = process;
   if (kind !== 'server') return { missed: `${address} is not a server` };
   if (status === 'crashed') return { missed: `${address} is down` };
-  const hangs = data!.heldWrites !== undefined;
-  if (hangs === (command.do === 'hangDisk'))
-    return { missed: `the disk of ${address} ${hangs ? 'hangs' : 'works'} already` };
+  const isDiskHung = data!.heldWrites !== undefined;
+  if (isDiskHung === (command.do === 'hangDisk'))
+    return { missed: `the disk of ${address} ${isDiskHung ? 'hangs' : 'works'} already` };
   return deliver(address, command);
 }
 

@@ -49,7 +49,9 @@ export const stage: SceneDescription<ReplicatedQueue> = {
 
   hiddenLinks: (view) =>
     getServerAddresses(view).flatMap((server) =>
-      ['client', 'worker'].flatMap((kind) => getAddressesOfKind(view, kind).map((one) => [one, server] as const)),
+      ['client', 'worker'].flatMap((kind) =>
+        getAddressesOfKind(view, kind).map((address) => [address, server] as const),
+      ),
     ),
 
   getMessageAppearance(message): MessageAppearance | undefined {
@@ -82,26 +84,30 @@ export const stage: SceneDescription<ReplicatedQueue> = {
 
   read: formatRaftMessage,
 
-  describeSide(members, moment) {
-    const { view } = moment;
-    const { voters } = getConfiguration(moment);
+  describeSide(members, context) {
+    const { view } = context;
+    const { voters } = getConfiguration(context);
     const all = voters.length === 0 ? getServerAddresses(view) : voters;
-    const here = all.filter((server) => members.includes(server));
-    const up = here.filter((server) => view.process(server)?.status === 'up');
+    const sideMembers = all.filter((server) => members.includes(server));
+    const up = sideMembers.filter((server) => view.process(server)?.status === 'up');
     // During a membership change, some servers may still use the old configuration.
     const isAble = getServerAddresses(view).some((server) => members.includes(server) && canDecide(server, view));
-    return describePartitionSide({ all: all.length, here: here.length, up: up.length, isAble }, 'member', 'decide');
+    return describePartitionSide(
+      { all: all.length, here: sideMembers.length, up: up.length, isAble },
+      'member',
+      'decide',
+    );
   },
 
-  describeNode(address, moment) {
-    const process = moment.view.process(address)!;
+  describeNode(address, context) {
+    const process = context.view.process(address)!;
     if (process.kind !== 'server') return { name: getDisplayName(address), ...describeRequests(process) };
     const term = getDisk(process).currentTerm;
-    const says = getStatusLabel(process, moment);
+    const labels = getStatusLabel(process, context);
     const { log } = getDisk(process);
     return {
       name: getDisplayName(address),
-      state: `${describeProcessStatus(process, typeof says === 'string' ? says : says[0]!)}, term ${term}`,
+      state: `${describeProcessStatus(process, typeof labels === 'string' ? labels : labels[0]!)}, term ${term}`,
       role: `${process.status === 'up' && process.state === 'leader' ? 'leader' : process.status} ${term}`,
       holds: formatCounted(log.lastIndex, 'entry', 'entries'),
     };
@@ -129,8 +135,8 @@ const getShortName = (address: Address): string => `S${parseAddress(address).num
 
 function getPartitionSides(view: RaftView): Address[][] {
   const servers = getServerAddresses(view);
-  const rule = view.rules().find((one) => one.kind === 'partition');
-  return rule === undefined ? [servers] : rule.sides.map((side) => servers.filter((one) => side.includes(one)));
+  const rule = view.rules().find((candidate) => candidate.kind === 'partition');
+  return rule === undefined ? [servers] : rule.sides.map((side) => servers.filter((server) => side.includes(server)));
 }
 
 /** A server that crashed before it wrote anything has no disk. */
@@ -187,22 +193,22 @@ const EMPTY_CONFIGURATION: Configuration = { voters: [], learners: [], outgoing:
 const configurationCache = new WeakMap<Moment, Configuration>();
 
 /** The configuration of the server with the highest term. Cached per frame, because every server's shape needs it. */
-function getConfiguration(moment: Moment): Configuration {
-  const found = configurationCache.get(moment);
+function getConfiguration(context: Moment): Configuration {
+  const found = configurationCache.get(context);
   if (found !== undefined) return found;
-  const known = getServerAddresses(moment.view)
-    .map((address) => getServer(moment.view, address))
+  const known = getServerAddresses(context.view)
+    .map((address) => getServer(context.view, address))
     .filter(({ status, data }) => status !== 'crashed' && data?.configuration.voters.length)
     .map(({ data }) => data!);
   const rank = ({ disk, leadership }: Server): number => disk.currentTerm + (leadership === undefined ? 0 : 0.5);
   const configuration = known.toSorted((a, b) => rank(b) - rank(a))[0]?.configuration ?? EMPTY_CONFIGURATION;
-  configurationCache.set(moment, configuration);
+  configurationCache.set(context, configuration);
   return configuration;
 }
 
 /** A server's membership label; undefined for an ordinary voter. */
-function getMembershipLabel(address: Address, moment: Moment): string | readonly string[] | undefined {
-  const { voters, learners, outgoing } = getConfiguration(moment);
+function getMembershipLabel(address: Address, context: Moment): string | readonly string[] | undefined {
+  const { voters, learners, outgoing } = getConfiguration(context);
   if (voters.length === 0) return undefined;
   if (learners.includes(address)) return 'catching up';
   const isIn = voters.includes(address);
@@ -220,8 +226,8 @@ function getVotes({ status, state, data }: ServerProcess): DiscProps['votes'] {
 
 const diskHangs = ({ status, data }: ServerProcess): boolean => status !== 'crashed' && data?.heldWrites !== undefined;
 
-function getStatusLabel(process: ServerProcess, moment: Moment): string | readonly string[] {
-  const { view } = moment;
+function getStatusLabel(process: ServerProcess, context: Moment): string | readonly string[] {
+  const { view } = context;
   const { status, state, data } = process;
   if (status === 'crashed') return state === 'leader' ? 'was leader' : 'crashed';
   if (status === 'paused') return 'paused';
@@ -233,7 +239,7 @@ function getStatusLabel(process: ServerProcess, moment: Moment): string | readon
     return `${has} of ${needs} ${needs === 1 ? 'vote' : 'votes'}`;
   }
   if (state === 'preCandidate') return 'pre-vote';
-  const membership = getMembershipLabel(process.address, moment);
+  const membership = getMembershipLabel(process.address, context);
   if (membership !== undefined) return membership;
   const { leaderId } = data ?? {};
   const leader = leaderId === undefined ? undefined : view.process(leaderId);
@@ -243,8 +249,8 @@ function getStatusLabel(process: ServerProcess, moment: Moment): string | readon
     : 'waits';
 }
 
-function getServerProps(address: Address, moment: Moment): DiscProps {
-  const { view } = moment;
+function getServerProps(address: Address, context: Moment): DiscProps {
+  const { view } = context;
   const process = getServer(view, address);
   const { status, state, timers } = process;
   const term = getDisk(process).currentTerm;
@@ -258,7 +264,7 @@ function getServerProps(address: Address, moment: Moment): DiscProps {
     isLeader,
     isDead,
     wasLeader: isDead && state === 'leader',
-    isGuest: getMembershipLabel(address, moment) !== undefined,
+    isGuest: getMembershipLabel(address, context) !== undefined,
     hue: isLeader ? getTermHue(term) : undefined,
     tone: isCampaigning || status === 'paused' ? 'suspect' : undefined,
     // All rings use the same scale, so the shortest arc is the timer that fires first.
@@ -268,7 +274,7 @@ function getServerProps(address: Address, moment: Moment): DiscProps {
       tone: 'suspect',
     },
     votes: getVotes(process),
-    says: getStatusLabel(process, moment),
+    says: getStatusLabel(process, context),
     saysTone: isDead ? 'failed' : isCampaigning || status === 'paused' || diskHangs(process) ? 'suspect' : undefined,
     number: `term ${term}`,
     numberHue: getTermHue(term),

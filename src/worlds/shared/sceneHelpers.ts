@@ -55,11 +55,11 @@ export const trueInstant = (clock: Clock, readingMicros: Micros): Micros =>
 
 /** Labels a side of a partition: "2 of 5: can’t decide", or "2 of 3 are up: can’t decide" if some are down. */
 export function describePartitionSide(side: SideStatus, kind: string, can: string): SideLabel {
-  const { all, here, up, isAble } = side;
-  if (here === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
-  const does = `${isAble ? 'can' : 'can’t'} ${can}`;
-  const who = up < here ? `${up} of ${here} ${up === 1 ? 'is' : 'are'} up` : `${here} of ${all}`;
-  return { ...side, words: [`${who}: ${does}`, does] };
+  const { all, here: sideMembers, up, isAble } = side;
+  if (sideMembers === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
+  const ability = `${isAble ? 'can' : 'can’t'} ${can}`;
+  const who = up < sideMembers ? `${up} of ${sideMembers} ${up === 1 ? 'is' : 'are'} up` : `${sideMembers} of ${all}`;
+  return { ...side, words: [`${who}: ${ability}`, ability] };
 }
 
 /** Labels a side of a partition whose processes must reach the process `needs`: "2 of 4: can’t get jobs". */
@@ -69,11 +69,11 @@ export function describeReachability(
   { kind, needs, can }: { readonly kind: string; readonly needs: Address; readonly can: string },
 ): SideLabel {
   const all = getAddressesOfKind(view, kind);
-  const here = all.filter((address) => members.includes(address));
-  const up = here.filter((address) => view.process(address)!.status === 'up');
+  const sideMembers = all.filter((address) => members.includes(address));
+  const up = sideMembers.filter((address) => view.process(address)!.status === 'up');
   const isAble =
     view.process(needs)?.status === 'up' && up.some((address) => areConnected(view.rules(), address, needs));
-  return describePartitionSide({ all: all.length, here: here.length, up: up.length, isAble }, kind, can);
+  return describePartitionSide({ all: all.length, here: sideMembers.length, up: up.length, isAble }, kind, can);
 }
 
 /** The appearance of the result store's reply: a hollow card with a count for an ignored duplicate, otherwise a dot. */

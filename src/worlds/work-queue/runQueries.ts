@@ -44,7 +44,7 @@ export function findBlocker(message: QueueMessage, run: RunHistory<WorkQueue>): 
   if (group === undefined) return undefined;
   return [...getQueue(run).messages.values()]
     .filter((other) => other.state !== 'ready' && getFifoGroup(other, run) === group)
-    .sort((one, other) => one.messageId - other.messageId)[0];
+    .sort((a, b) => a.messageId - b.messageId)[0];
 }
 
 /** The start of a worker's current attempt. */
@@ -53,7 +53,7 @@ export const findAttemptStart = (
   itemId: number,
   run: RunHistory<WorkQueue>,
 ): EntryOf<WorkQueue, 'workStarted'> | undefined =>
-  run.last('workStarted', (one) => one.address === worker && getItemId(one) === itemId);
+  run.last('workStarted', (entry) => entry.address === worker && getItemId(entry) === itemId);
 
 /** Whether its file is broken, and the workers can't handle that. */
 export const isBroken = ({ poison }: ImageWorkItem, { run }: RunHistory<WorkQueue>): boolean =>

@@ -51,7 +51,7 @@ export const noIdleBesideQueue: Checker<State, Distribution> = {
     // A crashed dispatcher forgets which workers it had ejected.
     const affectsAll = kind === 'parameterChanged' || (kind === 'crashed' && address === DISPATCHER);
     const workers = affectsAll
-      ? view.addresses().reduce((all, one) => reclassify(all, one, view), NONE)
+      ? view.addresses().reduce((all, worker) => reclassify(all, worker, view), NONE)
       : reclassify(state, 'worker' in data ? data.worker : address, view);
     if (workers === state) return state;
     const { idle, busy } = workers;

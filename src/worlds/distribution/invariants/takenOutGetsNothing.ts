@@ -22,9 +22,9 @@ export const takenOutGetsNothing: Checker<State, Distribution> = {
       case 'workerTakenOut':
         return { out: [...out, data.worker] };
       case 'workerTakenBack':
-        return { out: out.filter((one) => one !== data.worker) };
+        return { out: out.filter((worker) => worker !== data.worker) };
       case 'left':
-        return out.includes(address) ? { out: out.filter((one) => one !== address) } : state;
+        return out.includes(address) ? { out: out.filter((worker) => worker !== address) } : state;
       case 'crashed':
         // A crashed dispatcher forgets its health check results.
         return address === DISPATCHER ? { out: [] } : state;

@@ -40,6 +40,6 @@ export function stabilize(
   const sinceMicros = now.atMicros - msToMicros(scaleDownAfterMs);
   const recommendations = [...history.filter(({ atMicros }) => atMicros > sinceMicros), now];
   if (now.workers >= workers) return { recommendations, workers: now.workers };
-  const highest = Math.max(...recommendations.map((one) => one.workers));
+  const highest = Math.max(...recommendations.map((recommendation) => recommendation.workers));
   return { recommendations, workers: isStarting ? workers : Math.min(workers, highest) };
 }

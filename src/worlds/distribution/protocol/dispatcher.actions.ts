@@ -49,18 +49,18 @@ export function applySettings(
 
 /** Marks new workers as starting if they need a warm-up, and forgets the workers that leave. */
 function resizePool(data: DispatcherData, { parameters }: Env): DispatcherData {
-  const staff = parameters.workers;
-  if (staff === data.staff) return data;
+  const workerCount = parameters.workers;
+  if (workerCount === data.staff) return data;
   const ordered = needsWarmUp(parameters)
-    ? Array.from({ length: Math.max(0, staff - data.staff) }, (_, index) => data.staff + index + 1)
+    ? Array.from({ length: Math.max(0, workerCount - data.staff) }, (_, index) => data.staff + index + 1)
     : [];
   let { health, breakers } = data;
-  for (let worker = staff + 1; worker <= data.staff; worker++) {
+  for (let worker = workerCount + 1; worker <= data.staff; worker++) {
     health = health.delete(worker);
     breakers = breakers.delete(worker);
   }
-  const starting = [...data.starting.filter((worker) => worker <= staff), ...ordered];
-  return { ...data, staff, health, breakers, starting };
+  const starting = [...data.starting.filter((worker) => worker <= workerCount), ...ordered];
+  return { ...data, staff: workerCount, health, breakers, starting };
 }
 
 // ————— jobs —————

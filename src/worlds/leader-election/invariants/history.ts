@@ -18,7 +18,7 @@ export type PendingViolation = {
   readonly by: readonly Address[];
 };
 
-/** The state of the fold that the leader and write invariants share (`checkElection.ts`). */
+/** The state of the fold that the leader and write invariants share (`checkElection`). */
 export type ElectionHistory = {
   readonly acting: readonly ActingLeader[];
   /** The pending violations, by invariant id. */

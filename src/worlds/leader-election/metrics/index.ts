@@ -68,8 +68,8 @@ function getMetricValues(before: LeaderElectionLedger, nowMicros: Micros): reado
   return list;
 }
 
-function addCounts(add: AddMetric, { stats: books, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
-  const totals = getTotals(books, messages);
+function addCounts(add: AddMetric, { stats, messages, buckets }: LeaderElectionLedger, nowMicros: Micros): void {
+  const totals = getTotals(stats, messages);
   const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
   // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
   const earlier = bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1)?.totals ?? totals);
@@ -82,8 +82,8 @@ function addCounts(add: AddMetric, { stats: books, messages, buckets }: LeaderEl
   }
 }
 
-function addLeadership(add: AddMetric, { stats: books }: LeaderElectionLedger, nowMicros: Micros): void {
-  const { acting, leaderless, split } = books.leadership;
+function addLeadership(add: AddMetric, { stats }: LeaderElectionLedger, nowMicros: Micros): void {
+  const { acting, leaderless, split } = stats.leadership;
   const leader = acting.reduce<(typeof acting)[number] | undefined>(
     (highest, candidate) => (highest === undefined || candidate.token > highest.token ? candidate : highest),
     undefined,

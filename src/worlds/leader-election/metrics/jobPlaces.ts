@@ -12,11 +12,11 @@ import type { View } from '../types.ts';
 import type { LeaderElectionLedger } from './ledger.ts';
 
 /** Groups the jobs by location: in flight, waiting, assigned, lost or done. */
-export function getLeaderElectionJobPlaces(view: View, { stats: books }: LeaderElectionLedger): readonly JobLocation[] {
-  const { lost, losses } = books.work.tracker;
+export function getLeaderElectionJobPlaces(view: View, { stats }: LeaderElectionLedger): readonly JobLocation[] {
+  const { lost, losses } = stats.work.tracker;
   const waiting = getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
   const assigned = (getDataOrDisk(getProcess(view, STORAGE))?.open ?? []).filter(({ isFinished }) => !isFinished);
-  const open = [...books.work.tracker.open.keys()].sort((a, b) => a - b);
+  const open = [...stats.work.tracker.open.keys()].sort((a, b) => a - b);
   const places = [
     { title: 'On the way', rank: 0, jobs: open.map(toJob), isRare: true },
     { title: 'Waiting to be assigned', rank: 2, jobs: waiting.map(toJob) },

@@ -99,28 +99,28 @@ function step(before: LeaderElectionLedger, entry: Entry, view: View): LeaderEle
   const ledger = closeBuckets(before, entry.atMicros, view.parameters);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, stats: ledger.stats };
-  const books = updateStats(ledger.stats, entry, view);
-  return books === ledger.stats ? ledger : { messages, buckets, stats: books };
+  const stats = updateStats(ledger.stats, entry, view);
+  return stats === ledger.stats ? ledger : { messages, buckets, stats };
 }
 
 /** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: LeaderElectionLedger, atMicros: Micros, parameters: Params): LeaderElectionLedger {
-  let { buckets, stats: books } = ledger;
+  let { buckets, stats } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    const aged = markLateJobs(books.work, end);
-    books = mergeStats(books, { work: { ...aged, timeToAssign: slideWindow(aged.timeToAssign, end) } });
-    const { sliding } = books.work.timeToAssign;
+    const aged = markLateJobs(stats.work, end);
+    stats = mergeStats(stats, { work: { ...aged, timeToAssign: slideWindow(aged.timeToAssign, end) } });
+    const { sliding } = stats.work.timeToAssign;
     buckets = buckets.append({
-      totals: getTotals(books, messages),
-      leaders: books.leadership.acting.length,
-      waiting: books.work.waiting,
+      totals: getTotals(stats, messages),
+      leaders: stats.leadership.acting.length,
+      waiting: stats.work.waiting,
       assignP50Micros: sliding.quantile(0.5),
       assignP95Micros: sliding.quantile(0.95),
-      phi: getPhiByObserver(books.observers, end, parameters),
+      phi: getPhiByObserver(stats.observers, end, parameters),
     });
   }
-  return buckets === ledger.buckets ? ledger : { messages, buckets, stats: books };
+  return buckets === ledger.buckets ? ledger : { messages, buckets, stats };
 }
 
 export function getTotals(
@@ -148,16 +148,16 @@ export function getTotals(
   };
 }
 
-function mergeStats(books: ElectionStats, change: Partial<ElectionStats>): ElectionStats {
+function mergeStats(stats: ElectionStats, change: Partial<ElectionStats>): ElectionStats {
   const next: ElectionStats = {
-    leadership: books.leadership,
-    detection: books.detection,
-    writes: books.writes,
-    work: books.work,
-    observers: books.observers,
-    watchesFired: books.watchesFired,
-    failovers: books.failovers,
-    lastLeader: books.lastLeader,
+    leadership: stats.leadership,
+    detection: stats.detection,
+    writes: stats.writes,
+    work: stats.work,
+    observers: stats.observers,
+    watchesFired: stats.watchesFired,
+    failovers: stats.failovers,
+    lastLeader: stats.lastLeader,
   };
   return Object.assign(next, change);
 }
@@ -175,16 +175,16 @@ function updateStats(before: ElectionStats, entry: Entry, view: View): ElectionS
   const detection = DETECTION_KINDS.includes(kind)
     ? updateDetection(before.detection, entry, before.leadership.acting)
     : before.detection;
-  const reign = updateLeadershipStats(before.leadership, entry, view);
+  const leadership = updateLeadershipStats(before.leadership, entry, view);
   const observers = updateObservers(before.observers, entry, view);
   const writes =
     entry.kind === 'writeAccepted' || entry.kind === 'writeRefused' ? countWrite(before.writes, entry) : before.writes;
   const work = WORK_KIND_SET.has(kind) ? updateJobStats(before.work, entry, view) : before.work;
   const isSame =
     detection === before.detection &&
-    reign === before.leadership &&
+    leadership === before.leadership &&
     observers === before.observers &&
     writes === before.writes &&
     work === before.work;
-  return isSame ? before : mergeStats(before, { detection, leadership: reign, observers, writes, work });
+  return isSame ? before : mergeStats(before, { detection, leadership, observers, writes, work });
 }

@@ -17,7 +17,7 @@ export function getCoordinators(parameters: Params): readonly Address[] {
 
 /** All coordinators except this one, by number. */
 export function getPeers({ address, parameters }: Env<Params>): readonly Address[] {
-  return getCoordinators(parameters).filter((one) => one !== address);
+  return getCoordinators(parameters).filter((other) => other !== address);
 }
 
 /** The number in an address: 2 for `coordinator-2`. */

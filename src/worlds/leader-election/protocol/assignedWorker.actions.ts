@@ -27,7 +27,7 @@ export function boot(): Result {
 
 /** Ignores duplicates: storage resends an assignment until the worker reports the job as done. */
 export function enqueueTask({ task, line }: AssignedWorker, { message: { number, jobId } }: AssignmentEvent): Result {
-  const isKnown = task?.number === number || line.some((one) => one.number === number);
+  const isKnown = task?.number === number || line.some((queued) => queued.number === number);
   return isKnown ? {} : { data: { line: [...line, { number, jobId }] } };
 }
 

@@ -51,9 +51,10 @@ function getIntervalStats({ intervalsMicros }: Detector, parameters: Params) {
     const meanMs = parameters.heartbeatIntervalMs;
     return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, meanMs / 4) };
   }
-  const meanMs = microsToMs(intervalsMicros.reduce((sum, one) => sum + one, 0) / count);
+  const meanMs = microsToMs(intervalsMicros.reduce((sum, micros) => sum + micros, 0) / count);
   const variance =
-    intervalsMicros.reduce((sum, one) => sum + (microsToMs(one) - meanMs) * (microsToMs(one) - meanMs), 0) / count;
+    intervalsMicros.reduce((sum, micros) => sum + (microsToMs(micros) - meanMs) * (microsToMs(micros) - meanMs), 0) /
+    count;
   return { meanMs, deviationMs: Math.max(MIN_DEVIATION_MS, Math.sqrt(variance)) };
 }
 

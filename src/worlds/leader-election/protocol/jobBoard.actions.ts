@@ -48,7 +48,7 @@ export function removeJob(board: JobBoard, { message, from, env }: EventOf<JobBo
   if (!board.waiting.includes(jobId)) return persist(board, [ack]);
   const next = {
     ...board,
-    waiting: board.waiting.filter((one) => one !== jobId),
+    waiting: board.waiting.filter((id) => id !== jobId),
     assigned: board.assigned + 1,
     assignedLately: appendBounded(board.assignedLately, jobId, MAX_RECENTLY_ASSIGNED),
   };

@@ -32,7 +32,9 @@ export function sendRequest(coordinator: Coordinator, request: LockRequest, env:
   const { kind, number } = request;
   effects.push(send(LOCK_SERVICE, request));
   if (extendsLease(kind)) effects.push(startTimer(deadlineTimer(number), getLeaseTiming(env.parameters).deadlineMs));
-  const others = extendsLease(kind) ? coordinator.requests : coordinator.requests.filter((one) => one.kind !== kind);
+  const others = extendsLease(kind)
+    ? coordinator.requests
+    : coordinator.requests.filter((pending) => pending.kind !== kind);
   const requests = [...others, { number, kind, sentMicros: env.nowMicros }];
   return { next: { ...coordinator, nextNumber: number + 1, requests }, effects };
 }
@@ -44,10 +46,10 @@ export function isPending({ requests }: Coordinator, { number }: RequestId): boo
 
 /** For a reply that doesn't extend the lease. */
 export function closeRequest(coordinator: Coordinator, { number }: RequestId, effects: Effect[]): Coordinator {
-  const request = coordinator.requests.find((one) => one.number === number);
+  const request = coordinator.requests.find((pending) => pending.number === number);
   if (request === undefined) return coordinator;
   if (extendsLease(request.kind)) effects.push(cancelTimer(deadlineTimer(number)));
-  return { ...coordinator, requests: coordinator.requests.filter((one) => one !== request) };
+  return { ...coordinator, requests: coordinator.requests.filter((pending) => pending !== request) };
 }
 
 /** For a reply that extends the lease. Older requests that would have extended it are closed. */
@@ -58,7 +60,7 @@ export function extendLease(
   effects: Effect[],
 ): Coordinator {
   const { requests, renewedBy } = coordinator;
-  const request = requests.find((one) => one.number === number);
+  const request = requests.find((pending) => pending.number === number);
   if (request === undefined || (renewedBy !== undefined && renewedBy > number)) return coordinator;
   if (renewedBy !== undefined) effects.push(cancelTimer(deadlineTimer(renewedBy)));
   for (const older of requests) {
@@ -73,7 +75,7 @@ export function extendLease(
     ...coordinator,
     lease,
     renewedBy: number,
-    requests: requests.filter((one) => one.number > number || !extendsLease(one.kind)),
+    requests: requests.filter((pending) => pending.number > number || !extendsLease(pending.kind)),
     lastRenewedMicros: request.sentMicros,
     leaseEndMicros: request.sentMicros + msToMicros(deadlineMs),
   };

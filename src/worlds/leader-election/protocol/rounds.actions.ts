@@ -48,8 +48,10 @@ function withoutJob(coordinator: Coordinator, jobId: number): Coordinator {
   const { jobs, writing, assignedLately } = coordinator;
   return {
     ...coordinator,
-    jobs: jobs.includes(jobId) ? jobs.filter((one) => one !== jobId) : jobs,
-    writing: writing.some((one) => one.jobId === jobId) ? writing.filter((one) => one.jobId !== jobId) : writing,
+    jobs: jobs.includes(jobId) ? jobs.filter((id) => id !== jobId) : jobs,
+    writing: writing.some((write) => write.jobId === jobId)
+      ? writing.filter((write) => write.jobId !== jobId)
+      : writing,
     assignedLately: assignedLately.includes(jobId)
       ? assignedLately
       : appendBounded(assignedLately, jobId, MAX_RECENTLY_ASSIGNED),
@@ -99,7 +101,9 @@ function planAssignments(coordinator: Coordinator, env: Env): readonly Assignmen
   if (workers === 0) return [];
   const replyTimeoutMicros = msToMicros(getReplyTimeoutMs(storageDiskSyncMs, env.parameters));
   const isOpen = (jobId: number) =>
-    coordinator.writing.some((one) => one.jobId === jobId && env.elapsedMicros - one.sentMicros < replyTimeoutMicros);
+    coordinator.writing.some(
+      (write) => write.jobId === jobId && env.elapsedMicros - write.sentMicros < replyTimeoutMicros,
+    );
   return coordinator.jobs
     .filter((jobId) => !isOpen(jobId))
     .slice(0, MAX_JOBS_PER_ROUND)
@@ -143,7 +147,7 @@ export function writeAssignments(coordinator: Coordinator, { env }: Event): Resu
   }
   const jobIds = assignments.map(({ jobId }) => jobId);
   const others = coordinator.writing.filter(({ jobId }) => !jobIds.includes(jobId));
-  const writing = [...others, ...assignments.map((one) => ({ ...one, sentMicros }))];
+  const writing = [...others, ...assignments.map((assignment) => ({ ...assignment, sentMicros }))];
   return { data: { round: undefined, writing }, effects };
 }
 
@@ -156,7 +160,7 @@ export function finishWrite(coordinator: Coordinator, { message }: EventOf<Coord
   const { jobId, accepted, highestToken } = message;
   if (accepted) return { next: { ...withoutJob(coordinator, jobId), accepted: coordinator.accepted + 1 } };
   const effects: Effect[] = [];
-  const writing = coordinator.writing.filter((one) => one.jobId !== jobId);
+  const writing = coordinator.writing.filter((write) => write.jobId !== jobId);
   const next = raiseHighestToken({ ...coordinator, writing, refused: coordinator.refused + 1 }, highestToken, effects);
   return { next, effects };
 }

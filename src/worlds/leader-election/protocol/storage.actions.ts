@@ -97,10 +97,10 @@ function sendAssignment({ number, jobId, worker, isFinished, isNoted, tries }: O
 
 export function resendAssignments(storage: Storage, { env }: BaseEvent<StorageSpec>): Result {
   if (storage.open.length === 0) return {};
-  const open = storage.open.map((one) => ({
-    ...one,
-    worker: replaceRemovedWorker(one.worker, env.parameters),
-    tries: one.tries + 1,
+  const open = storage.open.map((task) => ({
+    ...task,
+    worker: replaceRemovedWorker(task.worker, env.parameters),
+    tries: task.tries + 1,
   }));
   return persist({ ...storage, open }, [], [startTimer('again', RESEND_INTERVAL_MS), ...open.flatMap(sendAssignment)]);
 }
@@ -121,13 +121,13 @@ export function markNoted(storage: Storage, { message }: EventOf<StorageSpec, 'n
 
 /** An assignment is closed once both the worker and the job board have replied. */
 function updateAssignment(storage: Storage, number: number, change: Partial<OpenAssignment>): Result {
-  const before = storage.open.find((one) => one.number === number);
+  const before = storage.open.find((task) => task.number === number);
   if (before === undefined) return {};
   const after = { ...before, ...change };
   const open =
     after.isFinished && after.isNoted
-      ? storage.open.filter((one) => one !== before)
-      : storage.open.map((one) => (one === before ? after : one));
+      ? storage.open.filter((task) => task !== before)
+      : storage.open.map((task) => (task === before ? after : task));
   return persist({ ...storage, open }, [], open.length === 0 ? [cancelTimer('again')] : []);
 }
 

@@ -21,7 +21,7 @@ export function findConnectedMajority(view: RaftView): readonly Address[] | unde
     });
   return findMajorityClique(
     serversOf(view).filter((address) => isHealthy(getProcess(view, 'server', address)!)),
-    (one, other) => areConnected(rules, one, other),
+    (a, b) => areConnected(rules, a, b),
     isMajority,
   );
 }
@@ -31,7 +31,7 @@ function isHealthy({ status, clock, slowFactor, data }: RaftProcess<'server'>): 
   return status === 'up' && diskWorks && clock.ratePpm === TRUE_RATE_PPM && slowFactor === 1;
 }
 
-type Reachability = (one: Address, other: Address) => boolean;
+type Reachability = (a: Address, b: Address) => boolean;
 
 /**
  * Searches for a clique that is a majority. First drops the servers that can't reach a majority, then tries dropping
@@ -42,15 +42,16 @@ function findMajorityClique(
   reaches: Reachability,
   isMajority: (subset: readonly Address[]) => boolean,
 ): readonly Address[] | undefined {
-  const subset = all.filter((one) => isMajority(all.filter((other) => one === other || reaches(one, other))));
+  const subset = all.filter((server) => isMajority(all.filter((other) => server === other || reaches(server, other))));
   if (subset.length < all.length) return findMajorityClique(subset, reaches, isMajority);
   if (!isMajority(subset)) return undefined;
-  for (const one of subset) {
-    const other = subset.find((another) => another !== one && !reaches(one, another));
+  for (const server of subset) {
+    const other = subset.find((another) => another !== server && !reaches(server, another));
     if (other === undefined) continue;
     const without = (removed: Address) => subset.filter((address) => address !== removed);
     return (
-      findMajorityClique(without(one), reaches, isMajority) ?? findMajorityClique(without(other), reaches, isMajority)
+      findMajorityClique(without(server), reaches, isMajority) ??
+      findMajorityClique(without(other), reaches, isMajority)
     );
   }
   return subset;

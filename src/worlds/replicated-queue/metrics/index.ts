@@ -67,23 +67,19 @@ function getMetricValues(ledger: ReplicatedQueueLedger, nowMicros: Micros): read
   return list;
 }
 
-function addCounts(
-  add: AddMetric,
-  { stats: books, messages, buckets }: ReplicatedQueueLedger,
-  nowMicros: Micros,
-): void {
+function addCounts(add: AddMetric, { stats, messages, buckets }: ReplicatedQueueLedger, nowMicros: Micros): void {
   const bucketsBeforeWindow = Math.floor(nowMicros / BUCKET_MICROS) - WINDOW_BUCKETS;
   // A bucket is only closed by a later entry. If it is missing, the totals haven't changed since.
   const earlier: Pick<Bucket, 'totals' | 'messages'> | undefined =
-    bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1) ?? { totals: books.totals, messages });
+    bucketsBeforeWindow <= 0 ? undefined : (buckets.get(bucketsBeforeWindow - 1) ?? { totals: stats.totals, messages });
   const windowSeconds = (nowMicros - Math.max(0, bucketsBeforeWindow) * BUCKET_MICROS) / MICROS_PER_SECOND;
   const rate = (now: number, before: number) => (windowSeconds > 0 ? (now - before) / windowSeconds : undefined);
   for (const [name, label] of LABELS) {
-    add(name, label, 'count', books.totals[name]);
-    const perSecond = rate(books.totals[name], earlier?.totals[name] ?? 0);
+    add(name, label, 'count', stats.totals[name]);
+    const perSecond = rate(stats.totals[name], earlier?.totals[name] ?? 0);
     add(`${name}PerSecond`, `${label} per second`, 'perSecond', perSecond, 'sliding');
   }
-  const { termsStarted, termsLed } = books.totals;
+  const { termsStarted, termsLed } = stats.totals;
   add('termsWithoutLeader', 'Terms without a leader', 'count', Math.max(0, termsStarted - termsLed));
   for (const [name, label] of MESSAGE_LABELS) {
     const id = `${name}Messages`;
@@ -93,30 +89,30 @@ function addCounts(
   }
 }
 
-function addLeadership(add: AddMetric, { stats: books }: ReplicatedQueueLedger, nowMicros: Micros): void {
-  const { leaderStatus: reign, elections } = books;
+function addLeadership(add: AddMetric, { stats }: ReplicatedQueueLedger, nowMicros: Micros): void {
+  const { leaderStatus, elections } = stats;
   const { leaderless, transferGapMicros } = elections;
   const { sinceMicros } = leaderless;
   const now = sinceMicros === undefined ? 0 : nowMicros - sinceMicros;
-  const leader = reign.leader === undefined ? 0 : (parseAddress(reign.leader).number ?? 0);
+  const leader = leaderStatus.leader === undefined ? 0 : (parseAddress(leaderStatus.leader).number ?? 0);
   add('leader', 'Number of the leader (0: none)', 'count', leader, 'now');
-  add('term', 'Term of the leader (0: none)', 'count', reign.term, 'now');
+  add('term', 'Term of the leader (0: none)', 'count', leaderStatus.term, 'now');
   add('highestTerm', 'Highest term', 'count', elections.highestTerm, 'now');
-  add('leadersNow', 'Servers that believe they lead', 'count', reign.leaders, 'now');
-  add('disputedTerm', 'Term with two leaders (0: none)', 'count', reign.disputedTerm, 'now');
-  add('logsDiffering', 'Logs that differ from the leader’s', 'count', reign.logsDiffering, 'now');
+  add('leadersNow', 'Servers that believe they lead', 'count', leaderStatus.leaders, 'now');
+  add('disputedTerm', 'Term with two leaders (0: none)', 'count', leaderStatus.disputedTerm, 'now');
+  add('logsDiffering', 'Logs that differ from the leader’s', 'count', leaderStatus.logsDiffering, 'now');
   add('leaderlessNowMs', 'Time without a leader, now', 'ms', microsToMs(now), 'now');
   add('leaderlessMs', 'Time without a leader, in total', 'ms', microsToMs(leaderless.totalMicros + now));
   add('leaderlessLastMs', 'Time without a leader, most recent', 'ms', toMs(leaderless.lastMicros));
   add('leaderlessLongestMs', 'Time without a leader, longest', 'ms', microsToMs(leaderless.longestMicros));
-  add('sinceCommitMs', 'Time since the last commit', 'ms', microsToMs(nowMicros - books.lastCommitMicros), 'now');
-  const sinceElectionMs = microsToMs(nowMicros - books.lastElectionMicros);
+  add('sinceCommitMs', 'Time since the last commit', 'ms', microsToMs(nowMicros - stats.lastCommitMicros), 'now');
+  const sinceElectionMs = microsToMs(nowMicros - stats.lastElectionMicros);
   add('sinceElectionMs', 'Time since the last election started', 'ms', sinceElectionMs, 'now');
   add('transferGapMs', 'Duration of the handover', 'ms', toMs(transferGapMicros));
 }
 
-function addRequests(add: AddMetric, { stats: books }: ReplicatedQueueLedger, nowMicros: Micros): void {
-  const { requests, sides, timeoutMicros } = books;
+function addRequests(add: AddMetric, { stats }: ReplicatedQueueLedger, nowMicros: Micros): void {
+  const { requests, sides, timeoutMicros } = stats;
   add('operationsOk', 'Requests answered', 'count', requests.ok);
   add('operationsFailed', 'Requests refused', 'count', requests.failed);
   add('operationsUnknown', 'Requests with unknown outcome', 'count', requests.unknown);
@@ -124,8 +120,8 @@ function addRequests(add: AddMetric, { stats: books }: ReplicatedQueueLedger, no
   add('operationsOpen', 'Requests still open', 'count', requests.open.size, 'now');
   add('lastRead', 'Last value read', 'count', requests.lastRead, 'now');
   add('lastWrite', 'Last value confirmed', 'count', requests.lastWrite, 'now');
-  addDurations(add, 'commitLatency', 'Time to commit', books.commitLatency, nowMicros);
-  add('commitLatencyLastMs', 'Time to commit, most recent', 'ms', toMs(books.commitLatencyLastMicros), 'now');
+  addDurations(add, 'commitLatency', 'Time to commit', stats.commitLatency, nowMicros);
+  add('commitLatencyLastMs', 'Time to commit, most recent', 'ms', toMs(stats.commitLatencyLastMicros), 'now');
   addDurations(add, 'operationLatency', 'Time to answer', requests.latency, nowMicros);
   add('operationLatencyLastMs', 'Time to answer, most recent', 'ms', toMs(requests.lastMicros), 'now');
   const longest: { [side in PartitionSide]: number } = { big: 0, small: 0 };
@@ -146,8 +142,8 @@ function addRequests(add: AddMetric, { stats: books }: ReplicatedQueueLedger, no
   );
 }
 
-function addJobs(add: AddMetric, { stats: books }: ReplicatedQueueLedger): void {
-  const { jobs, requests } = books;
+function addJobs(add: AddMetric, { stats }: ReplicatedQueueLedger): void {
+  const { jobs, requests } = stats;
   add('jobsSubmitted', 'Jobs submitted', 'count', requests.jobsSubmitted);
   add('jobsQueued', 'Jobs added to the queue', 'count', jobs.queued);
   add('effects', 'Jobs done, with duplicates', 'count', jobs.effects);

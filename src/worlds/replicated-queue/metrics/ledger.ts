@@ -162,29 +162,29 @@ function step(before: ReplicatedQueueLedger, entry: RaftTraceEntry, view: RaftVi
   const ledger = closeBuckets(before, entry.atMicros);
   const { messages, buckets } = ledger;
   if (entry.kind === 'messageSent') return { messages: countMessage(messages, entry), buckets, stats: ledger.stats };
-  const books = updateStats(ledger.stats, entry, view);
-  return books === ledger.stats ? ledger : { messages, buckets, stats: books };
+  const stats = updateStats(ledger.stats, entry, view);
+  return stats === ledger.stats ? ledger : { messages, buckets, stats };
 }
 
 /** Closes every bucket that ended at or before `atMicros`, with the values that held until then. */
 function closeBuckets(ledger: ReplicatedQueueLedger, atMicros: Micros): ReplicatedQueueLedger {
-  let { buckets, stats: books } = ledger;
+  let { buckets, stats } = ledger;
   const { messages } = ledger;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    books = withChanges(books, { commitLatency: slideWindow(books.commitLatency, end) });
-    buckets = buckets.append(createBucket(books, messages));
+    stats = withChanges(stats, { commitLatency: slideWindow(stats.commitLatency, end) });
+    buckets = buckets.append(createBucket(stats, messages));
   }
-  return buckets === ledger.buckets ? ledger : { messages, buckets, stats: books };
+  return buckets === ledger.buckets ? ledger : { messages, buckets, stats };
 }
 
 function createBucket(
-  { totals, leaderStatus: reign, commitLatency, requests, jobs }: ClusterStats,
+  { totals, leaderStatus, commitLatency, requests, jobs }: ClusterStats,
   messages: RaftMessageCounts,
 ): Bucket {
   return {
     totals,
     messages,
-    leaderStatus: reign,
+    leaderStatus,
     p50Micros: commitLatency.sliding.quantile(0.5),
     p95Micros: commitLatency.sliding.quantile(0.95),
     requestP50Micros: requests.latency.sliding.quantile(0.5),
@@ -193,59 +193,63 @@ function createBucket(
   };
 }
 
-function withChanges(books: ClusterStats, change: Partial<ClusterStats>): ClusterStats {
+function withChanges(stats: ClusterStats, change: Partial<ClusterStats>): ClusterStats {
   const next: ClusterStats = {
-    totals: books.totals,
-    elections: books.elections,
-    leaderStatus: books.leaderStatus,
-    pending: books.pending,
-    commitLatency: books.commitLatency,
-    commitLatencyLastMicros: books.commitLatencyLastMicros,
-    lastCommitMicros: books.lastCommitMicros,
-    lastElectionMicros: books.lastElectionMicros,
-    requests: books.requests,
-    jobs: books.jobs,
-    sides: books.sides,
-    timeoutMicros: books.timeoutMicros,
+    totals: stats.totals,
+    elections: stats.elections,
+    leaderStatus: stats.leaderStatus,
+    pending: stats.pending,
+    commitLatency: stats.commitLatency,
+    commitLatencyLastMicros: stats.commitLatencyLastMicros,
+    lastCommitMicros: stats.lastCommitMicros,
+    lastElectionMicros: stats.lastElectionMicros,
+    requests: stats.requests,
+    jobs: stats.jobs,
+    sides: stats.sides,
+    timeoutMicros: stats.timeoutMicros,
   };
   return Object.assign(next, change);
 }
 
 function updateStats(before: ClusterStats, entry: RaftTraceEntry, view: RaftView): ClusterStats {
   const { kind, atMicros } = entry;
-  let books = before;
+  let stats = before;
   switch (entry.kind) {
     case 'started':
     case 'parameterChanged':
-      books = withChanges(books, { timeoutMicros: msToMicros(view.parameters.clientTimeoutMs) });
+      stats = withChanges(stats, { timeoutMicros: msToMicros(view.parameters.clientTimeoutMs) });
       break;
     case 'operationInvoked':
     case 'operationReturned':
     case 'operationUnknown':
     case 'operationRetried':
-      return withChanges(books, { requests: updateRequestStats(books.requests, entry, books.timeoutMicros) });
+      return withChanges(stats, { requests: updateRequestStats(stats.requests, entry, stats.timeoutMicros) });
     case 'entryAppended':
-      return withPending(books, entry);
+      return withPending(stats, entry);
     case 'committed':
-      books = withCommitted(books, entry, view);
+      stats = withCommitted(stats, entry, view);
       break;
     case 'partitioned':
-      books = withChanges(books, {
-        sides: getClientSides(entry.data.sides, unavailableUntil(books, atMicros)),
+      stats = withChanges(stats, {
+        sides: getClientSides(entry.data.sides, unavailableUntil(stats, atMicros)),
       });
       break;
     case 'transferStarted':
-      return withElections(books, { transfer: { to: entry.data.to, startedMicros: atMicros } });
+      return withElections(stats, { transfer: { to: entry.data.to, startedMicros: atMicros } });
     case 'transferEnded':
-      return entry.data.succeeded ? books : withElections(books, { transfer: undefined });
+      return entry.data.succeeded ? stats : withElections(stats, { transfer: undefined });
     default:
-      books = countEntry(books, entry);
+      stats = countEntry(stats, entry);
   }
-  if (mayChangeLeader(entry, books.leaderStatus.leaders > 0) || kind === 'stateEntered')
-    return withLeaderStatus(books, getLeaderStatus(view), atMicros);
-  if (!LOG_KINDS.includes(kind)) return books;
-  const { leaderStatus: reign } = books;
-  return withLeaderStatus(books, { ...reign, logsDiffering: countDifferingLogs(reign.leader, view) }, atMicros);
+  if (mayChangeLeader(entry, stats.leaderStatus.leaders > 0) || kind === 'stateEntered')
+    return withLeaderStatus(stats, getLeaderStatus(view), atMicros);
+  if (!LOG_KINDS.includes(kind)) return stats;
+  const { leaderStatus } = stats;
+  return withLeaderStatus(
+    stats,
+    { ...leaderStatus, logsDiffering: countDifferingLogs(leaderStatus.leader, view) },
+    atMicros,
+  );
 }
 
 function unavailableUntil({ requests, timeoutMicros }: ClusterStats, atMicros: Micros) {
@@ -255,12 +259,12 @@ function unavailableUntil({ requests, timeoutMicros }: ClusterStats, atMicros: M
   };
 }
 
-function withElections(books: ClusterStats, change: Partial<RaftElectionStats>): ClusterStats {
-  return withChanges(books, { elections: { ...books.elections, ...change } });
+function withElections(stats: ClusterStats, change: Partial<RaftElectionStats>): ClusterStats {
+  return withChanges(stats, { elections: { ...stats.elections, ...change } });
 }
 
-function increment(books: ClusterStats, name: keyof Totals, by = 1): ClusterStats {
-  const known = books.totals;
+function increment(stats: ClusterStats, name: keyof Totals, by = 1): ClusterStats {
+  const known = stats.totals;
   const totals = {
     commits: known.commits,
     termsStarted: known.termsStarted,
@@ -275,42 +279,42 @@ function increment(books: ClusterStats, name: keyof Totals, by = 1): ClusterStat
     memberChanges: known.memberChanges,
   };
   totals[name] += by;
-  return withChanges(books, { totals });
+  return withChanges(stats, { totals });
 }
 
-function countEntry(books: ClusterStats, entry: RaftTraceEntry): ClusterStats {
+function countEntry(stats: ClusterStats, entry: RaftTraceEntry): ClusterStats {
   const { kind, data } = entry;
   switch (kind) {
     case 'electionStarted': {
-      if (data.isPreVote) return increment(books, 'preVotes');
-      const counted = { ...increment(books, 'elections'), lastElectionMicros: entry.atMicros };
+      if (data.isPreVote) return increment(stats, 'preVotes');
+      const counted = { ...increment(stats, 'elections'), lastElectionMicros: entry.atMicros };
       const { term } = data;
-      if (term <= books.elections.highestTerm) return counted;
+      if (term <= stats.elections.highestTerm) return counted;
       return increment(withElections(counted, { highestTerm: term }), 'termsStarted');
     }
     case 'leaderElected':
-      return withElected(books, entry);
+      return withElected(stats, entry);
     case 'steppedDown':
-      return increment(books, 'stepDowns');
+      return increment(stats, 'stepDowns');
     case 'entriesDiscarded':
-      return increment(books, 'discardedEntries', data.to - data.from + 1);
+      return increment(stats, 'discardedEntries', data.to - data.from + 1);
     case 'snapshotTaken':
-      return increment(books, 'snapshotsTaken');
+      return increment(stats, 'snapshotsTaken');
     case 'snapshotInstalled':
-      return increment(books, 'snapshotsInstalled');
+      return increment(stats, 'snapshotsInstalled');
     case 'configurationChanged':
-      return increment(books, 'memberChanges');
+      return increment(stats, 'memberChanges');
     default:
-      return books;
+      return stats;
   }
 }
 
 function withElected(before: ClusterStats, { address, atMicros }: RaftTraceEntry): ClusterStats {
   const { lastLeader, transfer } = before.elections;
-  let books = increment(before, 'termsLed');
-  if (lastLeader !== undefined && lastLeader !== address) books = increment(books, 'leaderChanges');
+  let stats = increment(before, 'termsLed');
+  if (lastLeader !== undefined && lastLeader !== address) stats = increment(stats, 'leaderChanges');
   const hasHandedOver = transfer?.to === address;
-  return withElections(books, {
+  return withElections(stats, {
     lastLeader: address,
     ...(transfer !== undefined && { transfer: undefined }),
     ...(hasHandedOver && { transferGapMicros: atMicros - transfer.startedMicros }),
@@ -318,23 +322,23 @@ function withElected(before: ClusterStats, { address, atMicros }: RaftTraceEntry
 }
 
 /** A deposed leader may still append entries. They must not replace those of the newer leader. */
-function withPending(books: ClusterStats, { data, atMicros }: RaftTraceEntry<'entryAppended'>): ClusterStats {
+function withPending(stats: ClusterStats, { data, atMicros }: RaftTraceEntry<'entryAppended'>): ClusterStats {
   const { index, term } = data;
-  if ((books.pending.get(index)?.term ?? 0) > term) return books;
-  return withChanges(books, {
-    pending: books.pending.set(index, { term, atMicros, isCommand: data.what === 'command' }),
+  if ((stats.pending.get(index)?.term ?? 0) > term) return stats;
+  return withChanges(stats, {
+    pending: stats.pending.set(index, { term, atMicros, isCommand: data.what === 'command' }),
   });
 }
 
 function withCommitted(before: ClusterStats, entry: RaftTraceEntry<'committed'>, view: RaftView): ClusterStats {
   const { data, atMicros } = entry;
   const jobs = updateQueueJobStats(before.jobs, entry, view, before.requests.acknowledged);
-  let books = jobs === before.jobs ? before : withChanges(before, { jobs });
+  let stats = jobs === before.jobs ? before : withChanges(before, { jobs });
   const { to } = data;
-  const { commits } = books.totals;
-  if (to <= commits) return books;
-  let { pending, commitLatencyLastMicros } = books;
-  let commitLatency = slideWindow(books.commitLatency, atMicros);
+  const { commits } = stats.totals;
+  if (to <= commits) return stats;
+  let { pending, commitLatencyLastMicros } = stats;
+  let commitLatency = slideWindow(stats.commitLatency, atMicros);
   for (let index = commits + 1; index <= to; index++) {
     const appended = pending.get(index);
     if (appended === undefined) continue;
@@ -343,26 +347,26 @@ function withCommitted(before: ClusterStats, entry: RaftTraceEntry<'committed'>,
     commitLatencyLastMicros = atMicros - appended.atMicros;
     commitLatency = addDuration(commitLatency, atMicros, commitLatencyLastMicros);
   }
-  books = withChanges(books, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
-  return increment(books, 'commits', to - commits);
+  stats = withChanges(stats, { pending, commitLatency, commitLatencyLastMicros, lastCommitMicros: atMicros });
+  return increment(stats, 'commits', to - commits);
 }
 
-function withLeaderStatus(before: ClusterStats, reign: LeaderStatus, atMicros: Micros): ClusterStats {
+function withLeaderStatus(before: ClusterStats, leaderStatus: LeaderStatus, atMicros: Micros): ClusterStats {
   const known = before.leaderStatus;
   const isSame =
-    known.leader === reign.leader &&
-    known.term === reign.term &&
-    known.leaders === reign.leaders &&
-    known.disputedTerm === reign.disputedTerm &&
-    known.logsDiffering === reign.logsDiffering;
+    known.leader === leaderStatus.leader &&
+    known.term === leaderStatus.term &&
+    known.leaders === leaderStatus.leaders &&
+    known.disputedTerm === leaderStatus.disputedTerm &&
+    known.logsDiffering === leaderStatus.logsDiffering;
   if (isSame) return before;
-  const books = withChanges(before, { leaderStatus: reign });
-  const { leaderless } = books.elections;
+  const stats = withChanges(before, { leaderStatus });
+  const { leaderless } = stats.elections;
   const { sinceMicros } = leaderless;
-  const isLeaderless = reign.leader === undefined;
-  if (isLeaderless === (sinceMicros !== undefined)) return books;
-  if (sinceMicros === undefined) return withElections(books, { leaderless: { ...leaderless, sinceMicros: atMicros } });
-  return withElections(books, { leaderless: endLeaderlessPeriod(leaderless, sinceMicros, atMicros) });
+  const isLeaderless = leaderStatus.leader === undefined;
+  if (isLeaderless === (sinceMicros !== undefined)) return stats;
+  if (sinceMicros === undefined) return withElections(stats, { leaderless: { ...leaderless, sinceMicros: atMicros } });
+  return withElections(stats, { leaderless: endLeaderlessPeriod(leaderless, sinceMicros, atMicros) });
 }
 
 /** The time before the first leader counts only towards the total, not as a period of its own. */

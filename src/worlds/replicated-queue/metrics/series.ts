@@ -8,7 +8,7 @@ export const getReplicatedQueueSeries = createSeriesSelector<Bucket>(
     {
       title: 'How many servers believe that they lead?',
       unit: 'count',
-      lines: [{ id: 'leaders', label: 'Leaders', at: ({ leaderStatus: reign }) => reign.leaders }],
+      lines: [{ id: 'leaders', label: 'Leaders', at: ({ leaderStatus }) => leaderStatus.leaders }],
     },
     {
       title: 'How many terms have there been?',

@@ -1,5 +1,4 @@
 import type { RaftEnv } from '../parameters.ts';
-import { ApplyCache } from './applyCache.ts';
 import type { Entry, LogIndex } from './entry.ts';
 import { chunkFrom, compact, entryAt, termAt } from './log.ts';
 import { configurationIn, initialConfiguration } from './membership.ts';
@@ -38,16 +37,16 @@ function applyCommitted(server: Draft, env: RaftEnv, out: Output): void {
     if (entry.kind !== 'command') continue;
     const applied = applyCached(machine, entry);
     machine = applied.machine;
-    const waiting = leadership?.waiting.find((one) => one.index === entry.index);
+    const waiting = leadership?.waiting.find((waiter) => waiter.index === entry.index);
     if (waiting === undefined || leadership === undefined) continue;
-    const noted = editLeadership(server);
-    noted.waiting = leadership.waiting.filter((one) => one !== waiting);
+    const edited = editLeadership(server);
+    edited.waiting = leadership.waiting.filter((waiter) => waiter !== waiting);
     if (waiting.term !== entry.term) continue;
     const { result } = applied;
     const status = result === undefined ? 'sessionExpired' : 'ok';
     out.now.push(send(waiting.client, { kind: 'reply', number: waiting.number, status, leader: env.address, result }));
     if (waiting.ownUse !== undefined && result !== undefined) {
-      noted.ownSessions = rememberReply(leadership.ownSessions, waiting.ownUse, result, entry.index);
+      edited.ownSessions = rememberReply(leadership.ownSessions, waiting.ownUse, result, entry.index);
     }
   }
   server.machine = machine;
@@ -103,4 +102,31 @@ function maybeCompact(server: Server, env: RaftEnv, out: Output): Server {
     machine: server.machine,
   };
   return server;
+}
+
+/** The result of an entry, together with the state before it. */
+type CachedResult = { readonly before: StateMachine; readonly applied: Applied };
+
+class ReturnsArgument {
+  constructor(object: object) {
+    // biome-ignore lint/correctness/noConstructorReturn: a subclass then adds its private fields to this very object
+    return object;
+  }
+}
+
+/**
+ * Caches a result in a private field of its entry, where no hash, copy or comparison sees it. A `WeakMap` would do the same, but the
+ * garbage collector has to go through all of its keys again and again.
+ */
+class ApplyCache extends ReturnsArgument {
+  #known: CachedResult | undefined;
+
+  static get(entry: object): CachedResult | undefined {
+    return #known in entry ? entry.#known : undefined;
+  }
+
+  static set(entry: object, known: CachedResult): void {
+    if (#known in entry) entry.#known = known;
+    else if (Object.isExtensible(entry)) new ApplyCache(entry).#known = known;
+  }
 }

@@ -56,9 +56,9 @@ export function boot(_: Client, { disk, env }: EventOf<ClientSpec, 'boot'>): Res
 
 /** The next operation of the workload is due. */
 export function generateOperation(client: Client, { env }: Event): Result {
-  const owing = copyClient(client);
-  owing.owed += 1;
-  const { next, effects } = startQueued(owing, env);
+  const updated = copyClient(client);
+  updated.owed += 1;
+  const { next, effects } = startQueued(updated, env);
   return { next, effects: [...effects, ...scheduleNext(next, env)] };
 }
 

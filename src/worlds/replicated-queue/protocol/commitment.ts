@@ -55,15 +55,18 @@ function getCommitIndexByRule(
   env: RaftEnv,
 ): LogIndex | undefined {
   const { voters, outgoing } = configuration;
-  const says = (index: LogIndex, servers: readonly Address[]) =>
+  const isCommittedByRule = (index: LogIndex, servers: readonly Address[]) =>
     askLearnerRule(env, IS_COMMITTED, () => ({
-      entry: { copies: servers.filter((one) => getMatchIndex(one) >= index).length, term: termAt(disk.log, index)! },
+      entry: {
+        copies: servers.filter((address) => getMatchIndex(address) >= index).length,
+        term: termAt(disk.log, index)!,
+      },
       cluster: { servers: servers.length, term: disk.currentTerm },
     }));
   for (let index = disk.log.lastIndex; index > commitIndex; index--) {
-    const isCommitted = says(index, voters);
+    const isCommitted = isCommittedByRule(index, voters);
     if (isCommitted === undefined) return undefined;
-    if (isCommitted && (outgoing === undefined || says(index, outgoing))) return index;
+    if (isCommitted && (outgoing === undefined || isCommittedByRule(index, outgoing))) return index;
   }
   return commitIndex;
 }

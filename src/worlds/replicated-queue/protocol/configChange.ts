@@ -21,7 +21,7 @@ function getChangeRefusal(server: Server, change: Change, env: RaftEnv): string 
   if (leadership.transfer !== undefined) return 'the leadership is being handed over';
   if (server.configurationIndex > server.commitIndex) return 'another change is not committed yet';
   if (server.configuration.outgoing !== undefined) return 'another change is not complete yet';
-  const awaited = leadership.catchUps.find((one) => one.isAwaited && one.server !== change.server);
+  const awaited = leadership.catchUps.find((candidate) => candidate.isAwaited && candidate.server !== change.server);
   if (awaited !== undefined) return `${awaited.server} is still catching up`;
   if (env.parameters.changesAfterOwnCommit && server.commitIndex < leadership.firstIndexOfTerm) {
     return 'no entry of this term is committed yet';
@@ -93,7 +93,8 @@ export function advanceCatchUp(before: Server, peer: Address, env: RaftEnv, out:
   const catchUp = leadership.catchUps.find(({ server }) => server === peer);
   if (catchUp === undefined || leadership.progress.get(peer)!.matchIndex < catchUp.targetIndex) return before;
   const withCatchUps = (catchUps: Leadership['catchUps']) => ({ ...before, leadership: { ...leadership, catchUps } });
-  const withNext = (next: CatchUp) => withCatchUps(leadership.catchUps.map((one) => (one === catchUp ? next : one)));
+  const withNext = (next: CatchUp) =>
+    withCatchUps(leadership.catchUps.map((candidate) => (candidate === catchUp ? next : candidate)));
   const next = nextRound(catchUp, peer, before, env);
   if (env.elapsedMicros - catchUp.roundStartedMicros >= getMinElectionTimeoutMicros(env)) {
     const isTooSlow = catchUp.isAwaited && catchUp.round >= MAX_CATCH_UP_ROUNDS;
@@ -103,7 +104,12 @@ export function advanceCatchUp(before: Server, peer: Address, env: RaftEnv, out:
   const promotion: Change = { do: 'promote', server: peer };
   // It is ready, but has to wait. Only slow rounds count.
   if (getChangeRefusal(before, promotion, env) !== undefined) return withNext({ ...next, round: catchUp.round });
-  return proposeChange(withCatchUps(leadership.catchUps.filter((one) => one !== catchUp)), promotion, env, out);
+  return proposeChange(
+    withCatchUps(leadership.catchUps.filter((candidate) => candidate !== catchUp)),
+    promotion,
+    env,
+    out,
+  );
 }
 
 /**
@@ -120,10 +126,10 @@ export function giveUpOnSilentLearners(
     progress.get(server)?.isActive === false &&
     env.elapsedMicros - roundStartedMicros >= getMinElectionTimeoutMicros(env);
   if (!catchUps.some(isSilent)) return catchUps;
-  return catchUps.map((one) => {
-    if (!isSilent(one)) return one;
-    note(out, { kind: 'learnerGivenUp', server: one.server, because: 'silent' });
-    return { ...one, isAwaited: false };
+  return catchUps.map((candidate) => {
+    if (!isSilent(candidate)) return candidate;
+    note(out, { kind: 'learnerGivenUp', server: candidate.server, because: 'silent' });
+    return { ...candidate, isAwaited: false };
   });
 }
 

@@ -126,9 +126,9 @@ export function receiveAppendEntriesReply(
   const isStale = reply.term < before.disk.currentTerm && env.parameters.refusesStaleTerm;
   if (known === undefined || isStale) return before;
   if (!reply.success) {
-    const heard = recordReply(known, reply);
-    const back = recordRejection(before, heard, reply);
-    editLeadership(before).progress = leadership.progress.set(from, back ?? heard);
+    const updated = recordReply(known, reply);
+    const back = recordRejection(before, updated, reply);
+    editLeadership(before).progress = leadership.progress.set(from, back ?? updated);
     return afterReply(back === undefined ? before : sendAppend(before, from, false, env, out), from, env, out);
   }
   editLeadership(before).progress = leadership.progress.set(from, recordSuccess(known, reply));
@@ -146,9 +146,9 @@ export function receiveInstallSnapshotReply(
   const leadership = before.leadership!;
   const known = leadership.progress.get(from);
   if (known === undefined || reply.term < before.disk.currentTerm) return before;
-  const heard = recordReply(known, reply);
-  const isSame = isForCurrentSnapshot(heard, reply);
-  const progress = isSame ? recordChunks(heard, reply.chunksTaken) : heard;
+  const updated = recordReply(known, reply);
+  const isSame = isForCurrentSnapshot(updated, reply);
+  const progress = isSame ? recordChunks(updated, reply.chunksTaken) : updated;
   editLeadership(before).progress = leadership.progress.set(from, progress);
   return afterReply(isSame ? sendAppend(before, from, true, env, out) : before, from, env, out);
 }

@@ -18,11 +18,11 @@ export function tallyVotes(
   granted: readonly Address[],
   refused: readonly Address[],
 ): VoteOutcome {
-  const one = tally(configuration.voters, granted, refused);
-  if (configuration.outgoing === undefined || one === 'lost') return one;
-  const other = tally(configuration.outgoing, granted, refused);
-  if (other === 'lost') return 'lost';
-  return one === 'won' && other === 'won' ? 'won' : 'pending';
+  const incoming = tally(configuration.voters, granted, refused);
+  if (configuration.outgoing === undefined || incoming === 'lost') return incoming;
+  const outgoing = tally(configuration.outgoing, granted, refused);
+  if (outgoing === 'lost') return 'lost';
+  return incoming === 'won' && outgoing === 'won' ? 'won' : 'pending';
 }
 
 function tally(voters: readonly Address[], granted: readonly Address[], refused: readonly Address[]): VoteOutcome {

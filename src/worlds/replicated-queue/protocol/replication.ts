@@ -153,11 +153,11 @@ export function recordReply(
   progress: Progress,
   reply: { readonly round: number; readonly sentMicros: number },
 ): MutableCopy<Progress> {
-  const heard = copyProgress(progress);
-  heard.heardRound = Math.max(progress.heardRound, reply.round);
-  heard.heardSentMicros = Math.max(progress.heardSentMicros, reply.sentMicros);
-  heard.isActive = true;
-  return heard;
+  const updated = copyProgress(progress);
+  updated.heardRound = Math.max(progress.heardRound, reply.round);
+  updated.heardSentMicros = Math.max(progress.heardSentMicros, reply.sentMicros);
+  updated.isActive = true;
+  return updated;
 }
 
 /** A follower has the leader's log up to the `matchIndex` of its reply. That index never goes back (DISS Figure 3.1). */
@@ -165,18 +165,18 @@ export function recordSuccess(
   progress: Progress,
   reply: { readonly matchIndex: number; readonly round: number; readonly sentMicros: number },
 ): Progress {
-  const heard = recordReply(progress, reply);
+  const updated = recordReply(progress, reply);
   const match = Math.max(progress.matchIndex, reply.matchIndex);
   const { inFlight, sending } = progress;
   // The leader stops sending a snapshot when the follower has more than that.
   const isSending = sending !== undefined && match < sending.snapshot.lastIndex;
-  heard.nextIndex = Math.max(progress.nextIndex, match + 1);
-  heard.matchIndex = match;
-  if (isSending) return heard;
-  heard.mode = 'replicating';
-  heard.sending = undefined;
-  if (inFlight.length > 0 && inFlight[0]! <= match) heard.inFlight = beyond(inFlight, match);
-  return heard;
+  updated.nextIndex = Math.max(progress.nextIndex, match + 1);
+  updated.matchIndex = match;
+  if (isSending) return updated;
+  updated.mode = 'replicating';
+  updated.sending = undefined;
+  if (inFlight.length > 0 && inFlight[0]! <= match) updated.inFlight = beyond(inFlight, match);
+  return updated;
 }
 
 const beyond = (inFlight: readonly number[], match: number) => inFlight.filter((last) => last > match);

@@ -127,8 +127,8 @@ export function getHomeServer({ address, parameters }: RaftEnv): Address {
 }
 
 /** Whether a session must be opened before anything else is asked. */
-export function needsSession(asker: Requester, { parameters }: RaftEnv): boolean {
-  return parameters.delivery === 'exactlyOnce' && asker.session === undefined;
+export function needsSession(requester: Requester, { parameters }: RaftEnv): boolean {
+  return parameters.delivery === 'exactlyOnce' && requester.session === undefined;
 }
 
 export function isRegistering({ open }: Requester): boolean {
@@ -137,27 +137,27 @@ export function isRegistering({ open }: Requester): boolean {
 
 /** Starts an operation under the next number. `pinnedTo`: ask only this server, even if it is not the leader. */
 export function invoke(
-  asker: Requester,
+  requester: Requester,
   operation: Operation,
   pinnedTo: Address | undefined,
   env: RaftEnv,
 ): Invocation {
   const delivery = env.parameters.delivery;
-  const number = asker.nextNumber;
+  const number = requester.nextNumber;
   const begun: OpenOperation = {
     number,
     operation,
     delivery,
-    session: delivery === 'exactlyOnce' && operation.op !== 'register' ? asker.session : undefined,
+    session: delivery === 'exactlyOnce' && operation.op !== 'register' ? requester.session : undefined,
     pinnedTo,
-    to: pinnedTo ?? asker.preferred,
+    to: pinnedTo ?? requester.preferred,
     tries: 1,
     refusals: 0,
     isPausing: false,
   };
-  const next = copyRequester(asker);
+  const next = copyRequester(requester);
   next.nextNumber = number + 1;
-  next.open = [...asker.open, begun];
+  next.open = [...requester.open, begun];
   const key = 'key' in operation ? operation.key : undefined;
   return {
     asker: next,
@@ -167,29 +167,29 @@ export function invoke(
 }
 
 /** A server has answered. Answers to requests that are no longer open are ignored. */
-export function onReply(asker: Requester, reply: ClientReply, from: Address, env: RaftEnv): RequestUpdate {
-  const open = asker.open.find((one) => one.number === reply.number);
-  if (open === undefined) return { asker, effects: NO_EFFECTS };
+export function onReply(requester: Requester, reply: ClientReply, from: Address, env: RaftEnv): RequestUpdate {
+  const open = requester.open.find((request) => request.number === reply.number);
+  if (open === undefined) return { asker: requester, effects: NO_EFFECTS };
   switch (reply.status) {
     case 'ok':
-      return succeed(asker, open, reply.result!, from);
+      return succeed(requester, open, reply.result!, from);
     case 'sessionExpired':
-      return expireSession(asker, open);
+      return expireSession(requester, open);
     case 'refused':
     case 'unknown':
       // A late answer to an earlier attempt says nothing about the current one.
-      if (from !== open.to || open.isPausing) return { asker, effects: NO_EFFECTS };
-      return handleRejection(asker, open, reply.status, reply.leader, env);
+      if (from !== open.to || open.isPausing) return { asker: requester, effects: NO_EFFECTS };
+      return handleRejection(requester, open, reply.status, reply.leader, env);
     default:
       return assertNever(reply.status);
   }
 }
 
 /** The last attempt of this request got no answer in time. */
-export function onTimeout(asker: Requester, number: number, env: RaftEnv): RequestUpdate {
-  const open = asker.open.find((one) => one.number === number);
-  if (open === undefined) return { asker, effects: NO_EFFECTS };
-  const moved = asker.preferred === open.to ? withPreferred(asker, getNextServer(open.to, env)) : asker;
+export function onTimeout(requester: Requester, number: number, env: RaftEnv): RequestUpdate {
+  const open = requester.open.find((request) => request.number === number);
+  if (open === undefined) return { asker: requester, effects: NO_EFFECTS };
+  const moved = requester.preferred === open.to ? withPreferred(requester, getNextServer(open.to, env)) : requester;
   if (open.delivery === 'atMostOnce' || open.pinnedTo !== undefined) return giveUp(moved, open, 'noAnswer');
   const roundsAsked = Math.floor(open.tries / env.parameters.servers);
   const fresh = copyOperation(open);
@@ -198,9 +198,9 @@ export function onTimeout(asker: Requester, number: number, env: RaftEnv): Reque
 }
 
 /** The backoff of this request is over. */
-export function onBackoffEnd(asker: Requester, number: number, env: RaftEnv): RequestUpdate {
-  const open = asker.open.find((one) => one.number === number);
-  return open === undefined ? { asker, effects: NO_EFFECTS } : retryNow(asker, open, env);
+export function onBackoffEnd(requester: Requester, number: number, env: RaftEnv): RequestUpdate {
+  const open = requester.open.find((request) => request.number === number);
+  return open === undefined ? { asker: requester, effects: NO_EFFECTS } : retryNow(requester, open, env);
 }
 
 /** The number in a timer's name (`answer:12`). */
@@ -208,38 +208,38 @@ export function parseRequestNumber(name: string): number {
   return Number(name.slice(name.indexOf(':') + 1));
 }
 
-function succeed(asker: Requester, open: OpenOperation, result: Result, from: Address): RequestUpdate {
+function succeed(requester: Requester, open: OpenOperation, result: Result, from: Address): RequestUpdate {
   const { number, operation, tries } = open;
   const ended: EndedOperation = { operation, number, status: 'ok', result };
-  const answered = copyRequester(asker);
+  const answered = copyRequester(requester);
   if (operation.op === 'register' && 'session' in result) answered.session = result.session;
   if (open.pinnedTo === undefined) answered.preferred = from;
   return close(answered, ended, { kind: 'operationReturned', number, status: 'ok', result, tries });
 }
 
 /** The session is gone, so nobody knows any more whether this was carried out. The client has to ask for a new session. */
-function expireSession(asker: Requester, open: OpenOperation): RequestUpdate {
-  const next = copyRequester(asker);
-  if (asker.session === open.session) next.session = undefined;
+function expireSession(requester: Requester, open: OpenOperation): RequestUpdate {
+  const next = copyRequester(requester);
+  if (requester.session === open.session) next.session = undefined;
   return giveUp(next, open, 'sessionExpired');
 }
 
-function giveUp(asker: Requester, open: OpenOperation, because: UnknownReason): RequestUpdate {
+function giveUp(requester: Requester, open: OpenOperation, because: UnknownReason): RequestUpdate {
   const { number, operation } = open;
   const ended: EndedOperation = { operation, number, status: 'unknown', because };
-  return close(asker, ended, { kind: 'operationUnknown', number, because });
+  return close(requester, ended, { kind: 'operationUnknown', number, because });
 }
 
 /** Refused: nothing happened. Unknown: it may still happen, so the client asks again only if repeating is allowed. */
 function handleRejection(
-  asker: Requester,
+  requester: Requester,
   open: OpenOperation,
   status: 'refused' | 'unknown',
   hint: Address | undefined,
   env: RaftEnv,
 ): RequestUpdate {
-  const elsewhere = open.pinnedTo === undefined ? (hint ?? getNextServer(open.to, env)) : asker.preferred;
-  const moved = withPreferred(asker, elsewhere);
+  const elsewhere = open.pinnedTo === undefined ? (hint ?? getNextServer(open.to, env)) : requester.preferred;
+  const moved = withPreferred(requester, elsewhere);
   const isOnce = open.delivery === 'atMostOnce' || open.pinnedTo !== undefined;
   if (isOnce && status === 'unknown') return giveUp(moved, open, 'leadershipLost');
   const refusals = open.refusals + 1;
@@ -252,16 +252,16 @@ function handleRejection(
   return backOff(moved, next, refusals, env);
 }
 
-function endAsRefused(asker: Requester, open: OpenOperation): RequestUpdate {
+function endAsRefused(requester: Requester, open: OpenOperation): RequestUpdate {
   const { number, operation, tries } = open;
   const ended: EndedOperation = { operation, number, status: 'refused' };
-  return close(asker, ended, { kind: 'operationReturned', number, status: 'refused', tries });
+  return close(requester, ended, { kind: 'operationReturned', number, status: 'refused', tries });
 }
 
-function close(asker: Requester, ended: EndedOperation, fact: RequestFact): RequestUpdate {
+function close(requester: Requester, ended: EndedOperation, fact: RequestFact): RequestUpdate {
   const { number } = ended;
-  const next = copyRequester(asker);
-  next.open = asker.open.filter((one) => one.number !== number);
+  const next = copyRequester(requester);
+  next.open = requester.open.filter((request) => request.number !== number);
   const effects: readonly RequestEffect[] = [
     { kind: 'cancelTimer', name: `answer:${number}` },
     { kind: 'cancelTimer', name: `again:${number}` },
@@ -271,29 +271,29 @@ function close(asker: Requester, ended: EndedOperation, fact: RequestFact): Requ
 }
 
 /** Changes which server it takes for the leader. */
-function withPreferred(asker: Requester, server: Address): Requester {
-  const next = copyRequester(asker);
+function withPreferred(requester: Requester, server: Address): Requester {
+  const next = copyRequester(requester);
   next.preferred = server;
   return next;
 }
 
-function retryNow(asker: Requester, open: OpenOperation, env: RaftEnv): RequestUpdate {
+function retryNow(requester: Requester, open: OpenOperation, env: RaftEnv): RequestUpdate {
   const { number } = open;
   const next = copyOperation(open);
-  next.to = asker.preferred;
+  next.to = requester.preferred;
   next.tries += 1;
   next.isPausing = false;
-  const asked = withOpen(asker, next);
+  const asked = withOpen(requester, next);
   const fact: RequestFact = { kind: 'operationRetried', number, to: next.to, tries: next.tries };
   return { asker: asked, effects: [{ kind: 'note', fact }, ...sendRequest(asked, next, env)] };
 }
 
-function backOff(asker: Requester, open: OpenOperation, times: number, env: RaftEnv): RequestUpdate {
+function backOff(requester: Requester, open: OpenOperation, times: number, env: RaftEnv): RequestUpdate {
   const { number } = open;
   const paused = copyOperation(open);
   paused.isPausing = true;
   return {
-    asker: withOpen(asker, paused),
+    asker: withOpen(requester, paused),
     effects: [
       { kind: 'cancelTimer', name: `answer:${number}` },
       { kind: 'startTimer', name: `again:${number}`, afterMicros: msToMicros(getBackoffMs(times, env)) },
@@ -308,9 +308,9 @@ function getBackoffMs(times: number, env: RaftEnv): number {
   return Math.min(ms, MAX_BACKOFF_MS) * (0.5 + 0.5 * env.random('pause'));
 }
 
-function sendRequest(asker: Requester, open: OpenOperation, env: RaftEnv): readonly RequestEffect[] {
+function sendRequest(requester: Requester, open: OpenOperation, env: RaftEnv): readonly RequestEffect[] {
   const { number, operation, session, to, tries } = open;
-  const firstOpenNumber = asker.open[0]!.number;
+  const firstOpenNumber = requester.open[0]!.number;
   const message: ClientRequest = {
     kind: 'request',
     key: `${number}.${tries}`,
@@ -326,9 +326,9 @@ function sendRequest(asker: Requester, open: OpenOperation, env: RaftEnv): reado
   ];
 }
 
-function withOpen(asker: Requester, changed: OpenOperation): Requester {
-  const next = copyRequester(asker);
-  next.open = asker.open.map((one) => (one.number === changed.number ? changed : one));
+function withOpen(requester: Requester, changed: OpenOperation): Requester {
+  const next = copyRequester(requester);
+  next.open = requester.open.map((request) => (request.number === changed.number ? changed : request));
   return next;
 }
 

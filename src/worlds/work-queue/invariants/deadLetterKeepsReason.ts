@@ -19,7 +19,7 @@ export const deadLetterKeepsReason: Checker<State, WorkQueue, 'letterArrived'> =
   step: (state, entry, view) => {
     if (state.first !== undefined) return state;
     const queue = getProcess(view, DEAD_LETTER_QUEUE)?.data;
-    const letter = queue?.letters.find((one) => one.messageId === entry.data.messageId);
+    const letter = queue?.letters.find((candidate) => candidate.messageId === entry.data.messageId);
     const problem =
       letter === undefined
         ? 'it is not in the dead-letter queue'

@@ -70,16 +70,18 @@ function toListedJob({ item, receiveCount }: QueueMessage): ListedJob {
 
 /** Jobs that their producer had to submit again: the queue was full, or did not answer. */
 const getResubmittedJobs = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
-  getProcesses(view, 'producer').flatMap(({ address: who, data }) => {
+  getProcesses(view, 'producer').flatMap(({ address, data }) => {
     const pending = data?.pending ?? [];
-    return pending.flatMap(({ item, tries }) => (tries > 1 ? [{ id: item.id, isPoison: item.poison, who }] : []));
+    return pending.flatMap(({ item, tries }) =>
+      tries > 1 ? [{ id: item.id, isPoison: item.poison, who: address }] : [],
+    );
   });
 
 /** Jobs that only their worker has: its strategy deletes them before the work. */
 const deletedBeforeWork = (view: WorldView<WorkQueue>): readonly ListedJob[] =>
-  getProcesses(view, 'worker').flatMap(({ address: who, data }) => {
+  getProcesses(view, 'worker').flatMap(({ address, data }) => {
     const item = data?.holding?.item;
-    return item === undefined ? [] : [{ id: item.id, isPoison: item.poison, who }];
+    return item === undefined ? [] : [{ id: item.id, isPoison: item.poison, who: address }];
   });
 
 function deadLetters(view: WorldView<WorkQueue>, queue: BrokerDisk | undefined): readonly LocationCandidates[] {

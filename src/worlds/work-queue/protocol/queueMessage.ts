@@ -30,7 +30,7 @@ export type QueueMessage = {
   readonly redriven: boolean;
 };
 
-/** What a worker is told of a job that it gets. */
+/** The job data that a worker receives with a delivery. */
 export type Delivery = Pick<QueueMessage, 'item' | 'messageId' | 'receipt' | 'receiveCount' | 'lastDelayMs'>;
 
 /** A job in the dead-letter queue. (`IDeadLetterQueue` in our C# programs.) */

@@ -312,11 +312,11 @@ function createHeldCheck(view: WorldView<WorkQueue>, count: number): (itemId: nu
     if (queues.some((queue) => queue.byItem.has(itemId))) return true;
     // In the store's memory but not yet on its disk: the result is being written.
     if (getLedger(view, 'data')?.has(itemId) && getLedger(view, 'disk')?.has(itemId) !== true) return true;
-    if (count === 1) return isOutsideTheQueue(view, queues, (one) => one === itemId);
+    if (count === 1) return isOutsideTheQueue(view, queues, (id) => id === itemId);
     if (elsewhere === undefined) {
       const found = new Set<number>();
-      isOutsideTheQueue(view, queues, (one) => {
-        found.add(one);
+      isOutsideTheQueue(view, queues, (id) => {
+        found.add(id);
         return false;
       });
       elsewhere = found;

@@ -21,10 +21,10 @@ function findSecondLeader(run: RaftRun): CheckFailure | undefined {
     const first = firstByTerm.get(term);
     if (first === undefined) firstByTerm.set(term, second);
     else if (first.address !== second.address) {
-      const [one, other] = [first, second].map(({ address }) => formatAddress(address));
+      const [firstName, secondName] = [first, second].map(({ address }) => formatAddress(address));
       const voters = getVoters(run, first);
       const both = getVoters(run, second).filter((voter) => voters.includes(voter)).length;
-      const because = `${capitalise(one!)} was elected in term ${term} ${at(first)}, and so was ${other}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
+      const because = `${capitalise(firstName!)} was elected in term ${term} ${at(first)}, and so was ${secondName}, ${at(second)}. ${both} of ${run.scenario.parameters.servers} servers voted for both.`;
       return { atMicros: second.atMicros, because };
     }
   }

@@ -68,11 +68,11 @@ function checkPoisonJobDeadLettered(run: RecordedRun<WorkQueue>): CheckFailure |
 function firstHerd(run: RecordedRun<WorkQueue>): CheckFailure | undefined {
   const [back] = all(run, 'outageEnded');
   const calls = all(run, 'callArrived').filter(({ id }) => id > back!.id);
-  const isInWindowOf = (first: Call) => (call: Call) =>
+  const isWithinWindow = (first: Call) => (call: Call) =>
     call.id >= first.id && call.atMicros < first.atMicros + HERD_WINDOW_MICROS;
-  const first = calls.find((call) => calls.filter(isInWindowOf(call)).length > MAX_CALLS_PER_WINDOW);
+  const first = calls.find((call) => calls.filter(isWithinWindow(call)).length > MAX_CALLS_PER_WINDOW);
   if (first === undefined) return undefined;
-  const count = new Set(calls.filter(isInWindowOf(first)).map(getEntryJobId)).size;
+  const count = new Set(calls.filter(isWithinWindow(first)).map(getEntryJobId)).size;
   const { itemCount } = run.scenario.parameters;
   const who = count === itemCount ? `All ${count} jobs` : `${count} of the ${itemCount} jobs`;
   return {

@@ -4,10 +4,10 @@ import styles from './FrontDoor.module.css';
 import { to } from './route.ts';
 import { type Found, search } from './search.ts';
 
-/** Every scenario: by words that one remembers, or folded by world. */
+/** Lists all scenarios grouped by world, with a keyword search. */
 export default function AllScenarios() {
-  const [sought, setSought] = useState('');
-  const found = sought.trim() === '' ? undefined : search(sought);
+  const [query, setQuery] = useState('');
+  const results = query.trim() === '' ? undefined : search(query);
   return (
     <>
       <input
@@ -15,18 +15,18 @@ export default function AllScenarios() {
         className={styles.search}
         aria-label="Search all scenarios"
         placeholder="DLQ, ZooKeeper, split brain …"
-        value={sought}
-        onChange={(event) => setSought(event.target.value)}
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
       />
-      {found ? (
+      {results ? (
         <>
           <p className={styles.found}>
-            <span role="status">{outcomeOf(found)}</span>{' '}
-            {(found.missing !== undefined || found.entries.length === 0) && (
+            <span role="status">{describeResults(results)}</span>{' '}
+            {(results.missing !== undefined || results.entries.length === 0) && (
               <a href={to.limits}>What this does not model</a>
             )}
           </p>
-          <Entries entries={found.entries} />
+          <Entries entries={results.entries} />
         </>
       ) : (
         allScenarios.map(({ title, entries }) => (
@@ -40,7 +40,7 @@ export default function AllScenarios() {
   );
 }
 
-function outcomeOf({ entries, missing, isNearest }: Found): string {
+function describeResults({ entries, missing, isNearest }: Found): string {
   if (entries.length === 0) return 'Nothing found. Try the name of a product, or what went wrong.';
   if (missing !== undefined) return `${missing} The scenarios below come nearest.`;
   return isNearest ? 'Nothing has all of these words. These come nearest:' : `${entries.length} found.`;

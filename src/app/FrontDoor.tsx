@@ -15,8 +15,8 @@ const YourLessons = lazyComponent('your lessons', () => import('../features/auth
   silent: true,
 });
 
-/** Whether this browser has any: most people never load what lists them. */
-const hasLessons = (): boolean => {
+/** Whether this browser has saved lessons. Checked first, so that most visitors never load the `YourLessons` chunk. */
+const hasSavedLessons = (): boolean => {
   try {
     return localStorage.getItem('lockstep.lessons') !== null;
   } catch {
@@ -43,9 +43,9 @@ const PAGES = [
   { href: to.reading, title: 'Further reading', about: 'Books, papers and websites for the next step.' },
 ] as const;
 
-/** The first page: what this is, for whom, and the one thing to press. */
+/** The landing page: introduction, start button, and links to scenarios and workshops. */
 export default function FrontDoor() {
-  const [showsQr, setShowsQr] = useState(false);
+  const [isQrOpen, setQrOpen] = useState(false);
   return (
     <div className={styles.door}>
       <section className={styles.hero}>
@@ -65,7 +65,7 @@ export default function FrontDoor() {
             >
               Start: watch jobs get lost
             </LinkButton>
-            <Button kind="plain" size="large" icon={<QrIcon size={20} />} onClick={() => setShowsQr(true)}>
+            <Button kind="plain" size="large" icon={<QrIcon size={20} />} onClick={() => setQrOpen(true)}>
               QR code
             </Button>
           </div>
@@ -129,7 +129,7 @@ export default function FrontDoor() {
         </ol>
       </section>
 
-      {hasLessons() && (
+      {hasSavedLessons() && (
         <section aria-labelledby="own">
           <h2 id="own" className={styles.heading}>
             Your lessons, and those that you opened
@@ -160,7 +160,7 @@ export default function FrontDoor() {
           ))}
         </ul>
       </section>
-      {showsQr && <StartQr onClose={() => setShowsQr(false)} />}
+      {isQrOpen && <StartQr onClose={() => setQrOpen(false)} />}
     </div>
   );
 }

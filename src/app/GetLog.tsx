@@ -5,15 +5,15 @@ import styles from './GetLog.module.css';
 
 const systems = logSources.map(({ system }) => ({ value: system, label: system }));
 
-/** The few lines that give the log of somebody's queue, one system at a time. */
+/** Shows the commands that export a log from the selected queue system. */
 export function GetLog({ onClose }: { readonly onClose: () => void }) {
   const [system, setSystem] = useState(logSources[0]!.system);
-  const [said, setSaid] = useState('');
-  const { about, code, source } = logSources.find((one) => one.system === system)!;
+  const [status, setStatus] = useState('');
+  const { about, code, source } = logSources.find((candidate) => candidate.system === system)!;
   const copy = () =>
     navigator.clipboard.writeText(code).then(
-      () => setSaid('Copied.'),
-      () => setSaid('Your browser blocked copying. Select the lines and copy them yourself.'),
+      () => setStatus('Copied.'),
+      () => setStatus('Your browser blocked copying. Select the lines and copy them yourself.'),
     );
   return (
     <Dialog title="How do I get such a log?" onClose={onClose}>
@@ -24,7 +24,7 @@ export function GetLog({ onClose }: { readonly onClose: () => void }) {
           options={systems}
           onChange={(next) => {
             setSystem(next);
-            setSaid('');
+            setStatus('');
           }}
         />
         <p>{about}</p>
@@ -35,7 +35,7 @@ export function GetLog({ onClose }: { readonly onClose: () => void }) {
         <div className={styles.below}>
           <Button onClick={() => void copy()}>Copy</Button>
           <a href={source}>Documentation</a>
-          <StatusLine>{said}</StatusLine>
+          <StatusLine>{status}</StatusLine>
         </div>
       </div>
     </Dialog>

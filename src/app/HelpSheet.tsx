@@ -2,7 +2,7 @@ import { Dialog, Kbd, useHelpSections } from '../ui/index.ts';
 import styles from './HelpSheet.module.css';
 import { usePreloadStatus } from './preload.ts';
 
-const EVERYWHERE = {
+const GLOBAL_SHORTCUTS = {
   title: 'Everywhere',
   rows: [
     { keys: ['?'], what: 'Open or close this help' },
@@ -11,7 +11,7 @@ const EVERYWHERE = {
   ],
 };
 
-/** What this is and which keys there are. The parts on the page add their own keys (`useHelpSection`). */
+/** Help dialog with the keyboard shortcuts. Mounted components register their own with `useHelpSection`. */
 export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
   const sections = useHelpSections();
   const { message } = usePreloadStatus();
@@ -21,7 +21,7 @@ export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
         Lockstep simulates a small distributed system. Press Play, break something, rewind, and find out why. The same
         link always replays the same run.
       </p>
-      {[...sections, EVERYWHERE].map((section) => (
+      {[...sections, GLOBAL_SHORTCUTS].map((section) => (
         <section key={section.title} className={styles.section}>
           <h3 className={styles.title}>{section.title}</h3>
           <dl className={styles.keys}>

@@ -1,7 +1,7 @@
 import { LinkButton, Trouble } from '../ui/index.ts';
 import { to } from './route.ts';
 
-/** A link that leads nowhere says so, and shows the way on. */
+/** Shown for an unknown route. */
 export function NoSuchPage({ path }: { readonly path: string }) {
   return (
     <Trouble

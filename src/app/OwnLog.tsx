@@ -4,23 +4,25 @@ import { logIn, openFile } from '../features/share/file.ts';
 import { asSentence } from '../simulation/scenarios/validation.ts';
 import type { GivenLog } from '../state/givenLog.ts';
 
-/** A file that was given to the start page: a log comes with its card, a scenario opens as everywhere else. */
+/**
+ * Handles a file picked or dropped on the front page: a log shows its import card, and a scenario file opens as usual.
+ */
 export default function OwnLog({ file, onClose }: { readonly file: File; readonly onClose: () => void }) {
-  const [given, setGiven] = useState<GivenLog>();
-  const [trouble, setTrouble] = useState<string>();
+  const [importedLog, setImportedLog] = useState<GivenLog>();
+  const [error, setError] = useState<string>();
   useEffect(() => {
-    let isGone = false;
+    let isCancelled = false;
     const read = async () => {
       const log = await logIn(file);
-      if (log) return isGone || setGiven(log);
-      const sentence = await openFile(file);
-      if (!isGone) setTrouble(sentence && asSentence(sentence));
+      if (log) return isCancelled || setImportedLog(log);
+      const message = await openFile(file);
+      if (!isCancelled) setError(message && asSentence(message));
     };
     read();
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [file]);
-  if (given) return <LogCard given={given} onClose={onClose} />;
-  return trouble && <p role="alert">{trouble}</p>;
+  if (importedLog) return <LogCard given={importedLog} onClose={onClose} />;
+  return error && <p role="alert">{error}</p>;
 }

@@ -2,22 +2,22 @@ import { useEffect, useState } from 'react';
 import { Button, lazyComponent } from '../ui/index.ts';
 import { GetLog } from './GetLog.tsx';
 
-const OwnLog = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
+const FileImport = lazyComponent<{ readonly file: File; readonly onClose: () => void }>(
   'what reads a log',
   () => import('./OwnLog.tsx'),
 );
 
-/** The door for whoever runs a queue at work: its log plays on the stage. It can also be dropped anywhere on the page. */
+/** Lets users pick a log from their own queue, or drop it anywhere on the page, to replay it on the stage. */
 export function OwnQueue() {
   const [file, setFile] = useState<File>();
-  const [asksHow, setAsksHow] = useState(false);
+  const [isHelpOpen, setHelpOpen] = useState(false);
   useEffect(() => {
-    const take = (event: DragEvent) => {
+    const handleDrag = (event: DragEvent) => {
       event.preventDefault();
       if (event.dataTransfer?.files[0]) setFile(event.dataTransfer.files[0]);
     };
-    window.ondragover = take;
-    window.ondrop = take;
+    window.ondragover = handleDrag;
+    window.ondrop = handleDrag;
     return () => {
       window.ondragover = null;
       window.ondrop = null;
@@ -36,11 +36,11 @@ export function OwnQueue() {
           target.value = '';
         }}
       />
-      <Button kind="plain" onClick={() => setAsksHow(true)}>
+      <Button kind="plain" onClick={() => setHelpOpen(true)}>
         How do I get such a log?
       </Button>
-      {asksHow && <GetLog onClose={() => setAsksHow(false)} />}
-      {file && <OwnLog file={file} onClose={() => setFile(undefined)} />}
+      {isHelpOpen && <GetLog onClose={() => setHelpOpen(false)} />}
+      {file && <FileImport file={file} onClose={() => setFile(undefined)} />}
     </div>
   );
 }

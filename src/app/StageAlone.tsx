@@ -6,14 +6,14 @@ import { useRoute } from './useRoute.ts';
 import { useTheme } from './useTheme.ts';
 
 /**
- * What a frame in somebody else's page shows (`ui=stage`): the stage, and nothing of the page around it. So nothing is fetched ahead or
- * kept on the device, and nobody hears the keys of that page.
+ * Root component of an iframe embed (`ui=stage`): the stage without the site frame. It preloads nothing, stores nothing
+ * on the device, and registers none of the site's shortcuts.
  */
 export default function StageAlone() {
   const { query } = useRoute();
   useTheme(query.get('theme'));
   useEffect(() => {
-    // Each way to the rest of Lockstep leads out of the frame.
+    // Open all links outside the iframe.
     document.head.append(Object.assign(document.createElement('base'), { target: '_blank' }));
   }, []);
   return (

@@ -5,25 +5,25 @@ import { Button, Dialog, LinkIcon, StatusLine } from '../ui/index.ts';
 import { QrCode } from '../ui/QrCode.tsx';
 import styles from './StartQr.module.css';
 
-/** The address of the start page as a QR code, for everyone in the room. */
+/** Shows the front page's URL as a QR code for an audience to scan. */
 export function StartQr({ onClose }: { readonly onClose: () => void }) {
   const live = useLiveSession();
-  const address = addressForNow('#/', live);
-  const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(new URL(address).hostname);
-  const [said, setSaid] = useState('');
+  const url = addressForNow('#/', live);
+  const isLocal = ['localhost', '127.0.0.1', '[::1]'].includes(new URL(url).hostname);
+  const [status, setStatus] = useState('');
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(address);
-      setSaid('Link copied.');
+      await navigator.clipboard.writeText(url);
+      setStatus('Link copied.');
     } catch {
-      setSaid('Your browser blocked copying. Select the address above and copy it yourself.');
+      setStatus('Your browser blocked copying. Select the address above and copy it yourself.');
     }
   };
   return (
     <Dialog title="Open Lockstep on your phone" size="small" onClose={onClose}>
       <div className={styles.sheet}>
-        <QrCode text={address} label={`QR code of ${address}`} />
-        <p className={styles.address}>{address}</p>
+        <QrCode text={url} label={`QR code of ${url}`} />
+        <p className={styles.address}>{url}</p>
         <p className={styles.hint}>
           {isLocal
             ? 'This address works on this computer only. Phones can open the page if you start it with “npm run live”, or with “npx lockstep live” where it is installed.'
@@ -32,7 +32,7 @@ export function StartQr({ onClose }: { readonly onClose: () => void }) {
         <Button icon={<LinkIcon />} onClick={() => void copy()}>
           Copy the link
         </Button>
-        <StatusLine>{said}</StatusLine>
+        <StatusLine>{status}</StatusLine>
       </div>
     </Dialog>
   );

@@ -1,4 +1,4 @@
-/** Three steps, the last one still empty. */
+/** The Lockstep logo: three steps, the last one unfilled. */
 export function Mark({ size = 24 }: { readonly size?: number }) {
   return (
     <svg

@@ -4,43 +4,43 @@ import { library } from '../worlds/released.ts';
 import { isListed, worldIndex } from '../worlds/worldIndex.ts';
 
 /*
- * All scenarios as one looks for them. The build runs this file, so that the page gets neither the library nor its worlds
- * (`scripts/prepared.ts`).
+ * The scenario search index. Evaluated at build time (`scripts/prepared.ts`), so that the front page bundles neither
+ * the scenario library nor the worlds.
  */
 
 /** A scenario, or several that ask the same question. */
 export type Entry = {
   readonly question: string;
   readonly scenarios: readonly { readonly preset: string; readonly title: string }[];
-  /** What people look for besides the words that stand there. */
+  /** Search keywords that don't already appear in the question or the titles. */
   readonly words: string;
 };
 
 export type EntriesOfWorld = { readonly title: string; readonly entries: readonly Entry[] };
 
-const wordsOf = (text: string) => text.toLowerCase().match(/[\p{L}\d][\p{L}\d-]+/gu) ?? [];
+const tokenize = (text: string) => text.toLowerCase().match(/[\p{L}\d][\p{L}\d-]+/gu) ?? [];
 
-function entryOf(scenarios: readonly Scenario[]): Entry {
+function createEntry(scenarios: readonly Scenario[]): Entry {
   const { question = '' } = scenarios[0]!;
-  const shown = new Set(wordsOf([question, ...scenarios.map(({ title }) => title)].join(' ')));
-  const of = concepts.filter(({ scenario }) => scenarios.some(({ preset }) => preset === scenario));
+  const visibleWords = new Set(tokenize([question, ...scenarios.map(({ title }) => title)].join(' ')));
+  const relatedConcepts = concepts.filter(({ scenario }) => scenarios.some(({ preset }) => preset === scenario));
   const texts = [
     ...scenarios.flatMap(({ preset, answers = [] }) => [
       preset,
       ...answers.flatMap(({ text, because }) => [text, because]),
     ]),
-    ...of.flatMap(({ name, what }) => [name, what]),
+    ...relatedConcepts.flatMap(({ name, what }) => [name, what]),
   ];
-  const words = new Set(wordsOf(texts.filter((text) => text !== undefined).join(' ')));
+  const words = new Set(tokenize(texts.filter((text) => text !== undefined).join(' ')));
   return {
     question,
     scenarios: scenarios.map(({ preset = '', title }) => ({ preset, title })),
-    words: [...words].filter((word) => word.length > 2 && !shown.has(word)).join(' '),
+    words: [...words].filter((word) => word.length > 2 && !visibleWords.has(word)).join(' '),
   };
 }
 
-/** Twins and all that ask the same are one entry, where the first of them stands. */
-function entriesOf(world: string): readonly Entry[] {
+/** Groups paired scenarios, and those with the same question, into one entry at the position of the first. */
+function createWorldEntries(world: string): readonly Entry[] {
   const listed = library.filter((scenario) => scenario.world === world && isListed(scenario.preset));
   const groups: Scenario[][] = [];
   for (const scenario of listed) {
@@ -53,10 +53,10 @@ function entriesOf(world: string): readonly Entry[] {
     if (group) group.push(scenario);
     else groups.push([scenario]);
   }
-  return groups.map(entryOf);
+  return groups.map(createEntry);
 }
 
 export const allScenarios: readonly EntriesOfWorld[] = worldIndex.map(({ world, title }) => ({
   title,
-  entries: entriesOf(world),
+  entries: createWorldEntries(world),
 }));

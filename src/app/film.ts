@@ -1,50 +1,53 @@
 import type { Gauge, Mark } from '../scene/scene.ts';
 
-/** A short scene of a run as plain data: what changes at an event stands in shots, and what moves between them beside it. */
+/**
+ * A short pre-rendered clip of a run, as plain data: keyframes for what changes at events, plus the gauges and sprites
+ * that animate between them.
+ */
 export type Film = {
   readonly width: number;
   readonly height: number;
   readonly fromMicros: number;
   readonly toMicros: number;
   readonly ground: readonly MarkId[];
-  readonly shots: readonly Shot[];
-  readonly gauges: readonly FilmedGauge[];
-  readonly travellers: readonly FilmedTraveller[];
+  readonly shots: readonly Keyframe[];
+  readonly gauges: readonly ClipGauge[];
+  readonly travellers: readonly ClipSprite[];
 };
 
-/** A mark's place in the list in which each stands once. */
+/** An index into the deduplicated table of marks. */
 export type MarkId = number;
 export type StoredMark = Omit<Mark, 'key' | 'marks'> & { readonly marks?: readonly MarkId[] };
 
-type Shot = { readonly atMicros: number; readonly marks: readonly MarkId[] };
+type Keyframe = { readonly atMicros: number; readonly marks: readonly MarkId[] };
 
-/** A gauge, and while it is drawn. */
-type FilmedGauge = Gauge & { readonly fromMicros: number; readonly untilMicros: number };
+/** A gauge with the interval in which it is visible. */
+type ClipGauge = Gauge & { readonly fromMicros: number; readonly untilMicros: number };
 
-type FilmedTraveller = {
+type ClipSprite = {
   readonly startMicros: number;
   readonly endMicros: number;
-  /** At equal distances. */
+  /** Evenly spaced along the path. */
   readonly points: readonly (readonly [x: number, y: number])[];
   readonly marks: readonly MarkId[];
 };
 
-/** What stands since the last event before an instant. */
-export const shotAt = ({ shots }: Film, atMicros: number): Shot =>
-  shots.findLast((shot) => shot.atMicros <= atMicros) ?? shots[0]!;
+/** Returns the last keyframe at or before `atMicros`. */
+export const shotAt = ({ shots }: Film, atMicros: number): Keyframe =>
+  shots.findLast((keyframe) => keyframe.atMicros <= atMicros) ?? shots[0]!;
 
-/** The rings that are drawn at an instant. */
-export const gaugesAt = ({ gauges }: Film, atMicros: number): readonly FilmedGauge[] =>
+/** Returns the gauges that are visible at `atMicros`. */
+export const gaugesAt = ({ gauges }: Film, atMicros: number): readonly ClipGauge[] =>
   gauges.filter(({ fromMicros, untilMicros }) => fromMicros <= atMicros && atMicros < untilMicros);
 
-/** Who is on the way at an instant, and where. */
+/** Returns the sprites in flight at `atMicros`, with interpolated positions. */
 export function travellersAt({ travellers }: Film, atMicros: number) {
   return travellers
     .filter(({ startMicros, endMicros }) => startMicros <= atMicros && atMicros < endMicros)
     .map(({ startMicros, endMicros, points, marks }) => {
-      const way = ((atMicros - startMicros) / (endMicros - startMicros)) * (points.length - 1);
-      const [from, to] = [points[Math.floor(way)]!, points[Math.ceil(way)]!];
-      const [x, y] = [0, 1].map((axis) => from[axis]! + (to[axis]! - from[axis]!) * (way % 1));
+      const position = ((atMicros - startMicros) / (endMicros - startMicros)) * (points.length - 1);
+      const [from, to] = [points[Math.floor(position)]!, points[Math.ceil(position)]!];
+      const [x, y] = [0, 1].map((axis) => from[axis]! + (to[axis]! - from[axis]!) * (position % 1));
       return { key: `${startMicros} ${points[0]}`, x, y, marks };
     });
 }

@@ -8,20 +8,20 @@ import { lazyComponent } from '../ui/index.ts';
 import { App } from './App.tsx';
 
 // Only embeds need it.
-const StageAlone = lazyComponent('the stage', () => import('./StageAlone.tsx'), { preload: false });
+const EmbedApp = lazyComponent('the stage', () => import('./StageAlone.tsx'), { preload: false });
 
-/** How long the page of a live server waits for another try, if it could not join. */
-const RELOAD_MS = 1_000;
+/** Delay before reloading after a failed attempt to join a live session. */
+const RELOAD_DELAY_MS = 1_000;
 
 const root = document.getElementById('root');
-const show = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{page}</StrictMode>);
+const render = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{page}</StrictMode>);
 
-// Only a live server writes this word into the page.
+// Only a live server sets `data-live`.
 const { live } = document.documentElement.dataset;
-if (live === undefined) show(/^#\/play\?.*ui=stage(&|$)/.test(location.hash) ? <StageAlone /> : <App />);
+if (live === undefined) render(/^#\/play\?.*ui=stage(&|$)/.test(location.hash) ? <EmbedApp /> : <App />);
 else {
-  // The trainer's secrets go out of sight before anything else, because the address bar is projected. They stay in `history.state`
-  // until `join` has stored them, so that a reload doesn't lose them.
+  // Remove the presenter's secrets from the URL first, because the address bar is projected. They stay in
+  // `history.state` until `join` has stored them, so that a reload doesn't lose them.
   const hash: string = location.hash || (history.state?.secret ?? '');
   const isSecret = /^#(lead|notes)=/.test(hash);
   if (isSecret) history.replaceState({ secret: hash }, '', location.pathname);
@@ -30,5 +30,5 @@ else {
       if (isSecret) history.replaceState(null, '');
       return join(live, hash, <App />);
     })
-    .then(show, () => setTimeout(() => location.reload(), RELOAD_MS));
+    .then(render, () => setTimeout(() => location.reload(), RELOAD_DELAY_MS));
 }

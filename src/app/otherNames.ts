@@ -1,10 +1,10 @@
-/** What people look for that has another name here, or is not here at all. */
+/** Search terms for something that has a different name in Lockstep, or is not modelled. */
 export type OtherNames = {
-  /** Each as people type it, the one that is said first. */
+  /** The terms as users type them, the most common first. */
   readonly names: readonly string[];
-  /** The scenarios that show it, or come nearest. */
+  /** The presets that show it, or come closest. */
   readonly nearest: readonly string[];
-  /** Where it is not modelled: what is different, in one or two sentences. */
+  /** If it is not modelled: one or two sentences on what differs. */
   readonly missing?: string;
 };
 

@@ -1,7 +1,7 @@
-/** A question of the front door, and the scenario that answers it. */
+/** A question on the front page, and the preset that answers it. */
 export type FrontQuestion = { readonly preset: string; readonly asks: string };
 
-/** The questions to begin with, by what people ask, in the order of the workshops. */
+/** The front page's questions, grouped by topic in the order of the workshops. */
 export const frontQuestions: readonly { readonly title: string; readonly questions: readonly FrontQuestion[] }[] = [
   {
     title: 'Where did my job go?',

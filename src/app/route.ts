@@ -1,21 +1,21 @@
-/** Where one is. The address is in the fragment, so that the site works from any folder of any static host. */
+/** Routes are in the URL fragment, so that the site works from any folder of any static host. */
 export type Route =
   | { readonly page: 'front'; readonly query: URLSearchParams }
   | { readonly page: 'play'; readonly query: URLSearchParams }
   | { readonly page: 'lesson'; readonly lesson: string; readonly query: URLSearchParams }
   | { readonly page: 'cloud' | 'csharp' | 'limits' | 'notes' | 'reading'; readonly query: URLSearchParams }
-  /** Somebody's own lesson: in the address, or under this name among the site's own (`lessons/`). */
+  /** A custom lesson: either encoded in the URL, or hosted under this name in the site's `lessons/` folder. */
   | { readonly page: 'own-lesson'; readonly name?: string | undefined; readonly query: URLSearchParams }
   | { readonly page: 'run-sheet'; readonly lesson?: string; readonly query: URLSearchParams }
   | { readonly page: 'concepts'; readonly concept?: string; readonly query: URLSearchParams }
   | { readonly page: 'unknown'; readonly path: string; readonly query: URLSearchParams };
 
 /**
- * Reads a fragment, with or without `#`. Chat apps may have encoded the whole of it, once more or twice, and a stop or a bracket may
- * stand behind it: that is undone. A path that leads nowhere becomes `unknown`, never another page.
+ * Parses a fragment, with or without `#`. Undoes what chat apps do to links: up to two extra levels of
+ * percent-encoding, and trailing punctuation. An unrecognised path becomes `unknown`, never another page.
  */
 export function parseRoute(fragment: string): Route {
-  const { path, query } = split(fragment);
+  const { path, query } = splitFragment(fragment);
   const [first = '', second, ...more] = path.split('/').filter((part) => part !== '');
   const unknown: Route = { page: 'unknown', path: `/${path.replace(/^\/+/, '')}`, query };
   if (more.length > 0) return unknown;
@@ -39,21 +39,21 @@ export function parseRoute(fragment: string): Route {
   }
 }
 
-function split(fragment: string): { readonly path: string; readonly query: URLSearchParams } {
+function splitFragment(fragment: string): { readonly path: string; readonly query: URLSearchParams } {
   let text = fragment.replace(/^#/, '');
   for (let i = 0; i < 2 && /^%(25)*2F/i.test(text); i += 1) text = decode(text);
-  // A tracker sets a `?` or a `&` of its own.
+  // Link trackers may append their own `?` or `&`.
   const [path = '', ...keys] = text.split(/[?&](?:amp;)?/);
   const query = [...new URLSearchParams(keys.join('&'))];
   const last = query.pop();
-  if (last === undefined) return { path: withoutEnd(path), query: new URLSearchParams() };
-  return { path, query: new URLSearchParams([...query, [last[0], withoutEnd(last[1])]]) };
+  if (last === undefined) return { path: stripTrailingPunctuation(path), query: new URLSearchParams() };
+  return { path, query: new URLSearchParams([...query, [last[0], stripTrailingPunctuation(last[1])]]) };
 }
 
-/** Without what stands behind an address in a text: `.`, `)`, `>`, a quote. */
-function withoutEnd(text: string): string {
-  const bare = decode(text).replace(/[^\p{L}\p{N}/=_-]+$/u, '');
-  return text.startsWith(bare) ? bare : text;
+/** Strips punctuation that follows a URL in prose: `.`, `)`, `>` or a quote. */
+function stripTrailingPunctuation(text: string): string {
+  const stripped = decode(text).replace(/[^\p{L}\p{N}/=_-]+$/u, '');
+  return text.startsWith(stripped) ? stripped : text;
 }
 
 function decode(text: string): string {
@@ -64,7 +64,7 @@ function decode(text: string): string {
   }
 }
 
-/** Addresses within the page, for links. */
+/** The hrefs of the site's pages. */
 export const to = {
   front: '#/',
   play: (preset: string) => `#/play?s=${encodeURIComponent(preset)}`,

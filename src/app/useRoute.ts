@@ -6,11 +6,11 @@ let entry = '';
 let fragment = '';
 let route: Route = parseRoute('');
 
-function current(): Route {
-  // An entry that was left a moment ago may get its address only now.
-  const here = entryHere();
-  if (here !== entry || location.hash !== fragment) {
-    entry = here;
+function getSnapshot(): Route {
+  // Call this before reading the hash: it may apply a pending URL update to the entry.
+  const currentEntry = entryHere();
+  if (currentEntry !== entry || location.hash !== fragment) {
+    entry = currentEntry;
     fragment = location.hash;
     route = parseRoute(fragment);
   }
@@ -19,12 +19,12 @@ function current(): Route {
 
 const EVENTS = ['hashchange', 'popstate'] as const;
 
-/** The route, anew at each entry of the browser's history (also when someone pastes a link into the open tab). */
+/** Returns the current route, as a new object for each history entry, including a link pasted into the open tab. */
 export function useRoute(): Route {
-  return useSyncExternalStore((changed) => {
-    for (const event of EVENTS) window.addEventListener(event, changed);
+  return useSyncExternalStore((onChange) => {
+    for (const event of EVENTS) window.addEventListener(event, onChange);
     return () => {
-      for (const event of EVENTS) window.removeEventListener(event, changed);
+      for (const event of EVENTS) window.removeEventListener(event, onChange);
     };
-  }, current);
+  }, getSnapshot);
 }

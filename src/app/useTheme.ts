@@ -11,30 +11,31 @@ import {
 } from '../ui/index.ts';
 
 /**
- * The theme in force. A link's `theme=` holds for this visit, also on the pages that one goes to from there, until the person
- * chooses; it is not stored, because someone else's link must not change what is mine.
+ * Returns the active theme. A link's `theme=` applies for the rest of the visit, until the user picks a theme. It isn't
+ * stored, because someone else's link must not change the user's preference.
  */
-export function useTheme(inLink: string | null): {
+export function useTheme(linkTheme: string | null): {
   readonly theme: Theme;
   readonly choice: ThemeChoice;
   readonly choose: (choice: ThemeChoice) => void;
 } {
   const [choice, setChoice] = useState(readThemeChoice);
-  const [visit, setVisit] = useState<{ readonly link: string | null; readonly theme: Theme | null }>({
+  const [override, setOverride] = useState<{ readonly link: string | null; readonly theme: Theme | null }>({
     link: null,
     theme: null,
   });
   const prefersDark = useMediaQuery('(prefers-color-scheme: dark)');
-  if (inLink !== visit.link) setVisit({ link: inLink, theme: isTheme(inLink) ? inLink : visit.theme });
+  if (linkTheme !== override.link)
+    setOverride({ link: linkTheme, theme: isTheme(linkTheme) ? linkTheme : override.theme });
 
-  const theme = resolveTheme({ link: visit.theme, stored: choice, prefersDark });
+  const theme = resolveTheme({ link: override.theme, stored: choice, prefersDark });
   useLayoutEffect(() => applyTheme(theme), [theme]);
 
   return {
     theme,
-    choice: visit.theme ?? choice,
+    choice: override.theme ?? choice,
     choose: (next) => {
-      setVisit({ link: inLink, theme: null });
+      setOverride({ link: linkTheme, theme: null });
       setChoice(next);
       storeThemeChoice(next);
     },

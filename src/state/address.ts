@@ -4,18 +4,20 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 import { catalogueOf } from './catalogues.ts';
 import { openLink } from './opening.ts';
 
-/** The link to a scenario of a loaded world, in the current engine. Undefined if the scenario is invalid. */
+/**
+ * Creates a link to a scenario of a loaded world, for the current engine version. Undefined if the scenario is invalid.
+ */
 export function linkOf(scenario: Scenario, view: LinkView = {}): string | undefined {
   return linkTo(scenario, view, catalogueOf(scenario.world));
 }
 
-/** The link to a scenario, undefined where none would open again: the scenario is bad, or too large for a link. */
+/** Like `createLink`, but also undefined if the link would fail to open, for example because it is too long. */
 export function readableLinkOf(scenario: Scenario, view: LinkView = {}): string | undefined {
   const link = linkOf(scenario, view);
   return link !== undefined && openLink(link).ok ? link : undefined;
 }
 
-/** The link as it stands in a lesson's address, so that the lesson stays with the run. */
+/** Rewrites a playground link as a lesson URL, so that the lesson stays open with the run. */
 export function inLesson(link: string, lesson: string | undefined, stage: string | undefined): string {
   if (lesson === undefined) return link;
   const query = link.slice(link.indexOf('?') + 1);

@@ -5,22 +5,24 @@ import { isRound } from './isRound.ts';
 import type { LiveSession } from './liveSession.ts';
 import { readStored, writeStored } from './storage.ts';
 
-const KEY = 'lockstep.bet';
+const STORAGE_KEY = 'lockstep.bet';
 
-const isPlace = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
+const isIndex = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
 
-/** The library's scenario where the question is its own; a scenario may bring another one. */
-function askedBy({ preset, question }: Scenario): Scenario | undefined {
+/**
+ * Returns the library preset if the scenario still asks that preset's question. A scenario may bring its own question.
+ */
+function getQuestionPreset({ preset, question }: Scenario): Scenario | undefined {
   const known = presetHere(preset);
   return known?.question === question ? known : undefined;
 }
 
 /**
- * Whether there is something to bet on in a run that was `opened` and now is `scenario`. The library answers for its own
- * run only, and a question that came with the scenario for the run as it came.
+ * Whether the user can bet on a run that was opened as `opened` and is now `scenario`. An answer is valid only for the
+ * unchanged run: the preset for a library question, or else the scenario as it was opened.
  */
 export function hasBet(opened: Scenario, scenario = opened): boolean {
-  return opened.question !== undefined && !isChanged(askedBy(opened) ?? opened, scenario);
+  return opened.question !== undefined && !isChanged(getQuestionPreset(opened) ?? opened, scenario);
 }
 
 /**
@@ -29,15 +31,13 @@ export function hasBet(opened: Scenario, scenario = opened): boolean {
  */
 export function readBet(scenario: Scenario, live?: LiveSession): number | undefined {
   if (live?.role === 'presenter') return undefined;
-  return askedBy(scenario) && readStored(`${KEY}.${scenario.preset}`, isPlace);
+  return getQuestionPreset(scenario) && readStored(`${STORAGE_KEY}.${scenario.preset}`, isIndex);
 }
 
 export function keepBet(scenario: Scenario, answer: number): void {
-  if (askedBy(scenario)) writeStored(`${KEY}.${scenario.preset}`, answer);
+  if (getQuestionPreset(scenario)) writeStored(`${STORAGE_KEY}.${scenario.preset}`, answer);
 }
 
-/**
- * Whether a run waits for this person: for their bet on what it asks, or for *Start* where they play it themselves.
- */
+/** Whether a run is waiting for the user: for a bet on its question, or for *Start* in a game round. */
 export const isUnanswered = (scenario: Scenario, live: LiveSession | undefined): boolean =>
   isRound(scenario) || (hasBet(scenario) && readBet(scenario, live) === undefined);

@@ -7,7 +7,7 @@ import { getWorldModule, worldModules } from './worldModules.ts';
 
 const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
 
-/** For a click that needs another world, when `loadCatalogue` rejects. */
+/** Shown when a click needs another world and `loadCatalogue` rejects. */
 export const LOAD_FAILED_NOTICE =
   'That needs a part of this page that has not arrived yet. Try again in a moment, or reload the page.';
 

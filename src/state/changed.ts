@@ -4,49 +4,49 @@ import { OWN_QUEUE } from '../worlds/worldIndex.ts';
 import { presetHere } from './catalogues.ts';
 
 /**
- * Whether a run that was `opened` and now is `scenario` differs from the library's, by a link, a lesson or an action: other
- * settings, another seed, a rule of its own, another action than those that the scenario offers. What the library says of its outcome need not
- * hold then. How long it goes on is no difference. A scenario from elsewhere, somebody's own queue, and a run beside another are compared with
- * themselves, as they came.
+ * Whether a run that was opened as `opened` and is now `scenario` differs from its library preset: in parameters, seed,
+ * custom rule, or actions other than those the preset offers. If so, what the library says about its outcome may not
+ * hold. The run's length doesn't count. Scenarios from outside the library, imported logs and ad hoc comparisons are
+ * compared with `opened` instead.
  */
 export function isChangedRun(opened: Scenario, scenario: Scenario): boolean {
   const preset = opened.preset === OWN_QUEUE ? undefined : presetHere(opened.preset);
-  const isBeside = opened.compare !== undefined && preset?.compare === undefined;
-  return isChanged((isBeside ? undefined : preset) ?? opened, scenario);
+  const isAdHocComparison = opened.compare !== undefined && preset?.compare === undefined;
+  return isChanged((isAdHocComparison ? undefined : preset) ?? opened, scenario);
 }
 
-/** Whether `scenario` is another run than `known`, beyond the actions that `known` offers. */
-export function isChanged(known: Scenario, scenario: Scenario): boolean {
-  if (known.seed !== scenario.seed || known.rule?.name !== scenario.rule?.name) return true;
-  if (BEGINNING.some((part) => textOf(known[part]) !== textOf(scenario[part]))) return true;
-  const added = without(scenario.script, known.script);
+/** Whether `scenario` differs from `baseline` by more than the actions that `baseline` offers. */
+export function isChanged(baseline: Scenario, scenario: Scenario): boolean {
+  if (baseline.seed !== scenario.seed || baseline.rule?.name !== scenario.rule?.name) return true;
+  if (SETUP_FIELDS.some((field) => toCachedJson(baseline[field]) !== toCachedJson(scenario[field]))) return true;
+  const added = subtract(scenario.script, baseline.script);
   if (added === undefined) return true;
   const actions = added.map(({ atMs: _, ...action }) => action);
-  return without(known.offers ?? [], actions) === undefined;
+  return subtract(baseline.offers ?? [], actions) === undefined;
 }
 
-const jsonOf = (value: object): string => sortedJson(value as Json);
+const toJson = (value: object): string => sortedJson(value as Json);
 
-const BEGINNING = ['parameters', 'start', 'compare'] as const;
+const SETUP_FIELDS = ['parameters', 'start', 'compare'] as const;
 
-/** Each action makes a new scenario with the same parts, so each part is turned into text only once. */
-const texts = new WeakMap<object, string>();
+/** Each action creates a new scenario that shares these fields, so their JSON is cached by identity. */
+const jsonCache = new WeakMap<object, string>();
 
-function textOf(part: unknown): string {
-  if (typeof part !== 'object' || part === null) return JSON.stringify(part ?? null);
-  const text = texts.get(part) ?? jsonOf(part);
-  texts.set(part, text);
+function toCachedJson(field: unknown): string {
+  if (typeof field !== 'object' || field === null) return JSON.stringify(field ?? null);
+  const text = jsonCache.get(field) ?? toJson(field);
+  jsonCache.set(field, text);
   return text;
 }
 
-/** The list with each of `taken` taken out once; undefined where one of them is not there. */
-function without<T extends object>(list: readonly T[], taken: readonly object[]): readonly T[] | undefined {
-  const wanted = new Map<string, number>();
-  for (const one of taken) wanted.set(jsonOf(one), (wanted.get(jsonOf(one)) ?? 0) + 1);
-  const left = list.filter((one) => {
-    const count = wanted.get(jsonOf(one)) ?? 0;
-    wanted.set(jsonOf(one), count - 1);
+/** Multiset difference. Undefined if `list` doesn't contain all of `removed`. */
+function subtract<T extends object>(list: readonly T[], removed: readonly object[]): readonly T[] | undefined {
+  const counts = new Map<string, number>();
+  for (const item of removed) counts.set(toJson(item), (counts.get(toJson(item)) ?? 0) + 1);
+  const remaining = list.filter((item) => {
+    const count = counts.get(toJson(item)) ?? 0;
+    counts.set(toJson(item), count - 1);
     return count <= 0;
   });
-  return left.length === list.length - taken.length ? left : undefined;
+  return remaining.length === list.length - removed.length ? remaining : undefined;
 }

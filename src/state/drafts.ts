@@ -1,39 +1,42 @@
 import { readStored, writeStored } from './storage.ts';
 
-/** A scenario that this person changed or kept: its link says everything. */
+/** A scenario that the user edited or saved. The link contains all of it. */
 export type Draft = { readonly key: string; readonly title: string; readonly link: string; readonly savedAtMs: number };
 
-const KEY = 'lockstep.drafts';
-const DRAFTS_MOST = 20;
+const STORAGE_KEY = 'lockstep.drafts';
+const MAX_DRAFTS = 20;
 
 function isDrafts(value: unknown): value is readonly Draft[] {
   return (
     Array.isArray(value) &&
     value.every(
-      (one) => typeof one?.key === 'string' && typeof one?.link === 'string' && typeof one?.title === 'string',
+      (item) => typeof item?.key === 'string' && typeof item?.link === 'string' && typeof item?.title === 'string',
     )
   );
 }
 
-/** The latest first. */
+/** Returns the drafts, newest first. */
 export function readDrafts(): readonly Draft[] {
-  return readStored(KEY, isDrafts) ?? [];
+  return readStored(STORAGE_KEY, isDrafts) ?? [];
 }
 
-/** Keeps a draft under its key; only the draft of that key is replaced, and the oldest beyond twenty leaves. */
+/**
+ * Inserts or replaces a draft by key, and evicts the oldest beyond `MAX_DRAFTS`. Returns false if it couldn't be
+ * stored.
+ */
 export function keepDraft(draft: Draft): boolean {
   const others = readDrafts().filter(({ key }) => key !== draft.key);
-  return writeStored(KEY, [draft, ...others].slice(0, DRAFTS_MOST));
+  return writeStored(STORAGE_KEY, [draft, ...others].slice(0, MAX_DRAFTS));
 }
 
 export function forgetDraft(key: string): void {
   writeStored(
-    KEY,
+    STORAGE_KEY,
     readDrafts().filter((draft) => draft.key !== key),
   );
 }
 
-/** A name of its own for each visit that begins to change something: two tabs never share a draft. */
+/** Creates a unique key for each visit's edits, so that two tabs never share a draft. */
 export function newDraftKey(): string {
   return `${Date.now().toString(36)}-${Math.floor(Math.random() * 1e9).toString(36)}`;
 }

@@ -1,39 +1,39 @@
 /*
- * The entries of the browser's history. Each has a name of its own, and what is written for one never lands in another, however
- * quickly somebody goes back and forth: it waits until that entry is come to again.
+ * Gives each browser history entry an ID, so that a delayed write never lands in the wrong entry. A write for an entry
+ * that the user has left is held until they return to it.
  */
 
-/** What an entry says of a run: beside its address the moment, so that the address that one copies stays a link to the run. */
-type KeptView = { readonly viewMs: number; readonly fragment?: string | undefined };
+/** The playback time goes into `history.state`, not the URL, so that a copied URL stays a link to the whole run. */
+type EntryUpdate = { readonly viewMs: number; readonly fragment?: string | undefined };
 
-const waiting = new Map<string, KeptView>();
+const pendingUpdates = new Map<string, EntryUpdate>();
 
-/** The name of the entry at which the page is. */
+/** Returns the current entry's ID, assigning one if needed, and applies any pending write. */
 export function entryHere(): string {
-  const known: unknown = history.state?.entry;
-  if (typeof known !== 'string') {
+  const currentId: unknown = history.state?.entry;
+  if (typeof currentId !== 'string') {
     const entry = crypto.getRandomValues(new Uint32Array(2)).join('-');
     history.replaceState({ ...history.state, entry }, '');
     return entry;
   }
-  const place = waiting.get(known);
-  waiting.delete(known);
-  if (place !== undefined) keepPlace(known, place);
-  return known;
+  const pending = pendingUpdates.get(currentId);
+  pendingUpdates.delete(currentId);
+  if (pending !== undefined) keepPlace(currentId, pending);
+  return currentId;
 }
 
 /**
- * Writes the moment that one looks at into an entry, and another address where one is given. All at once: some browsers refuse
- * more than a hundred writes in half a minute.
+ * Saves the playback time, and optionally a new URL, to an entry. Uses one `replaceState` call, because some browsers
+ * allow only 100 in 30 seconds.
  */
-export function keepPlace(entry: string, { viewMs, fragment }: KeptView): void {
+export function keepPlace(entry: string, { viewMs, fragment }: EntryUpdate): void {
   if (entry !== history.state?.entry)
-    waiting.set(entry, { fragment: fragment ?? waiting.get(entry)?.fragment, viewMs });
+    pendingUpdates.set(entry, { fragment: fragment ?? pendingUpdates.get(entry)?.fragment, viewMs });
   else if (fragment !== undefined || viewMs !== savedMomentMs())
     history.replaceState({ ...history.state, viewMs }, '', fragment);
 }
 
-/** The moment that one had left here: a reload and *Back* go there. Undefined where this entry was never looked at. */
+/** Returns the playback time saved in the current entry, which reload and Back restore. Undefined if there is none. */
 export function savedMomentMs(): number | undefined {
   const viewMs: unknown = history.state?.viewMs;
   return typeof viewMs === 'number' && viewMs >= 0 ? viewMs : undefined;

@@ -1,2 +1,2 @@
-/** The log of a queue, as somebody dropped, chose or pasted it. It never leaves the page. */
+/** A queue log that the user dropped, picked or pasted. It never leaves the browser. */
 export type GivenLog = { readonly name: string; readonly bytes: Uint8Array };

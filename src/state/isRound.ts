@@ -3,7 +3,9 @@ import type { Json } from '../simulation/kernel/types.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { Params } from '../worlds/distribution/parameters.ts';
 
-/** The parameters that a round reads, by checked names. The scenario may be of any world. */
+/**
+ * The scenario's parameters, with type-checked names for those that a round reads. The scenario may be of any world.
+ */
 export const getRoundParams = ({ parameters }: Scenario): { readonly [Name in keyof Params]?: Json } => parameters;
 
 /** How many jobs arrive in all. NaN in a world without this parameter, so that every comparison is false. */
@@ -12,7 +14,7 @@ export function getJobCount(scenario: Scenario): number {
   return typeof itemCount === 'number' ? itemCount : Number.NaN;
 }
 
-/** Whether a scenario is a round to be played: a person picks the workers for a given number of jobs. */
+/** Whether a scenario is a game round, in which the player picks the workers for a fixed number of jobs. */
 export const isRound = (scenario: Scenario): boolean =>
   getRoundParams(scenario).dispatchPolicy === 'byHand' && getJobCount(scenario) > 0 && scenario.compare === undefined;
 

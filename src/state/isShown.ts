@@ -5,7 +5,7 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 
 type Run = Pick<SessionState, 'frame' | 'marks' | 'viewMicros' | 'untilMicros'>;
 
-/** Whether anyone has seen the run go on. Until then, nothing on the page may give its answer away. */
+/** Whether playback has started. Until then, nothing on the page may give away the answer. */
 export function hasBegun({
   opened,
   playing,
@@ -14,7 +14,10 @@ export function hasBegun({
   return playing || viewMicros > msToMicros(opened.opensAtMs ?? 0);
 }
 
-/** Whether the run has come to the answer to its scenario's question: by its end where the scenario does not say when. */
+/**
+ * Whether the run has revealed the answer to the scenario's question. Without `shownWhen`, that is at the end of the
+ * run.
+ */
 export function isShown({ shownWhen }: Scenario, run: Run): boolean {
   return shownWhen === undefined ? run.viewMicros >= run.untilMicros : hasShown(shownWhen, run);
 }

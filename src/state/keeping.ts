@@ -10,59 +10,59 @@ import type { OpenLesson } from './lessonOf.ts';
 import { keepSteps } from './steps.ts';
 import { getViewKeys } from './viewLink.ts';
 
-/** Where the run on the stage stands, and what stands in the address beside it. */
+/** The current run's history entry, and the parts of the URL that don't come from the run. */
 export type Surroundings = {
-  /** The entry of the browser's history. */
+  /** The ID of the browser history entry. */
   readonly entry: string;
-  /** How the page looks: what of the link's view stays when the run changes. */
+  /** The link's display options (`theme`, `ui`), which are preserved when the run changes. */
   readonly looks: LinkView;
   readonly lesson: OpenLesson | undefined;
 };
 
-/** So long after a change it is written, with all that came meanwhile: a drag makes one address. */
-const SETTLED_MS = 400;
+/** Changes within this delay are batched into one write, so that a drag doesn't update the URL continuously. */
+const WRITE_DELAY_MS = 400;
 
 export const NOT_KEPT =
   'Your change could not be saved in this browser, because its storage is full or switched off. The address of this page still contains it.';
 
 /**
- * Keeps what a visit leaves behind: the page's address says the run and its view, the browser's history the moment, and what was
- * changed is a draft. All three follow within half a second, playing or not, and at once when the page is hidden or
- * left. Answers how to stop.
+ * Persists the session: the run and its view to the URL, the playback time to the history entry, and edits to a draft.
+ * Writes within `WRITE_DELAY_MS` of a change, even during playback, and immediately when the page is hidden or
+ * unloaded. Returns a function that stops syncing.
  */
-export function followVisit(session: Session, around: () => Surroundings): () => void {
+export function followVisit(session: Session, getContext: () => Surroundings): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  // Somebody may have done something before this was here.
-  let written = session.getState().opened;
+  // Start from `opened`, because the user may have edited the run before syncing began.
+  let lastWritten = session.getState().opened;
   let isViewStale =
     session.getState().stageView !== (new URLSearchParams(location.hash.split('?')[1]).get('view') ?? 'picture');
-  let isRefusalSaid = false;
-  /** By the scenario that was opened: each has a draft of its own, also on return from its twin. */
+  let hasReportedFailure = false;
+  /** One draft per opened scenario, reused when the user returns from its paired scenario. */
   const draftKeys = new WeakMap<Scenario, string>();
 
-  const keep = (state: SessionState) => {
+  const persistDraft = (state: SessionState) => {
     if (!state.edited) return;
     const { opened, scenario } = state;
-    const link = linkOf(scenario, { ...around().looks, ...getViewKeys(state), ...momentOf(state) });
+    const link = linkOf(scenario, { ...getContext().looks, ...getViewKeys(state), ...getTimeKeys(state) });
     if (link === undefined) return;
     const key = draftKeys.get(opened) ?? newDraftKey();
     draftKeys.set(opened, key);
-    const isKept = keepDraft({ key, title: scenario.title, link, savedAtMs: Date.now() });
-    if (isKept || isRefusalSaid) return;
-    isRefusalSaid = true;
+    const isSaved = keepDraft({ key, title: scenario.title, link, savedAtMs: Date.now() });
+    if (isSaved || hasReportedFailure) return;
+    hasReportedFailure = true;
     const { notice } = session.getState();
     session.setState({ notice: notice === undefined ? NOT_KEPT : `${notice} ${NOT_KEPT}` });
   };
 
-  /** Into the entry where this state stands now, also if somebody has left the entry by then. */
+  /** Writes to the history entry that this state belongs to, even if the user has since left it. */
   const write = (state: SessionState) => {
     clearTimeout(timer);
     timer = undefined;
     const { scenario } = state;
-    const { entry, looks, lesson } = around();
-    const viewMs = placeMsOf(state);
+    const { entry, looks, lesson } = getContext();
+    const viewMs = getTargetMs(state);
     const linkView = { ...looks, ...getViewKeys(state) };
-    if (scenario === written) {
+    if (scenario === lastWritten) {
       const link = isViewStale ? linkOf(scenario, linkView) : undefined;
       if (link !== undefined) isViewStale = false;
       // A run that is too long for a link keeps the URL that it came with.
@@ -70,56 +70,56 @@ export function followVisit(session: Session, around: () => Surroundings): () =>
       return keepPlace(entry, { viewMs, fragment: fits ? inLesson(link, lesson?.id, lesson?.stage) : undefined });
     }
     isViewStale = false;
-    written = scenario;
+    lastWritten = scenario;
     keepSteps(session);
     const link = linkOf(scenario, linkView);
     if (link === undefined) return;
     keepPlace(entry, { viewMs, fragment: inLesson(link, lesson?.id, lesson?.stage) });
-    keep(state);
+    persistDraft(state);
   };
 
   const save = (state: SessionState) => {
     write(state);
-    keep(state);
+    persistDraft(state);
   };
-  const leave = () => save(session.getState());
+  const flush = () => save(session.getState());
   const onVisibility = () => {
-    if (document.hidden) leave();
+    if (document.hidden) flush();
   };
 
-  const stop = session.subscribe((state, before) => {
-    // Its entry is told only afterwards that another run stands here (`Playground.tsx`).
+  const unsubscribe = session.subscribe((state, before) => {
+    // Flush the previous run now: `Playground.tsx` switches the context to the new entry only afterwards.
     if (state.opened !== before.opened) save(before);
     const hasNewView = isViewChanged(state, before);
     isViewStale ||= hasNewView;
     if (state.scenario !== before.scenario || state.viewMicros !== before.viewMicros || hasNewView)
-      timer ??= setTimeout(() => write(session.getState()), SETTLED_MS);
+      timer ??= setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
   });
-  const now = session.getState();
-  const hasMoved = placeMsOf(now) !== (savedMomentMs() ?? now.scenario.opensAtMs ?? 0);
-  if (now.scenario !== written || hasMoved || isViewStale)
-    timer = setTimeout(() => write(session.getState()), SETTLED_MS);
-  window.addEventListener('pagehide', leave);
+  const initial = session.getState();
+  const hasMoved = getTargetMs(initial) !== (savedMomentMs() ?? initial.scenario.opensAtMs ?? 0);
+  if (initial.scenario !== lastWritten || hasMoved || isViewStale)
+    timer = setTimeout(() => write(session.getState()), WRITE_DELAY_MS);
+  window.addEventListener('pagehide', flush);
   document.addEventListener('visibilitychange', onVisibility);
   return () => {
-    stop();
-    window.removeEventListener('pagehide', leave);
+    unsubscribe();
+    window.removeEventListener('pagehide', flush);
     document.removeEventListener('visibilitychange', onVisibility);
-    leave();
+    flush();
   };
 }
 
-/** Whether a link would name another view. The picture's link names no selection. */
+/** Whether the view part of the link changed. Links to the picture view don't include the selection. */
 const isViewChanged = (state: SessionState, before: SessionState): boolean =>
   state.stageView !== before.stageView || (state.stageView !== 'picture' && state.selection !== before.selection);
 
-/** Where the view stands or is going, in milliseconds. */
-function placeMsOf({ viewMicros, goingMicros }: SessionState): number {
+/** The playback time, or the target of a seek in progress. */
+function getTargetMs({ viewMicros, goingMicros }: SessionState): number {
   return microsToMs(goingMicros ?? viewMicros);
 }
 
-/** The moment for a link; nothing where the scenario opens there by itself. */
-function momentOf(state: SessionState): LinkView {
-  const viewMs = placeMsOf(state);
+/** The link's `viewMs`, omitted if the scenario opens at that time anyway. */
+function getTimeKeys(state: SessionState): LinkView {
+  const viewMs = getTargetMs(state);
   return viewMs === (state.scenario.opensAtMs ?? 0) ? {} : { viewMs };
 }

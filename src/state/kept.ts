@@ -1,53 +1,53 @@
 import { type CustomLesson, checkLesson } from '../simulation/scenarios/customLesson.ts';
 import { readStored, writeStored } from './storage.ts';
 
-/** A lesson that somebody here wrote or opened. */
+/** A custom lesson that the user wrote or opened in this browser. */
 export type KeptLesson = { readonly key: string; readonly lesson: CustomLesson };
 
-const KEY = 'lockstep.lessons';
-const FROM_LINKS_MOST = 20;
+const STORAGE_KEY = 'lockstep.lessons';
+const MAX_LINKED_LESSONS = 20;
 
-const areKept = (value: unknown): value is readonly KeptLesson[] =>
-  Array.isArray(value) && value.every((one) => typeof one?.key === 'string');
+const isSavedLessonList = (value: unknown): value is readonly KeptLesson[] =>
+  Array.isArray(value) && value.every((entry) => typeof entry?.key === 'string');
 
-const NONE: readonly KeptLesson[] = [];
-const good = new WeakMap<object, readonly KeptLesson[]>();
+const NO_LESSONS: readonly KeptLesson[] = [];
+const validatedCache = new WeakMap<object, readonly KeptLesson[]>();
 
-/** As it is stored: another version may have written what this one can't read. */
-const stored = (): readonly KeptLesson[] => readStored(KEY, areKept) ?? NONE;
+/** The unvalidated list. It may contain lessons from another version that this one can't read. */
+const readRawLessons = (): readonly KeptLesson[] => readStored(STORAGE_KEY, isSavedLessonList) ?? NO_LESSONS;
 
-/** The latest first. The same list as long as nothing changes. */
+/** Returns the valid lessons, newest first. The array's identity is stable until the storage changes. */
 export function readLessons(): readonly KeptLesson[] {
-  const all = stored();
-  const known = good.get(all) ?? all.filter(({ lesson }) => checkLesson(lesson).ok);
-  good.set(all, known);
-  return known;
+  const all = readRawLessons();
+  const valid = validatedCache.get(all) ?? all.filter(({ lesson }) => checkLesson(lesson).ok);
+  validatedCache.set(all, valid);
+  return valid;
 }
 
-/** Somebody else's lesson, under the checksum of its link. */
+/** The key of a lesson from a link, based on the link's checksum. */
 export const keyOfLink = (query: URLSearchParams): string => `link-${query.get('d')?.split('.')[1]}`;
-/** One of the site's own: it comes again each time, and so brings what its author has changed. */
+/** The key of a lesson hosted by the site. It is fetched on every visit, which picks up the author's changes. */
 export const keyOfSite = (name: string): string => `link-site-${name}`;
-/** One that a wall leads. */
-const FROM_WALL = 'link-wall-';
-export const keyOfWall = (id: string): string => `${FROM_WALL}${id}`;
-export const isFromWall = (key: string): boolean => key.startsWith(FROM_WALL);
+/** Key prefix of a lesson received from a presenter. */
+const PRESENTER_KEY_PREFIX = 'link-wall-';
+export const keyOfWall = (id: string): string => `${PRESENTER_KEY_PREFIX}${id}`;
+export const isFromWall = (key: string): boolean => key.startsWith(PRESENTER_KEY_PREFIX);
 export const isFromLink = ({ key }: KeptLesson): boolean => key.startsWith('link-');
 
-/** Keeps a lesson under its key, in this browser. Of those from links the oldest leave; one's own stay. */
-export function keepLesson(one: KeptLesson): boolean {
-  const all = [one, ...stored().filter(({ key }) => key !== one.key)];
-  const latest = all.filter(isFromLink).slice(0, FROM_LINKS_MOST);
+/** Saves a lesson to local storage. Only lessons from links are evicted, oldest first. */
+export function keepLesson(entry: KeptLesson): boolean {
+  const all = [entry, ...readRawLessons().filter(({ key }) => key !== entry.key)];
+  const latest = all.filter(isFromLink).slice(0, MAX_LINKED_LESSONS);
   return writeStored(
-    KEY,
-    all.filter((kept) => !isFromLink(kept) || latest.includes(kept)),
+    STORAGE_KEY,
+    all.filter((saved) => !isFromLink(saved) || latest.includes(saved)),
   );
 }
 
-export function forgetLesson(gone: string): void {
+export function forgetLesson(deletedKey: string): void {
   writeStored(
-    KEY,
-    stored().filter(({ key }) => key !== gone),
+    STORAGE_KEY,
+    readRawLessons().filter(({ key }) => key !== deletedKey),
   );
 }
 

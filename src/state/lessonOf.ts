@@ -6,13 +6,13 @@ import { openings } from '../worlds/openings.prepared.ts';
 export type OpenLesson = {
   readonly id: string;
   readonly stage: StageId;
-  /** The scenario that stands on the stage where the address names none. */
+  /** The preset to open if the URL names no scenario. */
   readonly startsWith: string;
-  /** The address names one. */
+  /** Whether the URL names a scenario. */
   readonly namesRun: boolean;
 };
 
-/** The lesson and stage that an address names; undefined where it names no lesson, or one that is not open. */
+/** Parses the lesson and stage from a query. Undefined if it names no available lesson. */
 export function lessonOf(query: URLSearchParams): OpenLesson | undefined {
   const lesson = openings.find(({ id }) => id === query.get('lesson'));
   if (lesson === undefined) return undefined;
@@ -20,12 +20,12 @@ export function lessonOf(query: URLSearchParams): OpenLesson | undefined {
   return { id: lesson.id, stage, startsWith: lesson.opens[stage], namesRun: query.has('s') || query.has('d') };
 }
 
-/** What is wrong with the lesson or the stage that an address names; undefined where nothing is. */
+/** Returns the problem with the query's lesson or stage, if any. */
 export function lessonProblemOf(query: URLSearchParams): Problem | undefined {
-  const named = query.get('lesson');
-  if (named === null) return undefined;
-  if (!openings.some(({ id }) => id === named)) {
-    const sentence = `there is no open workshop ${describeValue(named)}: expected ${oneOf(openings.map(({ id }) => id))}`;
+  const lessonId = query.get('lesson');
+  if (lessonId === null) return undefined;
+  if (!openings.some(({ id }) => id === lessonId)) {
+    const sentence = `there is no open workshop ${describeValue(lessonId)}: expected ${oneOf(openings.map(({ id }) => id))}`;
     return { where: 'lesson', sentence };
   }
   const stage = query.get('stage');

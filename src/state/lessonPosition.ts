@@ -15,8 +15,8 @@ export type LessonPosition = {
 };
 
 export function getLessonPosition(): LessonPosition | undefined {
-  const place: unknown = history.state?.lesson;
-  return typeof (place as LessonPosition)?.key === 'string' ? (place as LessonPosition) : undefined;
+  const position: unknown = history.state?.lesson;
+  return typeof (position as LessonPosition)?.key === 'string' ? (position as LessonPosition) : undefined;
 }
 
 /** Counts writes, because `history.replaceState` fires no event. */

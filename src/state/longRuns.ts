@@ -1,28 +1,31 @@
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { worldIndex } from '../worlds/worldIndex.ts';
 
-type Open = (scenario: Scenario) => void;
+type OpenHandler = (scenario: Scenario) => void;
 
-let room: Open | undefined;
-let onItsWay: Scenario | undefined;
+let handler: OpenHandler | undefined;
+let pending: Scenario | undefined;
 
-/** Runs that no link can carry. They open in the room that stands here, or in the next one, in the place of what its address names. */
+/**
+ * Hands over runs that are too long for a link. They open in the mounted playground or, if there is none, in the next
+ * one to mount, replacing the scenario in its URL.
+ */
 export const longRuns = {
   open(scenario: Scenario): void {
-    if (room !== undefined) return room(scenario);
-    onItsWay = scenario;
+    if (handler !== undefined) return handler(scenario);
+    pending = scenario;
     const presets = worldIndex.find(({ world }) => world === scenario.world)?.presets ?? [];
     location.hash = `#/play?s=${scenario.preset ?? presets[0]}`;
   },
-  onItsWay: (): Scenario | undefined => onItsWay,
+  onItsWay: (): Scenario | undefined => pending,
   arrived(): void {
-    onItsWay = undefined;
+    pending = undefined;
   },
-  /** A room takes them. Answers how it leaves. */
-  receive(open: Open): () => void {
-    room = open;
+  /** Registers the playground's handler. Returns a function that unregisters it. */
+  receive(open: OpenHandler): () => void {
+    handler = open;
     return () => {
-      if (room === open) room = undefined;
+      if (handler === open) handler = undefined;
     };
   },
 };

@@ -2,13 +2,13 @@ import type { Selection, SessionState } from '../playback/types.ts';
 import { parseAddress } from '../simulation/kernel/addresses.ts';
 import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
 
-/** That a link selects someone who is not on the stage, as a notice; undefined where everyone is there. */
+/** Returns a notice if a link selects a process that doesn't exist in the run. */
 export function notOnStage({ world, frame }: SessionState, selection: Selection): string | undefined {
   if (selection.kind !== 'address' || frame.view.process(selection.id) !== undefined) return undefined;
   const name = withDisplayNamesCapitalised(world, selection.id);
   const { kind, number } = parseAddress(selection.id);
   if (number === undefined) return `${name} does not exist in this run.`;
   const count = frame.view.addresses().filter((address) => parseAddress(address).kind === kind).length;
-  const words = count === 0 ? 'there are none' : count === 1 ? 'there is only one' : `there are ${count}`;
-  return `${name} does not exist in this run: ${words}.`;
+  const countText = count === 0 ? 'there are none' : count === 1 ? 'there is only one' : `there are ${count}`;
+  return `${name} does not exist in this run: ${countText}.`;
 }

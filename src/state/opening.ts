@@ -8,7 +8,7 @@ import { worldOf } from './catalogues.ts';
 import { getPanelIds } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
-/** What a link opens, or the world that has to be loaded first. */
+/** The opened link, or the world that must be loaded before it can be opened. */
 export type Opening = Checked<OpenedLink> | { readonly ok?: undefined; readonly missingWorld: WorldModule };
 
 export function openLink(text: string): Opening {
@@ -21,12 +21,12 @@ export function openLink(text: string): Opening {
   const module = getWorldModule(world.value);
   const loaded = module.get();
   if (loaded === undefined) return { missingWorld: module };
-  if (isPlain(link.value)) return withKnownPanel(openPlainLink(link.value, loaded.catalogue));
-  return withKnownPanel(openSplitLink(link.value, content.value, loaded.catalogue));
+  if (isPlain(link.value)) return validatePanel(openPlainLink(link.value, loaded.catalogue));
+  return validatePanel(openSplitLink(link.value, content.value, loaded.catalogue));
 }
 
-/** Which panels there are is the room's to know, so the link's reader leaves that to us. */
-function withKnownPanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
+/** Validates the link's panel ID. The link parser can't, because it doesn't know the playground's panels. */
+function validatePanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   if (!opened.ok || opened.value.view.panel === undefined) return opened;
   const { panel } = opened.value.view;
   const world = worldOf(opened.value.scenario.world);

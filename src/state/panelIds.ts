@@ -4,7 +4,7 @@ import type { World } from '../simulation/scenarios/types.ts';
 const OPTIONAL_PANEL_IDS = ['leadership', 'log-grid', 'operations'] as const;
 const COMMON_PANEL_IDS = ['controls', 'actions', 'promises', 'inspector', 'log', 'charts', 'jobs'] as const;
 
-/** Links and scenarios name panels by these ids, so they are released. */
+/** Links and scenarios refer to panels by these IDs, so they must not change. */
 export type PanelId = (typeof OPTIONAL_PANEL_IDS | typeof COMMON_PANEL_IDS)[number];
 
 /** The panels that a world offers, its own first. */

@@ -1,4 +1,4 @@
-/** Lets the browser save something as a file. */
+/** Downloads the content as a file. */
 export function saveFile(name: string, content: BlobPart, type: string): void {
   const anchor = document.createElement('a');
   anchor.href = URL.createObjectURL(new Blob([content], { type }));

@@ -1,14 +1,17 @@
-let isAsked = false;
+let isRequested = false;
 
-/** Someone pressed *Start* on the way to a room: its run plays as soon as it is open, unless it asks something first. */
+/**
+ * A one-shot autoplay request, set by *Start* on the front page. The next run plays as soon as it opens, unless it has
+ * an unanswered question.
+ */
 export const starting = {
   ask(): void {
-    isAsked = true;
+    isRequested = true;
   },
-  /** Whether it was asked for; a second room is another matter. */
+  /** Returns whether autoplay was requested, and clears the request. */
   take(): boolean {
-    const was = isAsked;
-    isAsked = false;
-    return was;
+    const wasRequested = isRequested;
+    isRequested = false;
+    return wasRequested;
   },
 };

@@ -3,29 +3,32 @@ import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 
-/* The undo history survives a reload, but only in this tab. It is in no link and in no draft. */
+/*
+ * Persists the undo history in `sessionStorage`, so that it survives a reload of this tab. Links and drafts don't
+ * include it.
+ */
 
-const KEY = 'lockstep.steps';
+const STORAGE_KEY = 'lockstep.steps';
 
-type Kept = { readonly scenario: Scenario; readonly steps: Steps };
+type SavedHistory = { readonly scenario: Scenario; readonly steps: Steps };
 
 export function keepSteps(session: Session): void {
-  const kept: Kept = { scenario: session.getState().scenario, steps: session.steps() };
+  const saved: SavedHistory = { scenario: session.getState().scenario, steps: session.steps() };
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(kept));
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(saved));
   } catch {
-    // A browser that keeps nothing: after a reload there is nothing to undo.
+    // Storage is unavailable, so the undo history won't survive a reload.
   }
 }
 
-/** The steps that led to this run, if they were kept and still make sense; else none. */
+/** Returns the saved undo history if it belongs to this scenario and is still valid. */
 export function keptSteps(world: World, scenario: Scenario): Steps | undefined {
   try {
-    const kept: Kept | null = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-    if (kept === null || !isSameScenario(kept.scenario, scenario)) return undefined;
-    const { undone, redone } = kept.steps;
-    const isGood = [...undone, ...redone].every(({ state }) => checkChange(world, state.scenario).ok);
-    return isGood ? kept.steps : undefined;
+    const saved: SavedHistory | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
+    if (saved === null || !isSameScenario(saved.scenario, scenario)) return undefined;
+    const { undone, redone } = saved.steps;
+    const isValid = [...undone, ...redone].every(({ state }) => checkChange(world, state.scenario).ok);
+    return isValid ? saved.steps : undefined;
   } catch {
     return undefined;
   }

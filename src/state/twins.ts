@@ -1,7 +1,7 @@
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { catalogueOf } from './catalogues.ts';
 
-/** A scenario and its twins, in the library's order; empty where it has none. */
+/** Returns a scenario and those paired with it, in library order. Empty if it has no pair. */
 export function twinsOf(scenario: Scenario): readonly Scenario[] {
   const ids = new Set([scenario.preset, ...(scenario.pair ?? [])]);
   if (ids.size < 2) return [];

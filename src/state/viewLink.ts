@@ -3,8 +3,8 @@ import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
 
 /**
- * The link keys that reproduce the stage's view. The selected process comes along, because it decides which chart is shown. Empty for
- * the picture, and for a comparison, which has no other view.
+ * The link keys that reproduce the stage's view. They include the selected process, because it determines which
+ * statechart is shown. Empty for the picture view, and for a comparison, which has no other view.
  */
 export function getViewKeys({
   stageView,

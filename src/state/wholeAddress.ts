@@ -3,18 +3,21 @@ import type { LiveSession } from './liveSession.ts';
 /** The live session, if a live server serves this page. */
 export type LiveHost = Pick<LiveSession, 'getBaseUrl'> | undefined;
 
-/** Where this page is published, as the laptop says that serves it; '' where it doesn't know, undefined on a published page. */
-const siteHere = (): string | undefined => document.documentElement.dataset.site;
+/**
+ * The public site's URL, as injected by a live server: '' if the server knows none, and undefined on the public site
+ * itself.
+ */
+const getPublicSiteUrl = (): string | undefined => document.documentElement.dataset.site;
 
-const addressHere = (): string => `${location.origin}${location.pathname}`;
+const getPageUrl = (): string => `${location.origin}${location.pathname}`;
 
-/** The whole address of a fragment, for whoever opens it now: a QR code in the room. */
+/** The absolute URL of a fragment for immediate use, such as a QR code in a workshop. Prefers the live server. */
 export const addressForNow = (fragment: string, live: LiveHost): string =>
-  `${live?.getBaseUrl() || siteHere() || addressHere()}${fragment}`;
+  `${live?.getBaseUrl() || getPublicSiteUrl() || getPageUrl()}${fragment}`;
 
-/** The whole address of a fragment, to keep: the laptop that serves a workshop is gone tomorrow. */
+/** The absolute URL of a fragment for later use. Prefers the public site, because a live server is temporary. */
 export const addressToKeep = (fragment: string, live: LiveHost): string =>
-  `${siteHere() || live?.getBaseUrl() || addressHere()}${fragment}`;
+  `${getPublicSiteUrl() || live?.getBaseUrl() || getPageUrl()}${fragment}`;
 
-/** Whether links end with the laptop that serves this page. */
-export const isPassing = (): boolean => siteHere() === '';
+/** Whether links stop working when the live server shuts down. */
+export const isPassing = (): boolean => getPublicSiteUrl() === '';

@@ -2,12 +2,12 @@ import { Component, type ReactNode } from 'react';
 
 type Props = {
   readonly children: ReactNode;
-  /** What stands in the place of what threw. `again` tries once more. */
-  readonly fallback: (error: Error, again: () => void) => ReactNode;
+  /** Rendered in place of the children after an error. `retry` renders them again. */
+  readonly fallback: (error: Error, retry: () => void) => ReactNode;
   readonly onAgain?: () => void;
 };
 
-/** Keeps an error where it happened: the rest of the page lives on. */
+/** A React error boundary with retry. */
 export class Boundary extends Component<Props, { readonly error?: Error }> {
   override state: { readonly error?: Error } = {};
 

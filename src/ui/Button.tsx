@@ -3,11 +3,11 @@ import styles from './Button.module.css';
 import { cx } from './cx.ts';
 
 export type ButtonLook = {
-  /** `primary`: the one thing to do here. `quiet`: everything else. `plain`: without a border. `danger`: it breaks or deletes. */
+  /** `primary`: the main action. `quiet`: the default. `plain`: no border. `danger`: destructive. */
   readonly kind?: 'primary' | 'quiet' | 'plain' | 'danger';
   readonly size?: 'small' | 'normal' | 'large';
   readonly icon?: ReactNode;
-  /** Stays down: for a button that shows what is on (`aria-pressed`). */
+  /** For toggle buttons (`aria-pressed`). */
   readonly pressed?: boolean;
 };
 
@@ -33,7 +33,7 @@ export function Button({
   );
 }
 
-/** Goes somewhere, and looks like a button because it is the thing to do. */
+/** A link styled as a button. */
 export function LinkButton({
   kind = 'quiet',
   size = 'normal',

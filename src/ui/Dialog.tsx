@@ -13,10 +13,13 @@ export type DialogProps = {
   readonly size?: 'small' | 'normal' | 'wide' | 'full';
 };
 
-/** The platform's modal dialog, open as long as it is mounted. Esc, the cross and a press beside it close it; the focus returns. */
+/**
+ * A native modal `<dialog>`, open while mounted. Closes on Esc, the close button or a backdrop click, and restores the
+ * focus.
+ */
 export function Dialog({ title, onClose, children, actions, size = 'normal' }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const heading = useId();
+  const headingId = useId();
   const [opener] = useState(() => document.activeElement);
   useLayoutEffect(() => {
     const element = dialog.current;
@@ -40,7 +43,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
     <dialog
       ref={dialog}
       className={cx(styles.dialog, styles[size])}
-      aria-labelledby={heading}
+      aria-labelledby={headingId}
       onCancel={(event) => {
         event.preventDefault();
         onClose();
@@ -51,7 +54,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
     >
       <div className={styles.inside}>
         <header className={styles.head}>
-          <h2 id={heading} className={styles.title}>
+          <h2 id={headingId} className={styles.title}>
             {title}
           </h2>
           <IconButton label="Close" icon={<CloseIcon />} onClick={onClose} />

@@ -3,7 +3,7 @@ import styles from './Button.module.css';
 import type { ButtonLook } from './Button.tsx';
 import { cx } from './cx.ts';
 
-/** A button that is an icon alone. `label` is its name, read by screen readers and shown as the tooltip; `keys` is its shortcut, if any. */
+/** An icon-only button. `label` is its accessible name and tooltip, and `keys` is its shortcut, if any. */
 export function IconButton({
   label,
   icon,

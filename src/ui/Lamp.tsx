@@ -2,17 +2,19 @@ import type { ReactNode } from 'react';
 import { cx } from './cx.ts';
 import styles from './Lamp.module.css';
 
-/** What a lamp says. `pending`: not yet decided. `unknown`: it can't tell, which is never `kept`. */
+/** `pending`: not decided yet. `unknown`: can't be determined, which must never be shown as `kept`. */
 export type LampState = 'kept' | 'broken' | 'pending' | 'unknown';
 
-const WORDS: { readonly [state in LampState]: string } = {
+const STATE_LABELS: { readonly [state in LampState]: string } = {
   kept: 'Kept',
   broken: 'Broken',
   pending: 'Not decided yet',
   unknown: 'Unknown',
 };
 
-/** A promise at a glance: shape, text and colour each say it. `onPress` makes it a button (the way to what broke it). */
+/**
+ * Shows an invariant's status by shape, text and colour. With `onPress` it is a button, used to jump to the violation.
+ */
 export function Lamp({
   state,
   label,
@@ -24,15 +26,15 @@ export function Lamp({
   readonly label: string;
   readonly detail?: ReactNode;
   readonly onPress?: () => void;
-  /** The word of the state is for the ear alone. */
+  /** Shows the status text to screen readers only. */
   readonly compact?: boolean;
 }) {
-  const inside = (
+  const content = (
     <>
       <LampGlyph state={state} />
       <span className={styles.words}>
         <span className={styles.label}>{label}</span>{' '}
-        <span className={cx(styles.state, compact && styles.compact)}>{WORDS[state]}</span>{' '}
+        <span className={cx(styles.state, compact && styles.compact)}>{STATE_LABELS[state]}</span>{' '}
         {detail && <span className={styles.detail}>{detail}</span>}
       </span>
     </>
@@ -40,14 +42,14 @@ export function Lamp({
   const className = cx(styles.lamp, styles[state]);
   return onPress ? (
     <button type="button" className={cx(className, styles.press)} onClick={onPress}>
-      {inside}
+      {content}
     </button>
   ) : (
-    <div className={className}>{inside}</div>
+    <div className={className}>{content}</div>
   );
 }
 
-/** The shape alone: a disc with a tick, an octagon with a cross, a ring half full, a broken ring. */
+/** The icon alone: a disc with a check mark, an octagon with a cross, a half-filled ring or a dashed ring. */
 export function LampGlyph({ state }: { readonly state: LampState }) {
   return (
     <svg className={cx(styles.glyph, styles[state])} viewBox="0 0 20 20" aria-hidden="true" focusable="false">

@@ -76,13 +76,13 @@ function LazyContent<T>({ name, module, silent, children }: LazyProps<T>) {
 }
 
 /** Right after the page opens, a loading message would only flicker. */
-const QUIET_MS = 500;
+const LOADING_MESSAGE_DELAY_MS = 500;
 
 function Loading({ name }: { readonly name: string }) {
-  const [isVisible, setVisible] = useState(() => performance.now() >= QUIET_MS);
+  const [isVisible, setVisible] = useState(() => performance.now() >= LOADING_MESSAGE_DELAY_MS);
   useEffect(() => {
     if (isVisible) return;
-    const timer = setTimeout(() => setVisible(true), QUIET_MS - performance.now());
+    const timer = setTimeout(() => setVisible(true), LOADING_MESSAGE_DELAY_MS - performance.now());
     return () => clearTimeout(timer);
   }, [isVisible]);
   if (!isVisible) return null;

@@ -14,41 +14,44 @@ export type MenuItem = {
   /** One short sentence below the label. */
   readonly sentence?: string;
   readonly danger?: boolean;
-  /** Why it can't be chosen now. It stays in the list, so that one learns that it exists. */
+  /** Why the item is disabled. It stays in the list, so that users can discover it. */
   readonly disabledBecause?: string;
-  /** One of several is on: shown with a mark. */
+  /** Makes it a radio item, with a mark when checked. */
   readonly checked?: boolean;
   readonly onSelect: () => void;
 };
 
 export type MenuProps = {
-  /** What the menu is about: "Worker 2". */
+  /** The menu's accessible name, such as "Worker 2". */
   readonly label: string;
-  /** Shown above the items as well. */
+  /** Also shows the label above the items. */
   readonly showLabel?: boolean;
   readonly items: readonly (MenuItem | 'line')[];
-  /** What it must not cover: an element, or a rectangle in the window (a point has no size). */
+  /** The element or viewport rectangle that the menu must not cover. A point is a rectangle of size zero. */
   readonly anchor: Anchor;
-  /** The sides to try, in order; right, left, below, above unless told, and on a phone at the thumb. */
+  /** The sides to try, in order. Defaults to right, left, below, above; on a phone, to docking at the screen's edge. */
   readonly sides?: readonly Side[];
-  /** Called on Esc, on an outside press, and before the chosen item's `onSelect`. */
+  /** Called on Esc, on an outside click, and before the chosen item's `onSelect`. */
   readonly onClose: () => void;
 };
 
-const BESIDE: readonly Side[] = ['right', 'left', 'below', 'above'];
-const UNDER: readonly Side[] = ['below', 'above', 'right', 'left'];
+const CONTEXT_MENU_SIDES: readonly Side[] = ['right', 'left', 'below', 'above'];
+const DROPDOWN_SIDES: readonly Side[] = ['below', 'above', 'right', 'left'];
 
 const getRows = (list: HTMLElement | null): HTMLElement[] => [
   ...(list?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? []),
 ];
 
-/** A menu after the ARIA pattern, also as a context menu. It stands beside what it is about; the focus returns when it closes. */
+/**
+ * A menu or context menu that follows the ARIA menu pattern. It opens next to its anchor, and restores the focus on
+ * close.
+ */
 export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuProps) {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
-  const isAtThumb = useIsPhone() && sides === undefined;
-  const giveBackFocus = useFloating(list, anchor, isAtThumb ? 'at the thumb' : (sides ?? BESIDE), onClose);
-  const typed = useRef({ text: '', at: 0 });
+  const isDocked = useIsPhone() && sides === undefined;
+  const restoreFocus = useFloating(list, anchor, isDocked ? 'at the thumb' : (sides ?? CONTEXT_MENU_SIDES), onClose);
+  const typeahead = useRef({ text: '', at: 0 });
 
   useEffect(() => {
     const rows = getRows(list.current);
@@ -68,11 +71,14 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
     } else if (event.key === 'Tab') {
       event.preventDefault();
       onClose();
-      giveBackFocus();
+      restoreFocus();
     } else if (event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey) {
-      const fresh = event.timeStamp - typed.current.at > 700;
-      typed.current = { text: (fresh ? '' : typed.current.text) + event.key.toLowerCase(), at: event.timeStamp };
-      const found = all.find((row) => row.textContent?.trim().toLowerCase().startsWith(typed.current.text));
+      const isExpired = event.timeStamp - typeahead.current.at > 700;
+      typeahead.current = {
+        text: (isExpired ? '' : typeahead.current.text) + event.key.toLowerCase(),
+        at: event.timeStamp,
+      };
+      const found = all.find((row) => row.textContent?.trim().toLowerCase().startsWith(typeahead.current.text));
       found?.focus();
     }
   };
@@ -80,14 +86,14 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   const choose = (item: MenuItem) => {
     if (item.disabledBecause !== undefined) return;
     onClose();
-    giveBackFocus();
+    restoreFocus();
     item.onSelect();
   };
 
   return (
     <div
       ref={list}
-      className={cx(styles.menu, isAtThumb && styles.atThumb)}
+      className={cx(styles.menu, isDocked && styles.atThumb)}
       popover={topLayer}
       role="menu"
       aria-label={label}
@@ -137,22 +143,22 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
   );
 }
 
-/** A button that opens a menu below itself: one of these items, or one that is made when somebody asks for it. */
+/** A button that opens a menu below itself, either from `items` or rendered on demand by `menu`. */
 export function MenuButton({
   label,
   items = [],
-  menu = (given) => <Menu {...given} items={items} />,
+  menu = (menuProps) => <Menu {...menuProps} items={items} />,
   children,
   hideLabel,
-  ...look
+  ...buttonProps
 }: ButtonLook & {
   /** The name of the button and of its menu. */
   readonly label: string;
   readonly items?: MenuProps['items'];
-  readonly menu?: (given: Omit<MenuProps, 'items'>) => ReactNode;
-  /** What the button shows, and says after the label; the label alone unless told. */
+  readonly menu?: (menuProps: Omit<MenuProps, 'items'>) => ReactNode;
+  /** The visible content, which screen readers announce after the label. Defaults to the label. */
   readonly children?: ReactNode;
-  /** Only the icon shows. */
+  /** Shows only the icon. */
   readonly hideLabel?: boolean;
   readonly className?: string;
 }) {
@@ -162,7 +168,7 @@ export function MenuButton({
   return (
     <>
       <Button
-        {...look}
+        {...buttonProps}
         ref={button}
         aria-label={hideLabel ? label : undefined}
         title={hideLabel ? label : undefined}
@@ -184,7 +190,7 @@ export function MenuButton({
           </>
         )}
       </Button>
-      {anchor && menu({ label, anchor, sides: UNDER, onClose: () => setAnchor(undefined) })}
+      {anchor && menu({ label, anchor, sides: DROPDOWN_SIDES, onClose: () => setAnchor(undefined) })}
     </>
   );
 }

@@ -10,17 +10,17 @@ export type NumberFieldProps = {
   readonly max: number;
   readonly step?: number;
   readonly unit?: string;
-  /** Shown is value × `shownTimes`: 100 shows a share of 0.2 as 20. */
+  /** Display multiplier: 100 shows 0.2 as 20. */
   readonly shownTimes?: number;
-  /** On Enter, on leaving the field, and on each arrow key. Only with a value in the range. */
+  /** Called on Enter, on blur and on each arrow key, only with a value in range. */
   readonly onCommit: (value: number) => void;
   readonly disabled?: boolean;
-  /** The label is for the ear alone: something beside it shows it. */
+  /** Shows the label to screen readers only. */
   readonly hideLabel?: boolean;
   readonly describedBy?: string;
 };
 
-/** A number that one types; the arrow keys step. Out of range it says so and keeps the last good value. */
+/** A numeric input with arrow-key stepping. Out-of-range input shows an error and keeps the last valid value. */
 export function NumberField({
   label,
   value,
@@ -36,20 +36,20 @@ export function NumberField({
 }: NumberFieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<string>();
-  const show = (of: number) => String(Number((of * shownTimes).toFixed(9)));
+  const format = (raw: number) => String(Number((raw * shownTimes).toFixed(9)));
   const parsed = draft === undefined ? value : parseNumber(draft);
   const typed = parsed === undefined || draft === undefined ? parsed : parsed / shownTimes;
-  const wrong = typed === undefined || typed < min || typed > max;
+  const isInvalid = typed === undefined || typed < min || typed > max;
 
   const commit = () => {
     if (draft === undefined) return;
     setDraft(undefined);
-    if (wrong) return;
+    if (isInvalid) return;
     const next = snap(typed, { min, max, step });
     if (next !== value) onCommit(next);
   };
   const stepBy = (steps: number) => {
-    const from = wrong ? value : typed;
+    const from = isInvalid ? value : typed;
     setDraft(undefined);
     const next = snap(from + steps * step, { min, max, step });
     if (next !== value) onCommit(next);
@@ -62,7 +62,7 @@ export function NumberField({
           {label}
         </label>
       )}
-      <span className={cx(styles.box, wrong && styles.wrong)}>
+      <span className={cx(styles.box, isInvalid && styles.wrong)}>
         <input
           id={id}
           className={styles.input}
@@ -71,15 +71,15 @@ export function NumberField({
           autoComplete="off"
           role="spinbutton"
           aria-label={hideLabel ? label : undefined}
-          aria-valuenow={wrong ? value : typed}
+          aria-valuenow={isInvalid ? value : typed}
           aria-valuemin={min}
           aria-valuemax={max}
-          aria-valuetext={unit ? `${draft ?? show(value)} ${unit}` : undefined}
-          aria-invalid={wrong || undefined}
-          aria-describedby={wrong ? `${id}-wrong` : describedBy}
+          aria-valuetext={unit ? `${draft ?? format(value)} ${unit}` : undefined}
+          aria-invalid={isInvalid || undefined}
+          aria-describedby={isInvalid ? `${id}-wrong` : describedBy}
           disabled={disabled}
-          size={Math.max(show(min).length, show(max).length, 3)}
-          value={draft ?? show(value)}
+          size={Math.max(format(min).length, format(max).length, 3)}
+          value={draft ?? format(value)}
           onChange={(event) => setDraft(event.target.value)}
           onFocus={(event) => event.target.select()}
           onBlur={commit}
@@ -100,9 +100,9 @@ export function NumberField({
           </span>
         )}
       </span>
-      {wrong && (
+      {isInvalid && (
         <span id={`${id}-wrong`} className={styles.message} role="alert">
-          {`Enter a number from ${show(min)} to ${show(max)}.`}
+          {`Enter a number from ${format(min)} to ${format(max)}.`}
         </span>
       )}
     </span>

@@ -6,30 +6,30 @@ export type PanelProps = {
   /** The title: the question that this panel answers. */
   readonly question: string;
   readonly children?: ReactNode;
-  /** Why there is nothing. Where it is given, it stands in the content's place. */
+  /** The empty state. If given, it replaces the content. */
   readonly empty?: ReactNode;
   /** Beside the title: a filter, a small button. */
   readonly actions?: ReactNode;
   readonly id?: string;
   readonly className?: string;
-  /** The content goes to the edges: tables, charts, the stage. */
+  /** Removes the padding, for tables, charts and the stage. */
   readonly flush?: boolean;
 };
 
 /** A card whose title is a question and whose content is the answer. */
 export function Panel({ question, children, empty, actions, id, className, flush }: PanelProps) {
-  const heading = useId();
-  const nothing = empty !== undefined && empty !== null && empty !== false;
+  const headingId = useId();
+  const isEmpty = empty !== undefined && empty !== null && empty !== false;
   return (
-    <section id={id} className={cx(styles.panel, className)} aria-labelledby={heading}>
+    <section id={id} className={cx(styles.panel, className)} aria-labelledby={headingId}>
       <header className={styles.head}>
-        <h2 id={heading} className={styles.question}>
+        <h2 id={headingId} className={styles.question}>
           {question}
         </h2>
         {actions && <div className={styles.actions}>{actions}</div>}
       </header>
-      <div className={cx(styles.body, flush && !nothing && styles.flush)}>
-        {nothing ? <div className={styles.empty}>{empty}</div> : children}
+      <div className={cx(styles.body, flush && !isEmpty && styles.flush)}>
+        {isEmpty ? <div className={styles.empty}>{empty}</div> : children}
       </div>
     </section>
   );

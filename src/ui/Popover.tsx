@@ -12,10 +12,10 @@ export type PopoverProps = {
   readonly children: ReactNode;
 };
 
-const UNDER: readonly Side[] = ['below', 'above', 'right', 'left'];
+const DROPDOWN_SIDES: readonly Side[] = ['below', 'above', 'right', 'left'];
 
-/** A small panel beside what it is about. It takes the focus, closes on Esc and outside press, and gives the focus back. */
-export function Popover({ label, anchor, sides = UNDER, onClose, children }: PopoverProps) {
+/** A small panel next to its anchor. It takes the focus, closes on Esc or an outside click, and restores the focus. */
+export function Popover({ label, anchor, sides = DROPDOWN_SIDES, onClose, children }: PopoverProps) {
   const panel = useRef<HTMLDivElement>(null);
   useFloating(panel, anchor, sides, onClose);
   useEffect(() => panel.current?.focus(), []);
@@ -26,16 +26,16 @@ export function Popover({ label, anchor, sides = UNDER, onClose, children }: Pop
   );
 }
 
-/** A button that opens a popover below itself; `children` gets the way to close it. */
+/** A button that opens a popover below itself. `children` receives a function that closes it. */
 export function PopoverButton({
   label,
   title,
   children,
   hideLabel,
-  ...look
+  ...buttonProps
 }: ButtonLook & {
   readonly label: string;
-  /** What the popover is called; the label unless told. */
+  /** The popover's accessible name. Defaults to the label. */
   readonly title?: string;
   readonly hideLabel?: boolean;
   readonly children: (close: () => void) => ReactNode;
@@ -49,7 +49,7 @@ export function PopoverButton({
   return (
     <>
       <Button
-        {...look}
+        {...buttonProps}
         ref={button}
         aria-label={hideLabel ? label : undefined}
         title={hideLabel ? label : undefined}

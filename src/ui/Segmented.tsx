@@ -9,12 +9,12 @@ export type SegmentedProps<Value extends string> = {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly icon?: ReactNode }[];
   readonly onChange: (value: Value) => void;
   readonly hideLabel?: boolean;
-  /** Only the icons show; the words are for the ear and the tooltip. */
+  /** Shows only the icons. The labels remain as accessible names and tooltips. */
   readonly iconsOnly?: boolean;
   readonly disabled?: boolean;
 };
 
-/** One of a few, all in sight: native radio buttons in a row. */
+/** A segmented control built from native radio buttons. */
 export function Segmented<Value extends string>({
   label,
   value,

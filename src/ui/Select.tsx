@@ -8,7 +8,7 @@ type SelectOption<Value extends string> = {
   readonly value: Value;
   readonly label: string;
   readonly sentence?: string;
-  /** Options with the same one stand below it. */
+  /** The label of the option's `<optgroup>`. */
   readonly group?: string;
 };
 
@@ -22,7 +22,7 @@ export type SelectProps<Value extends string> = {
   readonly hideLabel?: boolean;
 };
 
-/** One of several; the platform's own list. The chosen one's sentence stands below. */
+/** A native `<select>`, with the selected option's description below it. */
 export function Select<Value extends string>({
   label,
   value,
@@ -33,7 +33,7 @@ export function Select<Value extends string>({
   hideLabel,
 }: SelectProps<Value>) {
   const id = useId();
-  const about = options.find((option) => option.value === value)?.sentence ?? description;
+  const helpText = options.find((option) => option.value === value)?.sentence ?? description;
   return (
     <div className={cx(styles.select, hideLabel && styles.bare)}>
       <label className={hideLabel ? hidden.hidden : styles.label} htmlFor={id}>
@@ -45,11 +45,11 @@ export function Select<Value extends string>({
           className={styles.native}
           value={value}
           disabled={disabled}
-          aria-describedby={about ? `${id}-about` : undefined}
+          aria-describedby={helpText ? `${id}-about` : undefined}
           onChange={(event) => onChange(event.target.value as Value)}
         >
           {[...new Set(options.map(({ group }) => group))].map((group) => {
-            const shown = options
+            const elements = options
               .filter((option) => option.group === group)
               .map((option) => (
                 <option key={option.value} value={option.value}>
@@ -57,19 +57,19 @@ export function Select<Value extends string>({
                 </option>
               ));
             return group === undefined ? (
-              shown
+              elements
             ) : (
               <optgroup key={group} label={group}>
-                {shown}
+                {elements}
               </optgroup>
             );
           })}
         </select>
         <ChevronDownIcon size={14} />
       </span>
-      {about && (
+      {helpText && (
         <p id={`${id}-about`} className={styles.about}>
-          {about}
+          {helpText}
         </p>
       )}
     </div>

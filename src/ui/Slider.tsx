@@ -13,29 +13,38 @@ export type SliderProps = {
   readonly step: number;
   /** After the number: "ms", "%", "per second". */
   readonly unit?: string;
-  /** One sentence below: what it does. */
+  /** Help text below the slider. */
   readonly description?: string;
   readonly scale?: 'linear' | 'log';
-  /** Shown is value × `shownTimes`: 100 with unit "%" shows a share of 0.2 as 20 %. */
+  /** Display multiplier: 100 with the unit "%" shows 0.2 as 20 %. */
   readonly shownTimes?: number;
-  /** A word for a value that means something special: `{ 0: 'off' }`. */
+  /** Labels for special values: `{ 0: 'off' }`. */
   readonly words?: { readonly [value: number]: string };
-  /** The value in words, for screen readers and beside the track; by default the number with its unit. */
+  /** Formats the value for display and for screen readers. Defaults to the number with its unit. */
   readonly say?: (value: number) => string;
-  /** While it is dragged: often, and the last one is followed by `onCommit`. */
+  /** Called continuously during a drag. The last call is followed by `onCommit`. */
   readonly onChange?: (value: number) => void;
-  /** Once, at the end: pointer up, a rest after the last key, leaving, or a number typed. Not called where nothing changed. */
+  /**
+   * Called once per change: on pointer up, after a pause in key presses, on blur, or when a number is typed. Not called
+   * if the value is unchanged.
+   */
   readonly onCommit?: (value: number) => void;
   readonly disabled?: boolean;
-  /** Says that the value differs from where it started, beside the label. */
+  /** Shows a marker next to the label that the value was changed. */
   readonly changed?: boolean;
-  /** Where the number can be typed, too: `NumberField`. The first load does without it, and the value stands there in words. */
+  /**
+   * Pass `NumberField` to let users type the value. It is a prop to keep it out of the initial chunk. Without it, the
+   * value is plain text.
+   */
   readonly Field?: ComponentType<NumberFieldProps>;
-  /** In a row of buttons: label, value in words and a short track beside one another, without a field for the number. */
+  /** Compact layout for a toolbar: label, value and a short track in one row, with no number field. */
   readonly inline?: true;
 };
 
-/** A native range with its number beside it. Between `onChange` and `onCommit` it keeps its own value, so it never jumps back. */
+/**
+ * A native range input with its value. Between `onChange` and `onCommit` it holds a draft value, so the thumb never
+ * jumps back.
+ */
 export function Slider({
   label,
   value,
@@ -58,38 +67,38 @@ export function Slider({
   const id = useId();
   const range: Range = { min, max, step, scale };
   const [draft, setDraft] = useState<number>();
-  const held = useRef<'pointer' | 'key' | undefined>(undefined);
-  const rest = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const before = useRef<number | undefined>(undefined);
+  const activeInput = useRef<'pointer' | 'key' | undefined>(undefined);
+  const commitTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const startValue = useRef<number | undefined>(undefined);
   const shown = draft ?? value;
   const latest = useRef(shown);
   latest.current = shown;
 
   const commit = () => {
-    clearTimeout(rest.current);
-    held.current = undefined;
-    if (before.current === undefined) return;
-    const started = before.current;
-    before.current = undefined;
+    clearTimeout(commitTimer.current);
+    activeInput.current = undefined;
+    if (startValue.current === undefined) return;
+    const started = startValue.current;
+    startValue.current = undefined;
     setDraft(undefined);
     if (latest.current !== started) onCommit?.(latest.current);
   };
-  const commitNow = useRef(commit);
-  commitNow.current = commit;
+  const commitRef = useRef(commit);
+  commitRef.current = commit;
 
   const moveTo = (next: number) => {
     if (next === latest.current) return;
-    before.current ??= value;
+    startValue.current ??= value;
     latest.current = next;
     setDraft(next);
     onChange?.(next);
-    // Neither finger nor key: a screen reader moved it, and no end will be heard.
-    if (held.current === undefined) commit();
+    // Moved by assistive technology, so no pointer or key release will follow.
+    if (activeInput.current === undefined) commit();
   };
 
   useEffect(() => {
     const end = () => {
-      if (held.current === 'pointer') commitNow.current();
+      if (activeInput.current === 'pointer') commitRef.current();
     };
     window.addEventListener('pointerup', end);
     window.addEventListener('pointercancel', end);
@@ -100,62 +109,63 @@ export function Slider({
   }, []);
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
-    const steps = STEPS_OF_KEY[event.key];
+    const steps = STEPS_BY_KEY[event.key];
     const isEnd = event.key === 'Home' || event.key === 'End';
-    // Another key means the value that stands here.
+    // Any other key commits the current value.
     if (steps === undefined && !isEnd) return commit();
-    clearTimeout(rest.current);
+    clearTimeout(commitTimer.current);
     event.preventDefault();
-    held.current = 'key';
+    activeInput.current = 'key';
     moveTo(steps !== undefined ? stepFrom(latest.current, steps, range) : event.key === 'Home' ? min : max);
   };
 
-  const inWords = (one: number): string => {
-    const number = String(Number((one * shownTimes).toFixed(9)));
-    return words?.[one] ?? say?.(one) ?? (unit ? `${number} ${unit}` : number);
+  const formatValue = (raw: number): string => {
+    const number = String(Number((raw * shownTimes).toFixed(9)));
+    return words?.[raw] ?? say?.(raw) ?? (unit ? `${number} ${unit}` : number);
   };
-  const spoken = inWords(shown);
-  const log = scale === 'log';
-  const share = positionOf(shown, range) / SLIDER_POSITIONS;
+  const valueText = formatValue(shown);
+  const isLog = scale === 'log';
+  const fraction = positionOf(shown, range) / SLIDER_POSITIONS;
 
   const track = (
     <input
       id={id}
       className={styles.range}
-      style={{ '--share': share } as React.CSSProperties}
+      style={{ '--share': fraction } as React.CSSProperties}
       type="range"
-      min={log ? 0 : min}
-      max={log ? SLIDER_POSITIONS : max}
-      step={log ? 'any' : step}
-      value={log ? positionOf(shown, range) : shown}
-      aria-valuetext={spoken}
+      min={isLog ? 0 : min}
+      max={isLog ? SLIDER_POSITIONS : max}
+      step={isLog ? 'any' : step}
+      value={isLog ? positionOf(shown, range) : shown}
+      aria-valuetext={valueText}
       title={inline && description}
       aria-describedby={description && !inline ? `${id}-about` : undefined}
       disabled={disabled}
       onPointerDown={() => {
-        held.current = 'pointer';
+        activeInput.current = 'pointer';
       }}
       onChange={(event: ChangeEvent<HTMLInputElement>) => {
-        const place = Number(event.target.value);
-        moveTo(log ? valueAt(place, range) : snap(place, range));
+        const position = Number(event.target.value);
+        moveTo(isLog ? valueAt(position, range) : snap(position, range));
       }}
       onKeyDown={onKeyDown}
       onKeyUp={() => {
-        if (held.current === 'key') rest.current = setTimeout(() => commitNow.current(), KEYS_REST_MS);
+        if (activeInput.current === 'key')
+          commitTimer.current = setTimeout(() => commitRef.current(), KEY_COMMIT_DELAY_MS);
       }}
       onBlur={commit}
     />
   );
   if (inline) {
-    // So wide that nothing beside it moves while it is dragged.
-    const letters = Math.max(inWords(min).length, inWords(max).length);
+    // Reserve enough width that the neighbours don't shift during a drag.
+    const widthCh = Math.max(formatValue(min).length, formatValue(max).length);
     return (
       <div className={cx(styles.inline, disabled && styles.disabled)}>
         <label className={styles.name} htmlFor={id}>
           {label}
         </label>
-        <span className={styles.value} style={{ minWidth: `${letters}ch` }} aria-hidden="true">
-          {spoken}
+        <span className={styles.value} style={{ minWidth: `${widthCh}ch` }} aria-hidden="true">
+          {valueText}
         </span>
         {track}
       </div>
@@ -174,7 +184,7 @@ export function Slider({
         </label>
         {(words?.[shown] || !Field) && (
           <span className={styles.word} aria-hidden="true">
-            {spoken}
+            {valueText}
           </span>
         )}
         {Field && (
@@ -205,10 +215,10 @@ export function Slider({
   );
 }
 
-/** Presses of a key that follow each other sooner are one change, as a drag is. */
-const KEYS_REST_MS = 500;
+/** Key presses within this interval count as one change, like a drag. */
+const KEY_COMMIT_DELAY_MS = 500;
 
-const STEPS_OF_KEY: { readonly [key: string]: number } = {
+const STEPS_BY_KEY: { readonly [key: string]: number } = {
   ArrowRight: 1,
   ArrowUp: 1,
   ArrowLeft: -1,

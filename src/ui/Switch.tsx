@@ -9,7 +9,7 @@ export type SwitchProps = {
   readonly disabled?: boolean;
 };
 
-/** On or off, at once. A native checkbox that says it is a switch. */
+/** A toggle that takes effect immediately: a native checkbox with `role="switch"`. */
 export function Switch({ label, checked, onChange, description, disabled }: SwitchProps) {
   const id = useId();
   return (

@@ -4,11 +4,10 @@ export type TickProps = {
   readonly label: string;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
-  /** What it is about stands beside it already. */
+  /** Hides the label where the context already shows it. */
   readonly isLabelHidden?: boolean;
 };
 
-/** One of several that are in or out. */
 export function Tick({ label, checked, onChange, isLabelHidden }: TickProps) {
   return (
     <label className={styles.tick} title={isLabelHidden ? label : undefined}>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { WarningIcon } from './icons.tsx';
 import styles from './Trouble.module.css';
 
-/** Something is not as it should be: what it is, and the way on. */
+/** An error message with recovery actions. */
 export function Trouble({
   title,
   children,
@@ -12,7 +12,7 @@ export function Trouble({
   readonly title: string;
   readonly children?: ReactNode;
   readonly actions?: ReactNode;
-  /** For a bug report. */
+  /** Technical details for a bug report. */
   readonly details?: string;
 }) {
   return (

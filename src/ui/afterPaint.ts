@@ -1,7 +1,4 @@
-/**
- * Calls back as soon as the browser has painted what stands there now; at once where nothing can be seen, so that there is
- * nothing to wait for. What it returns cancels that.
- */
+/** Calls `run` after the next paint, or immediately if the page isn't visible. Returns a cancel function. */
 export function afterPaint(run: () => void): () => void {
   if (document.hidden || document.body.clientHeight === 0) {
     run();
@@ -9,7 +6,7 @@ export function afterPaint(run: () => void): () => void {
   }
   let timer: ReturnType<typeof setTimeout> | undefined;
   const frame = requestAnimationFrame(() => {
-    // The browser paints right after this, and before any timer.
+    // The browser paints after animation frame callbacks and before timers.
     timer = setTimeout(run);
   });
   return () => {

@@ -2,23 +2,23 @@ import type { ReactNode } from 'react';
 import styles from './drawIcon.module.css';
 
 export type IconProps = {
-  /** Edge length in em-like pixels; 18 unless told. Grows with the theme's type. */
+  /** The size in pixels at a 16 px root font, so it scales with the theme. Defaults to 18. */
   readonly size?: number;
-  /** A name, where the icon stands alone and means something. Without it the icon is silent. */
+  /** The accessible name of a standalone icon. Without it, the icon is hidden from screen readers. */
   readonly label?: string;
 };
 
-/** As in the style sheet. */
-const SIZE = 18;
+/** Must match the style sheet. */
+const DEFAULT_SIZE = 18;
 
-/** A line drawing on a field of 20 × 20 that takes the colour of the words beside it. */
+/** Creates an icon component from a line drawing in a 20 × 20 view box, in the current text colour. */
 export function icon(drawing: ReactNode) {
-  return function Icon({ size = SIZE, label }: IconProps) {
+  return function Icon({ size = DEFAULT_SIZE, label }: IconProps) {
     return (
       <svg
         viewBox="0 0 20 20"
         className={styles.icon}
-        style={size === SIZE ? undefined : { width: `${size / 16}rem`, height: `${size / 16}rem` }}
+        style={size === DEFAULT_SIZE ? undefined : { width: `${size / 16}rem`, height: `${size / 16}rem` }}
         role={label ? 'img' : undefined}
         aria-label={label}
         aria-hidden={label ? undefined : true}
@@ -29,5 +29,5 @@ export function icon(drawing: ReactNode) {
   };
 }
 
-/** For filled parts. */
+/** SVG attributes for filled shapes. */
 export const solid = { fill: 'currentColor', stroke: 'none' } as const;

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 
-/** A group of keys for the sheet that `?` opens, in the order in which things appear on the page. */
+/** A group of shortcuts in the help dialog that `?` opens. Sections are listed in mount order. */
 export type HelpSection = {
   readonly title: string;
   readonly rows: readonly { readonly keys: readonly string[]; readonly what: string }[];
@@ -21,7 +21,7 @@ export function useHelpSection(section: HelpSection | undefined): void {
 /** The sections of all mounted components. */
 export const useHelpSections = (): readonly HelpSection[] => useHelpStore((state) => state.sections);
 
-/** Whether a key press belongs to what is being typed or pressed, so that a shortcut must leave it alone. */
+/** Whether the event target is a form control or editable, so that shortcuts must ignore its keys. */
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName);

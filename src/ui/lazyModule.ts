@@ -2,7 +2,10 @@ import { isReplaced, NewVersion } from './newVersion.ts';
 
 /** Code or data behind a dynamic import. */
 export type LazyModule<T> = {
-  /** Loads it once. After a failure, the next call tries again. Rejects with `NewVersion` if a deployment removed the chunk. */
+  /**
+   * Loads it once. After a failure, the next call tries again. Rejects with `NewVersionError` if a deployment removed
+   * the chunk.
+   */
   readonly load: () => Promise<T>;
   /** The loaded value, or undefined until `load` has resolved. */
   readonly get: () => T | undefined;

@@ -1,16 +1,16 @@
 import { icon, solid } from './drawIcon.tsx';
 
-/* What only parts that load on their own show: kept apart, so that the first load is without them. */
+/* Icons that only lazy chunks use, kept separate so that they stay out of the initial load. */
 
 export const CrownIcon = /* @__PURE__ */ icon(<path d="M3 6.2 6.4 9 10 4l3.6 5L17 6.2 15.6 15H4.4Z" />);
-/** Pause a process: frosted, with two bars. */
+/** Pauses a process, as opposed to the playback. */
 export const PauseProcessIcon = /* @__PURE__ */ icon(
   <>
     <rect x="2.8" y="2.8" width="14.4" height="14.4" rx="3" />
     <path d="M8 7v6M12 7v6" strokeWidth="2" />
   </>,
 );
-/** Restart a process: boots from its disk. */
+/** Restarts a process from its disk. */
 export const RestartProcessIcon = /* @__PURE__ */ icon(
   <>
     <rect x="2.8" y="2.8" width="14.4" height="14.4" rx="3" />

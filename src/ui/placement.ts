@@ -2,7 +2,7 @@ export type Rect = { readonly left: number; readonly top: number; readonly width
 export type Size = { readonly width: number; readonly height: number };
 export type Side = 'right' | 'left' | 'below' | 'above';
 
-/** Where something that floats stands, in pixels of the window; `maxHeight` where it must scroll. */
+/** The position of a floating element in viewport pixels. It scrolls beyond `maxHeight`. */
 export type Placement = {
   readonly left: number;
   readonly top: number;
@@ -14,53 +14,54 @@ const GAP = 8;
 const MARGIN = 8;
 
 /**
- * Puts something that floats beside what it is about, never over it: the first side of `order` where it fits whole, else the one
- * with the most room. Along the other axis it is pushed into the window.
+ * Places a floating element next to its anchor without covering it: on the first side in `order` where it fits, or else
+ * on the side with the most space. On the cross axis it is clamped to the viewport.
  */
-export function placeBeside(anchor: Rect, size: Size, window: Size, order: readonly Side[]): Placement {
+export function placeBeside(anchor: Rect, size: Size, viewport: Size, order: readonly Side[]): Placement {
   const right = anchor.left + anchor.width;
   const bottom = anchor.top + anchor.height;
-  const room: Record<Side, Size> = {
-    right: { width: window.width - right - GAP - MARGIN, height: window.height - 2 * MARGIN },
-    left: { width: anchor.left - GAP - MARGIN, height: window.height - 2 * MARGIN },
-    below: { width: window.width - 2 * MARGIN, height: window.height - bottom - GAP - MARGIN },
-    above: { width: window.width - 2 * MARGIN, height: anchor.top - GAP - MARGIN },
+  const space: Record<Side, Size> = {
+    right: { width: viewport.width - right - GAP - MARGIN, height: viewport.height - 2 * MARGIN },
+    left: { width: anchor.left - GAP - MARGIN, height: viewport.height - 2 * MARGIN },
+    below: { width: viewport.width - 2 * MARGIN, height: viewport.height - bottom - GAP - MARGIN },
+    above: { width: viewport.width - 2 * MARGIN, height: anchor.top - GAP - MARGIN },
   };
-  const fits = (side: Side) => room[side].width >= size.width && room[side].height >= size.height;
-  // Nowhere whole: where it is wide enough and shows most, and it scrolls.
-  const wide = order.filter((side) => room[side].width >= size.width);
-  const tallest = (one: Side, other: Side): Side => (room[other].height > room[one].height ? other : one);
+  const fits = (side: Side) => space[side].width >= size.width && space[side].height >= size.height;
+  // If it fits nowhere, use the tallest side that is wide enough, and scroll.
+  const wide = order.filter((side) => space[side].width >= size.width);
+  const tallest = (a: Side, b: Side): Side => (space[b].height > space[a].height ? b : a);
   const side = order.find(fits) ?? (wide.length > 0 ? wide : (['below', 'above'] as const)).reduce(tallest);
-  const maxHeight = Math.max(room[side].height, 96);
+  const maxHeight = Math.max(space[side].height, 96);
   const height = Math.min(size.height, maxHeight);
-  const within = (at: number, length: number, all: number) => Math.max(MARGIN, Math.min(at, all - MARGIN - length));
+  const clamp = (start: number, length: number, total: number) =>
+    Math.max(MARGIN, Math.min(start, total - MARGIN - length));
   if (side === 'right' || side === 'left')
     return {
       side,
       maxHeight,
       left: side === 'right' ? right + GAP : anchor.left - GAP - size.width,
-      top: within(anchor.top, height, window.height),
+      top: clamp(anchor.top, height, viewport.height),
     };
   return {
     side,
     maxHeight,
-    left: within(anchor.left, size.width, window.width),
+    left: clamp(anchor.left, size.width, viewport.width),
     top: side === 'below' ? bottom + GAP : anchor.top - GAP - height,
   };
 }
 
 /**
- * On a phone there is no room beside: at the thumb, which is the lower edge of the window, or its right one where it lies on its
- * side. Never over what it is about, either.
+ * Placement for phones, which have no space beside the anchor: docked to the bottom edge in portrait, or the right edge
+ * in landscape. In portrait it stays below the anchor if there is space.
  */
-export function placeAtThumb(anchor: Rect, size: Size, window: Size): Placement {
-  const isUpright = window.height > window.width;
-  const from = isUpright ? anchor.top + anchor.height + GAP : MARGIN;
-  const maxHeight = Math.max(window.height - MARGIN - from, 96);
+export function placeAtThumb(anchor: Rect, size: Size, viewport: Size): Placement {
+  const isPortrait = viewport.height > viewport.width;
+  const from = isPortrait ? anchor.top + anchor.height + GAP : MARGIN;
+  const maxHeight = Math.max(viewport.height - MARGIN - from, 96);
   return {
-    side: isUpright ? 'below' : 'right',
+    side: isPortrait ? 'below' : 'right',
     maxHeight,
-    left: isUpright ? (window.width - size.width) / 2 : window.width - MARGIN - size.width,
-    top: window.height - MARGIN - Math.min(size.height, maxHeight),
+    left: isPortrait ? (viewport.width - size.width) / 2 : viewport.width - MARGIN - size.width,
+    top: viewport.height - MARGIN - Math.min(size.height, maxHeight),
   };
 }

@@ -1,13 +1,13 @@
-/** The three looks. `projector`: light ground, high contrast, larger type. */
+/** `projector` has a light background, high contrast and larger text. */
 export const THEMES = ['light', 'dark', 'projector'] as const;
 export type Theme = (typeof THEMES)[number];
 
-/** What a person chose; `system` follows the machine. */
+/** The user's preference. `system` follows the operating system. */
 export type ThemeChoice = Theme | 'system';
 
-export const isTheme = (word: unknown): word is Theme => THEMES.some((theme) => theme === word);
+export const isTheme = (value: unknown): value is Theme => THEMES.some((theme) => theme === value);
 
-/** A link's `theme=` goes before the stored choice, and that before the machine's wish. What is no theme is passed over. */
+/** Precedence: the link's `theme=`, then the stored preference, then the system's. Invalid values are ignored. */
 export function resolveTheme(from: {
   readonly link?: string | null;
   readonly stored?: string | null;
@@ -18,17 +18,17 @@ export function resolveTheme(from: {
   return from.prefersDark ? 'dark' : 'light';
 }
 
-/** Writes the theme where the tokens read it. */
+/** Sets `data-theme`, which `tokens.css` reads. */
 export function applyTheme(theme: Theme, root: HTMLElement = document.documentElement): void {
   root.dataset.theme = theme;
 }
 
-const KEY = 'lockstep.theme';
+const STORAGE_KEY = 'lockstep.theme';
 
-/** The stored choice; `system` where there is none, or where the browser keeps nothing (private windows). */
+/** The stored preference, or `system` if there is none or storage is unavailable (private windows). */
 export function readThemeChoice(): ThemeChoice {
   try {
-    const stored = localStorage.getItem(KEY);
+    const stored = localStorage.getItem(STORAGE_KEY);
     return isTheme(stored) ? stored : 'system';
   } catch {
     return 'system';
@@ -37,9 +37,9 @@ export function readThemeChoice(): ThemeChoice {
 
 export function storeThemeChoice(choice: ThemeChoice): void {
   try {
-    if (choice === 'system') localStorage.removeItem(KEY);
-    else localStorage.setItem(KEY, choice);
+    if (choice === 'system') localStorage.removeItem(STORAGE_KEY);
+    else localStorage.setItem(STORAGE_KEY, choice);
   } catch {
-    // A browser that keeps nothing still shows the choice until the page is left.
+    // Without storage, the choice lasts until the page is closed.
   }
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import { afterPaint } from './afterPaint.ts';
 
-/** False until the browser has painted this component once. So a press is answered at once, and what takes long follows. */
+/** False until the component's first paint. Lets a click get immediate feedback before expensive content renders. */
 export function useAfterPaint(): boolean {
   const [isPainted, setPainted] = useState(false);
   useLayoutEffect(() => afterPaint(() => setPainted(true)), []);

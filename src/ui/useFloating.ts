@@ -1,25 +1,25 @@
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { placeAtThumb, placeBeside, type Rect, type Side } from './placement.ts';
 
-/** What a floating thing is about: a rectangle in the window (or a point, with no size), or something that has one. */
+/** What a floating element is positioned against: an element, or a viewport rectangle (a point has size zero). */
 export type Anchor = Rect | Element;
 
-const rectOf = (anchor: Anchor): Rect => (anchor instanceof Element ? anchor.getBoundingClientRect() : anchor);
+const getAnchorRect = (anchor: Anchor): Rect => (anchor instanceof Element ? anchor.getBoundingClientRect() : anchor);
 
 type Focusable = Element & { focus(): void };
 const isFocusable = (element: Element | null): element is Focusable =>
   element !== null && element !== document.body && 'focus' in element;
 
 /**
- * For the `popover` attribute: the platform's top layer lies above everything, dialogs included, and is cut off by nothing. Without
- * it (older phones, jsdom) the attribute alone would hide the element.
+ * Value for the `popover` attribute, which puts the element in the top layer: above dialogs, and never clipped.
+ * Undefined without Popover API support (older phones, jsdom), where the attribute alone would hide the element.
  */
 export const topLayer =
   typeof HTMLElement !== 'undefined' && 'showPopover' in HTMLElement.prototype ? 'manual' : undefined;
 
 /**
- * Places a floating thing beside its anchor, closes it on Esc, outside press and a change of the window, and gives the focus back
- * to where it was. What it returns gives the focus back, too.
+ * Positions a floating element next to its anchor, and closes it on Esc, an outside click or a window resize. Returns a
+ * function that restores the previous focus, which Esc and outside clicks also do.
  */
 export function useFloating(
   floating: RefObject<HTMLElement | null>,
@@ -29,21 +29,23 @@ export function useFloating(
 ): () => void {
   const opener = useRef<Element | null>(null);
 
-  const giveBackFocus = () => {
+  const restoreFocus = () => {
     if (isFocusable(opener.current) && opener.current.isConnected) opener.current.focus();
   };
 
   const showBesideAnchor = useEffectEvent(() => {
-    // In development React runs this twice, the second time with the focus inside.
+    // Strict Mode runs this twice, the second time with the focus already inside.
     opener.current ??= document.activeElement;
     const element = floating.current;
     if (!element) return;
     if (topLayer) element.showPopover();
-    const window_ = { width: document.documentElement.clientWidth, height: window.innerHeight };
+    const viewport = { width: document.documentElement.clientWidth, height: window.innerHeight };
     const size = { width: element.offsetWidth, height: element.offsetHeight };
-    const about = rectOf(anchor);
+    const anchorRect = getAnchorRect(anchor);
     const { left, top, maxHeight } =
-      order === 'at the thumb' ? placeAtThumb(about, size, window_) : placeBeside(about, size, window_, order);
+      order === 'at the thumb'
+        ? placeAtThumb(anchorRect, size, viewport)
+        : placeBeside(anchorRect, size, viewport, order);
     // Set directly: with state, React would render the contents twice before they appear.
     Object.assign(element.style, { left: `${left}px`, top: `${top}px`, maxHeight: `${maxHeight}px` });
   });
@@ -58,7 +60,7 @@ export function useFloating(
     onClose();
     // The click may move the focus itself. Restore it only if it would be lost.
     requestAnimationFrame(() => {
-      if (document.activeElement === null || document.activeElement === document.body) giveBackFocus();
+      if (document.activeElement === null || document.activeElement === document.body) restoreFocus();
     });
   });
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
@@ -66,7 +68,7 @@ export function useFloating(
     event.preventDefault();
     event.stopPropagation();
     onClose();
-    giveBackFocus();
+    restoreFocus();
   });
   const onResize = useEffectEvent(() => onClose());
 
@@ -79,5 +81,5 @@ export function useFloating(
     return () => controller.abort();
   }, []);
 
-  return giveBackFocus;
+  return restoreFocus;
 }

@@ -1,13 +1,13 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 
-/** Whether a media query holds now; false where the browser has none (tests). */
+/** Whether a media query matches. False without `matchMedia` (tests). */
 export function useMediaQuery(query: string): boolean {
-  // One list for all renders: a new one for each render is expensive.
+  // Memoized, because creating a `MediaQueryList` on every render is expensive.
   const list = useMemo(() => window.matchMedia?.(query), [query]);
   const subscribe = useCallback(
-    (changed: () => void) => {
-      list?.addEventListener('change', changed);
-      return () => list?.removeEventListener('change', changed);
+    (onChange: () => void) => {
+      list?.addEventListener('change', onChange);
+      return () => list?.removeEventListener('change', onChange);
     },
     [list],
   );
@@ -18,5 +18,5 @@ export function useMediaQuery(query: string): boolean {
   );
 }
 
-/** A phone, upright or on its side; also a window that is as small as one. */
+/** Whether the viewport is phone-sized, in either orientation. */
 export const useIsPhone = (): boolean => useMediaQuery('(max-width: 46rem), (max-height: 30rem)');

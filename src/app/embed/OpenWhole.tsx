@@ -5,16 +5,16 @@ import { linkOf } from '../../state/address.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import styles from './StageRoom.module.css';
 
-/** The way to the whole page: there stands this run, at this moment, with all that was done to it. */
+/** Link from an embed to the full playground, with the current run, playback time and user actions. */
 export function OpenWhole() {
   const session = useTheSession();
   const title = useSession(({ scenario }) => scenario.title);
-  const lead = (event: MouseEvent<HTMLAnchorElement>) => {
+  const updateHref = (event: MouseEvent<HTMLAnchorElement>) => {
     const state = session.getState();
     const { scenario, viewMicros } = state;
     const viewMs = microsToMs(viewMicros);
-    const there = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
-    if (there !== undefined) event.currentTarget.href = there;
+    const href = linkOf(scenario, { ...getViewKeys(state), ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }) });
+    if (href !== undefined) event.currentTarget.href = href;
   };
   return (
     <a
@@ -23,8 +23,8 @@ export function OpenWhole() {
       target="_blank"
       rel="noopener"
       title={`Open “${title}” in Lockstep`}
-      onClick={lead}
-      onAuxClick={lead}
+      onClick={updateHref}
+      onAuxClick={updateHref}
     >
       <svg viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
         <path d="M8 4H4v12h12v-4M11 3.5h5.5V9M16 4l-7 7" fill="none" stroke="currentColor" strokeWidth="1.6" />

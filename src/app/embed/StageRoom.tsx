@@ -25,12 +25,12 @@ import styles from './StageRoom.module.css';
 
 const Sides = lazyComponent<SidesProps>('both stages', () => import('../playground/compare/Sides.tsx'));
 
-/** What floats on the stage, in units. */
+/** Heights of the overlay's rows, before scaling by `unit`. */
 const ACTIONS_PX = 52;
 const CAPTION_PX = 48;
 
-/** The whole page has these. */
-const ELSEWHERE = {
+/** These commands exist only in the full playground. */
+const NO_OP_COMMANDS = {
   share: () => {},
   qr: () => {},
   drawer: () => {},
@@ -40,23 +40,24 @@ const ELSEWHERE = {
   isGame: false,
 };
 
-const hasNoMore = () => false;
+const neverRevealAnswers = () => false;
 
-/** A run as a part of somebody else's page: what can be done, the picture, the caption and the timeline. It keeps nothing. */
+/** Layout of an iframe embed: actions, stage, caption and timeline. It persists nothing. */
 export function StageRoom({ session, link }: PlaygroundLayoutProps) {
   const unit = useUnit();
   const isNarrow = useMediaQuery('(max-width: 46rem)');
-  const isLow = useMediaQuery('(max-height: 22rem)');
-  const isSmall = isNarrow || isLow;
-  const asked = useWhyQuery();
+  const isShort = useMediaQuery('(max-height: 22rem)');
+  const isSmall = isNarrow || isShort;
+  const whyQuery = useWhyQuery();
   const comparison = comparisonOf(session);
   const second = useSecondSide(session);
-  const [chosen, setChosen] = useState<SideName>('first');
+  const [selectedSide, setSelectedSide] = useState<SideName>('first');
   // An embed has no switch: its author chose the view.
   const stageView = useSession((state) => (second === undefined ? state.stageView : 'picture'));
-  const Shown = STAGE_COMPONENTS[stageView];
-  // What tells a run is fetched when there is something to tell.
-  const isTold = useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
+  const StageComponent = STAGE_COMPONENTS[stageView];
+  // Load the caption chunk only when there is something to show.
+  const needsCaption =
+    useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
   const [show, setShow] = useState<Pick<Show, 'quietPlace'>>();
 
   useEffect(() => {
@@ -64,38 +65,38 @@ export function StageRoom({ session, link }: PlaygroundLayoutProps) {
     return () => player.destroy();
   }, [comparison]);
 
-  useKeys(session, ELSEWHERE);
+  useKeys(session, NO_OP_COMMANDS);
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
     (scenario: Scenario, viewMicros?: number) => {
-      const there = linkOf(scenario, { theme, ui, stageView });
-      if (there === undefined) return;
+      const href = linkOf(scenario, { theme, ui, stageView });
+      if (href === undefined) return;
       session.getState().open(scenario, { viewMicros, stageView });
       session.getState().play();
-      // *Back* belongs to the page around it.
-      history.replaceState(history.state, '', there);
+      // Replace the entry, because the Back button belongs to the host page.
+      history.replaceState(history.state, '', href);
     },
     [session, theme, ui, stageView],
   );
-  const insets = useMemo(() => ({ top: isLow ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isLow, unit]);
+  const insets = useMemo(() => ({ top: isShort ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isShort, unit]);
 
   return (
-    <AnswersContext value={hasNoMore}>
+    <AnswersContext value={neverRevealAnswers}>
       <div className={styles.room} style={{ '--unit': unit } as CSSProperties}>
         <div className={cx(styles.stage, second && styles.sides)}>
           <PanelBoundary name="the stage">
             {second === undefined ? (
-              <Shown insets={insets} onShow={setShow} />
+              <StageComponent insets={insets} onShow={setShow} />
             ) : (
-              <Sides second={second} isPhone={isSmall} chosen={chosen} onChoose={setChosen} />
+              <Sides second={second} isPhone={isSmall} chosen={selectedSide} onChoose={setSelectedSide} />
             )}
           </PanelBoundary>
           <div className={styles.layer}>
             <div className={styles.caption}>
-              {isTold && <Caption link={link} hasPicture={stageView === 'picture'} />}
+              {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
             </div>
-            {asked && <Why asked={asked} show={show} isSheet={isSmall} onOpen={onOpen} />}
+            {whyQuery && <Why asked={whyQuery} show={show} isSheet={isSmall} onOpen={onOpen} />}
           </div>
         </div>
         <div className={cx(styles.actions, isSmall && styles.small)}>

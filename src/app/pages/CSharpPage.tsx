@@ -6,7 +6,10 @@ import { csharpCode } from './csharpCode.prepared.ts';
 import page from './page.module.css';
 import { SeriesSteps } from './SeriesSteps.tsx';
 
-/** For people who do the C# workshop series: their own tests on the stage, their interfaces beside ours, and rules in C#. */
+/**
+ * Page for participants of the C# workshop series: replaying their own tests, their interfaces next to ours, and rules
+ * in C#.
+ */
 export default function CSharpPage() {
   return (
     <article className={page.page}>
@@ -34,7 +37,7 @@ export default function CSharpPage() {
           You write one method, and the workers on the stage follow it. With Node and .NET 10 or 11, in a copy of
           Lockstep:
         </p>
-        <pre className={styles.code}>{commandOf('after-failure')}</pre>
+        <pre className={styles.code}>{formatExerciseCommand('after-failure')}</pre>
         <p className={styles.words}>
           The command writes the file, and tries it each time you save it. You see in how many of 100 runs your rule
           holds, and get a link to watch the first run that fails.
@@ -49,14 +52,14 @@ export default function CSharpPage() {
           own: they hold what a rule needs.
         </p>
       </section>
-      {csharpInterfaces.map((one) => (
-        <Interface key={one.name} {...one} />
+      {csharpInterfaces.map((item) => (
+        <InterfaceComparison key={item.name} {...item} />
       ))}
     </article>
   );
 }
 
-function Interface({ name, series, is, here, file, preset, exercises }: CSharpInterface) {
+function InterfaceComparison({ name, series, is, here, file, preset, exercises }: CSharpInterface) {
   const { csharp = '', ours = '' } = csharpCode[name] ?? {};
   return (
     <section aria-labelledby={name}>
@@ -88,9 +91,9 @@ function Interface({ name, series, is, here, file, preset, exercises }: CSharpIn
         <figure>
           <figcaption className={page.soft}>In our exercises</figcaption>
           <pre className={styles.code}>
-            {membersOf(csharp).map((line, place) => (
-              <Fragment key={place}>
-                {place > 0 && '\n'}
+            {getCodeLines(csharp).map((line, index) => (
+              <Fragment key={index}>
+                {index > 0 && '\n'}
                 <Line text={line} series={series} />
               </Fragment>
             ))}
@@ -99,7 +102,7 @@ function Interface({ name, series, is, here, file, preset, exercises }: CSharpIn
       </div>
       <details className={styles.more}>
         <summary>Its exercises, and the code of the simulation</summary>
-        <pre className={styles.code}>{exercises.map(commandOf).join('\n')}</pre>
+        <pre className={styles.code}>{exercises.map(formatExerciseCommand).join('\n')}</pre>
         <p className={page.soft}>
           TypeScript, in <code>src/{file}</code>
         </p>
@@ -109,13 +112,14 @@ function Interface({ name, series, is, here, file, preset, exercises }: CSharpIn
   );
 }
 
-/** Without the comments: they stand in each exercise. */
-const membersOf = (code: string): readonly string[] => code.split('\n').filter((line) => !/^\s*(\/\/.*)?$/.test(line));
+/** Drops blank lines and comments, which each exercise already shows. */
+const getCodeLines = (code: string): readonly string[] =>
+  code.split('\n').filter((line) => !/^\s*(\/\/.*)?$/.test(line));
 
-/** A line of one of our interfaces. It is marked where it declares a member that the series doesn't have. */
+/** One line of a Lockstep interface, highlighted if it declares a member that the series doesn't have. */
 function Line({ text, series }: { readonly text: string; readonly series: readonly string[] }) {
   const [, member] = /^ {4}.*?(\w+)(?:\(| \{ get)/.exec(text) ?? [];
-  if (member === undefined || series.some((one) => new RegExp(`\\b${member}\\b`).test(one))) return text;
+  if (member === undefined || series.some((item) => new RegExp(`\\b${member}\\b`).test(item))) return text;
   return (
     <>
       {'    '}
@@ -124,4 +128,4 @@ function Line({ text, series }: { readonly text: string; readonly series: readon
   );
 }
 
-const commandOf = (exercise: string) => `npm run exercise -- ${exercise} ${exercise}.cs --watch`;
+const formatExerciseCommand = (exercise: string) => `npm run exercise -- ${exercise} ${exercise}.cs --watch`;

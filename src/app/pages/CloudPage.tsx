@@ -5,9 +5,9 @@ import page from './page.module.css';
 
 const SERVICES: readonly CloudFact['service'][] = ['Amazon SQS', 'Azure Service Bus', 'Google Pub/Sub'];
 const topics = [...new Set(cloudFacts.map((fact) => fact.topic))];
-const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Which services are which, at three vendors; how systems share work; what queues promise, by their own documents. */
+/** Compares three cloud vendors: equivalent services, default load balancing, and documented queue guarantees. */
 export default function CloudPage() {
   return (
     <article className={page.page}>
@@ -96,7 +96,7 @@ export default function CloudPage() {
                   {service}
                   <a
                     className={styles.see}
-                    href={`#/play?s=${presetOf(service)}`}
+                    href={`#/play?s=${getServicePreset(service)}`}
                     aria-label={`See ${service} run with its defaults`}
                   >
                     See it run with its defaults
@@ -109,7 +109,7 @@ export default function CloudPage() {
             {topics.map((topic) => (
               <tr key={topic}>
                 <th scope="row" className={styles.area}>
-                  {capital(topic)}
+                  {capitalize(topic)}
                 </th>
                 {SERVICES.map((service) => {
                   const facts = cloudFacts.filter((fact) => fact.topic === topic && fact.service === service);
@@ -133,7 +133,8 @@ export default function CloudPage() {
   );
 }
 
-const presetOf = (service: CloudFact['service']) => cloudFacts.find((fact) => fact.service === service)?.preset ?? '';
+const getServicePreset = (service: CloudFact['service']) =>
+  cloudFacts.find((fact) => fact.service === service)?.preset ?? '';
 
 function Services({ head, names }: { readonly head: string; readonly names: readonly string[] }) {
   return (

@@ -22,12 +22,12 @@ const GROUPS: readonly {
 
 const names = new Map(concepts.map((entry) => [entry.id, entry.name]));
 
-/** Every word that the lessons lean on. A link to one of them goes there and marks it. */
+/** The glossary and the concepts that the lessons use. A link to a concept scrolls to it and highlights it. */
 export default function ConceptsPage({ concept }: { readonly concept?: string }) {
   const known = concept === undefined || names.has(concept);
   useEffect(() => {
     if (concept === undefined) return;
-    const entry = document.getElementById(idOf(concept));
+    const entry = document.getElementById(toElementId(concept));
     entry?.scrollIntoView?.({ block: 'start' });
     entry?.focus({ preventScroll: true });
   }, [concept]);
@@ -66,20 +66,20 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
             <ul className={styles.index}>
               {entries.map((entry) => (
                 <li key={entry.id}>
-                  <a href={addressOf(entry.id)}>{entry.name}</a>
+                  <a href={toConceptHref(entry.id)}>{entry.name}</a>
                 </li>
               ))}
             </ul>
             {entries.map((entry) => (
               <section
                 key={entry.id}
-                id={idOf(entry.id)}
+                id={toElementId(entry.id)}
                 className={cx(styles.entry, entry.id === concept && styles.marked)}
-                aria-labelledby={`${idOf(entry.id)}-name`}
+                aria-labelledby={`${toElementId(entry.id)}-name`}
                 tabIndex={-1}
               >
                 <div className={styles.head}>
-                  <h3 id={`${idOf(entry.id)}-name`} className={styles.name}>
+                  <h3 id={`${toElementId(entry.id)}-name`} className={styles.name}>
                     {entry.name}
                   </h3>
                   {entry.scenario ? (
@@ -107,7 +107,7 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
                       {entry.related.map((id, i) => (
                         <span key={id}>
                           {i > 0 && ', '}
-                          <a href={addressOf(id)}>{names.get(id)?.toLowerCase() ?? id}</a>
+                          <a href={toConceptHref(id)}>{names.get(id)?.toLowerCase() ?? id}</a>
                         </span>
                       ))}
                     </p>
@@ -122,8 +122,8 @@ export default function ConceptsPage({ concept }: { readonly concept?: string })
   );
 }
 
-const idOf = (concept: string) => `concept-${concept}`;
-const addressOf = (concept: string) => `#/concepts/${concept}`;
+const toElementId = (concept: string) => `concept-${concept}`;
+const toConceptHref = (concept: string) => `#/concepts/${concept}`;
 
 function Fact({ name, text }: { readonly name: string; readonly text: string }) {
   return (

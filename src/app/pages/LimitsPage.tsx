@@ -4,12 +4,12 @@ import { byWorld } from '../../worlds/order.ts';
 import { worldIndex } from '../../worlds/worldIndex.ts';
 import page from './page.module.css';
 
-/** The words alone, without the worlds. */
+/** Imports only the texts, not the worlds. */
 const limits = byWorld(
   import.meta.glob<World['notModelled']>('../../worlds/*/notModelled.ts', { eager: true, import: 'notModelled' }),
 );
 
-/** What each world leaves out, honestly, and what that means for a real service. Kept beside each world. */
+/** Lists what each world leaves out, and how a real service differs. The texts are in each world's `notModelled.ts`. */
 export default function LimitsPage() {
   return (
     <article className={page.page}>
@@ -24,7 +24,7 @@ export default function LimitsPage() {
       {Object.entries(limits).map(([world, notModelled]) => (
         <section key={world} aria-labelledby={`limits-${world}`}>
           <h2 id={`limits-${world}`} className={page.heading}>
-            {worldIndex.find((one) => one.world === world)?.title}
+            {worldIndex.find((entry) => entry.world === world)?.title}
           </h2>
           <table className={cx(page.table, page.halves)}>
             <thead>

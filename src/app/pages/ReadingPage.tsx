@@ -2,7 +2,7 @@ import { reading } from '../../curriculum/reference/reading.ts';
 import page from './page.module.css';
 import styles from './ReadingPage.module.css';
 
-/** Books, papers and places to go on with. Plain links. */
+/** Links to books, papers and websites. */
 export default function ReadingPage() {
   return (
     <article className={page.page}>

@@ -10,19 +10,19 @@ import styles from './RunSheetPage.module.css';
 
 const sheets = new Map(lessons.map((lesson) => [lesson, lazyModule(lesson.loadRunSheet)]));
 
-/** What the facilitator needs on paper: two pages for each workshop. */
+/** The facilitator's printable run sheet: two pages per workshop. */
 export default function RunSheetPage({ id }: { readonly id: string | undefined }) {
-  const lesson = id === undefined ? lessons[0] : lessons.find((one) => one.id === id);
+  const lesson = id === undefined ? lessons[0] : lessons.find((item) => item.id === id);
   return (
     <article className={cx(page.page, styles.paper)}>
       <header>
         <nav className={styles.workshops} aria-label="Workshops">
-          {lessons.map((one) => (
-            <a key={one.id} href={`#/run-sheet/${one.id}`} aria-current={one === lesson ? 'page' : undefined}>
-              {`Workshop ${one.number}`}
+          {lessons.map((item) => (
+            <a key={item.id} href={`#/run-sheet/${item.id}`} aria-current={item === lesson ? 'page' : undefined}>
+              {`Workshop ${item.number}`}
             </a>
           ))}
-          {lesson && <CodeForTheRoom lesson={lesson} />}
+          {lesson && <QrCodeButton lesson={lesson} />}
           {lesson && (
             <Button size="small" onClick={() => window.print()}>
               Print
@@ -53,15 +53,15 @@ function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: Run
         <h2 className={page.heading}>Before you begin</h2>
         <List items={preparationSteps} />
       </section>
-      <Rows lesson={lesson} rows={sheet.runSheet} questions={sheet.questions} />
+      <ScheduleTable lesson={lesson} rows={sheet.runSheet} questions={sheet.questions} />
       <div className={styles.behind}>
         <section>
           <h2 className={page.heading}>When this happens</h2>
           <dl className={styles.happenings}>
-            {[...sheet.happenings, ...commonContingencies].map((one) => (
-              <div key={one.when}>
-                <dt>{one.when}</dt>
-                <dd>{one.then}</dd>
+            {[...sheet.happenings, ...commonContingencies].map((item) => (
+              <div key={item.when}>
+                <dt>{item.when}</dt>
+                <dd>{item.then}</dd>
               </div>
             ))}
           </dl>
@@ -74,14 +74,14 @@ function Sheet({ lesson, sheet }: { readonly lesson: Lesson; readonly sheet: Run
       {sheet.shortSheet && (
         <section>
           <h2 className={page.heading}>Only 20 minutes</h2>
-          <Rows lesson={lesson} rows={sheet.shortSheet} questions={sheet.questions} />
+          <ScheduleTable lesson={lesson} rows={sheet.shortSheet} questions={sheet.questions} />
         </section>
       )}
     </>
   );
 }
 
-function CodeForTheRoom({ lesson }: { readonly lesson: Lesson }) {
+function QrCodeButton({ lesson }: { readonly lesson: Lesson }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -103,7 +103,7 @@ function List({ items }: { readonly items: readonly string[] }) {
   );
 }
 
-function Rows({
+function ScheduleTable({
   lesson,
   rows,
   questions,
@@ -112,7 +112,7 @@ function Rows({
   readonly rows: readonly RunSheetRow[];
   readonly questions: readonly DiscussionQuestion[];
 }) {
-  const isLate = rows.some(({ slack }) => slack);
+  const hasSlack = rows.some(({ slack }) => slack);
   return (
     <table className={cx(page.table, styles.rows)}>
       <thead>
@@ -121,7 +121,7 @@ function Rows({
           <th scope="col">On the wall</th>
           <th scope="col">Do</th>
           <th scope="col">Ask</th>
-          {isLate && <th scope="col">If you are late</th>}
+          {hasSlack && <th scope="col">If you are late</th>}
         </tr>
       </thead>
       <tbody>
@@ -129,7 +129,7 @@ function Rows({
           <tr key={row.fromMinute}>
             <th scope="row">{`${row.fromMinute}–${row.fromMinute + row.minutes}`}</th>
             <td data-head="On the wall">
-              <Wall lesson={lesson} row={row} />
+              <PresenterLinks lesson={lesson} row={row} />
             </td>
             <td data-head="Do">{row.do}</td>
             <td data-head={row.say || row.questions ? 'Ask' : undefined}>
@@ -140,7 +140,7 @@ function Rows({
                 </p>
               ))}
             </td>
-            {isLate && <td data-head={row.slack && 'If you are late'}>{row.slack}</td>}
+            {hasSlack && <td data-head={row.slack && 'If you are late'}>{row.slack}</td>}
           </tr>
         ))}
       </tbody>
@@ -148,27 +148,30 @@ function Rows({
   );
 }
 
-/** The runs of a row, or its stage; all of them open in one other window, so that this page stays. */
-function Wall({ lesson, row }: { readonly lesson: Lesson; readonly row: RunSheetRow }) {
+/**
+ * Links to a row's presets, or to its lesson stage if it has none. All open in one named window, so that the run sheet
+ * stays open.
+ */
+function PresenterLinks({ lesson, row }: { readonly lesson: Lesson; readonly row: RunSheetRow }) {
   const stage = lesson.stages.find(({ id }) => id === row.stage)!;
-  const address = `#/learn/${lesson.id}?stage=${stage.id}`;
-  if (row.presets.length === 0) return <OnTheWall href={address}>{stage.title}</OnTheWall>;
+  const href = `#/learn/${lesson.id}?stage=${stage.id}`;
+  if (row.presets.length === 0) return <PresenterLink href={href}>{stage.title}</PresenterLink>;
   return (
     <ul>
       {row.presets.map((preset) => (
         <li key={preset}>
-          <Run preset={preset} href={`${address}&s=${preset}`} />
+          <PresetLink preset={preset} href={`${href}&s=${preset}`} />
         </li>
       ))}
     </ul>
   );
 }
 
-function Run({ preset, href }: { readonly preset: string; readonly href: string }) {
-  return <OnTheWall href={href}>{usePreset(preset)?.title ?? preset}</OnTheWall>;
+function PresetLink({ preset, href }: { readonly preset: string; readonly href: string }) {
+  return <PresenterLink href={href}>{usePreset(preset)?.title ?? preset}</PresenterLink>;
 }
 
-function OnTheWall({ href, children }: { readonly href: string; readonly children: string }) {
+function PresenterLink({ href, children }: { readonly href: string; readonly children: string }) {
   return (
     <a href={href} target="lockstep-wall">
       {children}

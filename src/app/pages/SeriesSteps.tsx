@@ -7,10 +7,10 @@ import styles from './SeriesSteps.module.css';
 
 const FOLDER = CSHARP_SERIES_URL.split('/').at(-1);
 
-/** The lines of a test in which the recorder takes part, as its own comment has them. */
-const LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
+/** The usage example from the comment in `Recording.cs`. */
+const USAGE_LINES = [...recorder.matchAll(/^\/\/ {3}(.*)$/gm)].map(([, line]) => line);
 
-/** How somebody's own tests of the C# workshop series come to play on the stage. */
+/** Step-by-step instructions for replaying a test of the C# workshop series on the stage. */
 export function SeriesSteps() {
   return (
     <ol className={styles.steps}>
@@ -21,15 +21,15 @@ export function SeriesSteps() {
         One photo in ten fails, and <code>NaiveWorkDistributor</code> never tries it again. In Lockstep, that is the
         scenario <a href="#/play?s=naive">naive</a>.
       </Step>
-      <Step title="Record it" code={LINES.join('\n')}>
+      <Step title="Record it" code={USAGE_LINES.join('\n')}>
         Put <code>Recording.cs</code> beside the test, and <code>Recording.Of( )</code> around three things in it.
-        <Recorder />
+        <RecorderButtons />
       </Step>
       <Step title="Watch it" code={`npm run watch -- ../${FOLDER}/Workshop1 --keep-names`}>
         Start this in a copy of Lockstep beside the series. Your browser then plays each <code>dotnet test</code>.
         Without Node, drop the log on the <a href="#/">start page</a>.
       </Step>
-      <Step title="Write a better distributor" code={LINES.at(-1)!.replace('Naive', 'Improved')}>
+      <Step title="Write a better distributor" code={USAGE_LINES.at(-1)!.replace('Naive', 'Improved')}>
         Let it try failed photos again, and put it into the test. Each <code>dotnet test</code> shows how many photos
         are still lost.
       </Step>
@@ -57,7 +57,7 @@ function Step({
   );
 }
 
-function Recorder() {
+function RecorderButtons() {
   const [isCopied, setCopied] = useState(false);
   const copy = () =>
     navigator.clipboard.writeText(recorder).then(

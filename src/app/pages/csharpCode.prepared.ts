@@ -1,39 +1,42 @@
 import { csharpInterfaces } from '../../curriculum/reference/csharp.ts';
 
 /*
- * The interfaces as they stand in the files that people compile and run. The build runs this file, so that the page gets these
- * few lines of them (`scripts/prepared.ts`).
+ * Extracts the interfaces from the real source files. Evaluated at build time (`scripts/prepared.ts`), so that the page
+ * bundles only these excerpts.
  */
 
-const programs = import.meta.glob<string>('../../../docs/csharp/**/*.cs', {
+const csharpSources = import.meta.glob<string>('../../../docs/csharp/**/*.cs', {
   query: '?raw',
   import: 'default',
   eager: true,
 });
-const ours = import.meta.glob<string>(['../../worlds/shared/*.ts', '../../worlds/*/protocol/*.ts'], {
+const typescriptSources = import.meta.glob<string>(['../../worlds/shared/*.ts', '../../worlds/*/protocol/*.ts'], {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-/** A declaration, up to the first line that closes it. */
-function declarationOf(name: string, source = ''): string {
+/** Extracts a declaration, up to the first unindented closing brace. */
+function extractDeclaration(name: string, source = ''): string {
   const found = new RegExp(`^(?:export )?(?:interface|type) ${name}\\b[\\s\\S]*?^\\}`, 'm').exec(source);
   if (found === null) throw new Error(`The page for C# developers shows ${name}, which is not where it should be.`);
   return found[0];
 }
 
-/** By the interface's name: the C# and the TypeScript. */
+/** The C# and TypeScript source, by interface name. */
 export const csharpCode: { readonly [name: string]: { readonly csharp: string; readonly ours: string } } =
   Object.fromEntries(
     csharpInterfaces.map(({ name, csharp, types, file }) => {
-      const declared = types.map((type) => declarationOf(type, ours[`../../${file}`]));
+      const declared = types.map((type) => extractDeclaration(type, typescriptSources[`../../${file}`]));
       return [
         name,
-        { csharp: declarationOf(name, programs[`../../../docs/csharp/${csharp}`]), ours: declared.join('\n\n') },
+        {
+          csharp: extractDeclaration(name, csharpSources[`../../../docs/csharp/${csharp}`]),
+          ours: declared.join('\n\n'),
+        },
       ];
     }),
   );
 
-/** What records the tests of the series. */
-export const recorder: string = programs['../../../docs/csharp/Recording.cs'] ?? '';
+/** The source of the test recorder for the C# series. */
+export const recorder: string = csharpSources['../../../docs/csharp/Recording.cs'] ?? '';

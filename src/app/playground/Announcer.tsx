@@ -5,43 +5,48 @@ import { useTheSession } from '../../features/panels/useSession.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../../ui/index.ts';
 
-/** At most one announcement in this time while it plays. */
-const EVERY_MS = 2_000;
-/** A pause, a step: said once it is clear that nothing follows at once. */
-const SETTLED_MS = 300;
+/** Minimum interval between announcements during playback. */
+const MIN_INTERVAL_MS = 2_000;
+/** Debounce for announcements after a pause or a step. */
+const DEBOUNCE_MS = 300;
 
-/** Tells screen readers what happens: at most one sentence in two seconds, and nothing while someone drags the timeline. */
+/**
+ * Live region for screen readers: at most one sentence every two seconds, and none while the user scrubs the timeline.
+ */
 export function Announcer() {
   const session = useTheSession();
   const [text, setText] = useState('');
   useEffect(() => {
-    let saidAtMs = Number.NEGATIVE_INFINITY;
+    let announcedAtMs = Number.NEGATIVE_INFINITY;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const sayLater = (afterMs: number, make: () => string | undefined) => {
+    const scheduleAnnouncement = (afterMs: number, getText: () => string | undefined) => {
       clearTimeout(timer);
       timer = setTimeout(() => {
-        const next = scrubbing.isOn() ? undefined : make();
+        const next = scrubbing.isOn() ? undefined : getText();
         if (next === undefined) return;
-        saidAtMs = performance.now();
+        announcedAtMs = performance.now();
         setText(next);
       }, afterMs);
     };
     let last = session.getState();
-    let known = brokenIn(last);
-    const stop = subscribeThrottled(session, () => {
-      const [before, knownBefore, state] = [last, known, session.getState()];
+    let violated = getViolatedTitles(last);
+    const unsubscribe = subscribeThrottled(session, () => {
+      const [before, violatedBefore, state] = [last, violated, session.getState()];
       last = state;
-      known = brokenIn(state);
-      const broken = state.playing ? known.find((title) => !knownBefore.includes(title)) : undefined;
+      violated = getViolatedTitles(state);
+      const broken = state.playing ? violated.find((title) => !violatedBefore.includes(title)) : undefined;
       if (broken !== undefined) {
-        sayLater(Math.max(0, saidAtMs + EVERY_MS - performance.now()), () => `Broken: ${broken}.`);
+        scheduleAnnouncement(
+          Math.max(0, announcedAtMs + MIN_INTERVAL_MS - performance.now()),
+          () => `Broken: ${broken}.`,
+        );
       } else if (!isMoving(state) && (isMoving(before) || state.viewMicros !== before.viewMicros)) {
-        sayLater(SETTLED_MS, () => summaryOf(session.getState()));
+        scheduleAnnouncement(DEBOUNCE_MS, () => summarize(session.getState()));
       }
     });
     return () => {
       clearTimeout(timer);
-      stop();
+      unsubscribe();
     };
   }, [session]);
   return (
@@ -51,16 +56,16 @@ export function Announcer() {
   );
 }
 
-/** The titles of the promises that are broken by now. */
-const brokenIn = ({ frame }: SessionState): readonly string[] =>
+/** Returns the titles of the invariants violated so far. */
+const getViolatedTitles = ({ frame }: SessionState): readonly string[] =>
   frame.promises.filter(({ verdict }) => verdict.kind === 'broken').map(({ title }) => title);
 
-/** Where the run stands, in one sentence. */
-function summaryOf(state: SessionState): string | undefined {
+/** Summarizes the paused run. */
+function summarize(state: SessionState): string | undefined {
   if (isMoving(state)) return undefined;
   const headline = state.world.headline(state.scenario.headline ?? '', state.frame.figures);
-  const broken = brokenIn(state);
+  const broken = getViolatedTitles(state);
   const ends = state.viewMicros >= state.untilMicros ? ' The run ends here.' : '';
-  const brokenWords = broken.length === 0 ? '' : ` Broken: ${broken.join(', ')}.`;
-  return `At ${formatDuration(state.viewMicros)}: ${headline.replaceAll(' · ', ', ')}.${brokenWords}${ends}`;
+  const violationText = broken.length === 0 ? '' : ` Broken: ${broken.join(', ')}.`;
+  return `At ${formatDuration(state.viewMicros)}: ${headline.replaceAll(' · ', ', ')}.${violationText}${ends}`;
 }

@@ -21,13 +21,13 @@ export type BarProps = {
   readonly onOpen: (scenario: Scenario) => void;
   readonly onShare: () => void;
   readonly onFullscreen: () => void;
-  /** Undefined where there is nothing to choose. */
+  /** Undefined if the view can't be switched. */
   readonly view: StageView | undefined;
   readonly onView: (view: StageView) => void;
 };
 
-/** The one bar: the way to the rest of the site, the scenario, the one number in words, Share, full screen. It never wraps. */
-export const Bar = memo(function Bar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
+/** The playground's top bar: site menu, scenario name, headline metric, Share and full screen. It never wraps. */
+export const Bar = memo(function TopBar({ siteMenu, onShare, onFullscreen, view, onView, ...menu }: BarProps) {
   const live = useLiveSession();
   return (
     <header className={styles.bar}>
@@ -58,9 +58,9 @@ export const Bar = memo(function Bar({ siteMenu, onShare, onFullscreen, view, on
   );
 });
 
-/** The one number; where each of two sides has its own, what both have in common. */
+/** The headline metric. In a comparison each side shows its own, so this shows what the sides have in common. */
 function Headline({ isShort }: { readonly isShort: boolean }) {
-  if (useSecondSide(useTheSession()) === undefined) return <OneNumber isShort={isShort} />;
+  if (useSecondSide(useTheSession()) === undefined) return <HeadlineMetric isShort={isShort} />;
   return (
     <p className={styles.headline}>
       <Common isShort={isShort} />
@@ -68,22 +68,22 @@ function Headline({ isShort }: { readonly isShort: boolean }) {
   );
 }
 
-function OneNumber({ isShort }: { readonly isShort: boolean }) {
+function HeadlineMetric({ isShort }: { readonly isShort: boolean }) {
   const world = useSession((state) => state.world);
   const id = useSession((state) => state.scenario.headline);
   const title = useSession((state) => state.scenario.title);
-  const isOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const frame = useFrame(250);
-  // "0 jobs lost" would tell what is going to happen. On a phone the title has no other place.
-  const words = isOpen ? (isShort ? title : '') : world.headline(id ?? '', frame.figures, isShort);
+  // "0 jobs lost" would give away the outcome. A phone shows the title instead, which has no other place there.
+  const text = isQuestionOpen ? (isShort ? title : '') : world.headline(id ?? '', frame.figures, isShort);
   return (
-    <p className={styles.headline} title={words}>
-      {unbroken(words)}
+    <p className={styles.headline} title={text}>
+      {withNonBreakingSpaces(text)}
     </p>
   );
 }
 
-/** The scenario's name, and behind it its menu. */
+/** The scenario's name, which opens the scenario menu. */
 function ScenarioName({ isPhone, onOpen }: Pick<BarProps, 'isPhone' | 'onOpen'>) {
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
@@ -103,5 +103,5 @@ function ScenarioName({ isPhone, onOpen }: Pick<BarProps, 'isPhone' | 'onOpen'>)
   );
 }
 
-/** A number stays on one line with its word. */
-const unbroken = (words: string): string => words.replace(/(\d) (?=[a-z])/g, '$1\u00a0');
+/** Joins each number to the following word with a non-breaking space. */
+const withNonBreakingSpaces = (text: string): string => text.replace(/(\d) (?=[a-z])/g, '$1\u00a0');

@@ -8,7 +8,7 @@ import { linkTextOf } from '../../state/queryLink.ts';
 import { getRepositoryLinks } from '../../state/repository.ts';
 import { LinkButton, Trouble } from '../../ui/index.ts';
 
-/** In place of a run that stopped with an error while it started. It leaves with its address. */
+/** Error boundary fallback for a run that threw on startup. Calls `onLeft` when the URL changes. */
 export function CantStart({
   error,
   query,
@@ -17,17 +17,17 @@ export function CantStart({
 }: {
   readonly error: Error;
   readonly query: URLSearchParams;
-  /** The run that this page had before, which is still there. */
+  /** The previously open scenario, which the user can return to. */
   readonly had: Scenario | undefined;
   readonly onLeft: () => void;
 }) {
-  const failed = useRef(query);
+  const failedQuery = useRef(query);
   useEffect(() => {
-    if (query !== failed.current) onLeft();
+    if (query !== failedQuery.current) onLeft();
   }, [query, onLeft]);
-  const asked = openLink(linkTextOf(query, lessonOf(query)?.startsWith));
-  const isElsewhere = had && !(asked.ok && isSameScenario(asked.value.scenario, had));
-  const back = isElsewhere && linkOf(had);
+  const requested = openLink(linkTextOf(query, lessonOf(query)?.startsWith));
+  const isDifferentScenario = had && !(requested.ok && isSameScenario(requested.value.scenario, had));
+  const backHref = isDifferentScenario && linkOf(had);
   const repository = getRepositoryLinks();
   return (
     <Trouble
@@ -35,8 +35,10 @@ export function CantStart({
       details={error.message}
       actions={
         <>
-          {back && <LinkButton kind="primary" href={back}>{`Back to “${had.title}”, as you left it`}</LinkButton>}
-          <LinkButton kind={back ? 'quiet' : 'primary'} href="#/">
+          {backHref && (
+            <LinkButton kind="primary" href={backHref}>{`Back to “${had.title}”, as you left it`}</LinkButton>
+          )}
+          <LinkButton kind={backHref ? 'quiet' : 'primary'} href="#/">
             Go to the start page
           </LinkButton>
           {repository && <LinkButton href={repository.newIssue(location.href)}>Report this problem</LinkButton>}

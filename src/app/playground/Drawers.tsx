@@ -23,41 +23,41 @@ export type DrawersProps = {
   readonly opened: OpenDrawer | undefined;
   readonly onOpen: (opened: OpenDrawer | undefined) => void;
   readonly lesson: ReactNode;
-  /** Hears where on a phone the question has its line: in the row of the sheet, while that is down. */
+  /** Receives the portal target for the question on phones: a slot in the collapsed sheet's row. */
   readonly onLine: (line: HTMLElement | null) => void;
 };
 
-/** All that is asked for: a rail that opens one drawer at a time. On a phone the two are a sheet that one pulls up. */
+/** A rail of buttons that opens one drawer at a time. On a phone, rail and drawer form a draggable bottom sheet. */
 export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProps) {
   const world = useSession((state) => state.world);
   const isBroken = useSession((state) => state.frontier.promises.some(({ verdict }) => verdict.kind === 'broken'));
   const sheet = useRef<HTMLDivElement>(null);
-  const [isWhole, setWhole] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const drawers = drawersOf(world);
   const current = drawers.find(({ id }) => id === opened?.drawer);
   const drawer = useRef<HTMLElement>(null);
   const more = useRef<HTMLButtonElement>(null);
-  const isByKey = useRef(false);
-  // Where one was reading: on a phone the lesson goes away for each run that it opens.
-  const places = useRef(new Map<DrawerId, number>());
+  const openedByKeyboard = useRef(false);
+  // Restore each drawer's scroll position: on a phone, the lesson closes whenever it opens a run.
+  const scrollPositions = useRef(new Map<DrawerId, number>());
   const currentId = current?.id;
   useLayoutEffect(() => {
-    if (drawer.current && currentId) drawer.current.scrollTop = places.current.get(currentId) ?? 0;
+    if (drawer.current && currentId) drawer.current.scrollTop = scrollPositions.current.get(currentId) ?? 0;
   }, [currentId]);
-  // Opened by a key, it is where the keys go on; Esc closes it and goes back to the rail.
+  // A drawer opened with the keyboard takes the focus. Esc closes it and returns the focus to the rail.
   useEffect(() => {
-    if (currentId && isByKey.current) drawer.current?.focus({ preventScroll: true });
+    if (currentId && openedByKeyboard.current) drawer.current?.focus({ preventScroll: true });
   }, [currentId]);
   const rail = useRef<HTMLElement>(null);
-  usePull(isPhone, rail, sheet, (share, isUp) => {
-    setWhole(isUp && share > 0.6);
+  useSheetDrag(isPhone, rail, sheet, (share, isUp) => {
+    setExpanded(isUp && share > 0.6);
     if (!isUp && share < 0.45) onOpen(undefined);
     else if (opened === undefined) onOpen({ drawer: 'lesson' });
   });
   return (
     <div
       ref={sheet}
-      className={isPhone ? cx(styles.sheet, current && (isWhole ? styles.whole : styles.half)) : styles.beside}
+      className={isPhone ? cx(styles.sheet, current && (isExpanded ? styles.whole : styles.half)) : styles.beside}
     >
       <nav ref={rail} className={styles.rail} aria-label="Drawers">
         {isPhone && (
@@ -71,7 +71,7 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
               className={cx(styles.entry, styles.more, isBroken && styles.red)}
               aria-label={isBroken ? 'More: a promise is broken' : undefined}
               onClick={({ detail }) => {
-                isByKey.current = detail === 0;
+                openedByKeyboard.current = detail === 0;
                 onOpen({ drawer: isBroken ? 'promises' : 'lesson' });
               }}
             >
@@ -81,16 +81,16 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
           </>
         )}
         {drawers.map(({ id, label, icon }) => {
-          const isRed = id === 'promises' && isBroken;
+          const hasViolation = id === 'promises' && isBroken;
           return (
             <button
               key={id}
               type="button"
-              className={cx(styles.entry, isRed && styles.red)}
+              className={cx(styles.entry, hasViolation && styles.red)}
               aria-expanded={id === current?.id}
-              aria-label={isRed ? `${label}: one is broken` : undefined}
+              aria-label={hasViolation ? `${label}: one is broken` : undefined}
               onClick={({ detail }) => {
-                isByKey.current = detail === 0;
+                openedByKeyboard.current = detail === 0;
                 onOpen(id === current?.id ? undefined : { drawer: id });
               }}
             >
@@ -107,14 +107,14 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
           tabIndex={-1}
           className={styles.drawer}
           aria-label={current.label}
-          onScroll={({ currentTarget }) => places.current.set(current.id, currentTarget.scrollTop)}
+          onScroll={({ currentTarget }) => scrollPositions.current.set(current.id, currentTarget.scrollTop)}
           onKeyDown={(event) => {
-            // In a text, Esc closes suggestions.
+            // In a text field, Esc closes the suggestions instead.
             if (!isFreeEscape(event) || isTyping(event.target)) return;
             event.preventDefault();
             const entry = sheet.current?.querySelector<HTMLElement>('nav [aria-expanded="true"]');
             flushSync(() => onOpen(undefined));
-            // On a phone the entries may be behind *More* again. What is hidden takes no focus.
+            // On a phone the entry may be hidden behind More again, and then can't take the focus.
             more.current?.focus();
             entry?.focus();
           }}
@@ -126,15 +126,15 @@ export function Drawers({ isPhone, opened, onOpen, lesson, onLine }: DrawersProp
   );
 }
 
-/** The panel that was asked for stands first: those that are still loading can't push it away. */
+/** The requested panel goes first, so that panels that load later can't push it out of view. */
 function Panels({ drawer, asked }: { readonly drawer: Drawer; readonly asked: string | undefined }) {
-  const wanted = useRef<HTMLDivElement>(null);
+  const requestedPanel = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (asked !== undefined) wanted.current?.scrollIntoView?.({ block: 'start' });
+    if (asked !== undefined) requestedPanel.current?.scrollIntoView?.({ block: 'start' });
   }, [asked]);
   const panels = drawer.panels.toSorted((a, b) => Number(b.id === asked) - Number(a.id === asked));
   return panels.map(({ id, label, Panel }) => (
-    <div key={id} ref={id === asked ? wanted : undefined}>
+    <div key={id} ref={id === asked ? requestedPanel : undefined}>
       <PanelBoundary name={`the panel “${label}”`}>
         <Panel />
       </PanelBoundary>
@@ -142,52 +142,52 @@ function Panels({ drawer, asked }: { readonly drawer: Drawer; readonly asked: st
   ));
 }
 
-/** A finger moves less than this while it taps, in pixels. */
-const TAP_PX = 10;
+/** Pointer movement below this distance counts as a tap. */
+const DRAG_THRESHOLD_PX = 10;
 
 /**
- * Lets a finger pull the sheet by its rail, and says at the end which share of the room it has and which way it went. It listens
- * to the element itself: the question's line stands there too, but is no part of it for React.
+ * Lets the user drag the sheet by its rail. `onEnd` gets the sheet's share of the layout's height, and the direction.
+ * Uses native listeners, because the question is portalled into the rail and its React events don't bubble there.
  */
-function usePull(
-  isOn: boolean,
+function useSheetDrag(
+  isEnabled: boolean,
   rail: RefObject<HTMLElement | null>,
   sheet: RefObject<HTMLElement | null>,
   onEnd: (share: number, isUp: boolean) => void,
 ): void {
-  const end = useRef(onEnd);
-  end.current = onEnd;
+  const onEndRef = useRef(onEnd);
+  onEndRef.current = onEnd;
   useEffect(() => {
     const [handle, element] = [rail.current, sheet.current];
-    if (!isOn || handle === null || element === null) return;
+    if (!isEnabled || handle === null || element === null) return;
     let from: { readonly y: number; readonly heightPx: number } | undefined;
-    const listening = new AbortController();
-    const on = (type: string, hear: (event: PointerEvent) => void) =>
-      handle.addEventListener(type, hear as (event: Event) => void, { signal: listening.signal });
+    const controller = new AbortController();
+    const on = (type: string, listener: (event: PointerEvent) => void) =>
+      handle.addEventListener(type, listener as (event: Event) => void, { signal: controller.signal });
     on('pointerdown', (event) => {
-      // As a finger is by itself: a mouse that leaves the rail at once still pulls.
+      // Touch captures implicitly. Do the same for a mouse, so that the drag continues outside the rail.
       (event.target as Element).setPointerCapture?.(event.pointerId);
       from = { y: event.clientY, heightPx: element.offsetHeight };
     });
     on('pointermove', (event) => {
       if (from === undefined) return;
       const upPx = from.y - event.clientY;
-      if (Math.abs(upPx) < TAP_PX && element.style.height === '') return;
-      // The press is a pull from here on, and no longer one at an entry of the rail.
+      if (Math.abs(upPx) < DRAG_THRESHOLD_PX && element.style.height === '') return;
+      // This is now a drag: capturing on the rail prevents a click on its button.
       handle.setPointerCapture(event.pointerId);
       element.style.height = `${from.heightPx + upPx}px`;
     });
-    const letGo = (event: PointerEvent) => {
+    const onRelease = (event: PointerEvent) => {
       const start = from;
       from = undefined;
       if (start === undefined || element.style.height === '') return;
-      // Where the finger left it: the sheet itself may still be on its way there.
+      // Use the pointer's position, because the sheet's height may lag behind it.
       const share = (start.heightPx + start.y - event.clientY) / (element.offsetParent?.clientHeight || 1);
       element.style.height = '';
-      if (event.type === 'pointerup') end.current(share, event.clientY < start.y);
+      if (event.type === 'pointerup') onEndRef.current(share, event.clientY < start.y);
     };
-    on('pointerup', letGo);
-    on('pointercancel', letGo);
-    return () => listening.abort();
-  }, [isOn, rail, sheet]);
+    on('pointerup', onRelease);
+    on('pointercancel', onRelease);
+    return () => controller.abort();
+  }, [isEnabled, rail, sheet]);
 }

@@ -21,21 +21,21 @@ import { lessonAbout, lessons } from '../../worlds/lessons.ts';
 import styles from './LessonColumn.module.css';
 
 export type LessonColumnProps = {
-  /** What the address names; without it the column opens at the beginning. */
+  /** The lesson and stage from the URL. Without it, the column opens at the first stage. */
   readonly open: OpenLesson | undefined;
-  /** Sets a scenario up on the stage. */
+  /** Opens a scenario on the stage. */
   readonly onOpen: LessonRoomValue['onOpen'];
-  /** Hears which run the card on the projector is about, where it is another one. */
+  /** Called when the projected card refers to a different scenario. */
   readonly onCard: (scenario: Scenario, stageView?: StageView) => void;
-  /** Hears which stage is read, so that the address can say so. */
+  /** Called when the lesson stage changes, to update the URL. */
   readonly onStage: (lesson: string, stage: StageId) => void;
 };
 
-/** Whether the page has the projector's theme. */
+/** Whether the projector theme is active. */
 function useIsProjected(): boolean {
   return useSyncExternalStore(
-    (changed) => {
-      const observer = new MutationObserver(changed);
+    (onChange) => {
+      const observer = new MutationObserver(onChange);
       observer.observe(document.documentElement, { attributeFilter: ['data-theme'] });
       return () => observer.disconnect();
     },
@@ -43,54 +43,54 @@ function useIsProjected(): boolean {
   );
 }
 
-/** The workshop beside the run: six stages with their minutes, and the words of the one that is open. */
+/** The lesson next to the run: its six stages with their durations, and the current stage's content. */
 export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonColumnProps) {
   const isProjected = useIsProjected();
   const participant = useParticipant();
   const world = useSession((state) => state.world.id);
   const lesson = lessons.find(({ id }) => id === open?.id) ?? lessonAbout(world) ?? lessons[0];
-  const [own, setOwn] = useState<StageId>();
-  const stageId = open?.stage ?? own ?? 'context';
+  const [selectedStage, setSelectedStage] = useState<StageId>();
+  const stageId = open?.stage ?? selectedStage ?? 'context';
   const top = useRef<HTMLDivElement>(null);
   const title = useRef<HTMLHeadingElement>(null);
-  const room = useMemo<LessonRoomValue>(
+  const context = useMemo<LessonRoomValue>(
     () => ({
       notes: false,
-      // What one opens from a card of somebody's own lesson stays beside it.
+      // Keep a custom lesson open when one of its cards opens a scenario.
       onOpen(scenario, viewMicros, stageView) {
-        const place = getLessonPosition();
+        const position = getLessonPosition();
         onOpen(scenario, viewMicros, stageView);
-        if (place) setLessonPosition(place);
+        if (position) setLessonPosition(position);
       },
     }),
     [onOpen],
   );
-  // Another stage begins at its top, also for people who use the keyboard.
-  const last = useRef(stageId);
+  // When the stage changes, scroll to its top and focus its title.
+  const previousStageId = useRef(stageId);
   useEffect(() => {
-    if (last.current === stageId) return;
-    last.current = stageId;
+    if (previousStageId.current === stageId) return;
+    previousStageId.current = stageId;
     top.current?.scrollIntoView?.({ block: 'start' });
     title.current?.focus({ preventScroll: true });
   }, [stageId]);
-  const ownPlace = useLessonPosition();
-  // Asked for here, it stays until one goes to a workshop.
-  const [askedAt, setAskedAt] = useState<string>();
-  const workshop = `${open?.id} ${open?.stage}`;
-  const isOwn = ownPlace !== undefined || askedAt === workshop;
-  const kept = useStored(readLessons).find(({ key }) => key === ownPlace?.key);
-  if (isOwn && isProjected && kept)
+  const customPosition = useLessonPosition();
+  // Once opened from here, the custom lesson column stays until the user navigates to another lesson or stage.
+  const [customOpenedAt, setCustomOpenedAt] = useState<string>();
+  const stageKey = `${open?.id} ${open?.stage}`;
+  const showsCustomLesson = customPosition !== undefined || customOpenedAt === stageKey;
+  const savedLesson = useStored(readLessons).find(({ key }) => key === customPosition?.key);
+  if (showsCustomLesson && isProjected && savedLesson)
     return (
-      <LessonRoom value={room}>
-        <OwnOnWall kept={kept} />
+      <LessonRoom value={context}>
+        <OwnOnWall kept={savedLesson} />
       </LessonRoom>
     );
-  if (isOwn)
+  if (showsCustomLesson)
     return (
-      <LessonRoom value={room}>
+      <LessonRoom value={context}>
         <OwnColumn
           onClose={() => {
-            setAskedAt(undefined);
+            setCustomOpenedAt(undefined);
             setLessonPosition(undefined);
           }}
         />
@@ -102,36 +102,36 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
     lesson.stages.findIndex(({ id }) => id === stageId),
   );
   const stage = lesson.stages[place]!;
-  const go = (next: Stage | undefined) => {
+  const goToStage = (next: Stage | undefined) => {
     if (next === undefined) return;
-    setOwn(next.id);
+    setSelectedStage(next.id);
     onStage(lesson.id, next.id);
   };
   if (isProjected)
     return (
-      <LessonRoom value={room}>
+      <LessonRoom value={context}>
         <Projected
           lesson={lesson}
           stage={stage}
           onCard={onCard}
-          onOwn={() => setAskedAt(workshop)}
-          onStage={(id) => go(lesson.stages.find((one) => one.id === id))}
+          onOwn={() => setCustomOpenedAt(stageKey)}
+          onStage={(id) => goToStage(lesson.stages.find((candidate) => candidate.id === id))}
         />
       </LessonRoom>
     );
   return (
-    <LessonRoom value={room}>
+    <LessonRoom value={context}>
       <div ref={top} className={styles.lesson}>
         <header className={styles.head}>
           <p className={styles.name}>
             <span className={styles.workshop}>{`Workshop ${lesson.number}`}</span>
             {lesson.title}
           </p>
-          <Button size="small" onClick={() => setAskedAt(workshop)}>
+          <Button size="small" onClick={() => setCustomOpenedAt(stageKey)}>
             Your lesson
           </Button>
         </header>
-        <Rail lesson={lesson} current={stage.id} onGo={go} />
+        <StageNav lesson={lesson} current={stage.id} onGo={goToStage} />
         <article className={styles.text}>
           <h2 ref={title} tabIndex={-1} className={styles.title}>
             {stage.title}
@@ -144,14 +144,14 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
         </article>
         <nav className={styles.ways} aria-label="Previous and next stage">
           {place > 0 ? (
-            <Button size="small" icon={<ChevronLeftIcon />} onClick={() => go(lesson.stages[place - 1])}>
+            <Button size="small" icon={<ChevronLeftIcon />} onClick={() => goToStage(lesson.stages[place - 1])}>
               {lesson.stages[place - 1]?.title}
             </Button>
           ) : (
             <span />
           )}
           {place < lesson.stages.length - 1 ? (
-            <Button kind="primary" size="small" onClick={() => go(lesson.stages[place + 1])}>
+            <Button kind="primary" size="small" onClick={() => goToStage(lesson.stages[place + 1])}>
               {`Next: ${lesson.stages[place + 1]?.title} `}
               <ChevronRightIcon />
             </Button>
@@ -164,7 +164,7 @@ export default function LessonColumn({ open, onOpen, onCard, onStage }: LessonCo
   );
 }
 
-function Rail({
+function StageNav({
   lesson,
   current,
   onGo,
@@ -176,7 +176,7 @@ function Rail({
   return (
     <nav aria-label="Stages">
       <ol className={styles.rail}>
-        {lesson.stages.map((stage, place) => (
+        {lesson.stages.map((stage, position) => (
           <li key={stage.id}>
             <button
               type="button"
@@ -186,7 +186,7 @@ function Rail({
               onClick={() => onGo(stage)}
             >
               <span className={styles.number} aria-hidden="true">
-                {place + 1}
+                {position + 1}
               </span>
               {stage.title}
               <span className={styles.minutes}>{`${stage.minutes} min`}</span>

@@ -37,38 +37,38 @@ import { openings } from '../../worlds/openings.prepared.ts';
 import { CantStart } from './CantStart.tsx';
 import { PlaygroundLayout, type PlaygroundLayoutProps } from './PlaygroundLayout.tsx';
 
-// It imports every world, to suggest a scenario.
+// Lazy, because it imports every world to suggest a scenario.
 const BadLink = lazyComponent('what is wrong with this link', () => import('../../features/share/BadLink.tsx'));
 
 export type PlaygroundProps = {
   readonly query: URLSearchParams;
-  /** The way to the rest of the site. */
+  /** The site's navigation menu. */
   readonly siteMenu?: ReactNode;
-  /** What stands around the run, where it is not the room. */
+  /** The layout component. Defaults to `PlaygroundLayout`. */
   readonly Inside?: ComponentType<PlaygroundLayoutProps>;
 };
 
-/** The room where a scenario runs, with the lesson beside it where the address names one. */
+/** Opens the scenario in the URL, with its lesson if the URL names one. */
 export default function Playground(props: PlaygroundProps) {
   const session = useRef<Session>(undefined);
   return (
     <Boundary
-      fallback={(error, again) => (
-        <CantStart error={error} query={props.query} had={session.current?.getState().scenario} onLeft={again} />
+      fallback={(error, retry) => (
+        <CantStart error={error} query={props.query} had={session.current?.getState().scenario} onLeft={retry} />
       )}
     >
-      <Visited {...props} session={session} />
+      <PlaygroundContent {...props} session={session} />
     </Boundary>
   );
 }
 
-function Visited({
+function PlaygroundContent({
   query,
   siteMenu,
   Inside = PlaygroundLayout,
   session,
 }: PlaygroundProps & {
-  /** One lives as long as the page, also where a run could not start. */
+  /** The session outlives the error boundary, so it survives a run that fails to start. */
   readonly session: RefObject<Session | undefined>;
 }) {
   const live = useLiveSession();
@@ -78,15 +78,15 @@ function Visited({
   const text = linkTextOf(query, lesson?.startsWith);
   const [visit, setVisit] = useState<Visit>();
   const [, rerender] = useReducer((count: number) => count + 1, 0);
-  // At the same entry, only the room itself writes another address.
+  // Within one history entry, URL changes come from the playground itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : openLink(text);
   if (opening?.ok !== undefined)
-    setVisit({ text, entry, lesson, opened: orLongRun(opening), viewMicros: viewMicrosOf(opening) });
-  const place = useRef<Surroundings>({ entry, lesson, looks: {} });
+    setVisit({ text, entry, lesson, opened: withPendingLongRun(opening), viewMicros: getInitialViewMicros(opening) });
+  const urlContext = useRef<Surroundings>({ entry, lesson, looks: {} });
 
   const opened = visit?.opened;
   const viewMicros = visit?.viewMicros;
-  const shown = useMemo(() => {
+  const activeSession = useMemo(() => {
     if (!opened?.ok) return undefined;
     const { scenario } = opened.value;
     const world = worldOf(scenario.world);
@@ -104,50 +104,51 @@ function Visited({
   }, [opened, viewMicros, session, live]);
 
   const { isFollowing } = useFollowing();
-  // On a phone that follows the wall, the link names only the run. The wall sends its view separately.
+  // For a participant who follows the presenter, the link names only the run. The presenter sends the view separately.
   const showView = useEffectEvent((target: Session, stageView: StageView | undefined) => {
     if (stageView !== undefined || !isFollowing) target.getState().setStageView(stageView ?? 'picture');
   });
 
   useLayoutEffect(() => {
-    if (!visit?.opened.ok || shown === undefined) return;
+    if (!visit?.opened.ok || activeSession === undefined) return;
     longRuns.arrived();
     const { scenario, view } = visit.opened.value;
     const { viewMicros } = visit;
-    const here = shown.getState();
-    const steps = shown.steps();
-    // A link to the run that stands here may still mean another moment of it.
-    if (!isSameScenario(here.scenario, scenario)) {
+    const state = activeSession.getState();
+    const steps = activeSession.steps();
+    // A link to the current scenario may still point to a different time.
+    if (!isSameScenario(state.scenario, scenario)) {
       try {
-        here.open(scenario, { viewMicros, isByAddress: true });
+        state.open(scenario, { viewMicros, isByAddress: true });
       } catch (error) {
-        // The run that stood here is as it was left.
-        const { world, scenario: before } = here;
+        // Restore the previous run as the user left it.
+        const { world, scenario: before } = state;
         session.current = createSession({
           world,
           scenario: before,
           worldOf,
           presetOf: presetHere,
-          viewMicros: here.viewMicros,
+          viewMicros: state.viewMicros,
           steps,
           hash: live !== undefined,
         });
         throw error;
       }
-    } else if (viewMicros !== undefined && viewMicros !== (here.goingMicros ?? here.viewMicros)) here.seek(viewMicros);
+    } else if (viewMicros !== undefined && viewMicros !== (state.goingMicros ?? state.viewMicros))
+      state.seek(viewMicros);
     const { theme, ui } = view;
-    place.current = { entry: visit.entry, lesson: visit.lesson, looks: { theme, ui } };
-    showView(shown, view.stageView);
-    if (starting.take() && !isUnanswered(scenario, live)) shown.getState().play();
+    urlContext.current = { entry: visit.entry, lesson: visit.lesson, looks: { theme, ui } };
+    showView(activeSession, view.stageView);
+    if (starting.take() && !isUnanswered(scenario, live)) activeSession.getState().play();
     const { selection } = view;
     if (selection === undefined) return;
-    // On the way there, some may not have come yet.
-    return whenThere(shown, () => {
-      const notice = notOnStage(shown.getState(), selection);
-      if (notice === undefined) shown.getState().select(selection);
-      else shown.setState({ notice });
+    // Wait for the seek to finish: the selected item may not exist before then.
+    return whenThere(activeSession, () => {
+      const notice = notOnStage(activeSession.getState(), selection);
+      if (notice === undefined) activeSession.getState().select(selection);
+      else activeSession.setState({ notice });
     });
-  }, [visit, shown, session, live]);
+  }, [visit, activeSession, session, live]);
 
   const lessonProblem = lessonProblemOf(query);
   if (lessonProblem)
@@ -176,10 +177,10 @@ function Visited({
       />
     );
   }
-  if (shown === undefined) return null;
+  if (activeSession === undefined) return null;
   return (
-    <SessionContext value={shown}>
-      <Inside session={shown} link={opened.value} lesson={lesson} siteMenu={siteMenu} place={place} />
+    <SessionContext value={activeSession}>
+      <Inside session={activeSession} link={opened.value} lesson={lesson} siteMenu={siteMenu} place={urlContext} />
     </SessionContext>
   );
 }
@@ -191,19 +192,19 @@ function OnMount({ run }: { readonly run: () => void }) {
 
 type Visit = {
   readonly text: string;
-  /** The entry of the browser's history. */
+  /** The ID of the browser history entry. */
   readonly entry: string;
   readonly lesson: OpenLesson | undefined;
   readonly opened: Checked<OpenedLink>;
-  /** Where to look first; undefined where neither the link nor an earlier visit says so. */
+  /** The initial playback time. Undefined if neither the link nor the history entry has one. */
   readonly viewMicros: Micros | undefined;
 };
 
-const orLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
+const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
   opened.ok ? accept({ ...opened.value, scenario: longRuns.onItsWay() ?? opened.value.scenario }) : opened;
 
-/** After a reload or *Back* the moment that one had left; else the link's. */
-function viewMicrosOf(opened: Checked<OpenedLink>): Micros | undefined {
+/** Returns the time saved in the history entry (after a reload or Back), or else the link's. */
+function getInitialViewMicros(opened: Checked<OpenedLink>): Micros | undefined {
   const viewMs = opened.ok ? (savedMomentMs() ?? opened.value.view.viewMs) : undefined;
   return viewMs === undefined ? undefined : msToMicros(viewMs);
 }

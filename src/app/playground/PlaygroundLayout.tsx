@@ -57,7 +57,7 @@ export type PlaygroundLayoutProps = {
   readonly link: OpenedLink;
   readonly lesson: OpenLesson | undefined;
   readonly siteMenu: ReactNode;
-  /** The entry of the browser's history that the current run belongs to. */
+  /** The browser history entry that the current run belongs to. */
   readonly place: RefObject<Surroundings>;
 };
 

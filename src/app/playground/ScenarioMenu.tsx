@@ -22,32 +22,32 @@ export type ScenarioMenuProps = {
   readonly onAsk: () => void;
 };
 
-/** The link to the run and the moment that stand here; the page's own address where the run can't be written as one. */
-function addressHere(session: Session, live: LiveHost): string {
+/** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
+function getCurrentRunUrl(session: Session, live: LiveHost): string {
   const state = session.getState();
   const link = linkOf(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
   return link === undefined ? location.href : addressToKeep(link, live);
 }
 
-/** The other scenarios of the world, the twins of this one first, and what is needed seldom. */
+/** Lists the world's other scenarios, paired ones first, and rarely used commands. */
 export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
   const session = useTheSession();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
   const [areKeysOn, setKeysOn] = useState(hasSingleKeys);
-  // What the wall plays is written there.
+  // A following participant can't annotate the presenter's run.
   const live = useLiveSession();
   const { isFollowing } = useFollowing();
-  const known = presetHere(opened.preset);
+  const libraryPreset = presetHere(opened.preset);
   const twins = twinsOf(opened);
   const others = catalogueOf(opened.world).presets.filter(
     ({ preset }) => isListed(preset) && !twins.some((twin) => twin.preset === preset),
   );
-  const itemOf = (one: Scenario, open: (one: Scenario) => void): MenuItem => ({
-    id: one.preset ?? one.title,
-    label: one.title,
-    checked: one.preset === opened.preset,
-    onSelect: () => open(one),
+  const toMenuItem = (candidate: Scenario, open: (one: Scenario) => void): MenuItem => ({
+    id: candidate.preset ?? candidate.title,
+    label: candidate.title,
+    checked: candidate.preset === opened.preset,
+    onSelect: () => open(candidate),
   });
   const repository = getRepositoryLinks();
   const items: MenuProps['items'] = [
@@ -63,21 +63,21 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
           'line' as const,
         ]
       : []),
-    // The other one of a pair takes its place at the same moment.
-    ...twins.map((twin) => itemOf(twin, session.getState().openTwin)),
+    // A paired scenario opens at the same playback time.
+    ...twins.map((twin) => toMenuItem(twin, session.getState().openTwin)),
     ...twins
       .filter((twin) => twin !== opened && areComparable(opened, twin))
       .map((twin) => ({
         id: `beside-${twin.preset}`,
         label: `Beside “${twin.title}”`,
         sentence: 'Both runs on one clock.',
-        onSelect: () => onOpen(sideBySide(known ?? opened, twin)),
+        onSelect: () => onOpen(sideBySide(libraryPreset ?? opened, twin)),
       })),
-    ...(known !== undefined && known.compare === undefined && opened.compare !== undefined
-      ? [{ id: 'alone', label: `“${known.title}” alone`, onSelect: () => onOpen(known) }]
+    ...(libraryPreset !== undefined && libraryPreset.compare === undefined && opened.compare !== undefined
+      ? [{ id: 'alone', label: `“${libraryPreset.title}” alone`, onSelect: () => onOpen(libraryPreset) }]
       : []),
     ...(twins.length === 0 ? [] : ['line' as const]),
-    ...others.map((one) => itemOf(one, onOpen)),
+    ...others.map((candidate) => toMenuItem(candidate, onOpen)),
     'line',
     {
       id: 'keys',
@@ -95,7 +95,7 @@ export function ScenarioMenu({ menu, onOpen, onAsk }: ScenarioMenuProps) {
             id: 'report',
             label: 'Report an issue with this scenario',
             sentence: 'Opens GitHub, with a link to this moment filled in.',
-            onSelect: () => window.open(repository.newIssue(addressHere(session, live)), '_blank', 'noopener'),
+            onSelect: () => window.open(repository.newIssue(getCurrentRunUrl(session, live)), '_blank', 'noopener'),
           },
         ]
       : []),

@@ -1,6 +1,6 @@
 import { icon } from '../../ui/drawIcon.tsx';
 
-/* Apart from the others, so that the start page is without them. */
+/* Separate from the other icons, to keep them out of the front page's chunk. */
 
 export const BookIcon = icon(
   <path d="M10 5.4C8.4 4 6 3.6 3 3.8v11.4c3-.2 5.4.2 7 1.6 1.6-1.4 4-1.8 7-1.6V3.8c-3-.2-5.4.2-7 1.6Zm0 0v11.4" />,

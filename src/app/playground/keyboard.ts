@@ -6,37 +6,37 @@ import { performTransport } from '../../features/panels/transportKeys.ts';
 import { askWhy } from '../../features/panels/whyStore.ts';
 import type { Session } from '../../playback/session.ts';
 
-/** What the room does, beside the transport. */
+/** The playground's keyboard commands other than the transport's. */
 export type RoomActions = {
   readonly share: () => void;
   readonly qr: () => void;
   readonly drawer: () => void;
   readonly fullscreen: () => void;
   readonly nextView: () => void;
-  /** A round is being played: nobody stops its clock. */
+  /** A timed round is running, so the user can't stop its clock. */
   readonly isTimed: boolean;
-  /** A round is offered, played or scored: whoever plays it only picks workers. */
+  /** A game is on its start screen, running or scored. The player can only pick workers. */
   readonly isGame: boolean;
 };
 
 const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Select a worker, a server or a job to ask about it.';
 
-/** Does what a key press means, and keeps the browser from doing something else. */
-export function hearKey(event: KeyboardEvent, session: Session, room: RoomActions, singleKeys: boolean): void {
+/** Runs the shortcut for a key event, and prevents the browser's default action. */
+export function hearKey(event: KeyboardEvent, session: Session, commands: RoomActions, singleKeys: boolean): void {
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
   const id = shortcutOf(event, singleKeys);
-  // While somebody writes a remark, a letter must never act on the run.
+  // While the user edits a remark, letter keys must not act on the run.
   if (id === undefined || (isEditingRemark() && id !== 'tap')) return;
   event.preventDefault();
   if (id === 'tap') {
-    const place = Number(event.code.at(-1));
+    const digit = Number(event.code.at(-1));
     const answers = document.querySelectorAll<HTMLElement>('[data-answers] > button');
     if (event.repeat) return;
-    if (answers.length > 0) answers[place - 1]?.click();
-    else tapNth(session, place);
+    if (answers.length > 0) answers[digit - 1]?.click();
+    else tapNth(session, digit);
     return;
   }
-  if (id === 'mainAction' ? room.isGame : room.isTimed) return;
+  if (id === 'mainAction' ? commands.isGame : commands.isTimed) return;
   if (id === 'why') {
     const about = thingNow(session);
     if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
@@ -44,5 +44,5 @@ export function hearKey(event: KeyboardEvent, session: Session, room: RoomAction
     return;
   }
   if (performTransport(session, id)) return;
-  if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') room[id]();
+  if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') commands[id]();
 }

@@ -1,21 +1,21 @@
 import { useSyncExternalStore } from 'react';
 
-/** How large the page's type is, as a factor. `tokens.css` lets it grow with the window's height, for beamers. */
+/** The root font size as a multiple of 16 px. `tokens.css` scales it with the window's height, for projectors. */
 export function useUnit(): number {
-  return useSyncExternalStore(follow, read);
+  return useSyncExternalStore(subscribe, getSnapshot);
 }
 
-const read = () =>
+const getSnapshot = () =>
   Math.round((Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16) * 100) / 100 || 1;
 
-function follow(changed: () => void): () => void {
-  const observer = new MutationObserver(changed);
+function subscribe(onChange: () => void): () => void {
+  const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributeFilter: ['data-theme'] });
-  window.addEventListener('resize', changed);
-  document.addEventListener('fullscreenchange', changed);
+  window.addEventListener('resize', onChange);
+  document.addEventListener('fullscreenchange', onChange);
   return () => {
     observer.disconnect();
-    window.removeEventListener('resize', changed);
-    document.removeEventListener('fullscreenchange', changed);
+    window.removeEventListener('resize', onChange);
+    document.removeEventListener('fullscreenchange', onChange);
   };
 }

@@ -5,19 +5,19 @@ import { readStored, writeStored } from '../../state/storage.ts';
 import { useHelpSection } from '../../ui/index.ts';
 import { hearKey, type RoomActions } from './keyboard.ts';
 
-const KEY = 'lockstep.singleKeys';
-const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
+const STORAGE_KEY = 'lockstep.singleKeys';
+const isBoolean = (value: unknown): value is boolean => typeof value === 'boolean';
 
-/** Whether single letters are shortcuts. People who dictate can switch them off (WCAG 2.1.4). */
-export const hasSingleKeys = (): boolean => readStored(KEY, isFlag) ?? true;
-export const keepSingleKeys = (are: boolean): boolean => writeStored(KEY, are ? undefined : false);
+/** Whether single-letter shortcuts are enabled. Users of speech input can turn them off (WCAG 2.1.4). */
+export const hasSingleKeys = (): boolean => readStored(STORAGE_KEY, isBoolean) ?? true;
+export const keepSingleKeys = (isEnabled: boolean): boolean => writeStored(STORAGE_KEY, isEnabled ? undefined : false);
 
 /** Binds the keyboard shortcuts to the window while the component is mounted. */
-export function useKeys(session: Session, room: RoomActions): void {
+export function useKeys(session: Session, commands: RoomActions): void {
   useHelpSection(shortcutHelp);
   useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => hearKey(event, session, room, hasSingleKeys());
+    const onKeyDown = (event: KeyboardEvent) => hearKey(event, session, commands, hasSingleKeys());
     window.addEventListener('keydown', onKeyDown);
     return () => window.removeEventListener('keydown', onKeyDown);
-  }, [session, room]);
+  }, [session, commands]);
 }

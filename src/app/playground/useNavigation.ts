@@ -17,7 +17,7 @@ export function useNavigation(
   session: Session,
   link: OpenedLink,
   lesson: OpenLesson | undefined,
-  place: RefObject<Surroundings>,
+  urlContext: RefObject<Surroundings>,
 ) {
   const live = useLiveSession();
   const { theme } = link.view;
@@ -32,9 +32,9 @@ export function useNavigation(
       open(scenario, { viewMicros, stageView });
       if (autoplay) play();
       location.hash = inLesson(fragment, lessonId, stageId);
-      place.current = { ...place.current, entry: entryHere() };
+      urlContext.current = { ...urlContext.current, entry: entryHere() };
     },
-    [session, lessonId, stageId, theme, place],
+    [session, lessonId, stageId, theme, urlContext],
   );
 
   /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. */

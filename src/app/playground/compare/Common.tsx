@@ -2,7 +2,7 @@ import { useSecondSide } from '../../../features/panels/useSecondSide.ts';
 import { useFrame, useTheSession } from '../../../features/panels/useSession.ts';
 import { formatCounted } from '../../../ui/index.ts';
 
-/** What stands in the bar above two sides: what they have in common. Each side shows its own number. */
+/** The top bar's headline in a comparison: what both sides have in common. Each side shows its own metric. */
 export function Common({ isShort }: { readonly isShort: boolean }) {
   const session = useTheSession();
   const second = useSecondSide(session);

@@ -7,11 +7,11 @@ import type { ChartSeries, MetricValue } from '../../../simulation/metrics/metri
 import type { World } from '../../../simulation/scenarios/types.ts';
 import styles from './Lines.module.css';
 
-/** In heights of the text. */
+/** In multiples of the font size. */
 const HEIGHT = 3.75;
 const MARGIN = 1;
 
-/** The number above both sides as two lines in one chart, against the time of both. */
+/** Plots the headline metric of both sides over time in one chart. */
 export function Lines({ second }: { readonly second: Session }) {
   const first = useHeadlineSeries();
   return (
@@ -21,25 +21,25 @@ export function Lines({ second }: { readonly second: Session }) {
   );
 }
 
-/** The line of what the headline says; the world's first one where that has none. */
+/** The series of the headline metric, or the world's first series if that metric has none. */
 function useHeadlineSeries(): ChartSeries | undefined {
   const series = useSession((state) => state.series);
   const world = useSession((state) => state.world);
   const headline = useSession((state) => state.scenario.headline) ?? '';
-  const ids = useMemo(() => figuresIn(world, headline), [world, headline]);
-  return ids.flatMap((id) => series.find((one) => one.id === id) ?? [])[0] ?? series[0];
+  const ids = useMemo(() => getHeadlineMetricIds(world, headline), [world, headline]);
+  return ids.flatMap((id) => series.find((candidate) => candidate.id === id) ?? [])[0] ?? series[0];
 }
 
-/** The figures that a headline is made of, in the order in which it asks for them. */
-function figuresIn(world: World, headline: string): readonly string[] {
-  const asked: string[] = [];
-  const figures = new Map<string, MetricValue>();
-  figures.get = (id) => {
-    asked.push(id);
+/** Returns the IDs of the metrics that a headline reads, in order, by spying on `Map.get`. */
+function getHeadlineMetricIds(world: World, headline: string): readonly string[] {
+  const accessedIds: string[] = [];
+  const metrics = new Map<string, MetricValue>();
+  metrics.get = (id) => {
+    accessedIds.push(id);
     return undefined;
   };
-  world.headline(headline, figures, true);
-  return asked;
+  world.headline(headline, metrics, true);
+  return accessedIds;
 }
 
 function Chart({ first }: { readonly first: ChartSeries | undefined }) {
@@ -61,10 +61,10 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
     <figure ref={box} className={styles.chart}>
       <figcaption className={styles.title}>
         {first?.chart}
-        {(['first', 'second'] as const).map((side, place) => (
+        {(['first', 'second'] as const).map((side, index) => (
           <span key={side} className={styles.side}>
             <svg className={styles.key} viewBox="0 0 28 4" aria-hidden="true">
-              <path d="M0 2H28" className={styles.line} data-place={place} />
+              <path d="M0 2H28" className={styles.line} data-place={index} />
             </svg>
             {sides?.[side].label}
           </span>
@@ -73,8 +73,8 @@ function Chart({ first }: { readonly first: ChartSeries | undefined }) {
       {width > 0 && chart && (
         <svg width={width} height={height} aria-hidden="true">
           <g transform={`translate(${MARGIN * text} 2)`}>
-            {chart.lines.map(({ id, path }, place) => (
-              <path key={id} d={path} className={styles.line} data-place={place} />
+            {chart.lines.map(({ id, path }, index) => (
+              <path key={id} d={path} className={styles.line} data-place={index} />
             ))}
             <line x1={chart.x(viewMicros)} x2={chart.x(viewMicros)} y2={height} className={styles.cursor} />
           </g>

@@ -10,19 +10,19 @@ export type SideMenuProps = {
   readonly className?: string | undefined;
 };
 
-/** A side's name; behind it what can be compared instead, and the way to see this side in the drawers. */
+/** A side's name, with a menu to change what it compares or to show it in the drawers. */
 export function SideMenu({ side, isChosen, onChoose, className }: SideMenuProps) {
   const session = useTheSession();
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
-  const own = scenario.compare?.[side];
-  if (own === undefined) return null;
-  const choice = choiceBetween(world, scenario);
+  const sideConfig = scenario.compare?.[side];
+  if (sideConfig === undefined) return null;
+  const choice = getDifferingChoice(world, scenario);
   return (
     <MenuButton
       kind="plain"
       className={className}
-      label={own.label}
+      label={sideConfig.label}
       items={[
         {
           id: 'drawers',
@@ -36,22 +36,23 @@ export function SideMenu({ side, isChosen, onChoose, className }: SideMenuProps)
           id: value,
           label,
           sentence,
-          checked: own.parameters?.[choice!.name] === value,
-          onSelect: () => session.getState().changeSide(side, { ...own, label, parameters: { [choice!.name]: value } }),
+          checked: sideConfig.parameters?.[choice!.name] === value,
+          onSelect: () =>
+            session.getState().changeSide(side, { ...sideConfig, label, parameters: { [choice!.name]: value } }),
         })),
       ]}
     />
   );
 }
 
-/** The one choice in which the sides differ: then any other can stand in its place. */
-function choiceBetween(
+/** If the sides differ in exactly one choice parameter, returns it, so that the menu can offer its other values. */
+function getDifferingChoice(
   { parameters }: World,
   { compare }: Scenario,
 ): Extract<ParameterDescription, { readonly kind: 'choice' }> | undefined {
   const [name, ...more] = new Set(
-    [compare?.first, compare?.second].flatMap((one) => Object.keys(one?.parameters ?? {})),
+    [compare?.first, compare?.second].flatMap((item) => Object.keys(item?.parameters ?? {})),
   );
-  const parameter = more.length === 0 ? parameters.find((one) => one.name === name) : undefined;
+  const parameter = more.length === 0 ? parameters.find((item) => item.name === name) : undefined;
   return parameter?.kind === 'choice' ? parameter : undefined;
 }

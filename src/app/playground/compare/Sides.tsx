@@ -20,9 +20,9 @@ export type SidesProps = {
   readonly onChoose: (side: SideName) => void;
 };
 
-/** Two runs on one clock: side by side, on a phone one above the other, each with its name and its number. */
+/** Two runs on one clock, each with its name and headline metric: side by side, or stacked on a phone. */
 export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps) {
-  useDifferences(second);
+  useDivergenceNotice(second);
   return (
     <div className={cx(styles.sides, isPhone && styles.phone)}>
       <Side side="first" chosen={chosen} onChoose={onChoose} />
@@ -38,17 +38,17 @@ export default function Sides({ second, isPhone, chosen, onChoose }: SidesProps)
   );
 }
 
-/** Says why an action hit another one here than there, when both runs have come to it. */
-function useDifferences(second: Session): void {
+/** Shows a notice when an action hit different targets in the two runs, once both have reached it. */
+function useDivergenceNotice(second: Session): void {
   const first = useTheSession();
-  const why = useRef<string>(undefined);
+  const lastNotice = useRef<string>(undefined);
   const frame = useFrame(250);
   useEffect(() => {
-    const [here, there] = [first.getState(), second.getState()];
-    if (here.frame !== frame || here.viewMicros !== there.viewMicros) return;
-    const notice = whyNotTheSame(here, there);
-    if (notice !== undefined && notice !== why.current) first.setState({ notice });
-    why.current = notice;
+    const [firstState, secondState] = [first.getState(), second.getState()];
+    if (firstState.frame !== frame || firstState.viewMicros !== secondState.viewMicros) return;
+    const notice = whyNotTheSame(firstState, secondState);
+    if (notice !== undefined && notice !== lastNotice.current) first.setState({ notice });
+    lastNotice.current = notice;
   }, [first, second, frame]);
 }
 
@@ -61,7 +61,7 @@ function Side({
   const label = useSession(({ scenario }) => scenario.compare?.[side].label);
   const world = useSession((state) => state.world);
   const headline = useSession((state) => state.scenario.headline) ?? '';
-  const isOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const { figures } = useFrame(250);
   return (
     <section className={styles.side} aria-label={label}>
@@ -69,7 +69,7 @@ function Side({
         <h2 className={styles.label}>
           <SideMenu side={side} isChosen={side === chosen} onChoose={() => onChoose(side)} />
         </h2>
-        <p className={styles.number}>{isOpen ? '' : world.headline(headline, figures, true)}</p>
+        <p className={styles.number}>{isQuestionOpen ? '' : world.headline(headline, figures, true)}</p>
         <IconButton
           size="small"
           className={styles.close}

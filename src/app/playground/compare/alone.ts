@@ -5,18 +5,18 @@ import type { Scenario, SideName } from '../../../simulation/scenarios/types.ts'
 import { presetHere } from '../../../state/catalogues.ts';
 import { twinsOf } from '../../../state/twins.ts';
 
-const beginningOf = ({ seed, parameters, start = null }: Scenario): string => sortedJson({ seed, parameters, start });
+const getSetupKey = ({ seed, parameters, start = null }: Scenario): string => sortedJson({ seed, parameters, start });
 
-/** The run of one side as a scenario of its own, under the name that it has in the library. */
+/** Extracts one side as a standalone scenario, using the matching library preset if there is one. */
 export function alone(scenario: Scenario, side: SideName): Scenario {
   const run = getSideScenario(scenario, side);
-  const known = [presetHere(scenario.preset) ?? scenario, ...twinsOf(scenario)].find(
-    (one) => one.compare === undefined && beginningOf(one) === beginningOf(run),
+  const preset = [presetHere(scenario.preset) ?? scenario, ...twinsOf(scenario)].find(
+    (candidate) => candidate.compare === undefined && getSetupKey(candidate) === getSetupKey(run),
   );
-  return known === undefined ? run : { ...known, untilMs: run.untilMs, script: run.script };
+  return preset === undefined ? run : { ...preset, untilMs: run.untilMs, script: run.script };
 }
 
-/** Ends a comparison: the other side goes on alone, from the same moment. */
+/** Ends a comparison. The other side continues alone from the same time. */
 export function closeSide(session: Session, side: SideName): void {
   const { scenario, viewMicros, playing, open, play } = session.getState();
   open(alone(scenario, side === 'first' ? 'second' : 'first'), { viewMicros });

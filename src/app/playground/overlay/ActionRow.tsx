@@ -16,13 +16,16 @@ import styles from './ActionRow.module.css';
 import type { RuleNoteProps } from './RuleNote.tsx';
 import { SmallSlider } from './SmallSlider.tsx';
 
-// It imports the exercises of every world.
+// Lazy, because it imports the exercises of every world.
 const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));
 
-type Press = Extract<StageAction, { readonly kind: 'press' }>;
+type ButtonStageAction = Extract<StageAction, { readonly kind: 'press' }>;
 type OfKind<Kind extends StageAction['kind']> = Extract<StageAction, { readonly kind: Kind }>;
 
-/** What can be done to this run: buttons and small sliders, and the way back. On the stage, or at the thumb of a phone. */
+/**
+ * The actions available on this run (buttons and sliders), with Undo and Redo. Shown on the stage, or at the bottom on
+ * a phone.
+ */
 export const ActionRow = memo(function ActionRow({
   isOnStage = false,
   show,
@@ -33,21 +36,21 @@ export const ActionRow = memo(function ActionRow({
   const canUndo = useSession((state) => state.canUndo);
   const canRedo = useSession((state) => state.canRedo);
   const isRecorded = scenario.rule !== undefined;
-  // Nobody knows what a rule would decide in another run, unless its code may run.
+  // A run recorded with a custom rule can be changed only if the rule's code is allowed to run.
   const code = useSession(({ scenario }) => scenario.code);
   const isAllowed = useIsCodeAllowed(code);
   const actions = isRecorded && !isAllowed ? [] : actionsOf(world, scenario);
   // Some labels change during a run, and the row must fit again then.
   const labels = useSession(({ frame }) =>
-    actions.map((one) => one.kind === 'press' && one.labelNow?.(frame.view)).join(),
+    actions.map((item) => item.kind === 'press' && item.labelNow?.(frame.view)).join(),
   );
-  // Whoever is on call has no way back, until it is over.
+  // No undo during an on-call round.
   const mayAnswer = useContext(AnswersContext);
-  // What others do is taken back on the wall.
+  // Only the presenter can undo actions on the shared run.
   const { isFollowing } = useFollowing();
   const mayUndo = useSession(({ opened }) => !isOnCall(opened) || mayAnswer()) && !isFollowing;
   const row = useRef<HTMLFieldSetElement>(null);
-  const short = useShort(row, scenario, labels);
+  const short = useLabelShortening(row, scenario, labels);
   return (
     <fieldset ref={row} aria-label="What you can do" className={cx(styles.row, !isOnStage && styles.atThumb)}>
       {actions.map((action) => (
@@ -78,27 +81,31 @@ export const ActionRow = memo(function ActionRow({
   );
 });
 
-/** Which labels are short: none, all but that of the main action, or all. */
-type Short = 'none' | 'others' | 'all';
+/** Which labels are shortened: none, all except the main action's, or all. */
+type LabelShortening = 'none' | 'others' | 'all';
 
-/** As many labels are short as it takes for the row to stand on one line, in this window and with the letters that are here. */
-function useShort(row: RefObject<HTMLElement | null>, scenario: Scenario, labels: string): Short {
-  const [look, lookAgain] = useReducer((count: number) => count + 1, 0);
-  const [fitted, setFitted] = useState<{ readonly scenario: Scenario; readonly look: number; readonly short: Short }>();
-  const short = fitted?.scenario === scenario && fitted.look === look ? fitted.short : 'none';
+/** Shortens as many labels as needed to fit the row on one line. Measures again after a resize or a font load. */
+function useLabelShortening(row: RefObject<HTMLElement | null>, scenario: Scenario, labels: string): LabelShortening {
+  const [revision, remeasure] = useReducer((count: number) => count + 1, 0);
+  const [fitted, setFitted] = useState<{
+    readonly scenario: Scenario;
+    readonly look: number;
+    readonly short: LabelShortening;
+  }>();
+  const short = fitted?.scenario === scenario && fitted.look === revision ? fitted.short : 'none';
   // biome-ignore lint/correctness/useExhaustiveDependencies: new labels change the width of the row, which the effect measures.
   useLayoutEffect(() => {
     const { scrollWidth, clientWidth } = row.current!;
     if (scrollWidth > clientWidth && short !== 'all')
-      setFitted({ scenario, look, short: short === 'none' ? 'others' : 'all' });
-  }, [row, scenario, look, short, labels]);
+      setFitted({ scenario, look: revision, short: short === 'none' ? 'others' : 'all' });
+  }, [row, scenario, revision, short, labels]);
   useEffect(() => {
     const { fonts } = document;
-    window.addEventListener('resize', lookAgain);
-    fonts?.addEventListener('loadingdone', lookAgain);
+    window.addEventListener('resize', remeasure);
+    fonts?.addEventListener('loadingdone', remeasure);
     return () => {
-      window.removeEventListener('resize', lookAgain);
-      fonts?.removeEventListener('loadingdone', lookAgain);
+      window.removeEventListener('resize', remeasure);
+      fonts?.removeEventListener('loadingdone', remeasure);
     };
   }, []);
   return short;
@@ -111,15 +118,15 @@ function Action({
 }: {
   readonly action: StageAction;
   readonly isSmall: boolean;
-  readonly short: Short;
+  readonly short: LabelShortening;
 }) {
   if (action.kind === 'press')
-    return <PressAction action={action} isShort={short === 'all' || (short === 'others' && !action.isMain)} />;
+    return <ButtonAction action={action} isShort={short === 'all' || (short === 'others' && !action.isMain)} />;
   if (action.kind === 'cutOff') return <CutOffAction action={action} isSmall={isSmall} />;
   return <ParameterAction action={action} isSmall={isSmall} />;
 }
 
-function PressAction({ action, isShort }: { readonly action: Press; readonly isShort: boolean }) {
+function ButtonAction({ action, isShort }: { readonly action: ButtonStageAction; readonly isShort: boolean }) {
   const session = useTheSession();
   const isPossible = useSession(({ frame }) => action.command(frame.view) !== undefined);
   const label = useSession(({ frame }) => action.labelNow?.(frame.view) ?? action.label);
@@ -147,23 +154,26 @@ function PressAction({ action, isShort }: { readonly action: Press; readonly isS
   );
 }
 
-/** So long the run plays before someone who did nothing is told what there is to do. */
+/** How long the run plays without a user action before the hint appears. */
 const HINT_AFTER_MS = 6_000;
 const hinted = new WeakSet<Scenario>();
 
-/** Whether to point at the action that the scenario invites to: once, when the run has played for a while and nobody did anything. */
-function useHint(action: Press): boolean {
+/**
+ * Whether to highlight the scenario's suggested action: once, after the run has played for a while with no user action.
+ */
+function useHint(action: ButtonStageAction): boolean {
   const opened = useSession((state) => state.opened);
   const isUntouched = useSession((state) => state.scenario === opened);
   const isPlaying = useSession((state) => state.playing);
-  const isAbout = useSession(({ frame }) => {
+  const isSuggested = useSession(({ frame }) => {
     const verb = action.isMain && action.command(frame.view)?.do;
-    const isIn = (some: Scenario['script'] | Scenario['offers']) => some?.some((one) => one.do === verb) === true;
-    // In somebody's own run it may have been done already.
-    return isIn(opened.offers) && !isIn(opened.script);
+    const containsVerb = (list: Scenario['script'] | Scenario['offers']) =>
+      list?.some((item) => item.do === verb) === true;
+    // In a custom scenario, the script may already contain the action.
+    return containsVerb(opened.offers) && !containsVerb(opened.script);
   });
   const [hintedFor, setHintedFor] = useState<Scenario>();
-  const isWaiting = isAbout && isUntouched && isPlaying && !hinted.has(opened);
+  const isWaiting = isSuggested && isUntouched && isPlaying && !hinted.has(opened);
   useEffect(() => {
     if (!isWaiting) return;
     const timer = setTimeout(() => {
@@ -193,7 +203,7 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
       unit={getUnitLabel(parameter)}
       shownTimes={parameter.unit === 'probability' ? 100 : 1}
       words={parameter.words}
-      say={(one) => formatParameterValue(parameter, one)}
+      say={(item) => formatParameterValue(parameter, item)}
       onCommit={(next) => {
         startToAct(session);
         session.getState().setParameter(action.parameter, next);
@@ -202,7 +212,9 @@ function ParameterAction({ action, isSmall }: { readonly action: OfKind<'paramet
   );
 }
 
-/** Cuts off so many, the leader first. While it is dragged, the stage marks whom it would be. */
+/**
+ * Slider that partitions off a number of servers, the leader first. While it is dragged, the stage previews which ones.
+ */
 function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; readonly isSmall: boolean }) {
   const session = useTheSession();
   const { most, of, now } = useSession(
@@ -210,7 +222,7 @@ function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; 
     (a, b) => a.most === b.most && a.of === b.of && a.now === b.now,
   );
   useEffect(() => () => setCutPreview(), []);
-  const viewNow = () => session.getState().frame.view;
+  const getView = () => session.getState().frame.view;
   return (
     <SliderAction
       isSmall={isSmall}
@@ -220,17 +232,17 @@ function CutOffAction({ action, isSmall }: { readonly action: OfKind<'cutOff'>; 
       max={most}
       step={1}
       say={(count) => `${count} of ${of}`}
-      onChange={(count) => setCutPreview(count === 0 || count === now ? undefined : action.sides(viewNow(), count)[0])}
+      onChange={(count) => setCutPreview(count === 0 || count === now ? undefined : action.sides(getView(), count)[0])}
       onCommit={(count) => {
         setCutPreview();
-        const command = cutOffCommand(action, viewNow(), count);
+        const command = cutOffCommand(action, getView(), count);
         if (command !== undefined) act(session, command);
       }}
     />
   );
 }
 
-/** A slider in the row; where there is little room, a button with its value that opens it. */
+/** An inline slider or, where space is tight, a button that shows the value and opens the slider in a popover. */
 function SliderAction({
   action,
   isSmall,

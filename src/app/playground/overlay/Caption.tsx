@@ -14,26 +14,26 @@ import type { Line } from './nextCaption.ts';
 
 export type CaptionProps = {
   readonly link?: OpenedLink | undefined;
-  /** The stage shows the system, not all messages. */
+  /** The stage shows the picture view. */
   readonly hasPicture?: boolean;
-  /** Somebody writes in its place. */
+  /** Hides the caption while the remark editor takes its place. */
   readonly isAway?: boolean;
 };
 
 /**
- * One sentence at a time, in a place of its own at the lower edge of the stage: what just became true of the page (a changed
- * past, a pause while away, a link of another engine), else what happened in the run.
+ * Shows one sentence at a time at the bottom of the stage: a notice if there is one (an edit in the past, an automatic
+ * pause, a link from another engine version), or else the run's narration.
  */
 export function Caption({ link, hasPicture = true, isAway = false }: CaptionProps) {
   const session = useTheSession();
   const isPlaying = useSession((state) => state.playing);
   const hasRunA = useSession((state) => state.runA !== undefined);
   const notice = useNotice(link);
-  const latest = useLine();
+  const latest = useCaptionLine();
   const watch = useSession(({ scenario }) => scenario.watch);
-  // It says what to look at in the picture of the system.
+  // The `watch` hint refers to the picture view, so hide it in the others.
   const line = !hasPicture && latest?.text === watch ? undefined : latest;
-  // What came of the run takes the place of what was said before.
+  // An announcement about the run replaces any earlier notice.
   useEffect(() => {
     if (line?.isNews) session.setState({ notice: undefined });
   }, [session, line]);
@@ -43,12 +43,12 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
   const isEarlier = notice === undefined && line?.isEarlier;
   const about = notice === undefined ? line?.about : undefined;
   const isCompared = useSession(({ scenario }) => scenario.compare !== undefined);
-  const hasWayBack = hasRunA && (notice !== undefined || !isPlaying);
+  const canSwapRuns = hasRunA && (notice !== undefined || !isPlaying);
   if (isAway) return null;
   return (
-    // Whoever looks from moment to moment has not asked to hear each of them.
+    // Don't announce every caption while the user steps through a paused run.
     <div className={styles.place} role="status" aria-live={notice || isPlaying || line?.isNews ? 'polite' : 'off'}>
-      {(text !== undefined || hasWayBack) && (
+      {(text !== undefined || canSwapRuns) && (
         <div
           key={notice?.text ?? line?.id}
           className={cx(styles.caption, notice && styles.notice, !isPlaying && styles.still)}
@@ -57,10 +57,10 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
           {text !== undefined && (
             <p className={styles.text}>
               {notice === undefined && line?.meant && line.meant.length > 0 && (
-                <VisuallyHidden>{`About ${line.meant.map((one) => withDisplayNames(world, one)).join(' and ')}: `}</VisuallyHidden>
+                <VisuallyHidden>{`About ${line.meant.map((address) => withDisplayNames(world, address)).join(' and ')}: `}</VisuallyHidden>
               )}
               {isEarlier && <span className={styles.earlier}>Earlier: </span>}
-              {unbroken(text)}
+              {withNonBreakingHyphens(text)}
             </p>
           )}
           {about !== undefined && (
@@ -73,12 +73,12 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
               Continue
             </button>
           )}
-          {hasWayBack && (
+          {canSwapRuns && (
             <button type="button" className={styles.see} onClick={swapRunA} title="Press it again to come back">
               The other run
             </button>
           )}
-          {hasWayBack && !isCompared && (
+          {canSwapRuns && !isCompared && (
             <button type="button" className={styles.see} onClick={() => openBesideRunA(session)}>
               Side by side
             </button>
@@ -94,47 +94,47 @@ export function Caption({ link, hasPicture = true, isAway = false }: CaptionProp
   );
 }
 
-/** The name of a file stays on one line. */
-const unbroken = (text: string): string => text.replace(/\b-(?=\d+\.)/g, '\u2011');
+/** Uses a non-breaking hyphen in file names. */
+const withNonBreakingHyphens = (text: string): string => text.replace(/\b-(?=\d+\.)/g, '\u2011');
 
-/** Run A beside the run that took its place, at the same moment. */
+/** Opens run A next to the run that replaced it, at the same time. */
 function openBesideRunA(session: Session): void {
   const { runA, scenario, viewMicros, open } = session.getState();
   if (runA !== undefined) open(sideBySide(runA.scenario, scenario, { first: 'Before', second: 'Now' }), { viewMicros });
 }
 
-function useLine(): Line | undefined {
+function useCaptionLine(): Line | undefined {
   const session = useTheSession();
   const [line, setLine] = useState<Line>();
   useEffect(() => {
-    const look = () => setLine(narrator.look());
-    const narrator = new Narrator(session, look);
-    look();
-    const leave = subscribeThrottled(session, look);
+    const update = () => setLine(narrator.look());
+    const narrator = new Narrator(session, update);
+    update();
+    const unsubscribe = subscribeThrottled(session, update);
     return () => {
-      leave();
+      unsubscribe();
       narrator.close();
     };
   }, [session]);
   return line;
 }
 
-/** While the run plays, the sentences of the run need the place again as soon as a notice could be read. */
-const READ_MS = 6_000;
+/** During playback, a notice is dismissed after this time to make way for captions. */
+const NOTICE_TIMEOUT_MS = 6_000;
 
-/** What the session has to say, else what the link's reader had: until it is closed, or the next action. */
+/** Returns the session's notice or else the link's, until it is closed or the user acts. */
 function useNotice(link: OpenedLink | undefined) {
   const session = useTheSession();
   const notice = useSession((state) => state.notice);
   const isPlaying = useSession((state) => state.playing);
   const isAsOpened = useSession((state) => state.scenario === state.opened);
-  const [read, setRead] = useState<OpenedLink>();
+  const [dismissedLink, setDismissedLink] = useState<OpenedLink>();
   useEffect(() => {
     if (!isPlaying || notice === undefined) return;
-    const timer = setTimeout(() => session.setState({ notice: undefined }), READ_MS);
+    const timer = setTimeout(() => session.setState({ notice: undefined }), NOTICE_TIMEOUT_MS);
     return () => clearTimeout(timer);
   }, [session, isPlaying, notice]);
   if (notice !== undefined) return { text: notice, close: () => session.setState({ notice: undefined }) };
-  const text = read === link || !isAsOpened ? undefined : link?.notice;
-  return text === undefined ? undefined : { text, close: () => setRead(link) };
+  const text = dismissedLink === link || !isAsOpened ? undefined : link?.notice;
+  return text === undefined ? undefined : { text, close: () => setDismissedLink(link) };
 }

@@ -16,28 +16,26 @@ import { Question } from './Question.tsx';
 import type { WhyProps } from './Why.tsx';
 import { Why } from './Why.tsx';
 
-/** The picture comes first: there is nothing to say before the run begins. */
-
 export type OnStageProps = {
   readonly isPhone: boolean;
   readonly link: OpenedLink;
-  /** It shows the system, not all messages. */
+  /** The stage shows the picture view. */
   readonly hasPicture: boolean;
-  /** The picture on which all this floats, as soon as there is one. */
+  /** The picture under the overlay, once it has rendered. */
   readonly show: Pick<Show, 'quietPlace'> | undefined;
-  /** Where on a phone the question's chip stands; null while there is no such place. */
+  /** The portal target for the question's chip on a phone, or null while there is none. */
   readonly line: HTMLElement | null;
-  /** Somebody writes a rule beside it: that is question enough. */
+  /** The user is writing a rule, so the question is hidden. */
   readonly isBuilding: boolean;
-  /** The words beside it come to this run later: until then the question leaves the picture free. */
+  /** The lesson introduces this run later, so the question starts collapsed. */
   readonly isLater: boolean;
 } & Pick<WhyProps, 'onOpen'>;
 
 /**
- * What floats on the stage: what can be done, the question, and the caption. It fills its parent, lets presses through to the
- * picture where there is nothing of its own, and moves nothing. On a phone the actions stand at the thumb: an `ActionRow` of the room.
+ * The stage's overlay: actions, question and caption. It fills its parent without shifting the layout, and lets clicks
+ * through to the picture. On a phone, the layout renders the `ActionRow` at the bottom instead.
  */
-export const OnStage = memo(function OnStage({
+export const OnStage = memo(function StageOverlay({
   isPhone,
   link,
   hasPicture,
@@ -47,13 +45,13 @@ export const OnStage = memo(function OnStage({
   isLater,
   onOpen,
 }: OnStageProps) {
-  const asked = useWhyQuery();
+  const whyQuery = useWhyQuery();
   const presenter = usePresenter();
   const { canAct } = useFollowing();
   const isWriting = useRemarkTargets() !== undefined;
-  // Somebody who leaves the room writes no more.
+  // Stop editing a remark on unmount.
   useEffect(() => stopEditingRemark, []);
-  const isStill = useSession((state) => !state.playing && hasBegun(state));
+  const isPaused = useSession((state) => !state.playing && hasBegun(state));
   return (
     <div className={cx(styles.layer, isPhone && styles.phone)}>
       <div className={styles.top}>
@@ -70,12 +68,12 @@ export const OnStage = memo(function OnStage({
         {presenter && <presenter.RecentActions />}
       </div>
       <div className={styles.bottom}>
-        {isStill && !isPhone && !isWriting && hasPicture && <AddRemark />}
+        {isPaused && !isPhone && !isWriting && hasPicture && <AddRemark />}
         <Caption link={link} hasPicture={hasPicture} isAway={isWriting} />
         {isWriting && <Remark />}
         {!isPhone && !isBuilding && !isWriting && <Question {...{ hasPicture, show, isLater }} />}
       </div>
-      {asked && !isPhone && <Why asked={asked} show={show} onOpen={onOpen} />}
+      {whyQuery && !isPhone && <Why asked={whyQuery} show={show} onOpen={onOpen} />}
     </div>
   );
 });

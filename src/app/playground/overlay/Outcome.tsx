@@ -11,7 +11,7 @@ const NextCard = lazyComponent('the next card', () => import('../../../features/
 
 export type OutcomeProps = {
   readonly scenario: Scenario;
-  /** The run has shown the answer; until then the card only says what one bet on. */
+  /** The run has revealed the answer. Until then, the card shows only the user's bet. */
   readonly isAnswered: boolean;
   /** The bet still counts. */
   readonly isOn: boolean;
@@ -19,25 +19,25 @@ export type OutcomeProps = {
   readonly hasPicture: boolean | undefined;
   readonly isFollowing: boolean;
   readonly onAgain: () => void;
-  /** It stands there: until then the card is empty. */
+  /** Called on mount, so that the card can be measured with its content. */
   readonly onHere: () => void;
 };
 
-/** What stands on the question's card once nobody can bet any more. */
+/** The content of the question card after betting has closed. */
 export function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isFollowing, onAgain, onHere }: OutcomeProps) {
   useLayoutEffect(() => onHere(), [onHere]);
   const { answers = [], preset, watch } = scenario;
   const chosen = bet === undefined ? undefined : answers[bet];
   const right = answers.find((answer) => answer.right);
-  const outcome = chosen && (chosen.right ? 'You were right.' : 'You were wrong.');
-  // Afterwards only what it was, and what one thought.
-  const given = isAnswered ? answers.filter((answer) => answer === right || answer === chosen) : answers;
+  const verdict = chosen && (chosen.right ? 'You were right.' : 'You were wrong.');
+  // Once answered, show only the correct answer and the user's bet.
+  const visibleAnswers = isAnswered ? answers.filter((answer) => answer === right || answer === chosen) : answers;
   return (
     <>
-      {isAnswered && outcome && <p className={cx(styles.outcome, chosen.right && styles.good)}>{outcome}</p>}
+      {isAnswered && verdict && <p className={cx(styles.outcome, chosen.right && styles.good)}>{verdict}</p>}
       <ul className={styles.answers}>
-        {given.map((answer) => (
-          <Given
+        {visibleAnswers.map((answer) => (
+          <AnswerItem
             key={answer.text}
             answer={answer}
             place={answers.indexOf(answer)}
@@ -68,8 +68,8 @@ export function Outcome({ scenario, isAnswered, isOn, bet, hasPicture, isFollowi
   );
 }
 
-/** An answer on which nobody can bet any more. */
-function Given({
+/** A read-only answer. */
+function AnswerItem({
   answer,
   place,
   isBet,

@@ -1,6 +1,6 @@
 import styles from './Question.module.css';
 
-/** People in a room hold up so many fingers. */
+/** An answer's number, so that an audience can vote by holding up fingers. */
 export function Place({ at }: { readonly at: number }) {
   return (
     <span className={styles.place} aria-hidden="true">

@@ -20,32 +20,38 @@ import styles from './Question.module.css';
 
 export type QuestionProps = {
   readonly isPhone?: boolean;
-  /** The stage shows the system, so one can say what to watch there. */
+  /** The stage shows the picture view, so the `watch` hint applies. */
   readonly hasPicture?: boolean;
-  /** The picture of which the card hides nobody; on a phone it takes the place that it can get. */
+  /** The picture, used to position the card where it covers no process. Not used on a phone. */
   readonly show?: Pick<Show, 'quietPlace'> | undefined;
-  /** Where on a phone the chip stands; null while there is no such place. */
+  /** The portal target for the chip on a phone, or null while there is none. */
   readonly line?: HTMLElement | null | undefined;
-  /** Somebody reads about something else: it waits as a chip. */
+  /** Start collapsed to a chip, because the user is reading about something else. */
   readonly isLater?: boolean;
 };
 
 /**
- * The scenario's question: a card on the stage until somebody bets or plays, and again when the run has shown the answer. Where
- * it would hide what happens, as always on a phone, a chip says the outcome, and opens the card when it is pressed.
+ * The scenario's question: a card on the stage until the user bets or plays, and again once the run has revealed the
+ * answer. Where the card would cover the action, and always on a phone, a chip shows the outcome and opens the card on
+ * click.
  */
 export function Question({ isPhone = false, hasPicture = true, ...rest }: QuestionProps) {
   const opened = useSession((state) => state.opened);
-  // A twin or another scenario is another question, with a bet of its own. A round asks its player on a card of its own.
+  // The key resets the state for each question. A game round has its own card.
   return hasBet(opened) && !isRound(opened) ? (
-    <Asked key={`${opened.preset} ${opened.question}`} scenario={opened} {...{ isPhone, hasPicture }} {...rest} />
+    <QuestionPrompt
+      key={`${opened.preset} ${opened.question}`}
+      scenario={opened}
+      {...{ isPhone, hasPicture }}
+      {...rest}
+    />
   ) : null;
 }
 
-/** As long as one can bet, while the run goes on, and once it has shown the answer. */
+/** Betting is open, the run is in progress, or the run has revealed the answer. */
 type Phase = 'asking' | 'running' | 'answered';
 
-function Asked({
+function QuestionPrompt({
   scenario,
   isPhone = false,
   hasPicture,
@@ -58,47 +64,48 @@ function Asked({
   const { isFollowing } = useFollowing();
   const { question = '', answers = [] } = scenario;
   const [bet, setBet] = useState(() => readBet(scenario, live));
-  const present = useSession((state) => state.scenario);
-  const isOn = useMemo(() => hasBet(scenario, present), [scenario, present]);
+  const currentScenario = useSession((state) => state.scenario);
+  const isBetValid = useMemo(() => hasBet(scenario, currentScenario), [scenario, currentScenario]);
   const isBegun = useSession(hasBegun);
-  const isPlaying = useSession((state) => state.playing && present.compare === undefined);
+  const isPlaying = useSession((state) => state.playing && currentScenario.compare === undefined);
   const hasShown = useSession((state) => isShown(scenario, state));
   const [answered, setAnswered] = useState<{ readonly by: Scenario; readonly againFrom: Micros }>();
-  // What is changed after the run has shown it takes nothing back.
-  if (answered === undefined && isOn && isBegun && hasShown)
-    setAnswered({ by: present, againFrom: beforeIt(scenario, session.getState()) });
+  // Once answered, the question stays answered even if the run is changed.
+  if (answered === undefined && isBetValid && isBegun && hasShown)
+    setAnswered({ by: currentScenario, againFrom: getReplayStartMicros(scenario, session.getState()) });
   const phase: Phase = answered !== undefined ? 'answered' : isBegun ? 'running' : 'asking';
 
   useEffect(() => {
     if (answered !== undefined) markAnswered(scenario);
   }, [answered, scenario]);
 
-  // It is open as long as it is news; what a person opens or closes stays so until the run brings something new or is set up again.
-  const [wish, setWish] = useState<{ readonly of: Scenario; readonly phase: Phase; readonly isOpen: boolean }>();
-  // While the run goes on, its picture says more than the card.
-  const isNews =
-    phase === 'asking' ? bet === undefined && !isLater : !isPhone && answered?.by === present && !isPlaying;
-  const [isHere, setHere] = useState(false);
-  const onOutcomeShown = useCallback(() => setHere(true), []);
-  const [crowded, setCrowded] = useState<QuestionProps['show']>();
-  // Below two full stages it has a place of its own.
-  const isBelow = !isPhone && present.compare !== undefined;
-  const hasRoom = isBelow || show === undefined || crowded !== show;
-  const isOpen = wish?.of === scenario && wish.phase === phase ? wish.isOpen : isNews && hasRoom;
-  const open = (next: boolean) => setWish({ of: scenario, phase, isOpen: next });
+  // The card opens by itself when it has something new. A manual toggle overrides that until the phase or the scenario
+  // changes.
+  const [toggle, setToggle] = useState<{ readonly of: Scenario; readonly phase: Phase; readonly isOpen: boolean }>();
+  // During playback, keep the picture clear.
+  const opensByDefault =
+    phase === 'asking' ? bet === undefined && !isLater : !isPhone && answered?.by === currentScenario && !isPlaying;
+  const [isOutcomeMounted, setOutcomeMounted] = useState(false);
+  const onOutcomeShown = useCallback(() => setOutcomeMounted(true), []);
+  const [crowdedPicture, setCrowdedPicture] = useState<QuestionProps['show']>();
+  // In a comparison, the card has its own area below the stages.
+  const isBelow = !isPhone && currentScenario.compare !== undefined;
+  const hasSpace = isBelow || show === undefined || crowdedPicture !== show;
+  const isOpen = toggle?.of === scenario && toggle.phase === phase ? toggle.isOpen : opensByDefault && hasSpace;
+  const open = (next: boolean) => setToggle({ of: scenario, phase, isOpen: next });
 
   const chosen = bet === undefined ? undefined : answers[bet];
   const right = answers.find((answer) => answer.right);
   const outcome = chosen && (chosen.right ? 'You were right.' : 'You were wrong.');
-  const news = phase === 'answered' && `The answer: ${right?.text} ${outcome ?? ''}`;
-  const spoken = (
+  const announcement = phase === 'answered' && `The answer: ${right?.text} ${outcome ?? ''}`;
+  const liveRegion = (
     <VisuallyHidden>
-      <span role="status">{news}</span>
+      <span role="status">{announcement}</span>
     </VisuallyHidden>
   );
 
-  // A changed run has no bet. Only people who have placed one need to know.
-  if (phase !== 'answered' && !isOn && (phase === 'asking' || chosen === undefined)) return null;
+  // Changing the run voids the bet. Say so only to users who placed one.
+  if (phase !== 'answered' && !isBetValid && (phase === 'asking' || chosen === undefined)) return null;
   if (!isOpen) {
     const chip = (
       <button
@@ -112,10 +119,10 @@ function Asked({
         <strong className={styles.bet}>
           {phase === 'answered'
             ? (outcome ?? 'The answer')
-            : !isOn
+            : !isBetValid
               ? 'You changed this run'
               : chosen
-                ? `You bet “${bare(chosen.text)}”`
+                ? `You bet “${stripFullStop(chosen.text)}”`
                 : phase === 'asking'
                   ? 'Place your bet'
                   : 'The question'}
@@ -125,14 +132,14 @@ function Asked({
     );
     return (
       <>
-        {spoken}
+        {liveRegion}
         {line === undefined ? chip : line && createPortal(chip, line)}
       </>
     );
   }
-  // A card looks for its place with all that stands in it.
-  const filled = phase === 'asking' || isHere ? show : undefined;
-  // On a phone the answer comes up from the row in which it was asked for, over the controls: the picture stays free.
+  // Position the card only once its content has mounted.
+  const placementPicture = phase === 'asking' || isOutcomeMounted ? show : undefined;
+  // On a phone, the answer slides up from the chip's row over the controls, leaving the picture visible.
   const isSheet = line != null && phase === 'answered';
   const card = (
     <Card
@@ -140,9 +147,9 @@ function Asked({
       question={question}
       place={isSheet ? 'sheet' : isBelow ? 'below' : 'stage'}
       isNext={phase === 'asking'}
-      show={isBelow ? undefined : filled}
-      isWaiting={!isPhone && !isBelow && filled === undefined}
-      onCrowded={setCrowded}
+      show={isBelow ? undefined : placementPicture}
+      isWaiting={!isPhone && !isBelow && placementPicture === undefined}
+      onCrowded={setCrowdedPicture}
       onClose={() => open(false)}
     >
       {phase === 'asking' && live?.role === 'presenter' ? (
@@ -161,7 +168,7 @@ function Asked({
                   setBet(place);
                   keepBet(scenario, place);
                   if (live?.role === 'participant') live.placeBet(scenario, place);
-                  setWish(undefined);
+                  setToggle(undefined);
                   if (!isFollowing) deferPanelUpdates(session.getState().play);
                 }}
               >
@@ -177,7 +184,8 @@ function Asked({
         <Outcome
           isAnswered={phase === 'answered'}
           onHere={onOutcomeShown}
-          {...{ scenario, isOn, bet, hasPicture, isFollowing }}
+          isOn={isBetValid}
+          {...{ scenario, bet, hasPicture, isFollowing }}
           onAgain={() => {
             open(false);
             session.getState().seek(answered!.againFrom);
@@ -189,14 +197,17 @@ function Asked({
   );
   return (
     <>
-      {spoken}
+      {liveRegion}
       {isSheet ? createPortal(card, line) : card}
     </>
   );
 }
 
-/** How wide a card may be, in rem: as the first one for which the picture has a place. The last ones have their answers in a row. */
-const WIDTHS = [29, 27, 25, 23, 21, 19, 17, 16, 15, 14, 13, 48, 60];
+/**
+ * Candidate card widths in rem. The first that fits a free area of the picture is used. The last ones lay the answers
+ * out in a row.
+ */
+const CARD_WIDTHS_REM = [29, 27, 25, 23, 21, 19, 17, 16, 15, 14, 13, 48, 60];
 
 function Card({
   question,
@@ -209,12 +220,12 @@ function Card({
   children,
 }: {
   readonly question: string;
-  /** On the picture, below two of them, or over the controls of a phone. */
+  /** On the picture, below a comparison's two stages, or over a phone's controls. */
   readonly place: 'stage' | 'below' | 'sheet';
-  /** The run waits for an answer: the keys go on here. */
+  /** The run is waiting for an answer, so the card is the next focus target. */
   readonly isNext: boolean;
   readonly show: QuestionProps['show'];
-  /** For the picture. */
+  /** The card can't be positioned yet. */
   readonly isWaiting: boolean;
   readonly onCrowded: (show: QuestionProps['show']) => void;
   readonly onClose: () => void;
@@ -222,11 +233,11 @@ function Card({
 }) {
   const id = useId();
   const card = useRef<HTMLElement>(null);
-  // It looks for its place once, and stays there while it stands.
+  // Position the card once per picture.
   useLayoutEffect(() => {
     if (show === undefined) return;
     const element = card.current!;
-    const sizes = WIDTHS.map((width) => {
+    const sizes = CARD_WIDTHS_REM.map((width) => {
       element.style.cssText = `inset: 0 auto auto 0; width: ${width}rem; max-height: none`;
       return { width: element.offsetWidth, height: element.offsetHeight };
     });
@@ -234,7 +245,7 @@ function Card({
     element.style.cssText = place
       ? `inset: ${place.y}px auto auto ${place.x}px; width: ${place.width}px; min-height: ${place.height}px; max-height: calc(100% - ${place.y}px); --row: 4.5rem`
       : '';
-    // Where such high answers would make it larger than its place, they share what room there is.
+    // If full-height answers would overflow the free area, they share the available height.
     if (place && element.offsetHeight > place.height + 1) element.style.setProperty('--row', '1fr');
     if (place === undefined) onCrowded(show);
   }, [show, onCrowded]);
@@ -259,12 +270,14 @@ function Card({
   );
 }
 
-/** Where the replay of the answer begins: a second in front of the page before the action, or some before the end. */
-function beforeIt({ shownWhen }: Scenario, state: SessionState): Micros {
+/**
+ * Where the replay of the answer starts: one wall-clock second before the triggering action, or four before the current
+ * time.
+ */
+function getReplayStartMicros({ shownWhen }: Scenario, state: SessionState): Micros {
   const secondMicros = 1_000_000 * state.speed;
   const action = shownWhen?.after === undefined ? undefined : lastAction(shownWhen.after, state);
   return action === undefined ? state.viewMicros - 4 * secondMicros : action.atMicros - secondMicros;
 }
 
-/** An answer within a sentence: without its full stop. */
-const bare = (text: string): string => text.replace(/\.$/, '');
+const stripFullStop = (text: string): string => text.replace(/\.$/, '');

@@ -6,7 +6,7 @@ import styles from './Question.module.css';
 
 export type RealOutageProps = { readonly preset: string | undefined };
 
-/** Beside the answer of a run that plays a real outage: what was different there, and its report. */
+/** For a scenario based on a real outage: how the real one differed, and a link to its postmortem. */
 export function RealOutage({ preset }: RealOutageProps) {
   const outage = outageOf(preset);
   if (outage === undefined) return null;

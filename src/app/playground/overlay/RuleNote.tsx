@@ -12,19 +12,19 @@ import styles from './RuleNote.module.css';
 
 export type RuleNoteProps = {
   readonly code: string | undefined;
-  /** The picture on which it floats. */
+  /** The picture under the overlay. */
   readonly show?: QuietShow | undefined;
 };
 
-/** Says what decides in a run that has a rule of its own: people, or code. */
+/** Shows what makes the decisions in a run with a custom rule: participants' votes, or code. */
 export default function RuleNote({ code, show }: RuleNoteProps) {
   const isVoted = useSession(({ scenario }) => scenario.rule?.name === CAST_VOTE.name);
   return isVoted ? <Votes show={show} /> : <CodeNote code={code} />;
 }
 
 /**
- * In a run that follows somebody else's rule: the rule to read. It runs when this person asks for it, and from then on the run can
- * be changed like any other.
+ * Shows the code of a rule that someone else wrote. The code runs only after the user agrees, and the run can then be
+ * changed like any other.
  */
 function CodeNote({ code }: { readonly code: string | undefined }) {
   const session = useTheSession();

@@ -2,7 +2,7 @@ import { Popover, Slider, type SliderProps } from '../../../ui/index.ts';
 
 export type SmallSliderProps = SliderProps & { readonly anchor: HTMLElement; readonly onClose: () => void };
 
-/** The slider of an action whose row has room only for its value. */
+/** An action's slider in a popover, for rows with space for only its value. */
 export function SmallSlider({ anchor, onClose, ...slider }: SmallSliderProps) {
   return (
     <Popover label={slider.label} anchor={anchor} sides={['above', 'left']} onClose={onClose}>

@@ -23,18 +23,18 @@ import styles from './Why.module.css';
 
 export type WhyProps = {
   readonly asked: WhyQuery;
-  /** The picture, of which the card hides as little as it can. */
+  /** The picture, used to position the card where it covers the least. */
   readonly show?: Pick<Show, 'quietPlace'> | undefined;
-  /** On a phone it lies at the lower edge, over what can be done there, and leaves the stage in view. */
+  /** On a phone, the card is a bottom sheet that covers the controls instead of the stage. */
   readonly isSheet?: boolean;
-  /** Opens another run, at a moment or playing; *Back* leads to this one. */
+  /** Opens another run in a new history entry, optionally at a given time. */
   readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
 };
 
-/** In rem, the widest first. */
-const WIDTHS = [27, 24, 21, 18];
+/** Candidate card widths, widest first. */
+const CARD_WIDTHS_REM = [27, 24, 21, 18];
 
-/** The answer to "why?": at most three sentences, each time in them a way to that moment, and what would have helped. */
+/** The answer to *Why?*: up to three sentences whose times are seek links, and what would have helped. */
 export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
   const { about, answer, isLoading, hasFailed, scenario, side } = asked;
   const mayAnswer = useContext(AnswersContext);
@@ -44,7 +44,7 @@ export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
   useLayoutEffect(() => {
     const element = card.current!;
     if (hasAnswer) element.focus({ preventScroll: true });
-    if (show !== undefined) standQuietly(element, show, WIDTHS);
+    if (show !== undefined) standQuietly(element, show, CARD_WIDTHS_REM);
   }, [show, hasAnswer]);
   useEscape(closeWhy);
   return (
@@ -70,8 +70,8 @@ export function Why({ asked, show, isSheet, onOpen }: WhyProps) {
       {answer && <Reasons answer={answer} isSheet={isSheet} onOpen={onOpen} />}
       {answer && about.kind === 'promise' && scenario.rule === undefined && !isRound(scenario) && (
         <div className={styles.next}>
-          {mayAnswer() && <WhatSavesIt promise={about.id} />}
-          <WhatItTook scenario={scenario} side={side} promise={about.id} onOpen={onOpen} />
+          {mayAnswer() && <RepairSuggestion promise={about.id} />}
+          <MinimalRun scenario={scenario} side={side} promise={about.id} onOpen={onOpen} />
         </div>
       )}
     </section>
@@ -101,9 +101,9 @@ function Reasons({
           <Button
             size="small"
             onClick={() => {
-              if (remedy.act !== undefined) return doNow(session, remedy.act);
-              onOpen(besideIt(session, remedy), session.getState().frontierMicros);
-              // There it would lie over what is tried.
+              if (remedy.act !== undefined) return performAtFrontier(session, remedy.act);
+              onOpen(createRemedyComparison(session, remedy), session.getState().frontierMicros);
+              // The sheet would cover the new run.
               if (isSheet) closeWhy();
             }}
           >
@@ -115,8 +115,8 @@ function Reasons({
   );
 }
 
-/** One change that would have kept the promise, as soon as it is known, and the way to all of them. */
-function WhatSavesIt({ promise }: { readonly promise: string }) {
+/** Shows the first change found that would have preserved the invariant, and a button that lists all of them. */
+function RepairSuggestion({ promise }: { readonly promise: string }) {
   const session = useTheSession();
   const [first] = useRepairQuery(promise)?.rows ?? [];
   useEffect(() => {
@@ -138,45 +138,45 @@ function WhatSavesIt({ promise }: { readonly promise: string }) {
   );
 }
 
-type WhatItTookProps = Pick<WhyProps, 'onOpen'> & {
+type MinimalRunProps = Pick<WhyProps, 'onOpen'> & {
   readonly scenario: Scenario;
   readonly side: SideName;
   readonly promise: string;
 };
 
-/** The shortest run that breaks the promise, too: what is not in it was not needed. */
-function WhatItTook({ onOpen, ...wish }: WhatItTookProps) {
-  const [short, setShort] = useState<ShrunkRun | 'none' | 'looking'>('none');
-  const unhear = useRef(() => {});
-  useEffect(() => () => unhear.current(), []);
-  if (typeof short === 'string')
+/** Shrinks the run to a minimal one that still violates the invariant. */
+function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
+  const [shrunk, setShrunk] = useState<ShrunkRun | 'none' | 'looking'>('none');
+  const cancel = useRef(() => {});
+  useEffect(() => () => cancel.current(), []);
+  if (typeof shrunk === 'string')
     return (
       <Button
         size="small"
-        disabled={short === 'looking'}
+        disabled={shrunk === 'looking'}
         onClick={() => {
-          setShort('looking');
-          unhear.current = askLab({ kind: 'shrink', ...wish }, (message) =>
-            setShort((message.kind === 'shrunk' && message.short) || 'none'),
+          setShrunk('looking');
+          cancel.current = askLab({ kind: 'shrink', ...request }, (message) =>
+            setShrunk((message.kind === 'shrunk' && message.short) || 'none'),
           );
         }}
       >
-        {short === 'looking' ? 'Leaving out what is not needed …' : 'What did it take?'}
+        {shrunk === 'looking' ? 'Leaving out what is not needed …' : 'What did it take?'}
       </Button>
     );
   return (
     <div className={styles.took}>
-      {short.words.map((text) => (
+      {shrunk.words.map((text) => (
         <p key={text}>{text}</p>
       ))}
-      <Button size="small" onClick={() => onOpen(short.scenario)}>
+      <Button size="small" onClick={() => onOpen(shrunk.scenario)}>
         Watch the short run
       </Button>
     </div>
   );
 }
 
-/** Each time in it is a way to that moment. */
+/** Renders a sentence with each time as a seek link. */
 function Sentence({ text }: { readonly text: string }) {
   const jump = useJump();
   return splitTimeLinks(text).map(({ text: part, atMicros }) =>
@@ -190,21 +190,24 @@ function Sentence({ text }: { readonly text: string }) {
   );
 }
 
-/** The run goes on from where it has come to, with what is done there. */
-function doNow(session: Session, act: Command): void {
+/** Seeks to the furthest simulated time, performs the command there, and plays. */
+function performAtFrontier(session: Session, command: Command): void {
   closeWhy();
   const { seek, frontierMicros } = session.getState();
   seek(frontierMicros);
   whenThere(session, () => {
-    session.getState().perform(act);
+    session.getState().perform(command);
     session.getState().play();
   });
 }
 
-/** The run beside itself with the other settings. */
-function besideIt(session: Session, { set, label }: { readonly set: Parameters; readonly label: string }): Scenario {
+/** Creates a comparison of the run with a copy that has the given parameters. */
+function createRemedyComparison(
+  session: Session,
+  { set, label }: { readonly set: Parameters; readonly label: string },
+): Scenario {
   const { scenario, side, frontier } = session.getState();
-  const now = withTargetsOf(frontier, getSideScenario(scenario, side));
-  const other = { ...now, parameters: { ...now.parameters, ...set } };
-  return sideBySide(now, other, { first: 'As it was', second: label });
+  const current = withTargetsOf(frontier, getSideScenario(scenario, side));
+  const other = { ...current, parameters: { ...current.parameters, ...set } };
+  return sideBySide(current, other, { first: 'As it was', second: label });
 }

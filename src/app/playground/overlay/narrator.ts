@@ -6,46 +6,46 @@ import { formatDuration } from '../../../ui/index.ts';
 import { type Captions, isHeld, type Line, nextCaption, SILENCE } from './nextCaption.ts';
 import { Track } from './track.ts';
 
-/** Two runs are compared where the old one had gone on for at least this long in front of the page after the change. */
-const COMPARED_FROM_MS = 2_000;
+/** Outcomes are compared only if the old run had continued at least this long after the edit, in wall-clock time. */
+const MIN_COMPARISON_MS = 2_000;
 
-/** No sentence can be read in less. */
-const READ_LEAST_MS = 1_500;
+/** The minimum time needed to read a caption. */
+const MIN_READ_MS = 1_500;
 
-/** How far the old run had come, and with what. */
-type LeftRun = { readonly atMicros: number; readonly words: string };
+/** How far the replaced run had got, and its headline at that time. */
+type ReplacedRun = { readonly atMicros: number; readonly words: string };
 
 /**
- * Tells a run in single sentences: what happened, which promise broke, why it pauses, and after a change in the past what
- * both runs came to. A job that somebody presses is answered at once, with the last that happened to it.
+ * Chooses the sentence to show: the run's captions, invariant violations, the reason for a pause, and both runs'
+ * outcomes after an edit in the past. Selecting a job immediately shows its latest event.
  */
 export class Narrator {
   private captions: Captions = SILENCE;
   private before: SessionState;
-  private left: LeftRun | undefined;
-  /** What the commentator said last. */
+  private left: ReplacedRun | undefined;
+  /** The text of the last caption taken from the track. */
   private telling: string | undefined;
-  /** Promises whose breaking was told, or seen already when the scenario was opened. */
+  /** Invariants whose violation has been announced, or was already visible when the scenario opened. */
   private broken: ReadonlySet<string>;
 
   constructor(
     private readonly session: Session,
-    /** More can be said now than when somebody looked last. */
-    onMore: () => void = () => {},
+    /** Called when new captions are available. */
+    onUpdate: () => void = () => {},
     private readonly nowMs: () => number = () => performance.now(),
-    private readonly track = new Track(session, onMore),
+    private readonly track = new Track(session, onUpdate),
   ) {
     this.before = session.getState();
     // The run may have been opened at a remark.
-    this.captions = { ...SILENCE, shown: stopOf(this.before, { stoppedBecause: undefined })[0] };
-    this.broken = new Set(brokenIn(this.before.frame).map(({ id }) => id));
+    this.captions = { ...SILENCE, shown: getPauseLines(this.before, { stoppedBecause: undefined })[0] };
+    this.broken = new Set(getViolations(this.before.frame).map(({ id }) => id));
   }
 
   close(): void {
     this.track.close();
   }
 
-  /** Looks at the session again, and answers what to say now. */
+  /** Reads the session's current state and returns the sentence to show. */
   look(): Line | undefined {
     const state = this.session.getState();
     const { before } = this;
@@ -54,41 +54,45 @@ export class Narrator {
       Object.assign(this, new Narrator(this.session, undefined, this.nowMs, this.track));
       return this.lineOf(state);
     }
-    const news = [...this.newlyBroken(state, before), ...this.bothOutcomes(state, before), ...stopOf(state, before)];
+    const announcements = [
+      ...this.newlyBroken(state, before),
+      ...this.bothOutcomes(state, before),
+      ...getPauseLines(state, before),
+    ];
     const hasMoved = state.viewMicros !== before.viewMicros;
-    // What was said of a moment goes with it: a moment later it may be false.
+    // Drop the reason for a pause when the run moves on, because it may no longer be true.
     if (before.stoppedBecause !== undefined && state.stoppedBecause === undefined)
       if (this.captions.shown?.text === before.stoppedBecause) this.captions = { ...this.captions, shown: undefined };
     if (state.playing) {
       if (state.viewMicros < before.viewMicros) this.captions = SILENCE;
-      this.captions = nextCaption(this.captions, news, this.nowMs());
-    } else if (before.playing || news.length > 0) {
-      // What stands on the stage when the run stops can be read, and its button pressed.
-      const standing = isHeld(this.captions, this.nowMs()) ? this.captions.shown : undefined;
-      const latest = [standing, ...this.captions.waiting, ...news].findLast((line) => line?.isNews);
+      this.captions = nextCaption(this.captions, announcements, this.nowMs());
+    } else if (before.playing || announcements.length > 0) {
+      // On a pause, keep the latest announcement visible, so that it can be read and its button clicked.
+      const held = isHeld(this.captions, this.nowMs()) ? this.captions.shown : undefined;
+      const latest = [held, ...this.captions.waiting, ...announcements].findLast((line) => line?.isNews);
       this.captions = { ...SILENCE, shown: latest };
     } else if (hasMoved || state.scenario !== before.scenario) this.captions = SILENCE;
     if (state.selection !== before.selection && state.selection?.kind === 'item') this.showJob(state.selection.id);
     return this.lineOf(state);
   }
 
-  /** What came of the run goes first, then the commentator. */
+  /** Announcements take priority over the track's captions. */
   private lineOf(state: SessionState): Line | undefined {
     const { shown } = this.captions;
     if (shown !== undefined && (!state.playing || isHeld(this.captions, this.nowMs()))) return shown;
     if (!hasBegun(state)) return undefined;
     const caption = this.track.at(state);
     if (caption === undefined) return undefined;
-    // One that has nearly gone when its place becomes free could not be read any more.
-    const leftMs = (caption.untilMs - state.viewMicros / 1_000) / state.speed;
-    if (state.playing && caption.text !== this.telling && leftMs < READ_LEAST_MS) return undefined;
+    // Skip a caption that would expire before it could be read.
+    const remainingMs = (caption.untilMs - state.viewMicros / 1_000) / state.speed;
+    if (state.playing && caption.text !== this.telling && remainingMs < MIN_READ_MS) return undefined;
     this.telling = caption.text;
     const { line, atMs, text, brokeMicros, isSilence } = caption;
-    const broken = brokeMicros && brokenIn(state.frame).find((one) => one.atMicros === brokeMicros);
+    const broken = brokeMicros && getViolations(state.frame).find((violation) => violation.atMicros === brokeMicros);
     return {
       id: `${line} ${atMs}`,
       text,
-      // What to look at is no news.
+      // The `watch` hint isn't an event, so it is never labelled "Earlier".
       isEarlier: line !== 'watch' && !state.playing && msToMicros(atMs) < state.viewMicros,
       ...(isSilence && { about: { kind: 'noLeader' } }),
       ...(broken && { about: { kind: 'promise', id: broken.id } }),
@@ -97,24 +101,24 @@ export class Narrator {
 
   private showJob(itemId: number): void {
     const { tell, viewMicros } = this.session.getState();
-    const last = tell({ itemId, untilMicros: viewMicros }).findLast(isWorthTelling);
+    const last = tell({ itemId, untilMicros: viewMicros }).findLast(isNoteworthy);
     if (last === undefined) return;
     const { entry, sentence } = last;
-    const side = firstSide(this.session.getState());
+    const side = getFirstSideLabel(this.session.getState());
     const text = side === undefined ? sentence.text : `${side}: ${sentence.text}`;
     const isEarlier = entry.atMicros < viewMicros;
     const shown: Line = { id: entry.id, text, isEarlier, isNews: true, about: { kind: 'job', id: itemId } };
     this.captions = { shown, sinceMs: this.nowMs(), waiting: [] };
   }
 
-  /** Only what breaks before one's eyes, each promise once, and only where no caption tells how. */
+  /** Announces each violation once, only during playback, and only if no caption explains it. */
   private newlyBroken(state: SessionState, before: SessionState): readonly Line[] {
-    const fresh = brokenIn(state.frame).filter(({ id }) => !this.broken.has(id));
-    if (fresh.length > 0) this.broken = new Set([...this.broken, ...fresh.map(({ id }) => id)]);
-    // Whoever goes to a later moment sees the promises as they are there.
+    const newViolations = getViolations(state.frame).filter(({ id }) => !this.broken.has(id));
+    if (newViolations.length > 0) this.broken = new Set([...this.broken, ...newViolations.map(({ id }) => id)]);
+    // Seeking past a violation doesn't announce it.
     if (!state.playing && !before.playing) return [];
-    const side = firstSide(state);
-    return fresh
+    const side = getFirstSideLabel(state);
+    return newViolations
       .filter(({ atMicros }) => !this.track.tellsBreak(atMicros))
       .map(({ id, title }) => ({
         id,
@@ -124,19 +128,19 @@ export class Narrator {
       }));
   }
 
-  /** Once the present run has come as far as the one that it left behind. */
+  /** Compares both outcomes once the current run has caught up with the one it replaced. */
   private bothOutcomes(state: SessionState, before: SessionState): readonly Line[] {
     if (state.runA !== before.runA) {
       const { atMicros } = before.frontier;
-      const isLong = atMicros - state.viewMicros >= COMPARED_FROM_MS * 1_000 * state.speed;
+      const isLong = atMicros - state.viewMicros >= MIN_COMPARISON_MS * 1_000 * state.speed;
       this.left =
-        state.runA !== undefined && isLong ? { atMicros, words: outcomeOf(before, before.frontier) } : undefined;
+        state.runA !== undefined && isLong ? { atMicros, words: formatOutcome(before, before.frontier) } : undefined;
     }
     const { left } = this;
     if (left === undefined || state.viewMicros < left.atMicros) return [];
     this.left = undefined;
-    const now = outcomeOf(state, state.frame);
-    // It may stand there while the run goes on, so it names its moment.
+    const now = formatOutcome(state, state.frame);
+    // The sentence stays up while the run continues, so it includes its time.
     const at = `At ${formatDuration(Math.round(left.atMicros / 100_000) * 100_000)}`;
     const text =
       now === left.words ? `${at}, both runs: ${now}.` : `${at}, this run: ${now}. The other run: ${left.words}.`;
@@ -144,11 +148,11 @@ export class Narrator {
   }
 }
 
-/** In a comparison, the name of the run that this session plays. */
-const firstSide = ({ scenario }: SessionState): string | undefined => scenario.compare?.first.label;
+/** In a comparison, the label of this session's side. */
+const getFirstSideLabel = ({ scenario }: SessionState): string | undefined => scenario.compare?.first.label;
 
-/** Why the run stands still, where nobody stopped it. */
-function stopOf(
+/** The reason for an automatic pause, if it is new. */
+function getPauseLines(
   { viewMicros, stoppedBecause, meant }: SessionState,
   before: Pick<SessionState, 'stoppedBecause'>,
 ): readonly Line[] {
@@ -156,17 +160,17 @@ function stopOf(
   return [{ id: `stop ${viewMicros}`, text: stoppedBecause, meant, isNews: true }];
 }
 
-/** The stage shows where a message is lost. */
-const isWorthTelling = ({ entry, sentence }: Told): boolean =>
+/** Dropped messages are skipped because the stage already shows them. */
+const isNoteworthy = ({ entry, sentence }: Told): boolean =>
   sentence.level !== 'detail' && entry.kind !== 'messageDropped';
 
-function brokenIn(frame: Frame) {
+function getViolations(frame: Frame) {
   return frame.promises.flatMap(({ id, title, verdict }) =>
     verdict.kind === 'broken' ? [{ id, title, atMicros: verdict.atMicros }] : [],
   );
 }
 
-/** The one number at a moment, within a sentence. */
-function outcomeOf({ world, scenario }: SessionState, frame: Frame): string {
+/** Formats the headline metric for use within a sentence. */
+function formatOutcome({ world, scenario }: SessionState, frame: Frame): string {
   return world.headline(scenario.headline ?? '', frame.figures).replaceAll(' · ', ', ');
 }

@@ -1,37 +1,37 @@
 import type { Thing } from '../../../narration/why.ts';
 
-/** A sentence for the stage. */
+/** A sentence shown in the caption area. */
 export type Line = {
   readonly id: string | number;
   readonly text: string;
-  /** Whom it is about, where the picture alone would say it. */
+  /** The processes that it refers to, for screen readers. The picture highlights them. */
   readonly meant?: readonly string[];
-  /** The page stands still at a later moment, at which it may be so no more. */
+  /** The run is paused at a later time, when the sentence may no longer be true. */
   readonly isEarlier?: boolean;
-  /** What came of the run: it goes before what the commentator says. */
+  /** An announcement, which takes priority over the track's captions. */
   readonly isNews?: true;
-  /** What to ask about it. */
+  /** The subject of its *Why?* button. */
   readonly about?: Thing;
 };
 
 export type Captions = {
   readonly shown: Line | undefined;
-  /** When it came, by the wall clock. */
+  /** The wall-clock time at which `shown` appeared. */
   readonly sinceMs: number;
   readonly waiting: readonly Line[];
 };
 
 export const SILENCE: Captions = { shown: undefined, sinceMs: 0, waiting: [] };
 
-const HELD_MS = 5_000;
+const MIN_DISPLAY_MS = 5_000;
 
-/** Whether the sentence that stands there still has its time. */
+/** Whether the current sentence is still within its minimum display time. */
 export const isHeld = ({ shown, sinceMs }: Captions, nowMs: number): boolean =>
-  shown !== undefined && nowMs - sinceMs < HELD_MS;
+  shown !== undefined && nowMs - sinceMs < MIN_DISPLAY_MS;
 
-/** Which sentence stands on the stage, after these came. It changes no sooner than the one before could be read. */
-export function nextCaption(captions: Captions, coming: readonly Line[], nowMs: number): Captions {
-  const waiting = [...captions.waiting, ...coming];
+/** Enqueues new sentences, and advances to the next once the current one has been shown for `MIN_DISPLAY_MS`. */
+export function nextCaption(captions: Captions, incoming: readonly Line[], nowMs: number): Captions {
+  const waiting = [...captions.waiting, ...incoming];
   if (isHeld(captions, nowMs) || waiting.length === 0) return { ...captions, waiting };
   return { shown: waiting[0], sinceMs: nowMs, waiting: waiting.slice(1) };
 }

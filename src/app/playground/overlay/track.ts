@@ -9,51 +9,51 @@ import { keepTrying } from '../../../ui/keepTrying.ts';
 
 type Narrate = (scenario: Scenario, world: World, speed: number) => readonly Caption[];
 
-/** Where no worker can be made, a run is told in this thread, as soon as this part is here. */
-let narrateHere: Narrate | undefined;
+/** Main-thread fallback for environments without workers. Set by `loadNarration`. */
+let narrateOnMainThread: Narrate | undefined;
 export const loadNarration = async (): Promise<void> => {
-  narrateHere = (await import('../../../analysis/narrate.ts')).narrate;
+  narrateOnMainThread = (await import('../../../analysis/narrate.ts')).narrate;
 };
 
-type Wanted = Pick<SessionState, 'scenario' | 'untilMicros' | 'speed'>;
+type NarrationRequest = Pick<SessionState, 'scenario' | 'untilMicros' | 'speed'>;
 
-/** The stage comes first; then there is time to tell the run before somebody presses Play. */
-const IDLE_MS = 800;
+/** Delay before prefetching the captions: after the stage has rendered, but usually before the user presses Play. */
+const PREFETCH_DELAY_MS = 800;
 
-/** Speeds that differ by less change no pace. */
+/** Speeds are compared to this many significant digits. Smaller differences don't affect pacing. */
 const SPEED_DIGITS = 2;
-const isSame = (one: Wanted, other: Wanted): boolean =>
-  one.scenario === other.scenario &&
-  one.untilMicros === other.untilMicros &&
-  one.speed.toPrecision(SPEED_DIGITS) === other.speed.toPrecision(SPEED_DIGITS);
+const isSameRequest = (a: NarrationRequest, b: NarrationRequest): boolean =>
+  a.scenario === b.scenario &&
+  a.untilMicros === b.untilMicros &&
+  a.speed.toPrecision(SPEED_DIGITS) === b.speed.toPrecision(SPEED_DIGITS);
 
 /**
- * The captions of the present run, told beside the page. What is said never depends on what comes later, so the whole run can be
- * told in advance; after a change it is told again, and what was said up to the change stays as it was.
+ * The current run's captions, computed in a worker. A caption never depends on later events, so the whole run can be
+ * narrated in advance. After an edit it is narrated again, and the captions before the edit stay the same.
  */
 export class Track {
   private captions: readonly Caption[] = [];
-  private wanted: Wanted | undefined;
+  private wanted: NarrationRequest | undefined;
   private unhear = () => {};
   private readonly early: ReturnType<typeof setTimeout>;
 
   constructor(
     private readonly session: Session,
-    /** New captions have come. */
+    /** Called when new captions have arrived. */
     private readonly onTold: () => void,
   ) {
-    this.early = setTimeout(() => this.at(session.getState()), IDLE_MS);
+    this.early = setTimeout(() => this.at(session.getState()), PREFETCH_DELAY_MS);
   }
 
-  /** The caption that belongs to the moment in view. */
+  /** Returns the caption at the current playback time, requesting new captions if the run has changed. */
   at(state: SessionState): Caption | undefined {
-    if (this.wanted === undefined || !isSame(this.wanted, state)) this.ask(state);
+    if (this.wanted === undefined || !isSameRequest(this.wanted, state)) this.ask(state);
     const nowMs = state.viewMicros / 1_000;
     const last = this.captions.findLast(({ atMs }) => atMs <= nowMs);
     return last === undefined || last.untilMs < nowMs ? undefined : last;
   }
 
-  /** Whether a caption tells what broke a promise at this moment. */
+  /** Whether a caption explains an invariant violation at this time. */
   tellsBreak(atMicros: Micros): boolean {
     return this.captions.some(({ brokeMicros }) => brokeMicros === atMicros);
   }
@@ -68,25 +68,27 @@ export class Track {
     const scenario = { ...whole, untilMs: Math.round(untilMicros / 1_000) };
     if (typeof Worker === 'undefined') {
       const { world } = this.session.getState();
-      this.captions = narrateHere?.(scenario, world, speed) ?? [];
+      this.captions = narrateOnMainThread?.(scenario, world, speed) ?? [];
       return;
     }
     this.unhear();
-    let unhear = () => {};
+    let unsubscribe = () => {};
     const narrate = () =>
       new Promise<readonly Caption[]>((resolve, reject) => {
-        unhear = askLab({ kind: 'narrate', scenario, speed }, (message) => {
-          unhear();
+        unsubscribe = askLab({ kind: 'narrate', scenario, speed }, (message) => {
+          unsubscribe();
           if (message.kind === 'told') return resolve(message.captions);
-          // What is known may be of the run before a change.
+          // Clear the captions, which may be from before an edit.
           this.take([]);
-          isReplaced().then((is) => reject(is ? new NewVersion() : new Error('The run could not be told.')));
+          isReplaced().then((isOutdated) =>
+            reject(isOutdated ? new NewVersion() : new Error('The run could not be told.')),
+          );
         });
       });
     const stop = keepTrying(narrate, (captions) => this.take(captions));
     this.unhear = () => {
       stop();
-      unhear();
+      unsubscribe();
     };
   }
 

@@ -11,9 +11,10 @@ test('asks for the versions of Node that Vite needs, and the README names the sa
   for (const version of engines.node.match(/\d+\.\d+/g)) expect(read('README.md')).toContain(version);
 });
 
-test('names the package in the README as `npm pack` does', () => {
+test('names the package in the docs as `npm pack` does', () => {
   const { name, version } = JSON.parse(read('package.json'));
-  const named = read('README.md').match(/\blockstep-[\d.]+\.tgz/g);
+  const pages = ['docs/cli.md', 'docs/workshops.md'].map(read).join('\n');
+  const named = pages.match(/\blockstep-[\d.]+\.tgz/g);
   expect(new Set(named)).toEqual(new Set([`${name}-${version}.tgz`]));
 });
 

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import { Boundary, Button, RestartIcon, Trouble } from '../../ui/index.ts';
 
-/** Keeps a panel's error in the panel: stage, transport and all the others go on. `name` is used within a sentence. */
+/** An error boundary for one panel, so that the rest of the page keeps working. `name` is used within a sentence. */
 export function PanelBoundary({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   return (
     <Boundary
-      fallback={(error, again) => (
+      fallback={(error, retry) => (
         <Trouble
           title={`Something went wrong in ${name}.`}
           details={error.message}
           actions={
-            <Button icon={<RestartIcon />} onClick={again}>
+            <Button icon={<RestartIcon />} onClick={retry}>
               Try again
             </Button>
           }

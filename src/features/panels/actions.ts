@@ -2,75 +2,73 @@ import type { Session } from '../../playback/session.ts';
 import type { Address, Command, Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, StageAction, World } from '../../simulation/scenarios/types.ts';
 
-/** How many actions stand on the stage where the scenario doesn't choose. */
-const ACTIONS_SHOWN = 3;
+/** How many action buttons the stage shows if the scenario does not list any. */
+const DEFAULT_ACTION_COUNT = 3;
 
-/** What can be done on the stage of this scenario, in its order. */
+/** The stage's action buttons for a scenario, in display order. */
 export function actionsOf(world: World, scenario: Scenario): readonly StageAction[] {
   const chosen = scenario.actions?.flatMap((id) => world.actions.find((action) => action.id === id) ?? []);
-  return chosen ?? world.actions.slice(0, ACTIONS_SHOWN);
+  return chosen ?? world.actions.slice(0, DEFAULT_ACTION_COUNT);
 }
 
-/**
- * Does something on the stage and lets its effect be seen: a paused run starts, and one that has ended continues.
- */
+/** Performs a command and makes its effect visible: a paused run starts playing, and a finished one is extended. */
 export function act(session: Session, command: Command): void {
   startToAct(session);
   session.getState().perform(command);
 }
 
-/** Does something at the moment in view, which a menu holds: only a run that has ended continues. */
+/** Performs a command at the playhead, for menus. A paused run stays paused; a finished one is extended. */
 export function actHere(session: Session, command: Command): void {
   const { viewMicros, untilMicros, goOn } = session.getState();
   if (viewMicros >= untilMicros) goOn();
   session.getState().perform(command);
 }
 
-/** Comes before the action, because Play puts away what the session has to say. */
+/** Call this before performing an action, because `play()` clears the session's notice. */
 export function startToAct(session: Session): void {
   const { viewMicros, untilMicros, playing, goOn, play } = session.getState();
   if (viewMicros >= untilMicros) goOn();
   else if (!playing) play();
 }
 
-/** What a hand does on the stage of a running run acts at the next whole step of its time, so that it can be written briefly. */
+/** Taps during playback take effect at the next multiple of this, so that their times serialise compactly. */
 export const TAP_MICROS: Micros = 10_000;
 
-function tapOf(session: Session, address: Address): readonly Command[] | undefined {
+function getTapCommands(session: Session, address: Address): readonly Command[] | undefined {
   const { world, frame, playing, marks, viewMicros } = session.getState();
   const commands = playing ? world.pressed?.(address, frame.view) : undefined;
-  // Where the script goes on doing it, somebody watches a run that was played before.
-  const isReplay = commands?.some((one) =>
-    marks.some((mark) => mark.command.do === one.do && mark.atMicros > viewMicros),
+  // If the script has later commands of this kind, the user is watching a replay.
+  const isReplay = commands?.some((candidate) =>
+    marks.some((mark) => mark.command.do === candidate.do && mark.atMicros > viewMicros),
   );
   return isReplay ? undefined : commands;
 }
 
-/** Whether a person steers this run by pressing this node. */
-export const canTap = (session: Session, address: Address): boolean => tapOf(session, address) !== undefined;
+/** Whether tapping this node steers the run. */
+export const canTap = (session: Session, address: Address): boolean => getTapCommands(session, address) !== undefined;
 
-/** In a run that a person steers: does what a press on this node means; false where its menu opens. */
+/** Performs the commands for a tap on this node. Returns false if there are none, and the node's menu should open. */
 export function tap(session: Session, address: Address): boolean {
-  const commands = tapOf(session, address);
+  const commands = getTapCommands(session, address);
   for (const command of commands ?? []) session.getState().perform(command, TAP_MICROS);
   return commands !== undefined;
 }
 
-/** The same by the keys 1, 2, 3 …, in the order of the cast. */
-export function tapNth(session: Session, place: number): boolean {
+/** Taps the nth tappable node (from 1, in the order of the cast), for the digit keys. */
+export function tapNth(session: Session, position: number): boolean {
   const { frame } = session.getState();
-  const address = frame.view.addresses().filter((one) => canTap(session, one))[place - 1];
+  const address = frame.view.addresses().filter((candidate) => canTap(session, candidate))[position - 1];
   return address !== undefined && tap(session, address);
 }
 
-/** Presses a button of the stage; false where there is nobody to do it to now. */
+/** Performs a stage action. Returns false if it currently has no target. */
 export function pressAction(session: Session, action: Extract<StageAction, { readonly kind: 'press' }>): boolean {
   const command = action.command(session.getState().frame.view);
   if (command !== undefined) act(session, command);
   return command !== undefined;
 }
 
-/** Presses the action that this world is about, whether or not it stands on the stage. */
+/** Performs the world's main action, whether or not the stage shows its button. */
 export function pressMainAction(session: Session): void {
   const main = session.getState().world.actions.find((action) => action.kind === 'press' && action.isMain);
   if (main?.kind === 'press') pressAction(session, main);

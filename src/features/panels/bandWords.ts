@@ -5,9 +5,9 @@ import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/
 import type { World } from '../../simulation/scenarios/types.ts';
 import { formatDuration } from '../../ui/index.ts';
 
-/** What the world tells of the run in stretches of time, up to this moment. */
+/** The timeline bands of all the world's metrics, up to this frame. */
 export function bandsOf(world: World, frame: Frame): readonly Band[] {
-  return world.measures.flatMap((measure) => measure.bands?.(frame.fold(measure.id)) ?? []);
+  return world.measures.flatMap((metric) => metric.bands?.(frame.fold(metric.id)) ?? []);
 }
 
 /** "Nobody leads for 305 ms: server 1 crashed." */

@@ -1,6 +1,6 @@
 import { formatTime } from '../../format/format.ts';
 
-/** As exact as one can follow: to the millisecond in slow motion, else to the tenth of a second. */
+/** Formats the playback clock: to the millisecond in slow motion, otherwise to a tenth of a second. */
 export function clockWords(micros: number, speed: number): string {
   const digits = speed < 1 ? 3 : 1;
   if (micros >= 60_000_000) return formatTime(micros).slice(0, digits - 3 || undefined);

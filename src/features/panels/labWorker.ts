@@ -2,62 +2,62 @@ import type { AnalysisWorker } from '../../analysis/pool.ts';
 import { wrapWebWorker } from '../../analysis/webWorker.ts';
 import type { AnalysisRequest, AnalysisResponse } from '../../analysis/worker.ts';
 
-type Wish = AnalysisRequest extends infer Message
+type RequestBody = AnalysisRequest extends infer Message
   ? Message extends { readonly id: number }
     ? Omit<Message, 'id'>
     : never
   : never;
-type Hear = (message: AnalysisResponse) => void;
+type ResponseListener = (message: AnalysisResponse) => void;
 
-/** What tells and explains runs beside the page: one worker for all. */
+/** The shared analysis worker, started on first use. */
 let worker: AnalysisWorker | undefined;
-let count = 0;
-const hearers = new Map<number, Hear>();
+let lastRequestId = 0;
+const listeners = new Map<number, ResponseListener>();
 
-function hear(message: AnalysisResponse): void {
-  if ('id' in message) hearers.get(message.id)?.(message);
+function dispatch(message: AnalysisResponse): void {
+  if ('id' in message) listeners.get(message.id)?.(message);
   else if (message.kind === 'failed') fail(message.because);
 }
 
-/** Whoever still waits is told; the next wish starts a new worker. */
+/** Fails all pending requests. The next request starts a new worker. */
 function fail(because: string): void {
   worker?.stop();
   worker = undefined;
-  const waiting = [...hearers.values()];
-  hearers.clear();
-  for (const one of waiting) one({ kind: 'failed', because });
+  const pending = [...listeners.values()];
+  listeners.clear();
+  for (const listener of pending) listener({ kind: 'failed', because });
 }
 
-let make = (): AnalysisWorker =>
+let workerFactory = (): AnalysisWorker =>
   wrapWebWorker(new Worker(new URL('../../analysis/browserWorker.ts', import.meta.url), { type: 'module' }));
 
-/** Only tests bring their own, which work in this thread. */
-export function workWith(other: () => AnalysisWorker): void {
-  make = other;
+/** For tests, which supply a worker that runs on the main thread. */
+export function workWith(factory: () => AnalysisWorker): void {
+  workerFactory = factory;
   worker = undefined;
 }
 
-export const newLabWorker = (): AnalysisWorker => make();
+export const newLabWorker = (): AnalysisWorker => workerFactory();
 
-/** Half the machine: the other half draws the page. */
+/** Uses half the cores (at most 4), and leaves the rest for rendering. */
 export const workerCount = (): number => Math.max(1, Math.min(4, Math.floor((navigator.hardwareConcurrency ?? 2) / 2)));
 
-/** Asks the worker for something, and hears its answers until one stops listening. */
-export function askLab(wish: Wish, onAnswer: Hear): () => void {
+/** Sends a request to the shared worker. Returns a function that unsubscribes from its responses. */
+export function askLab(request: RequestBody, onResponse: ResponseListener): () => void {
   if (worker === undefined) {
-    worker = make();
-    worker.listen(hear, fail);
+    worker = workerFactory();
+    worker.listen(dispatch, fail);
   }
-  const id = ++count;
-  hearers.set(id, onAnswer);
-  worker.post({ ...wish, id } as AnalysisRequest);
-  return () => hearers.delete(id);
+  const id = ++lastRequestId;
+  listeners.set(id, onResponse);
+  worker.post({ ...request, id } as AnalysisRequest);
+  return () => listeners.delete(id);
 }
 
-/** The same with a worker of its own, which ends as soon as nobody listens: for what may take long. */
-export function askOwnLab(wish: Wish, onAnswer: Hear): () => void {
-  const own = make();
-  own.listen(onAnswer, (because) => onAnswer({ kind: 'failed', because }));
-  own.post({ ...wish, id: ++count } as AnalysisRequest);
-  return own.stop;
+/** Sends a long-running request to a dedicated worker. Returns a function that terminates the worker. */
+export function askOwnLab(request: RequestBody, onResponse: ResponseListener): () => void {
+  const dedicated = workerFactory();
+  dedicated.listen(onResponse, (because) => onResponse({ kind: 'failed', because }));
+  dedicated.post({ ...request, id: ++lastRequestId } as AnalysisRequest);
+  return dedicated.stop;
 }

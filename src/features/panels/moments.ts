@@ -3,36 +3,36 @@ import type { Frame } from '../../playback/types.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { LeadershipTimeline } from '../../simulation/metrics/leadershipTimeline.ts';
 
-/** Where no moment is known yet, the run is carried on until one comes, and at most so far. */
-const LOOK_AHEAD_MOST_MICROS: Micros = 3_000_000;
+/** How far to simulate ahead in search of the next key moment. */
+const MAX_LOOKAHEAD_MICROS: Micros = 3_000_000;
 
-const tapeOf = (frame: Frame): LeadershipTimeline | undefined => frame.fold<LeadershipTimeline | undefined>('termTape');
+const getLeadershipTimeline = (frame: Frame): LeadershipTimeline | undefined =>
+  frame.fold<LeadershipTimeline | undefined>('termTape');
 
-/** Whether this run notes moments that are worth a look. */
+/** Whether this run records key moments. */
 export function hasMoments(frame: Frame): boolean {
-  return tapeOf(frame) !== undefined;
+  return getLeadershipTimeline(frame) !== undefined;
 }
 
 /**
- * Looks at the next instant at which something happened that is worth a look, or at the one before: an election, a new
- * leader, a leader that steps down, a commit, a lost message, a fault, a broken promise. Ahead of where the run has come it
- * is carried on until there is one.
+ * Seeks to the next or previous key moment: an election, a new leader, a leader stepping down, a commit, a lost
+ * message, a fault, or a broken invariant. Past the frontier, it simulates ahead until it finds one.
  */
 export function stepMoment(session: Session, direction: 1 | -1): void {
   const state = session.getState();
   state.pause();
   if (direction < 0) {
-    state.seek(momentsOf(state.frontier).findLast((micros) => micros < state.viewMicros) ?? 0);
+    state.seek(getKeyMoments(state.frontier).findLast((micros) => micros < state.viewMicros) ?? 0);
     return;
   }
   const from = state.viewMicros;
-  const last = Math.min(state.untilMicros, Math.max(from, state.frontierMicros) + LOOK_AHEAD_MOST_MICROS);
-  state.seek(last, (frontier) => momentsOf(frontier).find((micros) => micros > from));
+  const last = Math.min(state.untilMicros, Math.max(from, state.frontierMicros) + MAX_LOOKAHEAD_MICROS);
+  state.seek(last, (frontier) => getKeyMoments(frontier).find((micros) => micros > from));
 }
 
-/** All known moments, the earliest first. */
-function momentsOf(frontier: Frame): readonly Micros[] {
-  const noted = [...(tapeOf(frontier)?.moments ?? [])].map(({ atMicros }) => atMicros);
+/** The times of all known key moments, ascending. */
+function getKeyMoments(frontier: Frame): readonly Micros[] {
+  const recorded = [...(getLeadershipTimeline(frontier)?.moments ?? [])].map(({ atMicros }) => atMicros);
   const broken = frontier.promises.flatMap(({ verdict }) => (verdict.kind === 'broken' ? [verdict.atMicros] : []));
-  return [...noted, ...broken].sort((a, b) => a - b);
+  return [...recorded, ...broken].sort((a, b) => a - b);
 }

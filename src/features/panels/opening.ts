@@ -2,13 +2,13 @@ import { createContext, useContext } from 'react';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { useTheSession } from './useSession.ts';
 
-/** How this room opens another run, so that *Back* leads to the one before. */
+/** Opens another scenario so that Back returns to the current one. Provided by the playground. */
 export const OpeningContext = createContext<((scenario: Scenario) => void) | undefined>(undefined);
 
-/** Whether answers may be given: not before the run has shown what it asks. */
+/** Whether answers may be revealed. They are withheld until the run has shown what it asks about. */
 export const AnswersContext = createContext<() => boolean>(() => true);
 
-/** Opens another run; outside a room the session just takes it up. */
+/** Returns a function that opens another scenario. Without a provider, it opens it directly in the session. */
 export function useOpening(): (scenario: Scenario) => void {
   const session = useTheSession();
   return useContext(OpeningContext) ?? ((scenario) => session.getState().open(scenario));

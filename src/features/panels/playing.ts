@@ -1,9 +1,9 @@
 import type { Session } from '../../playback/session.ts';
 
-/** The small step: 100 ms of the run, whatever the speed. */
+/** 100 ms of simulated time, regardless of the playback speed. */
 export const SMALL_STEP_MICROS = 100_000;
 
-/** Play, pause, and at the end of the run: play it again from the beginning. On the way to somewhere it plays from there. */
+/** Toggles playback. At the end of the run it restarts; during a seek it plays from the position reached so far. */
 export function playOrPause(session: Session): void {
   const { playing, goingMicros, viewMicros, untilMicros, pause, play, restart } = session.getState();
   if (playing) return pause();

@@ -5,7 +5,7 @@ import { lazyComponent } from '../../ui/index.ts';
 
 export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs';
 
-/** A panel as rooms offer it: its name, the drawer in which it stands, and the component. */
+/** A registered panel: its label, its drawer and its component. */
 export type PanelEntry = {
   readonly id: string;
   readonly label: string;
@@ -13,7 +13,7 @@ export type PanelEntry = {
   readonly Panel: ComponentType;
 };
 
-function panel(
+function definePanel(
   drawer: DrawerId,
   id: PanelId,
   label: string,
@@ -24,20 +24,20 @@ function panel(
 
 /** Each panel is loaded when its drawer opens. */
 export const panels: readonly PanelEntry[] = [
-  panel('charts', 'leadership', 'Leaders', () => import('./Leadership/Leadership.tsx')),
-  panel('charts', 'log-grid', 'Servers’ logs', () => import('./LogGrid/LogGrid.tsx')),
-  panel('charts', 'operations', 'Operations', () => import('./Operations/Operations.tsx')),
-  panel('what-if', 'controls', 'Controls', () => import('./Controls/Controls.tsx')),
-  panel('what-if', 'actions', 'Actions', () => import('./Actions/Actions.tsx')),
-  panel('promises', 'promises', 'Promises', () => import('./Promises/Promises.tsx')),
-  panel('story', 'inspector', 'Inspector', () => import('./Inspector/Inspector.tsx')),
-  panel('story', 'log', 'Log', () => import('./Log/Log.tsx')),
-  panel('charts', 'charts', 'Charts', () => import('./Charts/Charts.tsx')),
-  panel('jobs', 'jobs', 'Jobs', () => import('./Jobs/Jobs.tsx')),
+  definePanel('charts', 'leadership', 'Leaders', () => import('./Leadership/Leadership.tsx')),
+  definePanel('charts', 'log-grid', 'Servers’ logs', () => import('./LogGrid/LogGrid.tsx')),
+  definePanel('charts', 'operations', 'Operations', () => import('./Operations/Operations.tsx')),
+  definePanel('what-if', 'controls', 'Controls', () => import('./Controls/Controls.tsx')),
+  definePanel('what-if', 'actions', 'Actions', () => import('./Actions/Actions.tsx')),
+  definePanel('promises', 'promises', 'Promises', () => import('./Promises/Promises.tsx')),
+  definePanel('story', 'inspector', 'Inspector', () => import('./Inspector/Inspector.tsx')),
+  definePanel('story', 'log', 'Log', () => import('./Log/Log.tsx')),
+  definePanel('charts', 'charts', 'Charts', () => import('./Charts/Charts.tsx')),
+  definePanel('jobs', 'jobs', 'Jobs', () => import('./Jobs/Jobs.tsx')),
 ];
 
 export function panelOf(id: string): PanelEntry | undefined {
-  return panels.find((one) => one.id === id);
+  return panels.find((entry) => entry.id === id);
 }
 
 /** The panels that a world offers, its own first. */

@@ -1,4 +1,4 @@
-/** Whether someone drags the scrub bar now: announcements wait meanwhile. */
+/** Whether the user is dragging the timeline. Announcements are suppressed meanwhile. */
 let isScrubbing = false;
 let endedAtMs = Number.NEGATIVE_INFINITY;
 
@@ -10,6 +10,6 @@ export const scrubbing = {
     isScrubbing = false;
     endedAtMs = performance.now();
   },
-  /** Also shortly after: what the last look brings is not news. */
+  /** Stays true briefly after the drag, so that the result of the last seek is not announced. */
   isOn: (): boolean => isScrubbing || performance.now() - endedAtMs < 200,
 };

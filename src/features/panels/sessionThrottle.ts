@@ -8,8 +8,8 @@ export const MIN_THROTTLE_MS = 100;
 const MAX_THROTTLE_MS = 400;
 
 /**
- * On a slow machine the interval grows, so that React takes at most this share of the time. Layout and paint take more than
- * as much again.
+ * On a slow machine the interval grows, so that React takes at most this fraction of the time. Layout and paint take
+ * longer still.
  */
 const MAX_RENDER_SHARE = 1 / 24;
 
@@ -19,7 +19,7 @@ const UNTHROTTLED_KEYS = [
   ...(['ghost', 'runA', 'selection', 'stageView', 'notice', 'edited'] as const),
 ] as const satisfies readonly (keyof SessionState)[];
 
-/** Whether the moment in view is changing: the run is playing or seeking. */
+/** Whether the playhead is moving: the run is playing or seeking. */
 export const isMoving = ({ playing, goingMicros }: SessionState): boolean => playing || goingMicros !== undefined;
 
 let isDeferring = false;

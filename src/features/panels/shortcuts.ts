@@ -1,6 +1,6 @@
 import type { HelpSection } from '../../ui/index.ts';
 
-/** What a key can do in the playground. */
+/** The playground's keyboard commands. */
 export type ShortcutId =
   | 'tap'
   | 'playPause'
@@ -24,14 +24,16 @@ export type ShortcutId =
   | 'qr'
   | 'share';
 
-/** One row of the action table. Keys are named by their place (`event.code`), so that they hold on every keyboard layout. */
+/**
+ * A key binding. Keys are identified by physical position (`event.code`), so that they work on every keyboard layout.
+ */
 export type Shortcut = {
   readonly id: ShortcutId;
   readonly codes: readonly string[];
   readonly shift?: true;
-  /** Only together with Alt; works also where single letters are switched off. */
+  /** Requires Alt. Works even if single-key shortcuts are turned off. */
   readonly alt?: true;
-  /** Only together with Ctrl, or with Command on a Mac. */
+  /** Requires Ctrl, or Command on a Mac. */
   readonly ctrl?: true;
   readonly keys: readonly string[];
   readonly what: string;
@@ -39,7 +41,7 @@ export type Shortcut = {
 
 const DIGITS = ['Digit', 'Numpad'].flatMap((row) => [1, 2, 3, 4, 5, 6, 7, 8].map((digit) => `${row}${digit}`));
 
-/** The action table, in the order of the page. The handler and the sheet that `?` opens are made from it. */
+/** All key bindings, in display order. Both the key handler and the help dialog (`?`) use this table. */
 export const shortcuts: readonly Shortcut[] = [
   {
     id: 'tap',
@@ -89,22 +91,23 @@ export const shortcutHelp: HelpSection = {
 export type KeyPress = Pick<KeyboardEvent, 'code' | 'shiftKey' | 'altKey' | 'ctrlKey' | 'metaKey' | 'target'> &
   Partial<Pick<KeyboardEvent, 'key'>>;
 
-/** Fields that take text. A slider or a checkbox that has the focus does not keep the shortcuts from working. */
-const FIELDS =
+/** Text inputs. A focused slider or checkbox does not disable the shortcuts. */
+const TEXT_INPUT_SELECTOR =
   'input:not([type="range"],[type="radio"],[type="checkbox"]),textarea,select,[contenteditable=""],[contenteditable="true"]';
-/** Things that use the arrows themselves. */
-const OWN_ARROWS =
+/** Elements that handle arrow keys themselves. */
+const HANDLES_ARROWS_SELECTOR =
   'input,[role="tab"],[role^="menuitem"],[role="slider"],[role="separator"],[role="radio"],[data-own-arrows]';
-/** Things that Space presses. */
-const OWN_SPACE = 'input,button,a[href],summary,[role="button"],[role="tab"],[role^="menuitem"],[role="switch"]';
+/** Elements that Space activates. */
+const HANDLES_SPACE_SELECTOR =
+  'input,button,a[href],summary,[role="button"],[role="tab"],[role^="menuitem"],[role="switch"]';
 
 /**
- * What a key press means, undefined where it belongs to someone else: to a field in which one types, to a button that has
- * the focus, to the browser. `singleKeys: false` leaves only the keys with Alt or Ctrl (WCAG 2.1.4).
+ * Returns the shortcut for a key press, or undefined if the key belongs to a text input, a focused control or the
+ * browser. With `singleKeys` false, only shortcuts with Alt or Ctrl apply (WCAG 2.1.4).
  */
 export function shortcutOf(press: KeyPress, singleKeys = true): ShortcutId | undefined {
   const isCtrl = press.ctrlKey || press.metaKey;
-  // Ctrl+Z is the letter, wherever it stands: Z and Y have changed places on many keyboards.
+  // Match Ctrl shortcuts by letter, not position: Z and Y are swapped on many keyboards.
   const code = isCtrl && press.key?.length === 1 ? `Key${press.key.toUpperCase()}` : press.code;
   const found = shortcuts.find(
     ({ codes, shift, alt, ctrl }) =>
@@ -120,9 +123,9 @@ export function shortcutOf(press: KeyPress, singleKeys = true): ShortcutId | und
 
 function belongsToTarget({ target, code }: KeyPress): boolean {
   if (!(target instanceof Element)) return false;
-  if (target.closest(FIELDS) || target.closest('dialog[open]')) return true;
-  // Where the mouse left the focus on somebody of the stage, Space would open that menu again.
-  if (code === 'Space') return !target.matches('[data-by-mouse]') && target.closest(OWN_SPACE) !== null;
-  if (code.startsWith('Arrow')) return target.closest(OWN_ARROWS) !== null;
+  if (target.closest(TEXT_INPUT_SELECTOR) || target.closest('dialog[open]')) return true;
+  // If a node was focused by mouse, Space toggles playback instead of reopening the node's menu.
+  if (code === 'Space') return !target.matches('[data-by-mouse]') && target.closest(HANDLES_SPACE_SELECTOR) !== null;
+  if (code.startsWith('Arrow')) return target.closest(HANDLES_ARROWS_SELECTOR) !== null;
   return false;
 }

@@ -1,23 +1,25 @@
 import type { Show } from './Stage/index.ts';
 
-/** What tells where a card hides nobody on the picture. */
+/** A view that can find free space for an overlay. */
 export type QuietShow = Pick<Show, 'quietPlace'>;
 
-/** Puts a card on the stage where it hides nobody, as wide as there is room; `widths` in rem, the widest first. */
-export function standQuietly(element: HTMLElement, show: QuietShow, widths: readonly number[]): void {
+/**
+ * Positions a card on the stage where it covers no node, as wide as space allows. `widths` are in rem, widest first.
+ */
+export function standQuietly(element: HTMLElement, host: QuietShow, widths: readonly number[]): void {
   const sizes = widths.map((width) => {
     element.style.cssText = `width: ${width}rem`;
     return { width: element.offsetWidth, height: element.offsetHeight };
   });
-  const place = show.quietPlace(sizes);
-  if (place === undefined) {
+  const area = host.quietPlace(sizes);
+  if (area === undefined) {
     element.style.cssText = '';
     return;
   }
-  // Of an album or of logs, which fill from above, it hides the end.
-  const least = sizes.find(({ width }) => width <= place.width) ?? sizes.at(-1)!;
-  const y = place.y + place.height - least.height;
-  const room = element.offsetParent!;
-  // What comes later, as what would have helped, grows upwards.
-  element.style.cssText = `inset: auto ${room.clientWidth - place.x - place.width}px ${room.clientHeight - y - least.height}px auto; width: ${least.width}px`;
+  // Align to the bottom: albums and logs fill from the top, so the card covers only their end.
+  const fitting = sizes.find(({ width }) => width <= area.width) ?? sizes.at(-1)!;
+  const y = area.y + area.height - fitting.height;
+  const container = element.offsetParent!;
+  // Anchor the bottom edge, so that content added later (such as what would have helped) grows upwards.
+  element.style.cssText = `inset: auto ${container.clientWidth - area.x - area.width}px ${container.clientHeight - y - fitting.height}px auto; width: ${fitting.width}px`;
 }

@@ -3,16 +3,18 @@ import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { bandsOf } from './bandWords.ts';
 
-/** What there is to ask about now: what is selected; that nobody leads; the promise that broke last. */
+/**
+ * The default subject of "Why?": the selection, otherwise a missing leader, otherwise the invariant that broke last.
+ */
 export function thingNow(session: Session): Thing | undefined {
   const { selection, viewMicros, world, frame } = session.getState();
   if (selection !== undefined)
     return selection.kind === 'item' ? { kind: 'job', id: selection.id } : { kind: 'address', id: selection.id };
-  const isNobody = bandsOf(world, frame).some(
+  const isLeaderless = bandsOf(world, frame).some(
     ({ kind, fromMicros, toMicros = Number.POSITIVE_INFINITY }) =>
       kind === 'nobody' && fromMicros <= viewMicros && viewMicros < toMicros,
   );
-  if (isNobody) return { kind: 'noLeader' };
+  if (isLeaderless) return { kind: 'noLeader' };
   let last: { readonly id: string; readonly atMicros: Micros } | undefined;
   for (const { id, verdict } of frame.promises)
     if (verdict.kind === 'broken' && verdict.atMicros >= (last?.atMicros ?? 0))

@@ -5,7 +5,7 @@ import { playOrPause, SMALL_STEP_MICROS } from './playing.ts';
 import type { ShortcutId } from './shortcuts.ts';
 import { nextSpeed } from './speeds.ts';
 
-/** Does what a key of the transport means; false where the key is none of the transport's. */
+/** Runs a playback shortcut. Returns false if the shortcut is not one of them. */
 export function performTransport(session: Session, id: ShortcutId): boolean {
   const state = session.getState();
   switch (id) {

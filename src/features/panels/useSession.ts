@@ -4,10 +4,13 @@ import type { Frame, SessionActions, SessionState } from '../../playback/types.t
 import { invariant } from '../../simulation/kernel/invariant.ts';
 import { isMoving, MIN_THROTTLE_MS, subscribeThrottled } from './sessionThrottle.ts';
 
-/** The session that the panels below it show. */
+/** Provides the session to the panels. */
 export const SessionContext = createContext<Session | undefined>(undefined);
 
-/** The session itself: for what is done (`session.getState().play()`), not for what is shown. */
+/**
+ * The session store, for calling actions (`session.getState().play()`). It does not subscribe; use `useSession` for
+ * rendering.
+ */
 export function useTheSession(): Session {
   const session = useContext(SessionContext);
   invariant(session !== undefined, 'a panel stands outside a session');
@@ -15,77 +18,76 @@ export function useTheSession(): Session {
 }
 
 /**
- * A part of the session's state. The panel renders again only when that part is another one: by identity, or by
- * `isSame` for parts that are put together anew each time. While playing, parts that follow the time are renewed ten
- * times a second.
+ * Selects a slice of the session's state, and re-renders when it changes. Pass `isEqual` if the selector builds a new
+ * object each time. During playback, time-dependent slices update at most ten times a second.
  */
-export function useSession<Part>(
-  select: (state: SessionState & SessionActions) => Part,
-  isSame: (a: Part, b: Part) => boolean = Object.is,
-): Part {
+export function useSession<Slice>(
+  select: (state: SessionState & SessionActions) => Slice,
+  isEqual: (a: Slice, b: Slice) => boolean = Object.is,
+): Slice {
   const session = useTheSession();
-  const last = useRef<{ readonly part: Part } | undefined>(undefined);
-  const read = (): Part => {
-    const part = select(session.getState());
-    if (last.current === undefined || !isSame(last.current.part, part)) last.current = { part };
+  const last = useRef<{ readonly part: Slice } | undefined>(undefined);
+  const getSnapshot = (): Slice => {
+    const slice = select(session.getState());
+    if (last.current === undefined || !isEqual(last.current.part, slice)) last.current = { part: slice };
     return last.current.part;
   };
   const subscribe = useCallback((onChange: () => void) => subscribeThrottled(session, onChange), [session]);
-  return useSyncExternalStore(subscribe, read);
+  return useSyncExternalStore(subscribe, getSnapshot);
 }
 
-/** Whether the run plays, without waiting for the stage: for the button that says so. */
+/** Whether the run is playing. Neither throttled nor deferred, for the Play button. */
 export function useIsPlaying(): boolean {
   const session = useTheSession();
   return useSyncExternalStore(session.subscribe, () => session.getState().playing);
 }
 
-/** Whether two lists or records hold the same things. */
+/** Shallow equality of two arrays or objects. */
 export function isShallowSame<Value extends object>(a: Value, b: Value): boolean {
   const keys = Object.keys(a) as (keyof Value)[];
   return keys.length === Object.keys(b).length && keys.every((key) => Object.is(a[key], b[key]));
 }
 
 /**
- * The present frame. While the run plays, it is renewed after an action and about every `everyMs` (100 or more); else at each change.
- * Lists and tables need no sixty pictures a second.
+ * The current frame. During playback it re-renders after a user action and about every `intervalMs` (at least 100);
+ * otherwise on every change. Lists and tables don't need 60 fps.
  */
-export function useFrame(everyMs = 200): Frame {
+export function useFrame(intervalMs = 200): Frame {
   const session = useTheSession();
   const shown = useRef<Frame | undefined>(undefined);
   shown.current ??= session.getState().frame;
   const subscribe = useCallback(
-    (tell: () => void) => {
-      let renewedAtMs = Number.NEGATIVE_INFINITY;
+    (onChange: () => void) => {
+      let updatedAtMs = Number.NEGATIVE_INFINITY;
       let { scenario } = session.getState();
       let timer: ReturnType<typeof setTimeout> | undefined;
-      const renew = () => {
+      const update = () => {
         clearTimeout(timer);
         timer = undefined;
         const { frame } = session.getState();
         if (frame === shown.current) return;
         shown.current = frame;
         ({ scenario } = session.getState());
-        renewedAtMs = performance.now();
-        tell();
+        updatedAtMs = performance.now();
+        onChange();
       };
-      const stop = subscribeThrottled(session, () => {
+      const unsubscribe = subscribeThrottled(session, () => {
         const state = session.getState();
         if (state.frame === shown.current) return;
         // Batch with the throttled updates: a frame that is due between two of them waits for the next.
-        const leftMs = renewedAtMs + everyMs - performance.now();
-        if (!isMoving(state) || state.scenario !== scenario || leftMs < MIN_THROTTLE_MS / 2) renew();
-        else timer ??= setTimeout(renew, leftMs + MIN_THROTTLE_MS);
+        const remainingMs = updatedAtMs + intervalMs - performance.now();
+        if (!isMoving(state) || state.scenario !== scenario || remainingMs < MIN_THROTTLE_MS / 2) update();
+        else timer ??= setTimeout(update, remainingMs + MIN_THROTTLE_MS);
       });
-      renew();
+      update();
       return () => {
         clearTimeout(timer);
-        stop();
+        unsubscribe();
       };
     },
-    [session, everyMs],
+    [session, intervalMs],
   );
   useSyncExternalStore(subscribe, () => shown.current);
-  // A frame's view reads through to the run, so what is drawn is always the one that the session shows now.
+  // A frame's view reads the live run, so always return the session's current frame.
   return session.getState().frame;
 }

@@ -29,8 +29,8 @@ function updateQuery(update: Partial<WhyQuery>): void {
 }
 
 /**
- * Pauses the run and asks why something is as it is, at the moment in view or at `atMicros`. A process is explained only by
- * earlier events; everything else by all of the run that has been seen.
+ * Pauses the run and asks why something is as it is, at the playhead or at `atMicros`. A process is explained only by
+ * earlier events; everything else by the whole run up to the frontier.
  */
 export function askWhy(session: Session, about: Thing, atMicros?: Micros): void {
   closeWhy();

@@ -6,7 +6,7 @@ import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
 import { offeredActions } from './offered.ts';
 
-/** What can be done now, and what was done so far: without its tick, the run goes on as if it had not happened. */
+/** The Actions panel: the available actions, and those performed so far. Unticking one replays the run without it. */
 export function Actions() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
@@ -14,22 +14,22 @@ export function Actions() {
   const offMarks = useSession((state) => state.offMarks);
   const { view } = useFrame();
   const all: (Mark | OffMark)[] = [...marks];
-  for (const one of offMarks) all.splice(one.place, 0, one);
+  for (const offMark of offMarks) all.splice(offMark.place, 0, offMark);
   const moments = all.map((mark, key) => {
     const { atMicros, command, own } = mark;
-    const words = formatCommand(command, world);
+    const description = formatCommand(command, world);
     const isOn = 'index' in mark;
     const { removeEntry, putEntryBack } = session.getState();
     return {
       key,
       own,
       atMicros,
-      text: isOn && mark.missed ? `${words}: no effect` : words,
+      text: isOn && mark.missed ? `${description}: no effect` : description,
       level: 'action' as const,
       isOff: !isOn,
       before: (
         <Tick
-          label={`${words} at ${formatTime(atMicros)}`}
+          label={`${description} at ${formatTime(atMicros)}`}
           isLabelHidden
           checked={isOn}
           onChange={() => (isOn ? removeEntry(mark.index) : putEntryBack(mark.place))}

@@ -8,11 +8,11 @@ import { useRoom } from '../parts/useRoom.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Charts.module.css';
 
-/** In heights of the text, so that larger type has larger axes. */
+/** In em, so that the axes scale with the font size. */
 const MARGIN = { left: 2.75, right: 0.75, top: 0.5, bottom: 1.25 };
 const HEIGHT = 7;
 
-/** How much, and how fast? Against simulated time, with the scrub bar's cursor; what lies ahead of it is dimmed. */
+/** The Charts panel: metrics over simulated time, with a cursor at the playhead. */
 export function Charts() {
   const series = useSession((state) => state.series);
   const ghost = useSession((state) => state.ghost);
@@ -91,12 +91,12 @@ function Chart({ title, series, ghost }: ChartProps) {
           </g>
         </svg>
       )}
-      <AsTable series={series} title={title} />
+      <DataTable series={series} title={title} />
     </figure>
   );
 }
 
-const strokeOf = ({ tone }: ChartSeries) => ({ stroke: `var(--state-${tone})` });
+const getStrokeStyle = ({ tone }: ChartSeries) => ({ stroke: `var(--state-${tone})` });
 
 const Lines = memo(function Lines({
   chart,
@@ -108,14 +108,14 @@ const Lines = memo(function Lines({
   return (
     <>
       {chart.lines.map(({ id, ghost }) => ghost && <path key={id} d={ghost} className={styles.ghost} />)}
-      {chart.lines.map(({ id, path }, place) => (
-        <path key={id} d={path} className={styles.line} data-place={place} style={strokeOf(series[place]!)} />
+      {chart.lines.map(({ id, path }, index) => (
+        <path key={id} d={path} className={styles.line} data-place={index} style={getStrokeStyle(series[index]!)} />
       ))}
     </>
   );
 });
 
-/** The moment that is looked at; what was run beyond it is dimmed. */
+/** Marks the playhead, and dims everything after it. */
 function Cursor({
   x,
   width,
@@ -136,30 +136,30 @@ function Cursor({
 }
 
 function Legend({ series }: { readonly series: readonly ChartSeries[] }) {
-  // Nobody can read numbers that change ten times a second.
+  // Round to 250 ms: numbers that change ten times a second are unreadable.
   const viewMicros = useSession((state) => Math.floor(state.viewMicros / 250_000) * 250_000);
   return (
     <p className={styles.legend}>
-      {series.map((one, place) => (
-        <span key={one.id} className={styles.entry}>
+      {series.map((line, index) => (
+        <span key={line.id} className={styles.entry}>
           <svg width="22" height="8" aria-hidden="true">
-            <path d="M0 4H22" className={styles.line} data-place={place} style={strokeOf(one)} />
+            <path d="M0 4H22" className={styles.line} data-place={index} style={getStrokeStyle(line)} />
           </svg>
-          {one.label}
-          <span className={styles.value}>{words(valueAt(one, viewMicros), one.unit)}</span>
+          {line.label}
+          <span className={styles.value}>{formatValue(valueAt(line, viewMicros), line.unit)}</span>
         </span>
       ))}
     </p>
   );
 }
 
-/** The same numbers for those who can't see the lines, one row each five seconds. */
-function AsTable({ series, title }: Omit<ChartProps, 'ghost'>) {
+/** The chart's data as an accessible table, with one row per five seconds. */
+function DataTable({ series, title }: Omit<ChartProps, 'ghost'>) {
   const [open, setOpen] = useState(false);
   const step = series[0]?.stepMicros ?? 500_000;
-  const every = Math.max(1, Math.round(5_000_000 / step));
+  const stride = Math.max(1, Math.round(5_000_000 / step));
   const length = Math.max(0, ...series.map(({ values }) => values.length));
-  const rows = Array.from({ length: Math.floor(length / every) }, (_, k) => (k + 1) * every - 1);
+  const rows = Array.from({ length: Math.floor(length / stride) }, (_, k) => (k + 1) * stride - 1);
   return (
     <details className={styles.asTable} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>Show as a table</summary>
@@ -171,9 +171,9 @@ function AsTable({ series, title }: Omit<ChartProps, 'ghost'>) {
           <thead>
             <tr>
               <th scope="col">Time</th>
-              {series.map((one) => (
-                <th key={one.id} scope="col">
-                  {one.label}
+              {series.map((line) => (
+                <th key={line.id} scope="col">
+                  {line.label}
                 </th>
               ))}
             </tr>
@@ -182,9 +182,9 @@ function AsTable({ series, title }: Omit<ChartProps, 'ghost'>) {
             {rows.map((k) => (
               <tr key={k}>
                 <th scope="row">{formatDuration((k + 1) * step)}</th>
-                {series.map((one) => (
-                  <td key={one.id} className={shared.number}>
-                    {words(one.values[k], one.unit)}
+                {series.map((line) => (
+                  <td key={line.id} className={shared.number}>
+                    {formatValue(line.values[k], line.unit)}
                   </td>
                 ))}
               </tr>
@@ -196,7 +196,7 @@ function AsTable({ series, title }: Omit<ChartProps, 'ghost'>) {
   );
 }
 
-function words(value: number | undefined, unit: MetricUnit): string {
+function formatValue(value: number | undefined, unit: MetricUnit): string {
   if (value === undefined) return '–';
   if (unit === 'ms') return formatDuration(value * 1000);
   return unit === 'share' ? formatShare(value) : formatNumber(value);

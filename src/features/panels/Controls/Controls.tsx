@@ -6,18 +6,18 @@ import { isShallowSame, useSession, useTheSession } from '../useSession.ts';
 import styles from './Controls.module.css';
 import { ParameterControl } from './ParameterControl.tsx';
 
-/** What if? The parameters of the world; at first only those that the scenario is about. */
+/** The "What if?" panel: the world's parameters, with those relevant to the scenario at the top. */
 export function Controls() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
   const opened = useSession((state) => state.opened);
   const values = useSession((state) => state.frame.view.parameters, isShallowSame);
   const seed = useSession((state) => state.scenario.seed);
-  const first = useMemo(() => parametersInQuestion(world, opened), [world, opened]);
-  const parameters = parametersOf(world, opened);
-  const changedNames = parameters.filter(({ name }) => differs(values[name], opened.parameters[name]));
+  const featuredNames = useMemo(() => getFeaturedParameters(world, opened), [world, opened]);
+  const parameters = getApplicableParameters(world, opened);
+  const changedParameters = parameters.filter(({ name }) => differs(values[name], opened.parameters[name]));
 
-  const control = (parameter: ParameterDescription) => (
+  const renderControl = (parameter: ParameterDescription) => (
     <ParameterControl
       key={parameter.name}
       parameter={parameter}
@@ -26,13 +26,13 @@ export function Controls() {
       onCommit={(value) => session.getState().setParameter(parameter.name, value)}
     />
   );
-  const inQuestion = parameters.filter(({ name }) => first.has(name));
+  const featured = parameters.filter(({ name }) => featuredNames.has(name));
 
   return (
     <Panel
       question="What if?"
       actions={
-        changedNames.length > 0 && (
+        changedParameters.length > 0 && (
           <Button
             kind="plain"
             size="small"
@@ -45,17 +45,19 @@ export function Controls() {
         )
       }
     >
-      <div className={styles.list}>{inQuestion.map(control)}</div>
+      <div className={styles.list}>{featured.map(renderControl)}</div>
       <div className={styles.groups}>
-        {groupsOf(world).map((group) => {
-          const rest = parameters.filter((parameter) => parameter.group === group && !first.has(parameter.name));
+        {getGroups(world).map((group) => {
+          const rest = parameters.filter(
+            (parameter) => parameter.group === group && !featuredNames.has(parameter.name),
+          );
           return (
             rest.length > 0 && (
               <Group
                 key={group}
                 title={group}
-                changed={rest.filter((one) => changedNames.includes(one)).length}
-                controls={() => rest.map(control)}
+                changed={rest.filter((candidate) => changedParameters.includes(candidate)).length}
+                controls={() => rest.map(renderControl)}
               />
             )
           );
@@ -86,7 +88,7 @@ export function Controls() {
   );
 }
 
-/** A group that folds. Its controls are made only when it is open. */
+/** A collapsible group, which renders its controls only while open. */
 function Group({
   title,
   changed,
@@ -111,31 +113,31 @@ function Group({
   );
 }
 
-/** What belongs to a record is a setting only where there is one. */
-const parametersOf = (world: World, { start }: Scenario): World['parameters'] =>
+/** Parameters for imported logs apply only to scenarios that start from one. */
+const getApplicableParameters = (world: World, { start }: Scenario): World['parameters'] =>
   world.parameters.filter(({ ofRecord }) => !ofRecord || start !== undefined);
 
 /** Groups in the order in which they first appear. */
-function groupsOf(world: World): readonly string[] {
+function getGroups(world: World): readonly string[] {
   return [...new Set(world.parameters.map(({ group }) => group))];
 }
 
 /**
- * What the scenario's question is about: the first parameter of the world (the failure rate), what the scenario sets
- * otherwise than the world does, what its script changes, and what its twins differ in. Sizes and arrivals set the scene.
+ * The parameters to feature: the world's first two, those that the scenario overrides, and those that its script sets.
+ * Overrides of background parameters, such as sizes and arrivals, don't count.
  */
-function parametersInQuestion(world: World, scenario: Scenario): ReadonlySet<string> {
+function getFeaturedParameters(world: World, scenario: Scenario): ReadonlySet<string> {
   const names = new Set<string>(world.parameters.slice(0, 2).map(({ name }) => name));
-  for (const parameter of parametersOf(world, scenario)) {
-    const isScene = SCENE.has(parameter.name);
-    if (!isScene && differs(scenario.parameters[parameter.name], parameter.default)) names.add(parameter.name);
+  for (const parameter of getApplicableParameters(world, scenario)) {
+    const isBackground = BACKGROUND_PARAMETERS.has(parameter.name);
+    if (!isBackground && differs(scenario.parameters[parameter.name], parameter.default)) names.add(parameter.name);
   }
   for (const entry of scenario.script) if (entry.do === 'set') names.add(String(entry.parameter));
-  return new Set([...names].slice(0, MOST_AT_FIRST));
+  return new Set([...names].slice(0, MAX_FEATURED));
 }
 
-const MOST_AT_FIRST = 8;
-const SCENE: ReadonlySet<string> = new Set([
+const MAX_FEATURED = 8;
+const BACKGROUND_PARAMETERS: ReadonlySet<string> = new Set([
   'itemCount',
   'arrivals',
   'burstSize',

@@ -33,7 +33,7 @@ export function ParameterControl({
           scale={parameter.scale}
           words={parameter.words}
           shownTimes={parameter.unit === 'probability' ? 100 : 1}
-          say={(one) => formatParameterValue(parameter, one)}
+          say={(number) => formatParameterValue(parameter, number)}
           description={sentence}
           changed={changed}
           onCommit={onCommit}
@@ -41,13 +41,13 @@ export function ParameterControl({
       );
     case 'boolean':
       return (
-        <Changed is={changed}>
+        <ChangeIndicator is={changed}>
           <Switch label={parameter.label} checked={value === true} description={sentence} onChange={onCommit} />
-        </Changed>
+        </ChangeIndicator>
       );
     case 'choice':
       return (
-        <Changed is={changed}>
+        <ChangeIndicator is={changed}>
           <Select
             label={parameter.label}
             value={String(value)}
@@ -55,19 +55,19 @@ export function ParameterControl({
             description={sentence}
             onChange={onCommit}
           />
-        </Changed>
+        </ChangeIndicator>
       );
     case 'numbers':
       return (
-        <Changed is={changed}>
+        <ChangeIndicator is={changed}>
           <NumbersField parameter={parameter} value={value} sentence={sentence} onCommit={onCommit} />
-        </Changed>
+        </ChangeIndicator>
       );
   }
 }
 
-/** Sliders say by themselves that they were changed; the others stand beside a mark. */
-function Changed({ is, children }: { readonly is: boolean; readonly children: ReactNode }) {
+/** Adds a "changed" indicator to a control. Sliders have their own. */
+function ChangeIndicator({ is, children }: { readonly is: boolean; readonly children: ReactNode }) {
   return (
     <div className={styles.changeable}>
       {children}
@@ -94,16 +94,16 @@ function NumbersField({
   const id = useId();
   const [draft, setDraft] = useState<string>();
   const shown = draft ?? (Array.isArray(value) ? value.join(', ') : '');
-  const words = shown.split(/[\s,;]+/).filter((word) => word !== '');
-  const numbers = words.map(Number);
-  const isWrong =
+  const tokens = shown.split(/[\s,;]+/).filter((token) => token !== '');
+  const numbers = tokens.map(Number);
+  const isInvalid =
     numbers.length > parameter.most ||
     new Set(numbers).size !== numbers.length ||
-    numbers.some((one) => !Number.isInteger(one) || one < parameter.min || one > parameter.max);
+    numbers.some((number) => !Number.isInteger(number) || number < parameter.min || number > parameter.max);
   const commit = () => {
     if (draft === undefined) return;
     setDraft(undefined);
-    if (!isWrong && JSON.stringify(numbers) !== JSON.stringify(value)) onCommit(numbers);
+    if (!isInvalid && JSON.stringify(numbers) !== JSON.stringify(value)) onCommit(numbers);
   };
   return (
     <div className={styles.field}>
@@ -118,7 +118,7 @@ function NumbersField({
         autoComplete="off"
         placeholder="none"
         value={shown}
-        aria-invalid={isWrong || undefined}
+        aria-invalid={isInvalid || undefined}
         aria-describedby={`${id}-about`}
         onChange={(event) => setDraft(event.target.value)}
         onBlur={commit}
@@ -127,7 +127,7 @@ function NumbersField({
         }}
       />
       <p id={`${id}-about`} className={styles.about}>
-        {isWrong
+        {isInvalid
           ? `Up to ${parameter.most} different whole numbers from ${parameter.min} to ${parameter.max}, separated by commas.`
           : sentence}
       </p>

@@ -3,7 +3,7 @@ import { Saved } from './Saved.tsx';
 import type { HindsightProps } from './types.ts';
 import { Weak } from './Weak.tsx';
 
-/** The answer to what was asked about the whole run. */
-export default function Hindsight({ asked, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
-  return asked.question === 'saved' ? <Saved asked={asked} {...props} /> : <Weak asked={asked} {...props} />;
+/** Shows the answer to a question about the whole run. */
+export default function Hindsight({ asked: query, ...props }: HindsightProps & { readonly asked: HindsightQuery }) {
+  return query.question === 'saved' ? <Saved asked={query} {...props} /> : <Weak asked={query} {...props} />;
 }

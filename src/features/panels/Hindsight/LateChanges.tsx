@@ -13,33 +13,38 @@ export type LateChangesProps = Pick<HindsightProps, 'onOpen'> & {
   readonly row: FixView;
   readonly late: PartialFixView;
   readonly run: Scenario;
-  /** Of the timeline. */
+  /** Converts a time to a fraction of the timeline. */
   readonly share: (micros: Micros) => number;
 };
 
-/** The fading end of a band. A press shows both runs at their end, with the change at the nearest moment that was tried. */
+/**
+ * The fading end of a band, where a fix helps only partly. A click compares both runs at their end, with the fix
+ * applied at the nearest sampled time.
+ */
 export function LateChanges({ row, late: { changes }, run, share, onOpen }: LateChangesProps) {
   const from = share(row.untilMicros);
   const until = share(changes.at(-1)!.atMicros);
-  const shades = changes.map(({ atMicros, share: saved }) => {
-    const place = (share(atMicros) - from) / (until - from);
-    return `color-mix(in srgb, var(--shade) ${(100 * saved).toFixed()}%, transparent) ${(100 * place).toFixed(1)}%`;
+  const gradientStops = changes.map(({ atMicros, share: saved }) => {
+    const position = (share(atMicros) - from) / (until - from);
+    return `color-mix(in srgb, var(--shade) ${(100 * saved).toFixed()}%, transparent) ${(100 * position).toFixed(1)}%`;
   });
   const fade = {
     '--from': from,
     '--until': until,
-    backgroundImage: `linear-gradient(to right, var(--shade), ${shades.join(', ')})`,
+    backgroundImage: `linear-gradient(to right, var(--shade), ${gradientStops.join(', ')})`,
   } as CSSProperties;
-  /** Half of the way to the next moment belongs to this one. */
-  const endOf = (place: number) =>
-    place < 0 ? row.untilMicros : (changes[place]!.atMicros + (changes[place + 1] ?? changes[place]!).atMicros) / 2;
+  /** Each sample's button extends halfway to the next sample. */
+  const getSegmentEnd = (position: number) =>
+    position < 0
+      ? row.untilMicros
+      : (changes[position]!.atMicros + (changes[position + 1] ?? changes[position]!).atMicros) / 2;
   return (
     <span className={styles.fade} style={fade}>
-      {changes.map(({ atMicros, words }, place) => (
+      {changes.map(({ atMicros, words }, position) => (
         <button
           key={atMicros}
           type="button"
-          style={{ flexGrow: endOf(place) - endOf(place - 1) }}
+          style={{ flexGrow: getSegmentEnd(position) - getSegmentEnd(position - 1) }}
           title={words}
           aria-label={`${row.words}. ${words}`}
           onClick={() => {

@@ -12,44 +12,47 @@ import { Sheet } from './Sheet.tsx';
 import { actionLike, microsOf, triedWords } from './triedWords.ts';
 import type { HindsightProps } from './types.ts';
 
-/** After this share of the run there is no room for words behind a band. */
-const LATE = 0.55;
+/** If a band ends after this fraction of the run, its label does not fit behind it. */
+const LATE_BAND_THRESHOLD = 0.55;
 
-/** A row for each change, with a band for the time in which it helps. A press on a row shows both runs side by side. */
-export function Saved({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
-  const { rows, state, run, title, breaksMicros, tried } = asked;
+/**
+ * "What would have saved it?": a row per fix, with a band for the period in which it works. Clicking a row compares
+ * both runs.
+ */
+export function Saved({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: RepairQuery }) {
+  const { rows, state, run, title, breaksMicros, tried: attempt } = query;
   const world = useSession((session) => session.world);
   const untilMicros = useSession((session) => session.untilMicros);
   const viewMicros = useSession((session) => session.viewMicros);
-  const share = (micros: Micros) => Math.min(1, micros / untilMicros);
-  const latest = share(Math.max(breaksMicros, ...rows.map((row) => row.untilMicros)));
-  const own = tried && triedWords(tried, rows, world);
+  const toFraction = (micros: Micros) => Math.min(1, micros / untilMicros);
+  const latest = toFraction(Math.max(breaksMicros, ...rows.map((row) => row.untilMicros)));
+  const own = attempt && triedWords(attempt, rows, world);
   return (
     <Sheet
       question={own?.title ?? 'What would have saved it?'}
-      status={[own?.sentence, statusWords(asked)].filter(Boolean).join(' ')}
+      status={[own?.sentence, describeStatus(query)].filter(Boolean).join(' ')}
       isBusy={state === 'looking'}
       isSheet={isSheet}
       controls={
-        tried && (
-          <Button size="small" onClick={tried.again}>
+        attempt && (
+          <Button size="small" onClick={attempt.again}>
             Try again
           </Button>
         )
       }
-      className={latest > LATE && styles.late}
-      style={{ '--break': share(breaksMicros), '--latest': latest } as CSSProperties}
+      className={latest > LATE_BAND_THRESHOLD && styles.late}
+      style={{ '--break': toFraction(breaksMicros), '--latest': latest } as CSSProperties}
     >
       <ul className={styles.broken} aria-label={`${title}, broken at ${formatDuration(breaksMicros)}`}>
         {rows.map((row) => (
           <li key={row.words} className={styles.item}>
-            <Row
+            <FixRow
               row={row}
-              share={share}
-              own={tried && actionLike(row, tried)}
+              share={toFraction}
+              own={attempt && actionLike(row, attempt)}
               onPress={() => onOpen(besideIt(run, row), Math.max(viewMicros, breaksMicros))}
             />
-            {row.late && <LateChanges row={row} late={row.late} run={run} share={share} onOpen={onOpen} />}
+            {row.late && <LateChanges row={row} late={row.late} run={run} share={toFraction} onOpen={onOpen} />}
           </li>
         ))}
       </ul>
@@ -57,26 +60,26 @@ export function Saved({ asked, isSheet, onOpen }: HindsightProps & { readonly as
   );
 }
 
-function Row({
+function FixRow({
   row: { words, when, prices, fromMicros, untilMicros, late },
-  share,
+  share: toFraction,
   own,
   onPress,
 }: {
   readonly row: FixView;
   readonly share: (micros: Micros) => number;
-  /** When the person here did the same. */
+  /** The user's matching action, if any. */
   readonly own: ScenarioEntry | undefined;
   readonly onPress: () => void;
 }) {
-  const band = { '--from': share(fromMicros), '--until': share(untilMicros) } as CSSProperties;
+  const band = { '--from': toFraction(fromMicros), '--until': toFraction(untilMicros) } as CSSProperties;
   return (
     <button type="button" className={styles.row} title="See both runs side by side" onClick={onPress}>
       <span className={styles.words}>{words}</span>
       <span className={styles.track}>
         <span className={styles.band} style={band} aria-hidden="true" />
         {own && (
-          <span className={styles.own} style={{ '--at': share(microsOf(own)) } as CSSProperties}>
+          <span className={styles.own} style={{ '--at': toFraction(microsOf(own)) } as CSSProperties}>
             you
           </span>
         )}
@@ -90,7 +93,7 @@ function Row({
   );
 }
 
-function statusWords({ rows, state, title }: RepairQuery): string {
+function describeStatus({ rows, state, title }: RepairQuery): string {
   if (state === 'failed') return 'The search ended with an error. Ask again.';
   if (state === 'looking') return rows.length === 0 ? 'Trying one change after another …' : 'Still trying …';
   if (rows.length === 0) return `None of the changes that we tried would have kept “${title}”.`;

@@ -8,8 +8,8 @@ import { askLab } from '../labWorker.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Hindsight.module.css';
 
-/** After so many runs it asks whether to go on: chance finds most things early, and some never. */
-const RUNS_AT_A_TIME = 300;
+/** The search pauses after this many runs: random search finds most failures early, and some never. */
+const BATCH_SIZE = 300;
 
 type Search = {
   readonly tried: number;
@@ -22,24 +22,24 @@ export type SeveralFaultsProps = {
   readonly onOpen: (scenario: Scenario) => void;
 };
 
-/** Where no single fault does harm: runs with other seeds and random faults, until one of them breaks a promise. */
+/** Offered if no single fault breaks an invariant: tries other seeds with random faults until one does. */
 export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
   const world = useSession((state) => state.world);
-  const promises = useSession((state) => state.frontier.promises);
+  const invariants = useSession((state) => state.frontier.promises);
   const mix = getDefaultFaultMix(run, world);
   const [search, setSearch] = useState<Search>();
-  const stop = useRef(() => {});
-  useEffect(() => () => stop.current(), []);
+  const cancel = useRef(() => {});
+  useEffect(() => () => cancel.current(), []);
 
-  const attack = (seed: number) => {
+  const trySeed = (seed: number) => {
     setSearch({ tried: seed - 1, state: 'trying' });
-    const kept = promises.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [] : [id]));
-    stop.current = askLab({ kind: 'attack', scenario: run, promises: kept, mix, seed }, (message) => {
-      stop.current();
+    const holdingIds = invariants.flatMap(({ id, verdict }) => (verdict.kind === 'broken' ? [] : [id]));
+    cancel.current = askLab({ kind: 'attack', scenario: run, promises: holdingIds, mix, seed }, (message) => {
+      cancel.current();
       if (message.kind !== 'attacked') setSearch({ tried: seed - 1, state: 'failed' });
       else if (message.short) setSearch({ tried: seed, state: 'over', found: message.short });
-      else if (seed % RUNS_AT_A_TIME === 0) setSearch({ tried: seed, state: 'over' });
-      else attack(seed + 1);
+      else if (seed % BATCH_SIZE === 0) setSearch({ tried: seed, state: 'over' });
+      else trySeed(seed + 1);
     });
   };
 
@@ -50,7 +50,7 @@ export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
         <Button
           size="small"
           onClick={() => {
-            stop.current();
+            cancel.current();
             setSearch({ ...search, state: 'over' });
           }}
         >
@@ -75,7 +75,7 @@ export function SeveralFaults({ run, onOpen }: SeveralFaultsProps) {
           {search.state === 'failed' ? 'The search ended with an error.' : describeFruitlessSearch(search.tried, mix)}
         </p>
       )}
-      <Button size="small" onClick={() => attack((search?.tried ?? 0) + 1)}>
+      <Button size="small" onClick={() => trySeed((search?.tried ?? 0) + 1)}>
         {search ? 'Try more runs' : 'Try several faults at once'}
       </Button>
     </div>

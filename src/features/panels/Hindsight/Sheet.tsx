@@ -5,10 +5,10 @@ import styles from './Hindsight.module.css';
 
 export type SheetProps = {
   readonly question: string;
-  /** What is known so far, in a sentence. */
+  /** A one-sentence summary of the results so far. */
   readonly status: string;
   readonly isBusy: boolean;
-  /** On a phone the rows stand below one another, with their words above the bands. */
+  /** The phone layout: a bottom sheet, with each label above its band. */
   readonly isSheet: boolean;
   readonly controls?: ReactNode;
   readonly className?: string | false;
@@ -16,12 +16,12 @@ export type SheetProps = {
   readonly children: ReactNode;
 };
 
-/** An answer about the whole run, above the timeline and on its scale. */
+/** The container for an answer about the whole run. It is above the timeline and uses the same scale. */
 export function Sheet({ question, status, isBusy, isSheet, controls, className, style, children }: SheetProps) {
   const sheet = useRef<HTMLElement>(null);
   useEscape(closeAsked);
   useLayoutEffect(() => sheet.current!.focus({ preventScroll: true }), []);
-  useTrack(sheet, isSheet);
+  useTimelineAlignment(sheet, isSheet);
   return (
     <section
       ref={sheet}
@@ -42,18 +42,18 @@ export function Sheet({ question, status, isBusy, isSheet, controls, className, 
   );
 }
 
-/** The bands lie above the timeline, moment above moment. */
-function useTrack(sheet: { readonly current: HTMLElement | null }, isSheet: boolean): void {
+/** Aligns the bands horizontally with the timeline. */
+function useTimelineAlignment(sheet: { readonly current: HTMLElement | null }, isSheet: boolean): void {
   useLayoutEffect(() => {
     const timeline = document.querySelector('[data-timeline]');
     if (isSheet || timeline === null || typeof ResizeObserver === 'undefined') return;
-    const look = () => {
-      const [room, track] = [sheet.current!.getBoundingClientRect(), timeline.getBoundingClientRect()];
-      sheet.current!.style.setProperty('--track-start', `${track.left - room.left}px`);
+    const align = () => {
+      const [bounds, track] = [sheet.current!.getBoundingClientRect(), timeline.getBoundingClientRect()];
+      sheet.current!.style.setProperty('--track-start', `${track.left - bounds.left}px`);
       sheet.current!.style.setProperty('--track-width', `${track.width}px`);
     };
-    look();
-    const observer = new ResizeObserver(look);
+    align();
+    const observer = new ResizeObserver(align);
     observer.observe(timeline);
     return () => observer.disconnect();
   }, [sheet, isSheet]);

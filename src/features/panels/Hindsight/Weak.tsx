@@ -16,18 +16,21 @@ const FAULTS: readonly { readonly value: SingleFault; readonly label: string }[]
   { value: 'cut', label: 'Cut off' },
 ];
 
-/** Before this the fault can be seen coming. */
-const BEFORE_MICROS = 500_000;
+/** Playback starts this long before the fault. */
+const LEAD_IN_MICROS = 500_000;
 
-/** A strip for each process, red where one fault there breaks a promise. A press on a red moment plays that run. */
-export function Weak({ asked, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
-  const { fault, strips, state, run } = asked;
+/**
+ * "Where is it weak?": a strip per process, red where a single fault breaks an invariant. Clicking a red period plays
+ * that run.
+ */
+export function Weak({ asked: query, isSheet, onOpen }: HindsightProps & { readonly asked: WeakSpotQuery }) {
+  const { fault, strips, state, run } = query;
   const session = useTheSession();
   const untilMicros = useSession(({ untilMicros }) => untilMicros);
   return (
     <Sheet
       question="Where is it weak?"
-      status={statusWords(asked)}
+      status={describeStatus(query)}
       isBusy={state === 'looking'}
       isSheet={isSheet}
       controls={
@@ -45,25 +48,25 @@ export function Weak({ asked, isSheet, onOpen }: HindsightProps & { readonly ask
           <li key={strip.name} className={styles.strip}>
             <span className={styles.words}>{strip.name}</span>
             <span className={styles.weak}>
-              {strip.stretches.map((stretch) => (
-                <Red
-                  key={stretch.fromMicros}
-                  stretch={stretch}
+              {strip.stretches.map((period) => (
+                <VulnerablePeriodButton
+                  key={period.fromMicros}
+                  stretch={period}
                   untilMicros={untilMicros}
-                  onPress={() => onOpen(stretch.scenario, Math.max(0, stretch.hitMicros - BEFORE_MICROS))}
+                  onPress={() => onOpen(period.scenario, Math.max(0, period.hitMicros - LEAD_IN_MICROS))}
                 />
               ))}
             </span>
-            <span className={styles.share}>{shareWords(strip, untilMicros, state === 'over')}</span>
+            <span className={styles.share}>{describeVulnerableShare(strip, untilMicros, state === 'over')}</span>
           </li>
         ))}
       </ul>
-      {state === 'over' && !isWeak(asked) && <SeveralFaults run={run} onOpen={onOpen} />}
+      {state === 'over' && !hasWeakSpots(query) && <SeveralFaults run={run} onOpen={onOpen} />}
     </Sheet>
   );
 }
 
-function Red({
+function VulnerablePeriodButton({
   stretch: { fromMicros, toMicros, title },
   untilMicros,
   onPress,
@@ -73,22 +76,22 @@ function Red({
   readonly onPress: () => void;
 }) {
   const name = `From ${formatDuration(fromMicros)} to ${formatDuration(toMicros)}: breaks “${title}”`;
-  const place = { '--from': fromMicros / untilMicros, '--until': toMicros / untilMicros } as CSSProperties;
-  return <button type="button" className={styles.red} style={place} aria-label={name} title={name} onClick={onPress} />;
+  const style = { '--from': fromMicros / untilMicros, '--until': toMicros / untilMicros } as CSSProperties;
+  return <button type="button" className={styles.red} style={style} aria-label={name} title={name} onClick={onPress} />;
 }
 
-function shareWords({ stretches }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
-  const weak = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
-  if (weak === 0) return isOver ? 'none found' : '';
-  return `${formatShare(weak / untilMicros)} of the time`;
+function describeVulnerableShare({ stretches }: VulnerabilityStripView, untilMicros: number, isOver: boolean): string {
+  const vulnerableMicros = stretches.reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
+  if (vulnerableMicros === 0) return isOver ? 'none found' : '';
+  return `${formatShare(vulnerableMicros / untilMicros)} of the time`;
 }
 
-const isWeak = ({ strips }: WeakSpotQuery): boolean => strips.some(({ stretches }) => stretches.length > 0);
+const hasWeakSpots = ({ strips }: WeakSpotQuery): boolean => strips.some(({ stretches }) => stretches.length > 0);
 
-function statusWords(asked: WeakSpotQuery): string {
-  const { state } = asked;
+function describeStatus(query: WeakSpotQuery): string {
+  const { state } = query;
   if (state === 'failed') return 'The search ended with an error. Ask again.';
   if (state === 'looking') return 'Trying one fault after another …';
-  if (!isWeak(asked)) return 'No single fault of this kind breaks a promise that this run keeps.';
+  if (!hasWeakSpots(query)) return 'No single fault of this kind breaks a promise that this run keeps.';
   return 'In a red moment, one fault breaks a promise that this run keeps. Press it to see how.';
 }

@@ -14,118 +14,122 @@ import {
   type WeakSpotQuery,
 } from './hindsightStore.ts';
 
-let leave = () => {};
+let cancelQuery = () => {};
 
 /**
- * Asks which single changes would have kept a promise that is broken. The run stands still until it is played again. `isAhead`: nobody
- * has asked yet, but may do so next.
+ * Pauses the run and asks which single changes would have kept a broken invariant. With `isPrefetch`, it only starts
+ * the search in the background.
  */
-export function askSaved(session: Session, promise: string, isAhead = false): void {
+export function askSaved(session: Session, invariantId: string, isPrefetch = false): void {
   const { frontier } = session.getState();
-  const lamp = frontier.promises.find(({ id }) => id === promise);
-  if (lamp?.verdict.kind !== 'broken') return;
-  if (isKnown(session, promise)) {
-    if (!isAhead) open(session, { isAhead });
+  const status = frontier.promises.find(({ id }) => id === invariantId);
+  if (status?.verdict.kind !== 'broken') return;
+  if (isCached(session, invariantId)) {
+    if (!isPrefetch) showQuery(session, { isAhead: isPrefetch });
     return;
   }
-  const { title, verdict } = lamp;
-  searchRows(session, { promise, title, breaksMicros: verdict.atMicros, isAhead }, runIn(session));
+  const { title, verdict } = status;
+  searchRows(
+    session,
+    { promise: invariantId, title, breaksMicros: verdict.atMicros, isAhead: isPrefetch },
+    runIn(session),
+  );
 }
 
-/** Looks for what would have kept the promise in this run. */
+/** Starts the search for changes that would have kept the invariant in this run. */
 export function searchRows(
   session: Session,
   about: Pick<RepairQuery, 'promise' | 'title' | 'breaksMicros' | 'isAhead' | 'tried'>,
   run: Scenario,
 ): void {
   const { world } = session.getState();
-  const { promise } = about;
-  ask<RepairQuery>(session, { ...about, question: 'saved', rows: [] }, run, async (add) => {
+  const { promise: invariantId } = about;
+  startQuery<RepairQuery>(session, { ...about, question: 'saved', rows: [] }, run, async (update) => {
     const { searchSaved } = await import('./search.ts');
     return searchSaved(
       run,
       world,
-      promise,
-      ({ rows, isOver }) => add({ rows, ...(isOver && { state: 'over' }) }),
-      () => add({ state: 'failed' }),
+      invariantId,
+      ({ rows, isOver }) => update({ rows, ...(isOver && { state: 'over' }) }),
+      () => update({ state: 'failed' }),
     );
   });
 }
 
-/** Asks at which moments a fault would break a promise that the run keeps. */
+/** Asks at which times a single fault would break an invariant that currently holds. */
 export function askWeak(session: Session, fault: SingleFault): void {
-  const now = { question: 'weak', fault, strips: [], isAhead: false } as const;
+  const initial = { question: 'weak', fault, strips: [], isAhead: false } as const;
   const run = runIn(session);
-  ask<WeakSpotQuery>(session, now, run, async (add) => {
+  startQuery<WeakSpotQuery>(session, initial, run, async (update) => {
     return askOwnLab({ kind: 'weak', fault, scenario: run }, (message) => {
-      if (message.kind !== 'weak') add({ state: 'failed' });
-      else add({ strips: message.strips, ...(message.isWhole && { state: 'over' }) });
+      if (message.kind !== 'weak') update({ state: 'failed' });
+      else update({ strips: message.strips, ...(message.isWhole && { state: 'over' }) });
     });
   });
 }
 
-function isKnown(session: Session, promise: string): boolean {
-  const asked = getHindsightQuery();
-  return asked?.question === 'saved' && asked.promise === promise && isSameScenario(asked.run, runIn(session));
+function isCached(session: Session, invariantId: string): boolean {
+  const query = getHindsightQuery();
+  return query?.question === 'saved' && query.promise === invariantId && isSameScenario(query.run, runIn(session));
 }
 
-/** The run that stands here, without the one beside it. */
+/** This session's scenario, without the other side of a comparison. */
 export function runIn(session: Session): Scenario {
   const { scenario, side, frontier } = session.getState();
   return withTargetsOf(frontier, getSideScenario(scenario, side));
 }
 
-function open(session: Session, news: Partial<HindsightQuery>): void {
+function showQuery(session: Session, patch: Partial<HindsightQuery>): void {
   closeWhy();
   session.getState().pause();
-  setHindsightQuery({ ...getHindsightQuery(), ...news } as HindsightQuery);
+  setHindsightQuery({ ...getHindsightQuery(), ...patch } as HindsightQuery);
 }
 
-function ask<Asked extends HindsightQuery>(
+function startQuery<Query extends HindsightQuery>(
   session: Session,
-  start: Omit<Asked, 'scenario' | 'run' | 'state'>,
+  start: Omit<Query, 'scenario' | 'run' | 'state'>,
   run: Scenario,
-  /** Looks for the answer, and gives the way to end that. It is no part of the first load. */
-  look: (add: (news: Partial<Asked>) => void) => Promise<() => void>,
+  /** Starts the search, which may be lazily imported, and resolves to a function that cancels it. */
+  search: (update: (patch: Partial<Query>) => void) => Promise<() => void>,
 ): void {
   closeAsked();
-  const now = { ...start, scenario: session.getState().scenario, run, state: 'looking' } as unknown as Asked;
-  if (start.isAhead) setHindsightQuery(now);
-  else open(session, now);
-  let isLeft = false;
-  let end = () => {};
-  // An answer about a run that has changed is of no use.
+  const initial = { ...start, scenario: session.getState().scenario, run, state: 'looking' } as unknown as Query;
+  if (start.isAhead) setHindsightQuery(initial);
+  else showQuery(session, initial);
+  let isCancelled = false;
+  let stopSearch = () => {};
+  // Stop searching when the run is edited.
   const { opened, scenario } = session.getState();
-  const stop = session.subscribe((state) => {
+  const unsubscribe = session.subscribe((state) => {
     const isChanged = state.opened === opened && state.scenario !== scenario;
     if (!isChanged) return;
     if (getHindsightQuery()?.state === 'looking') closeAsked();
-    else end();
+    else stopSearch();
   });
-  leave = () => {
-    isLeft = true;
-    stop();
-    end();
+  cancelQuery = () => {
+    isCancelled = true;
+    unsubscribe();
+    stopSearch();
   };
-  const add = (news: Partial<Asked>) => {
-    if (!isLeft) setHindsightQuery({ ...getHindsightQuery(), ...news } as Asked);
+  const update = (patch: Partial<Query>) => {
+    if (!isCancelled) setHindsightQuery({ ...getHindsightQuery(), ...patch } as Query);
   };
-  look(add).then(
-    (endIt) => {
-      end = endIt;
-      if (isLeft) endIt();
+  search(update).then(
+    (cancel) => {
+      stopSearch = cancel;
+      if (isCancelled) cancel();
     },
-    () => add({ state: 'failed' } as Partial<Asked>),
+    () => update({ state: 'failed' } as Partial<Query>),
   );
 }
 
 export function closeAsked(): void {
-  leave();
-  leave = () => {};
+  cancelQuery();
+  cancelQuery = () => {};
   setHindsightQuery(undefined);
 }
 
-/** What nobody has asked for needs no answer. */
+/** Cancels a prefetch that the user has not asked for. */
 export function closeAhead(): void {
   if (getHindsightQuery()?.isAhead) closeAsked();
 }

@@ -1,6 +1,6 @@
 import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 
-/** A run beside the one in which a change is made, which is named by it. */
+/** A comparison of a run with its fixed variant, which is labelled with the fix. */
 export const besideIt = (run: Scenario, { words, scenario }: { words: string; scenario: Scenario }): Scenario =>
   sideBySide(run, scenario, { first: 'As it was', second: words });

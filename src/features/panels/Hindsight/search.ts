@@ -7,33 +7,33 @@ import { askOwnLab, newLabWorker, workerCount } from '../labWorker.ts';
 export type SavedNews = { readonly rows: readonly FixView[]; readonly isOver: boolean };
 
 /**
- * Looks for what would have kept a promise, with several workers at once, and then for what later changes still save. Gives the way to
- * end it.
+ * Searches a worker pool for changes that would have kept an invariant, then measures how much each still helps when
+ * applied later. Returns a function that cancels the search.
  */
 export function searchSaved(
   scenario: Scenario,
   world: World,
-  promise: string,
-  onNews: (news: SavedNews) => void,
+  invariantId: string,
+  onProgress: (progress: SavedNews) => void,
   onError: () => void,
 ): () => void {
   const count = countSearchParts(scenario, world);
   const parts: SearchPart<FixView>[] = [];
   const workers: AnalysisWorker[] = [];
   let isOver = false;
-  let endLate = () => {};
-  const lookLater = (rows: readonly FixView[]) => {
+  let cancelLateSearch = () => {};
+  const searchLateFixes = (rows: readonly FixView[]) => {
     const ends = rows.map(({ change, untilMicros }) => ({ change, untilMicros }));
-    endLate = askOwnLab({ kind: 'late', scenario, promise, rows: ends }, (message) => {
-      endLate();
-      // The rows are true without it.
+    cancelLateSearch = askOwnLab({ kind: 'late', scenario, promise: invariantId, rows: ends }, (message) => {
+      cancelLateSearch();
+      // On failure, the rows are still valid without this detail.
       if (message.kind !== 'late') return;
-      onNews({ rows: rows.map((row, place) => ({ ...row, late: message.late[place] })), isOver });
+      onProgress({ rows: rows.map((row, index) => ({ ...row, late: message.late[index] })), isOver });
     });
   };
   runInPool<SearchPart<FixView>>(
     {
-      open: { kind: 'search', scenario, promise },
+      open: { kind: 'search', scenario, promise: invariantId },
       count,
       jobAt: (index) => ({ kind: 'part', index }),
       getResult: (message) => (message.kind === 'searched' ? message : undefined),
@@ -49,17 +49,17 @@ export function searchSaved(
       onLine(part) {
         if (isOver) return;
         parts.push(part);
-        const news = selectFixes(parts, count);
-        isOver = news.isOver;
-        onNews(news);
-        if (isOver && news.rows.length > 0) lookLater(news.rows);
+        const progress = selectFixes(parts, count);
+        isOver = progress.isOver;
+        onProgress(progress);
+        if (isOver && progress.rows.length > 0) searchLateFixes(progress.rows);
       },
     },
   ).catch(() => !isOver && onError());
   return () => {
     isOver = true;
-    endLate();
-    // What they are at may take long, and nobody waits for it.
+    cancelLateSearch();
+    // Terminate the workers: their current tasks may take long, and are no longer needed.
     for (const worker of workers) worker.stop();
   };
 }

@@ -6,37 +6,37 @@ import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.t
 import { formatDuration } from '../../../ui/index.ts';
 import type { RescueAttempt } from './hindsightStore.ts';
 
-/** The action that is the same as a row's change, whatever value a setting was given. */
+/** Finds the user's action that corresponds to a fix, ignoring the value of a parameter. */
 export const actionLike = (
   { change }: Pick<FixView, 'change'>,
   { actions }: Pick<RescueAttempt, 'actions'>,
 ): ScenarioEntry | undefined =>
-  actions.find((action) => getInterventionCommands(change).some((one) => isLike(one, action)));
+  actions.find((action) => getInterventionCommands(change).some((one) => isSimilarCommand(one, action)));
 
-/** What ends a fault of the network. */
-const REPAIRS = ['heal', 'mend'];
+/** Commands that end a network fault. */
+const NETWORK_REPAIRS = ['heal', 'mend'];
 
-const isLike = (one: Command, other: Command): boolean =>
-  REPAIRS.includes(one.do)
-    ? REPAIRS.includes(other.do)
+const isSimilarCommand = (one: Command, other: Command): boolean =>
+  NETWORK_REPAIRS.includes(one.do)
+    ? NETWORK_REPAIRS.includes(other.do)
     : one.do === other.do && (one.do === 'set' ? one.parameter === other.parameter : one.target === other.target);
 
-/** Another value of a setting may have had less time. */
-const isSame = (one: Command, other: Command): boolean =>
-  isLike(one, other) && (one.do !== 'set' || one.value === other.value);
+/** Also compares parameter values, because another value may have a different deadline. */
+const isSameCommand = (one: Command, other: Command): boolean =>
+  isSimilarCommand(one, other) && (one.do !== 'set' || one.value === other.value);
 
-/** Two digits are exact enough to be glad or sorry. */
-const about = (micros: Micros): string => formatDuration(Number(micros.toPrecision(2)));
+/** Formats a duration to two significant digits. */
+const formatRoughDuration = (micros: Micros): string => formatDuration(Number(micros.toPrecision(2)));
 
 export const microsOf = ({ atMs }: ScenarioEntry): Micros => Math.round(atMs * 1_000);
 
-/** How it went for a person who tried to save a run, as far as the rows are known: in a few words, and in a sentence. */
+/** A title and a sentence for the outcome of the user's rescue attempt, based on the fixes found so far. */
 export function triedWords(
-  tried: Pick<RescueAttempt, 'actions' | 'end'>,
+  attempt: Pick<RescueAttempt, 'actions' | 'end'>,
   rows: readonly FixView[],
   world: World,
 ): { readonly title: string; readonly sentence: string } {
-  const { actions, end } = tried;
+  const { actions, end } = attempt;
   const done = actions.map((action) => `${formatCommand(action, world)}, at ${formatDuration(microsOf(action))}`);
   const sentence = done.length === 0 ? 'You did nothing.' : `You did this: ${done.join('; ')}.`;
   if (end === 'dear')
@@ -44,20 +44,20 @@ export function triedWords(
       title: 'Kept, but at too high a price',
       sentence: `${sentence} Much of the work was not done, or another promise broke.`,
     };
-  const lateBy = (isOne: typeof isLike): number | undefined => {
+  const getLateness = (matches: typeof isSimilarCommand): number | undefined => {
     const late = rows.flatMap(({ change, untilMicros }) => {
-      const action = actions.find((one) => getInterventionCommands(change).some((command) => isOne(command, one)));
+      const action = actions.find((one) => getInterventionCommands(change).some((command) => matches(command, one)));
       return action === undefined ? [] : [microsOf(action) - untilMicros];
     });
     return late.length === 0 ? undefined : Math.min(...late);
   };
   if (end === 'saved') {
-    const late = lateBy(isSame);
+    const late = getLateness(isSameCommand);
     const isClose = late !== undefined && late < 0;
-    return { title: isClose ? `Saved, ${about(-late)} before it was too late` : 'Saved', sentence };
+    return { title: isClose ? `Saved, ${formatRoughDuration(-late)} before it was too late` : 'Saved', sentence };
   }
   if (actions.length === 0) return { title: 'Nobody stopped it', sentence };
-  const late = lateBy(isLike);
+  const late = getLateness(isSimilarCommand);
   if (late === undefined) return { title: 'That didn’t help', sentence };
-  return { title: late > 0 ? `${about(late)} too late` : 'Not enough', sentence };
+  return { title: late > 0 ? `${formatRoughDuration(late)} too late` : 'Not enough', sentence };
 }

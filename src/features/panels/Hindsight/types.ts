@@ -3,6 +3,6 @@ import type { Scenario } from '../../../simulation/scenarios/types.ts';
 
 export type HindsightProps = {
   readonly isSheet: boolean;
-  /** Opens another run, at a moment; *Back* leads to this one. */
+  /** Opens another run at a given time. Back returns to this one. */
   readonly onOpen: (scenario: Scenario, viewMicros?: Micros) => void;
 };

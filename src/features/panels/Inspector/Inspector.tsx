@@ -11,53 +11,57 @@ import { describeState } from './describe.ts';
 import styles from './Inspector.module.css';
 import { rowsOf } from './rowsOf.ts';
 
-/** What is selected: a process with what it does and knows, or a job with all that happened to it. */
+/** The Inspector panel: the state and data of the selected process, or the history of the selected job. */
 export function Inspector() {
   const selection = useSession((state) => state.selection);
   if (selection === undefined)
     return <Panel question="What is it doing?" empty="Nothing is selected. Select something on the stage." />;
-  return selection.kind === 'item' ? <Job id={selection.id} /> : <Process address={selection.id} />;
+  return selection.kind === 'item' ? <JobInspector id={selection.id} /> : <ProcessInspector address={selection.id} />;
 }
 
-function Close() {
+function CloseButton() {
   const session = useTheSession();
   return (
     <IconButton size="small" label="Close" icon={<CloseIcon />} onClick={() => session.getState().select(undefined)} />
   );
 }
 
-function Job({ id }: { readonly id: number }) {
+function JobInspector({ id }: { readonly id: number }) {
   return (
-    <Panel question={`What happened to job ${id}?`} actions={<Close />}>
-      <Story of={{ itemId: id }} />
+    <Panel question={`What happened to job ${id}?`} actions={<CloseButton />}>
+      <EventHistory of={{ itemId: id }} />
     </Panel>
   );
 }
 
-/** All that is told of it, the future dimmed. */
-function Story({ of: { itemId, address } }: { readonly of: { readonly itemId?: number; readonly address?: string } }) {
+/** The narrated events of a job or process. Future ones are dimmed. */
+function EventHistory({
+  of: { itemId, address },
+}: {
+  readonly of: { readonly itemId?: number; readonly address?: string };
+}) {
   const session = useTheSession();
   useFrame(1_000);
-  const rows = session.getState().tell(itemId === undefined ? { address, last: STORY_MOST } : { itemId });
+  const rows = session.getState().tell(itemId === undefined ? { address, last: MAX_HISTORY_ROWS } : { itemId });
   if (rows.length === 0) return <p className={shared.soft}>Nothing yet.</p>;
   return <Moments moments={rows.map(momentOf)} />;
 }
 
-const STORY_MOST = 100;
+const MAX_HISTORY_ROWS = 100;
 
-function Process({ address }: { readonly address: string }) {
+function ProcessInspector({ address }: { readonly address: string }) {
   const session = useTheSession();
   const { view, atMicros } = useFrame();
   const world = useSession((state) => state.world);
-  const [isToldOf, setToldOf] = useState<string>();
+  const [expandedAddress, setExpandedAddress] = useState<string>();
   const process = view.process(address);
   const question = `What is ${withDisplayNames(world, address)} doing?`;
   if (process === undefined)
-    return <Panel question={question} actions={<Close />} empty="It does not exist at this moment." />;
+    return <Panel question={question} actions={<CloseButton />} empty="It does not exist at this moment." />;
   const { status, statusSinceMicros, timers, disk } = process;
   const data = status === 'crashed' ? undefined : process.inspect();
   return (
-    <Panel question={question} actions={<Close />} className={styles.inspector}>
+    <Panel question={question} actions={<CloseButton />} className={styles.inspector}>
       {status !== 'up' && (
         <p>
           <strong>{`${status === 'paused' ? 'Paused' : 'Down'} since ${formatTime(statusSinceMicros)}`}</strong>
@@ -82,32 +86,32 @@ function Process({ address }: { readonly address: string }) {
           </Button>
         ))}
       </p>
-      {oddities(process).map((fact) => (
+      {describeAnomalies(process).map((fact) => (
         <p key={fact}>{fact}</p>
       ))}
       <Timers timers={timers} nowMicros={atMicros} />
-      <Data title="All that it knows" value={data} nowMicros={atMicros} isOpen={false} />
-      <Data title="What is on its disk" value={disk} nowMicros={atMicros} isOpen={status === 'crashed'} />
+      <DataSection title="All that it knows" value={data} nowMicros={atMicros} isOpen={false} />
+      <DataSection title="What is on its disk" value={disk} nowMicros={atMicros} isOpen={status === 'crashed'} />
       <details
         key={address}
         className={shared.section}
-        onToggle={({ currentTarget }) => setToldOf(currentTarget.open ? address : undefined)}
+        onToggle={({ currentTarget }) => setExpandedAddress(currentTarget.open ? address : undefined)}
       >
         <summary className={shared.head}>What it did</summary>
-        {isToldOf === address && <Story of={{ address }} />}
+        {expandedAddress === address && <EventHistory of={{ address }} />}
       </details>
     </Panel>
   );
 }
 
-type DataProps = {
+type DataSectionProps = {
   readonly title: string;
   readonly value: unknown;
   readonly nowMicros: Micros;
   readonly isOpen: boolean;
 };
 
-function Data({ title, value, nowMicros, isOpen }: DataProps) {
+function DataSection({ title, value, nowMicros, isOpen }: DataSectionProps) {
   const world = useSession((state) => state.world);
   const rows = value === undefined ? [] : rowsOf(value, nowMicros);
   if (rows.length === 0) return null;
@@ -126,7 +130,7 @@ function Data({ title, value, nowMicros, isOpen }: DataProps) {
   );
 }
 
-const TIMERS_MOST = 12;
+const MAX_TIMERS = 12;
 
 function Timers({ timers, nowMicros }: { readonly timers: readonly RunningTimer[]; readonly nowMicros: Micros }) {
   const world = useSession((state) => state.world);
@@ -135,7 +139,7 @@ function Timers({ timers, nowMicros }: { readonly timers: readonly RunningTimer[
     <section className={shared.section}>
       <h3 className={shared.head}>Running timers</h3>
       <dl>
-        {timers.slice(0, TIMERS_MOST).map(({ name, dueMicros }) => (
+        {timers.slice(0, MAX_TIMERS).map(({ name, dueMicros }) => (
           <div key={name} className={styles.row}>
             <dt>{withDisplayNames(world, name.replace(/^after:xstate\.after\./, 'after ').replaceAll(':', ' '))}</dt>
             <dd>
@@ -148,8 +152,8 @@ function Timers({ timers, nowMicros }: { readonly timers: readonly RunningTimer[
   );
 }
 
-/** What is not as usual with it: clock, pace, held messages. */
-function oddities({ heldCount, pausedUntilMicros, slowFactor, clock }: ProcessView): readonly string[] {
+/** Describes anything unusual about a process: held messages, a pause, a slowdown, clock skew. */
+function describeAnomalies({ heldCount, pausedUntilMicros, slowFactor, clock }: ProcessView): readonly string[] {
   const errorMicros = clock.readingMicros - clock.anchorMicros;
   return [
     ...(heldCount > 0

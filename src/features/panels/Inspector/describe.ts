@@ -1,7 +1,7 @@
 import type { ProcessView } from '../../../simulation/kernel/types.ts';
 import { describeStates, getMachineProcess } from '../../../simulation/machines/machineProcess.ts';
 
-/** The machine's descriptions of a process's state and of the states around it, the outermost first. */
+/** The machine's descriptions of a process's current state and its ancestors, outermost first. */
 export function describeState(process: ProcessView): readonly string[] {
   const machine = getMachineProcess(process)?.machine;
   if (machine === undefined) return [];

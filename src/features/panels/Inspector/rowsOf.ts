@@ -3,44 +3,47 @@ import { formatCounted, formatDuration, formatNumber, formatTime } from '../../.
 
 export type Row = { readonly path: string; readonly label: string; readonly depth: number; readonly words: string };
 
-const ROWS_MOST = 60;
-const DEPTH_MOST = 3;
+const MAX_ROWS = 60;
+const MAX_DEPTH = 3;
 
 /** Fields that only the simulation needs: no real process has them. */
-const BOOKKEEPING = ['outbox', 'shift', 'configuredUpTo'];
+const INTERNAL_FIELDS = ['outbox', 'shift', 'configuredUpTo'];
 
-/** A process's data as rows of words. Long lists become counts; names say their unit with their last word. */
+/**
+ * Flattens a process's data into display rows. Long lists become counts, and a field's suffix (`Micros`, `Ms`)
+ * determines its unit.
+ */
 export function rowsOf(value: unknown, nowMicros: Micros): readonly Row[] {
   const rows: Row[] = [];
-  const walk = (of: unknown, name: string, path: string, depth: number): void => {
-    if (rows.length >= ROWS_MOST) return;
-    const words = wordsOf(of, name, nowMicros);
+  const walk = (node: unknown, name: string, path: string, depth: number): void => {
+    if (rows.length >= MAX_ROWS) return;
+    const words = formatLeaf(node, name, nowMicros);
     if (words !== undefined) {
-      if (name !== '') rows.push({ path, label: labelOf(name), depth: Math.max(0, depth - 1), words });
+      if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), words });
       return;
     }
-    if (name !== '') rows.push({ path, label: labelOf(name), depth: Math.max(0, depth - 1), words: '' });
-    if (depth > DEPTH_MOST) return;
-    const parts = Array.isArray(of)
-      ? of.map((one, index) => [String(index + 1), one] as const)
-      : Object.entries(of as object);
-    for (const [key, part] of parts.slice(0, 20))
-      if (!BOOKKEEPING.includes(key)) walk(part, key, `${path}.${key}`, depth + 1);
+    if (name !== '') rows.push({ path, label: toLabel(name), depth: Math.max(0, depth - 1), words: '' });
+    if (depth > MAX_DEPTH) return;
+    const children = Array.isArray(node)
+      ? node.map((item, index) => [String(index + 1), item] as const)
+      : Object.entries(node as object);
+    for (const [key, child] of children.slice(0, 20))
+      if (!INTERNAL_FIELDS.includes(key)) walk(child, key, `${path}.${key}`, depth + 1);
   };
   walk(value, '', '', 0);
   return rows;
 }
 
-/** Words for a leaf; undefined for what has parts worth a row each. */
-function wordsOf(value: unknown, name: string, nowMicros: Micros): string | undefined {
+/** Formats a leaf value. Returns undefined for a value whose children get their own rows. */
+function formatLeaf(value: unknown, name: string, nowMicros: Micros): string | undefined {
   if (value === undefined || value === null) return '–';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'string') return value === '' ? '–' : value;
-  if (typeof value === 'number') return numberWords(value, name, nowMicros);
+  if (typeof value === 'number') return formatNumericField(value, name, nowMicros);
   if (Array.isArray(value)) {
     if (value.length === 0) return 'none';
     if (value.length > 6 && typeof value[0] === 'string') return `${value.length} entries`;
-    if (value.every((one) => typeof one !== 'object'))
+    if (value.every((item) => typeof item !== 'object'))
       return value.slice(0, 12).join(', ') + (value.length > 12 ? ' …' : '');
     return value.length > 6 ? `${value.length} entries` : undefined;
   }
@@ -52,15 +55,15 @@ function wordsOf(value: unknown, name: string, nowMicros: Micros): string | unde
   return undefined;
 }
 
-function numberWords(value: number, name: string, nowMicros: Micros): string {
+function formatNumericField(value: number, name: string, nowMicros: Micros): string {
   if (!name.endsWith('Micros')) return name.endsWith('Ms') ? formatDuration(value * 1000) : formatNumber(value);
-  // Instants are large or carry a word of time; durations of work are small beside the run.
+  // A `Micros` field is a timestamp, unless its name indicates a duration or its value is far beyond the current time.
   return /(work|delay|for|after)Micros$/i.test(name) || value > nowMicros * 4 + 1e9
     ? formatDuration(value)
     : formatTime(value);
 }
 
-function labelOf(name: string): string {
+function toLabel(name: string): string {
   const words = name
     .replace(/(Micros|Ms)$/, '')
     .replace(/([a-z])([A-Z])/g, '$1 $2')

@@ -6,22 +6,25 @@ import shared from '../parts/shared.module.css';
 import { useFrame, useSession, useTheSession } from '../useSession.ts';
 import styles from './Jobs.module.css';
 
-/** Where are the jobs? Place by place along their way, as the world's measures name them. */
+/** The Jobs panel: the jobs at each location, as reported by the world's metrics. */
 export function Jobs() {
   const frame = useFrame();
   const { view, atMicros } = frame;
   const world = useSession((state) => state.world);
-  const places = world.measures.flatMap((measure) => measure.jobPlaces?.(view, frame.fold(measure.id)) ?? []);
+  const locations = world.measures.flatMap((metric) => metric.jobPlaces?.(view, frame.fold(metric.id)) ?? []);
   return (
-    <Panel question="Where are the jobs?" empty={places.every(({ count }) => count === 0) && 'There are no jobs yet.'}>
-      {places.map((place) => (
-        <Place key={place.title} place={place} atMicros={atMicros} />
+    <Panel
+      question="Where are the jobs?"
+      empty={locations.every(({ count }) => count === 0) && 'There are no jobs yet.'}
+    >
+      {locations.map((place) => (
+        <LocationSection key={place.title} place={place} atMicros={atMicros} />
       ))}
     </Panel>
   );
 }
 
-function Place({ place, atMicros }: { readonly place: JobLocation; readonly atMicros: number }) {
+function LocationSection({ place, atMicros }: { readonly place: JobLocation; readonly atMicros: number }) {
   const { title, count, jobs, actions = [] } = place;
   return (
     <section className={shared.section}>
@@ -37,7 +40,7 @@ function Place({ place, atMicros }: { readonly place: JobLocation; readonly atMi
       )}
       <ul className={styles.jobs}>
         {jobs.map((job, k) => (
-          // One job may lie in a place twice.
+          // A job can be in the same location twice.
           <Job key={`${job.id} ${k}`} job={job} atMicros={atMicros} />
         ))}
       </ul>
@@ -49,18 +52,19 @@ function Place({ place, atMicros }: { readonly place: JobLocation; readonly atMi
 function Job({ job, atMicros }: { readonly job: ListedJob; readonly atMicros: number }) {
   const world = useSession((state) => state.world);
   const { id, isPoison, who, words, backMicros, action } = job;
-  const isTold = Boolean(who || words || backMicros);
-  const leftMicros = backMicros === undefined ? undefined : Math.max(0, backMicros - atMicros);
+  const hasDetails = Boolean(who || words || backMicros);
+  const remainingMicros = backMicros === undefined ? undefined : Math.max(0, backMicros - atMicros);
   return (
-    <li className={styles.job} data-alone={isTold}>
+    <li className={styles.job} data-alone={hasDetails}>
       <ItemChip id={id} poison={isPoison} />
-      {isTold && (
+      {hasDetails && (
         <span className={styles.words}>
-          {/* The job comes back, not the worker. */}
-          {who !== undefined && leftMicros !== undefined && 'went to '}
+          {/* "went to" makes it clear that "back in" refers to the job, not the worker. */}
+          {who !== undefined && remainingMicros !== undefined && 'went to '}
           {who !== undefined && <AddressChip address={who} />}
-          {who !== undefined && leftMicros !== undefined ? ', ' : ' '}
-          {leftMicros !== undefined && `back in ${formatDuration(Math.round(leftMicros / 100_000) * 100_000)} `}
+          {who !== undefined && remainingMicros !== undefined ? ', ' : ' '}
+          {remainingMicros !== undefined &&
+            `back in ${formatDuration(Math.round(remainingMicros / 100_000) * 100_000)} `}
           {words && withDisplayNames(world, words)}
         </span>
       )}

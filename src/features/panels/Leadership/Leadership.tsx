@@ -4,7 +4,7 @@ import { bandsOf, bandWords } from '../bandWords.ts';
 import { Moments } from '../parts/Moments.tsx';
 import { useFrame, useSession } from '../useSession.ts';
 
-/** Who led, and for how long? The latest first. */
+/** The Leaders panel: who led and for how long, latest first. */
 export function Leadership() {
   const frame = useFrame(250);
   const world = useSession((state) => state.world);

@@ -12,16 +12,19 @@ const LEVELS: readonly { readonly value: Level; readonly label: string }[] = [
   { value: 'all', label: 'Everything' },
 ];
 
-const ROWS_MOST = 300;
+const MAX_ROWS = 300;
 
-/** What happened? The run in plain sentences, the latest first. */
+/** The Log panel: the run's events in plain sentences, latest first. */
 export function Log() {
   const session = useTheSession();
   const { eventCount } = useFrame(250);
   const [level, setLevel] = useState<Level>('worth');
   const { tell, viewMicros } = session.getState();
-  const rows = tell({ last: ROWS_MOST, untilMicros: viewMicros })
-    .filter(({ sentence: { level: of } }) => level === 'all' || of === level || (level === 'worth' && of !== 'detail'))
+  const rows = tell({ last: MAX_ROWS, untilMicros: viewMicros })
+    .filter(
+      ({ sentence: { level: rowLevel } }) =>
+        level === 'all' || rowLevel === level || (level === 'worth' && rowLevel !== 'detail'),
+    )
     .reverse();
   return (
     <Panel
@@ -29,7 +32,7 @@ export function Log() {
       actions={<Select label="Show" hideLabel value={level} options={LEVELS} onChange={setLevel} />}
       empty={rows.length === 0 && (eventCount === 0 ? 'Nothing yet. Press Play.' : 'Nothing of this kind so far.')}
     >
-      {/* Read on request: while it plays, every row would be news. */}
+      {/* Not a live region: during playback, every row would be announced. */}
       <div role="log" aria-live="off" aria-label="What happened, latest first">
         <Moments moments={rows.map(momentOf)} />
       </div>

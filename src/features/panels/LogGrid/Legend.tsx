@@ -4,7 +4,6 @@ import styles from './LogGrid.module.css';
 
 const HUE = { '--hue': 250 } as CSSProperties;
 
-/** What the marks of the logs mean. */
 export function LogLegend() {
   return (
     <Legend>

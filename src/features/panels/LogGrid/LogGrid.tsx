@@ -20,35 +20,38 @@ import { marksInWords, placeInWords } from './words.ts';
 
 const QUESTION = 'What do the servers agree on?';
 
-/** What was struck out is shown for so long, in wall time at the present speed. */
-const STRUCK_WALL_MICROS = 1_000_000;
-/** And not shorter or longer than this, in simulated time. */
-const STRUCK_LEAST_MICROS = 10_000;
-const STRUCK_MOST_MICROS = 1_000_000;
+/** How long discarded entries stay visible, in wall-clock time at the current speed. */
+const DISCARD_VISIBLE_WALL_MICROS = 1_000_000;
+/** Bounds on that duration, in simulated time. */
+const MIN_DISCARD_VISIBLE_MICROS = 10_000;
+const MAX_DISCARD_VISIBLE_MICROS = 1_000_000;
 
-/** What do the servers agree on? Each server's log, entry by entry, and how far it is committed. */
+/** The "Servers’ logs" panel: each server's log entries, and how far they are committed. */
 export function LogGrid() {
   const frame = useFrame();
   const world = useSession((state) => state.world);
   const speed = useSession((state) => state.speed);
   const [box, { width, text }] = useRoom();
-  const struck = {
+  const discarded = {
     discards: frame.fold<readonly Discard[] | undefined>(recentDiscards.id) ?? [],
     atMicros: frame.atMicros,
-    forMicros: Math.min(STRUCK_MOST_MICROS, Math.max(STRUCK_LEAST_MICROS, speed * STRUCK_WALL_MICROS)),
+    forMicros: Math.min(
+      MAX_DISCARD_VISIBLE_MICROS,
+      Math.max(MIN_DISCARD_VISIBLE_MICROS, speed * DISCARD_VISIBLE_WALL_MICROS),
+    ),
   };
-  const plan = planLogGrid(getRaftView(world, frame.view), struck);
+  const plan = planLogGrid(getRaftView(world, frame.view), discarded);
   const isEmpty = plan.lastIndex < plan.firstIndex && !plan.hasSnapshot;
-  const why =
+  const emptyMessage =
     plan.servers.length === 0
       ? 'There are no servers in this world.'
       : isEmpty && 'All logs are empty. The first leader writes the first entry. Press Play.';
   const leader =
     plan.leader === undefined ? 'Nobody leads.' : `${withDisplayNamesCapitalised(world, plan.leader)} leads.`;
   return (
-    <Panel question={QUESTION} empty={why} actions={<span className={styles.leader}>{leader}</span>}>
+    <Panel question={QUESTION} empty={emptyMessage} actions={<span className={styles.leader}>{leader}</span>}>
       <div ref={box}>
-        <Rows plan={plan} widthPx={width} remPx={text} gridOf={(columns) => buildLogGrid(plan, columns, struck)} />
+        <Rows plan={plan} widthPx={width} remPx={text} gridOf={(columns) => buildLogGrid(plan, columns, discarded)} />
         <LogLegend />
       </div>
     </Panel>
@@ -70,28 +73,28 @@ function Rows({
   const scroller = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);
   const [scrollPx, setScrollPx] = useState(0);
-  const [chosen, setChosen] = useState<Cell>();
-  const [pointed, setPointed] = useState<Cell>();
-  const [focusWanted, setFocusWanted] = useState<Cell>();
+  const [selected, setSelected] = useState<Cell>();
+  const [hovered, setHovered] = useState<Cell>();
+  const [pendingFocus, setPendingFocus] = useState<Cell>();
   const { firstIndex, lastIndex, leader } = plan;
   const columns = columnsInSight(plan, { widthPx, scrollPx, remPx, isAtEnd: isAtEnd.current });
   const { rows } = gridOf(columns);
   const widthRem = placeOfColumn(lastIndex + 1, plan) + COLUMN_REM;
 
-  // The newest stay in view until one scrolls back.
+  // Follow the newest entries until the user scrolls back.
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element !== null && isAtEnd.current && widthRem > 0 && widthPx > 0) element.scrollLeft = element.scrollWidth;
   }, [widthRem, widthPx]);
 
   useLayoutEffect(() => {
-    if (focusWanted === undefined) return;
+    if (pendingFocus === undefined) return;
     const cell = scroller.current?.querySelector<HTMLElement>(
-      `[data-row="${focusWanted.row}"][data-index="${focusWanted.index}"]`,
+      `[data-row="${pendingFocus.row}"][data-index="${pendingFocus.index}"]`,
     );
     cell?.focus({ preventScroll: true });
-    setFocusWanted(undefined);
-  }, [focusWanted]);
+    setPendingFocus(undefined);
+  }, [pendingFocus]);
 
   const onScroll = () => {
     const element = scroller.current;
@@ -101,39 +104,39 @@ function Rows({
     setScrollPx(Math.floor(element.scrollLeft / columnPx) * columnPx);
   };
 
-  const goTo = (place: Cell) => {
+  const moveFocus = (position: Cell) => {
     const element = scroller.current;
-    isAtEnd.current = place.index === lastIndex;
+    isAtEnd.current = position.index === lastIndex;
     if (element !== null && element.clientWidth > 0) {
-      const from = placeOfColumn(place.index, plan) * remPx;
-      const room = element.clientWidth;
+      const from = placeOfColumn(position.index, plan) * remPx;
+      const visibleWidth = element.clientWidth;
       if (from < element.scrollLeft) element.scrollLeft = from;
-      else if (from + COLUMN_REM * remPx > element.scrollLeft + room)
-        element.scrollLeft = from + COLUMN_REM * remPx - room;
+      else if (from + COLUMN_REM * remPx > element.scrollLeft + visibleWidth)
+        element.scrollLeft = from + COLUMN_REM * remPx - visibleWidth;
       onScroll();
     }
-    setChosen(place);
-    setFocusWanted(place);
+    setSelected(position);
+    setPendingFocus(position);
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const here = placeOf(event);
-    if (here === undefined) return;
+    const current = getEventCell(event);
+    if (current === undefined) return;
     const page = Math.max(1, columns.to - columns.from - 2);
-    const to = { ...here, ...STEPS[event.key]?.(here, page, firstIndex, lastIndex) };
-    if (STEPS[event.key] === undefined) return;
+    const to = { ...current, ...KEY_MOVES[event.key]?.(current, page, firstIndex, lastIndex) };
+    if (KEY_MOVES[event.key] === undefined) return;
     event.preventDefault();
-    goTo({
+    moveFocus({
       row: Math.min(rows.length - 1, Math.max(0, to.row)),
       index: Math.min(lastIndex, Math.max(firstIndex, to.index)),
     });
   };
 
-  const read = pointed ?? chosen;
-  const readRow = read === undefined ? undefined : rows[read.row];
-  const readTerm = readRow?.cells.find(({ index }) => index === read?.index)?.term;
-  const isChosenShown = chosen !== undefined && chosen.index >= columns.from && chosen.index <= columns.to;
-  const stop = isChosenShown && rows[chosen.row] !== undefined ? chosen : { row: 0, index: columns.to };
+  const active = hovered ?? selected;
+  const activeRow = active === undefined ? undefined : rows[active.row];
+  const activeTerm = activeRow?.cells.find(({ index }) => index === active?.index)?.term;
+  const isSelectedVisible = selected !== undefined && selected.index >= columns.from && selected.index <= columns.to;
+  const tabStop = isSelectedVisible && rows[selected.row] !== undefined ? selected : { row: 0, index: columns.to };
   return (
     <>
       <div ref={scroller} className={styles.scroller} onScroll={onScroll}>
@@ -147,13 +150,13 @@ function Rows({
           className={styles.grid}
           style={{ width: `${widthRem}rem` }}
           onKeyDown={onKeyDown}
-          onPointerOver={(event) => setPointed(placeOf(event))}
-          onPointerLeave={() => setPointed(undefined)}
+          onPointerOver={(event) => setHovered(getEventCell(event))}
+          onPointerLeave={() => setHovered(undefined)}
           onFocus={(event) => {
-            const place = placeOf(event);
-            if (place === undefined) return;
-            isAtEnd.current = place.index === lastIndex;
-            setChosen(place);
+            const position = getEventCell(event);
+            if (position === undefined) return;
+            isAtEnd.current = position.index === lastIndex;
+            setSelected(position);
           }}
         >
           <IndexRow plan={plan} columns={columns} />
@@ -166,18 +169,18 @@ function Rows({
               at={at}
               columns={columns}
               isLeader={row.address === leader}
-              read={read === undefined ? undefined : { index: read.index, term: readTerm }}
-              stop={stop.row === at ? stop.index : undefined}
+              read={active === undefined ? undefined : { index: active.index, term: activeTerm }}
+              stop={tabStop.row === at ? tabStop.index : undefined}
             />
           ))}
         </div>
       </div>
       <p className={styles.readout}>
-        {read === undefined || readRow === undefined
+        {active === undefined || activeRow === undefined
           ? 'Point at an entry, or move to it with the arrow keys, to read it.'
           : [
-              placeInWords(readRow, read.index, withDisplayNamesCapitalised(world, readRow.address)),
-              marksInWords(readRow) && withDisplayNames(world, marksInWords(readRow)!),
+              placeInWords(activeRow, active.index, withDisplayNamesCapitalised(world, activeRow.address)),
+              marksInWords(activeRow) && withDisplayNames(world, marksInWords(activeRow)!),
             ]
               .filter(Boolean)
               .join(' ')}
@@ -186,9 +189,9 @@ function Rows({
   );
 }
 
-type Step = (here: Cell, page: number, first: number, last: number) => Partial<Cell>;
+type KeyMove = (current: Cell, page: number, first: number, last: number) => Partial<Cell>;
 
-const STEPS: { readonly [key: string]: Step } = {
+const KEY_MOVES: { readonly [key: string]: KeyMove } = {
   ArrowLeft: ({ index }) => ({ index: index - 1 }),
   ArrowRight: ({ index }) => ({ index: index + 1 }),
   ArrowUp: ({ row }) => ({ row: row - 1 }),
@@ -200,12 +203,12 @@ const STEPS: { readonly [key: string]: Step } = {
 };
 
 function IndexRow({ plan, columns }: { readonly plan: LogPlan; readonly columns: LogColumnRange }) {
-  const places = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
+  const indexes = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight
     // biome-ignore lint/a11y/useFocusableInteractive: nothing in it is to be pressed
     <div role="row" aria-rowindex={1} className={styles.indices}>
-      {places.map((index) => (
+      {indexes.map((index) => (
         // biome-ignore lint/a11y/useSemanticElements: as above
         // biome-ignore lint/a11y/useFocusableInteractive: as above
         <div
@@ -222,7 +225,7 @@ function IndexRow({ plan, columns }: { readonly plan: LogPlan; readonly columns:
   );
 }
 
-function placeOf({ target }: SyntheticEvent): Cell | undefined {
+function getEventCell({ target }: SyntheticEvent): Cell | undefined {
   const cell = (target as Element).closest<HTMLElement>('[data-index]');
   return cell === null ? undefined : { row: Number(cell.dataset.row), index: Number(cell.dataset.index) };
 }

@@ -15,7 +15,7 @@ import styles from './LogGrid.module.css';
 import { COLUMN_REM, placeOfColumn } from './places.ts';
 import { marksInWords, placeInWords, roleInWords } from './words.ts';
 
-/** A place in the grid. */
+/** A position in the grid. */
 export type Cell = { readonly row: number; readonly index: number };
 
 type RowProps = {
@@ -25,32 +25,34 @@ type RowProps = {
   readonly at: number;
   readonly columns: LogColumnRange;
   readonly isLeader: boolean;
-  /** The entry that is read: it is marked on every server that has it. */
+  /** The hovered or focused entry. It is highlighted on every server that has it. */
   readonly read: { readonly index: number; readonly term: number | undefined } | undefined;
-  /** Where the Tab key stops in this row. */
+  /** The index of the tab stop, if it is in this row. */
   readonly stop: number | undefined;
 };
 
-/** One server: who it is, its snapshot, its entries, how far it knows them committed, and the leader's marks below. */
-export function LogRowOf({ world, plan, row, at, columns, isLeader, read, stop }: RowProps) {
+/**
+ * One server's row: its name, snapshot, entries and commit index, with the leader's `matchIndex` and `nextIndex` below.
+ */
+export function LogRowOf({ world, plan, row, at: rowIndex, columns, isLeader, read, stop }: RowProps) {
   const name = withDisplayNamesCapitalised(world, row.address);
   const left = (index: number) => `${placeOfColumn(index, plan)}rem`;
   const { snapshot, commitIndex, marks } = row;
   const isShown = (index: number) => index >= columns.from - 1 && index <= columns.to + 1;
-  const places = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
+  const indexes = Array.from({ length: Math.max(0, columns.to - columns.from + 1) }, (_, k) => columns.from + k);
   const cells = new Map(row.cells.map((cell) => [cell.index, cell]));
   const struck = new Map(row.struck.map((cell) => [cell.index, cell]));
   return (
     // biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight
     // biome-ignore lint/a11y/useFocusableInteractive: its cells have the focus
-    <div role="row" aria-rowindex={at + 2} className={styles.row} data-status={row.status} data-leader={isLeader}>
+    <div role="row" aria-rowindex={rowIndex + 2} className={styles.row} data-status={row.status} data-leader={isLeader}>
       {/* biome-ignore lint/a11y/useSemanticElements: as above */}
       {/* biome-ignore lint/a11y/useFocusableInteractive: its button has the focus */}
       <div role="rowheader" className={styles.head}>
         <AddressChip address={row.address} />
         <span className={styles.role}>
           {isLeader && <span aria-hidden="true">♛ </span>}
-          {roleInWords(row)}, <span className={styles.term} style={hue(row.term)}>{`term ${row.term}`}</span>
+          {roleInWords(row)}, <span className={styles.term} style={getHueStyle(row.term)}>{`term ${row.term}`}</span>
         </span>
         {marks !== undefined && <VisuallyHidden>{marksInWords(row)}</VisuallyHidden>}
       </div>
@@ -59,17 +61,17 @@ export function LogRowOf({ world, plan, row, at, columns, isLeader, read, stop }
           <div
             aria-hidden="true"
             className={styles.snapshot}
-            style={{ ...hue(snapshot.lastTerm), width: `calc(${left(snapshot.lastIndex + 1)} - 4px)` }}
+            style={{ ...getHueStyle(snapshot.lastTerm), width: `calc(${left(snapshot.lastIndex + 1)} - 4px)` }}
           >
             <span>{`▣ ${snapshot.lastIndex}`}</span>
           </div>
         )}
-        {places.map((index) => {
+        {indexes.map((index) => {
           const cell = cells.get(index);
           return (
             <Cell
               key={index}
-              at={at}
+              at={rowIndex}
               index={index}
               left={left(index)}
               cell={cell}
@@ -110,7 +112,7 @@ type CellProps = {
 };
 
 const Cell = memo(
-  function Cell({ at, index, left, cell, struck, words, isRead, isStop }: CellProps) {
+  function Cell({ at: rowIndex, index, left, cell, struck, words, isRead, isStop }: CellProps) {
     return (
       // biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are out of sight
       <div
@@ -118,30 +120,31 @@ const Cell = memo(
         aria-colindex={index + 1}
         aria-label={words}
         tabIndex={isStop ? 0 : -1}
-        data-row={at}
+        data-row={rowIndex}
         data-index={index}
         data-standing={cell?.standing}
         data-disk={cell?.isOnDisk}
         data-read={isRead}
         className={styles.cell}
-        style={{ left, width: `${COLUMN_REM}rem`, ...(cell === undefined ? {} : hue(cell.term)) }}
+        style={{ left, width: `${COLUMN_REM}rem`, ...(cell === undefined ? {} : getHueStyle(cell.term)) }}
       >
         {cell !== undefined && <span className={styles.entry}>{cell.term}</span>}
         {struck !== undefined && (
           <span
             className={cell === undefined ? styles.struck : styles.struckBehind}
-            // Written by the sheet: the cell's name says it already, and not as one word with the number beside it.
+            // Rendered by CSS: the cell's label already includes it, and as text it would merge with the adjacent
+            // number.
             data-term={struck.term ?? '?'}
-            style={struck.term === undefined ? undefined : hue(struck.term)}
+            style={struck.term === undefined ? undefined : getHueStyle(struck.term)}
           />
         )}
       </div>
     );
   },
-  // Its words say all that it shows but where it stands.
+  // The label covers everything that the cell shows, except its position and focus state.
   (a, b) => a.words === b.words && a.left === b.left && a.isRead === b.isRead && a.isStop === b.isStop && a.at === b.at,
 );
 
-function hue(term: number): CSSProperties {
+function getHueStyle(term: number): CSSProperties {
   return { '--hue': getTermHue(term) } as CSSProperties;
 }

@@ -1,27 +1,26 @@
 import type { LogColumnRange, LogPlan } from '../../../worlds/replicated-queue/logGrid.ts';
 
-/** In rem, so that larger type enlarges it. The sheet has the same. */
+/** In rem, so that it scales with the font size. Must match the stylesheet. */
 export const COLUMN_REM = 2.25;
-/** Room at the left for what lies in a snapshot on all servers. */
+/** Space on the left for entries that all servers have compacted into snapshots. */
 const SNAPSHOT_REM = 3.5;
 
-/** So wide before the page has been laid out. */
-const WIDTH_GUESSED_REM = 41;
+const FALLBACK_WIDTH_REM = 41;
 
-/** Where a column begins, in rem. */
+/** A column's left edge, in rem. */
 export function placeOfColumn(index: number, { firstIndex, hasSnapshot }: LogPlan): number {
   return (hasSnapshot ? SNAPSHOT_REM : 0) + (index - firstIndex) * COLUMN_REM;
 }
 
-/** The columns in sight, and one more at both sides. */
+/** The visible columns, plus one of overscan on each side. */
 export function columnsInSight(
   plan: LogPlan,
-  seen: { readonly widthPx: number; readonly scrollPx: number; readonly remPx: number; readonly isAtEnd: boolean },
+  viewport: { readonly widthPx: number; readonly scrollPx: number; readonly remPx: number; readonly isAtEnd: boolean },
 ): LogColumnRange {
   const { firstIndex, lastIndex } = plan;
-  const widthRem = seen.widthPx > 0 ? seen.widthPx / seen.remPx : WIDTH_GUESSED_REM;
+  const widthRem = viewport.widthPx > 0 ? viewport.widthPx / viewport.remPx : FALLBACK_WIDTH_REM;
   const count = Math.ceil(widthRem / COLUMN_REM) + 2;
-  const scrolled = Math.floor((seen.scrollPx / seen.remPx - placeOfColumn(firstIndex, plan)) / COLUMN_REM);
-  const from = Math.max(firstIndex, seen.isAtEnd ? lastIndex - count + 1 : firstIndex + scrolled - 1);
+  const scrolled = Math.floor((viewport.scrollPx / viewport.remPx - placeOfColumn(firstIndex, plan)) / COLUMN_REM);
+  const from = Math.max(firstIndex, viewport.isAtEnd ? lastIndex - count + 1 : firstIndex + scrolled - 1);
   return { from, to: Math.min(lastIndex, from + count) };
 }

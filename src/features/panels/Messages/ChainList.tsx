@@ -7,21 +7,21 @@ import { useTheSession } from '../useSession.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 
-/** The answer as it lies among the messages, for those who listen: each thing in its order, a button to its moment. */
-export function ChainList({ sheet, world }: { readonly sheet: Sheet; readonly world: LaneWorld }) {
+/** The causal chain of a "Why?" answer as a list for screen readers. Each entry is a button that seeks to it. */
+export function ChainList({ sheet: diagram, world }: { readonly sheet: Sheet; readonly world: LaneWorld }) {
   const session = useTheSession();
   const heading = useId();
-  const chain = useStore(sheet.store, (state) => state.chain);
+  const chain = useStore(diagram.store, (state) => state.chain);
   const [entries, setEntries] = useState<readonly TraceEntry[]>([]);
   useEffect(() => {
     setEntries([]);
     if (chain === undefined) return;
     const ids = new Set([...chain.notes, ...chain.links].map(({ id }) => id));
-    return sheet.recall(
+    return diagram.recall(
       [...ids].sort((a, b) => a - b),
       setEntries,
     );
-  }, [sheet, chain]);
+  }, [diagram, chain]);
   if (entries.length === 0) return null;
   return (
     <VisuallyHidden>
@@ -29,9 +29,9 @@ export function ChainList({ sheet, world }: { readonly sheet: Sheet; readonly wo
       <ol aria-labelledby={heading}>
         {entries.map((entry) => (
           <li key={entry.id}>
-            {/* The card has its moments in sight, so the Tab key passes by. */}
+            {/* Not a tab stop: the answer card already has visible buttons for these times. */}
             <button type="button" tabIndex={-1} onClick={() => session.getState().seek(entry.atMicros)}>
-              {`${formatTime(entry.atMicros)}: ${wordsOf(session, world, sheet.told(), entry)}`}
+              {`${formatTime(entry.atMicros)}: ${wordsOf(session, world, diagram.told(), entry)}`}
             </button>
           </li>
         ))}

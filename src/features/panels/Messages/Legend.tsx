@@ -7,12 +7,12 @@ import styles from './Messages.module.css';
 
 export type LegendProps = {
   readonly world: LaneWorld;
-  /** What floats below it, in pixels. */
+  /** The height of the overlays below the legend, in pixels. */
   readonly bottom: number;
   readonly ref: Ref<HTMLDivElement>;
 };
 
-/** What the signs on the lines mean, and the lines without one, and the words beside them. */
+/** Explains the diagram's symbols, line styles and labels. */
 export function Legend({ world, bottom, ref }: LegendProps) {
   return (
     <div ref={ref} className={styles.legend} style={{ bottom }}>
@@ -20,26 +20,26 @@ export function Legend({ world, bottom, ref }: LegendProps) {
         {world.legend.map(({ face, says }) => (
           <li key={says}>
             {face.isCourtesy ? (
-              <Sign width={22}>
+              <LegendSymbol width={22}>
                 <path
                   d="M-11 6L11 -6"
                   className={styles.line}
                   style={{ stroke: getMessageColour(face) }}
                   strokeDasharray={face.isHollow ? '5 4' : undefined}
                 />
-              </Sign>
+              </LegendSymbol>
             ) : (
-              <Sign width={SYMBOL_SIZES[face.form].width}>
+              <LegendSymbol width={SYMBOL_SIZES[face.form].width}>
                 <Marks marks={marksOf(face, 1, false)} />
-              </Sign>
+              </LegendSymbol>
             )}
             {says}
           </li>
         ))}
         <li>
-          <Sign width={14}>
+          <LegendSymbol width={14}>
             <path d="M-7 -7L7 7M7 -7L-7 7" className={styles.cross} />
-          </Sign>
+          </LegendSymbol>
           lost
         </li>
         {world.words?.map(({ word, means }) => (
@@ -53,7 +53,7 @@ export function Legend({ world, bottom, ref }: LegendProps) {
   );
 }
 
-const Sign = ({ width, children }: { readonly width: number; readonly children: ReactNode }) => (
+const LegendSymbol = ({ width, children }: { readonly width: number; readonly children: ReactNode }) => (
   <svg viewBox={`${-width / 2} -16 ${width} 32`} aria-hidden="true">
     {children}
   </svg>

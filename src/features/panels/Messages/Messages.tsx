@@ -17,72 +17,73 @@ import { type Tip, useGestures } from './useGestures.ts';
 import { useWalking } from './useWalking.ts';
 
 export type MessagesProps = {
-  /** What floats over it, in pixels: actions above, the caption below. */
+  /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets: Viewport['insets'];
-  /** Hears where something may float without hiding the answer. */
-  readonly onShow?: ((show: Pick<Show, 'quietPlace'>) => void) | undefined;
+  /** Receives the means to position an overlay so that it does not cover the answer. */
+  readonly onShow?: ((notify: Pick<Show, 'quietPlace'>) => void) | undefined;
 };
 
-/** *Who said what to whom, and when?* All messages of a run: a lane for each process, and time along them. */
+/** The Messages view: a sequence diagram of the run, with a lane for each process. */
 export default function Messages(props: MessagesProps) {
   const id = useSession((state) => state.world.id);
   const module = getWorldModule(id);
   return (
     <Lazy key={id} name={module.name} module={module}>
-      {({ drawing }) => <MessagesOf world={drawing} {...props} />}
+      {({ drawing }) => <WorldMessages world={drawing} {...props} />}
     </Lazy>
   );
 }
 
-function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world: LaneWorld }) {
+function WorldMessages({ world, insets, onShow }: MessagesProps & { readonly world: LaneWorld }) {
   const session = useTheSession();
   const heading = useId();
   const box = useRef<HTMLElement>(null);
-  const measure = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
   const probe = useRef<HTMLElement>(null);
   const legend = useRef<HTMLDivElement>(null);
   const [picture, chain, now] = [useCanvasRef(), useCanvasRef(), useCanvasRef()];
-  const room = useRoom(box, measure, insets);
-  const [sheet, setSheet] = useState<Sheet>();
-  const asked = useWhyQuery();
-  const steps = asked?.answer?.steps;
-  const askedId = asked?.about.kind === 'entry' ? asked.about.id : undefined;
+  const viewport = useRoom(box, ruler, insets);
+  const [diagram, setDiagram] = useState<Sheet>();
+  const whyQuery = useWhyQuery();
+  const steps = whyQuery?.answer?.steps;
+  const queriedId = whyQuery?.about.kind === 'entry' ? whyQuery.about.id : undefined;
 
   useLayoutEffect(() => {
-    const { resolve, forget } = createResolve(probe.current!);
+    const { resolve, forget: clearStyleCache } = createResolve(probe.current!);
     const canvases = { picture: picture.current!, chain: chain.current!, now: now.current! };
-    const made = createSheet(session, world, canvases, resolve);
-    const leave = onNewLook(() => {
-      forget();
-      made.renew();
+    const created = createSheet(session, world, canvases, resolve);
+    const unsubscribe = onNewLook(() => {
+      clearStyleCache();
+      created.renew();
     });
-    setSheet(made);
+    setDiagram(created);
     return () => {
-      leave();
-      made.destroy();
+      unsubscribe();
+      created.destroy();
     };
   }, [session, world, picture, chain, now]);
 
   useLayoutEffect(() => {
-    if (sheet === undefined || room === undefined) return;
-    const { size, insets } = room;
+    if (diagram === undefined || viewport === undefined) return;
+    const { size, insets } = viewport;
     const bottom = insets.bottom + legend.current!.offsetHeight;
-    sheet.resize({ ...room, insets: { ...insets, bottom } }, size.width > size.height ? 'x' : 'y');
-    const show = () => onShow?.({ quietPlace: sheet.quietPlace });
-    show();
-    return sheet.store.subscribe(show);
-  }, [sheet, room, onShow]);
+    diagram.resize({ ...viewport, insets: { ...insets, bottom } }, size.width > size.height ? 'x' : 'y');
+    const notify = () => onShow?.({ quietPlace: diagram.quietPlace });
+    notify();
+    return diagram.store.subscribe(notify);
+  }, [diagram, viewport, onShow]);
 
-  useEffect(() => sheet?.answer(steps, askedId), [sheet, steps, askedId]);
+  useEffect(() => diagram?.answer(steps, queriedId), [diagram, steps, queriedId]);
 
-  // Opened by a press, its keys work at once. Opened by a key, the focus stays where it is. An embed never takes it from its host.
+  // If opened by a click, take the focus so that the keys work at once. If opened by keyboard, leave the focus alone.
+  // An embed never steals the focus from its host page.
   useEffect(() => {
     if (window.parent !== window.self && !document.hasFocus()) return;
     if (!document.activeElement?.matches(':focus-visible')) box.current!.focus({ preventScroll: true });
   }, []);
 
-  const { tip, isOver, handlers } = useGestures(session, sheet, box, world);
-  const { said, onKeyDown } = useWalking(session, sheet, world);
+  const { tip, isOver, handlers } = useGestures(session, diagram, box, world);
+  const { said, onKeyDown } = useWalking(session, diagram, world);
   return (
     <section
       ref={box}
@@ -98,32 +99,32 @@ function MessagesOf({ world, insets, onShow }: MessagesProps & { readonly world:
         <h2 id={heading}>Who said what to whom, and when?</h2>
         <p role="status">{said}</p>
       </VisuallyHidden>
-      <i ref={measure} className={styles.measure} aria-hidden="true" />
+      <i ref={ruler} className={styles.measure} aria-hidden="true" />
       {[picture, now, chain].map((ref, k) => (
         // biome-ignore lint/a11y/noAriaHiddenOnFocusable: a picture, it takes no focus
-        <canvas key={k} ref={ref} className={styles.canvas} style={room?.size} aria-hidden="true" />
+        <canvas key={k} ref={ref} className={styles.canvas} style={viewport?.size} aria-hidden="true" />
       ))}
       <span ref={probe} className={styles.probe} aria-hidden="true" />
-      {tip ? <InWords {...tip} /> : said && <AtStop sheet={sheet!} words={said} />}
-      {room && <Legend ref={legend} world={world} bottom={room.insets.bottom} />}
-      {sheet && <ChainList sheet={sheet} world={world} />}
+      {tip ? <Tooltip {...tip} /> : said && <CursorTooltip sheet={diagram!} words={said} />}
+      {viewport && <Legend ref={legend} world={world} bottom={viewport.insets.bottom} />}
+      {diagram && <ChainList sheet={diagram} world={world} />}
     </section>
   );
 }
 
-/** Below a point of the picture. */
-const InWords = ({ words, at }: Tip) => (
+/** A tooltip below a point of the diagram. */
+const Tooltip = ({ words, at }: Tip) => (
   <p className={styles.tip} aria-hidden="true" style={{ '--x': `${at.x}px`, top: at.y } as CSSProperties}>
     {words}
   </p>
 );
 
-/** Goes along when the picture moves. */
-function AtStop({ sheet, words }: { readonly sheet: Sheet; readonly words: string }) {
+/** The tooltip of the keyboard cursor. It follows when the diagram pans or zooms. */
+function CursorTooltip({ sheet: diagram, words }: { readonly sheet: Sheet; readonly words: string }) {
   useVisibleRangeStore((state) => state.range);
-  const stop = sheet.stop();
-  const at = stop && sheet.placeOf(stop.address, stop.atMicros);
-  return at && <InWords words={words} at={at} />;
+  const stop = diagram.stop();
+  const at = stop && diagram.placeOf(stop.address, stop.atMicros);
+  return at && <Tooltip words={words} at={at} />;
 }
 
 const useCanvasRef = () => useRef<HTMLCanvasElement>(null);

@@ -17,86 +17,92 @@ export type Now = {
   readonly stop: LaneStop | undefined;
 };
 
-/** What lies after the moment in view is there, but pale. */
-const VEIL = 0.62;
+/** The opacity of the overlay that fades everything after the playhead. */
+const FUTURE_OVERLAY_OPACITY = 0.62;
 
-/** The moment in view; what is pointed at, and the stop of whoever walks along a lane. */
-export function paintNow(brush: Brush, now: Now): void {
-  const { pen, lanes, unit } = brush;
-  const { at } = createTimeScale(lanes, now.window);
-  const here = at(now.viewMicros);
-  const ends = at(now.frontierMicros);
-  if (ends > here && here < lanes.end) {
-    const from = Math.max(lanes.start, here);
-    const to = Math.min(lanes.end, ends) + 8 * unit;
-    pen.globalAlpha = VEIL;
-    brush.fill('var(--surface)');
-    brush.area(from, to);
-    pen.globalAlpha = 1;
+/** Paints the playhead, the hovered message and the keyboard cursor. */
+export function paintNow(painter: Brush, state: Now): void {
+  const { pen: ctx, lanes, unit } = painter;
+  const { at } = createTimeScale(lanes, state.window);
+  const playhead = at(state.viewMicros);
+  const frontier = at(state.frontierMicros);
+  if (frontier > playhead && playhead < lanes.end) {
+    const from = Math.max(lanes.start, playhead);
+    const to = Math.min(lanes.end, frontier) + 8 * unit;
+    ctx.globalAlpha = FUTURE_OVERLAY_OPACITY;
+    painter.fill('var(--surface)');
+    painter.area(from, to);
+    ctx.globalAlpha = 1;
   }
-  brush.inside(() => {
+  painter.inside(() => {
     const link =
-      now.pointed?.kind === 'entry' && now.pointed.isMessage ? findChainMessage(now.told, now.pointed.id) : undefined;
-    const [one, other] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
-    if (link !== undefined && one !== undefined && other !== undefined) {
-      brush.stroke('var(--surface)', 6 * unit);
-      brush.line(at(link.sentMicros), one, at(link.endMicros), other);
-      brush.stroke('var(--accent)', 3 * unit);
-      brush.line(at(link.sentMicros), one, at(link.endMicros), other);
+      state.pointed?.kind === 'entry' && state.pointed.isMessage
+        ? findChainMessage(state.told, state.pointed.id)
+        : undefined;
+    const [fromLane, toLane] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
+    if (link !== undefined && fromLane !== undefined && toLane !== undefined) {
+      painter.stroke('var(--surface)', 6 * unit);
+      painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
+      painter.stroke('var(--accent)', 3 * unit);
+      painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
     }
-    const across = now.stop && lanes.positions.get(now.stop.address);
-    if (now.stop !== undefined && across !== undefined) {
-      brush.dot(at(now.stop.atMicros), across, 9 * unit);
-      brush.stroke('var(--surface)', 6 * unit);
-      pen.stroke();
-      brush.stroke('var(--accent)', 3 * unit);
-      pen.stroke();
+    const across = state.stop && lanes.positions.get(state.stop.address);
+    if (state.stop !== undefined && across !== undefined) {
+      painter.dot(at(state.stop.atMicros), across, 9 * unit);
+      painter.stroke('var(--surface)', 6 * unit);
+      ctx.stroke();
+      painter.stroke('var(--accent)', 3 * unit);
+      ctx.stroke();
     }
   });
-  const isIn = here >= lanes.start - 1 && here <= lanes.end + 1;
-  if (isIn) {
-    brush.stroke('var(--surface)', 5 * unit);
-    brush.line(here, lanes.top - 8 * unit, here, lanes.bottom);
-    brush.stroke('var(--ink)', 2.5 * unit);
-    brush.line(here, lanes.top - 8 * unit, here, lanes.bottom);
+  const isVisible = playhead >= lanes.start - 1 && playhead <= lanes.end + 1;
+  if (isVisible) {
+    painter.stroke('var(--surface)', 5 * unit);
+    painter.line(playhead, lanes.top - 8 * unit, playhead, lanes.bottom);
+    painter.stroke('var(--ink)', 2.5 * unit);
+    painter.line(playhead, lanes.top - 8 * unit, playhead, lanes.bottom);
   }
-  paintTimes(brush, now.window, isIn ? paintClock(brush, here, now.viewMicros) : undefined);
+  paintTickLabels(painter, state.window, isVisible ? paintClock(painter, playhead, state.viewMicros) : undefined);
 }
 
-/** The time of the moment in view, on the axis. Answers where it lies along it. */
-function paintClock(brush: Brush, here: number, viewMicros: Micros): Span {
-  const { pen, lanes, unit } = brush;
-  const isWide = lanes.axis === 'x';
+/** Paints the playhead's time label. Returns its extent along the time axis. */
+function paintClock(painter: Brush, playhead: number, viewMicros: Micros): Span {
+  const { pen: ctx, lanes, unit } = painter;
+  const isHorizontal = lanes.axis === 'x';
   const seconds = (Math.floor(viewMicros / 1_000) / 1_000).toFixed(3);
-  const words = viewMicros < 60_000_000 ? `${seconds} s` : formatTime(viewMicros);
+  const label = viewMicros < 60_000_000 ? `${seconds} s` : formatTime(viewMicros);
   const px = 13 * unit;
-  const [width, height] = [estimateNumberWidth(words, px) + 14 * unit, 23 * unit];
-  const along = isWide ? Math.min(here, lanes.end - width / 2 + 6 * unit) : here;
-  const { x, y } = toDiagramPoint(lanes, along, isWide ? lanes.top - 15 * unit : lanes.top + width / 2 - 40 * unit);
-  pen.beginPath();
-  pen.roundRect(x - width / 2, y - height / 2, width, height, 5 * unit);
-  brush.fill('var(--ink)');
-  pen.fill();
-  brush.font(px, 600, true);
-  pen.textAlign = 'center';
-  brush.words(words, x, y, 'var(--surface)');
-  const half = (isWide ? width : height) / 2;
+  const [width, height] = [estimateNumberWidth(label, px) + 14 * unit, 23 * unit];
+  const along = isHorizontal ? Math.min(playhead, lanes.end - width / 2 + 6 * unit) : playhead;
+  const { x, y } = toDiagramPoint(
+    lanes,
+    along,
+    isHorizontal ? lanes.top - 15 * unit : lanes.top + width / 2 - 40 * unit,
+  );
+  ctx.beginPath();
+  ctx.roundRect(x - width / 2, y - height / 2, width, height, 5 * unit);
+  painter.fill('var(--ink)');
+  ctx.fill();
+  painter.font(px, 600, true);
+  ctx.textAlign = 'center';
+  painter.words(label, x, y, 'var(--surface)');
+  const half = (isHorizontal ? width : height) / 2;
   return { from: along - half, to: along + half };
 }
 
 type Span = { readonly from: number; readonly to: number };
 
-/** The instants on the axis, but for those that the clock would hide in part. */
-function paintTimes(brush: Brush, window: TimeWindow, clock: Span | undefined): void {
-  const { pen, lanes, unit } = brush;
-  const isWide = lanes.axis === 'x';
-  const px = Math.max(isWide ? 14 : 12, 13 * unit);
-  brush.font(px, 450, true);
-  pen.textAlign = isWide ? 'center' : 'right';
-  for (const { along, words } of timesOn(lanes, window)) {
-    const half = (isWide ? estimateNumberWidth(words, px) : px) / 2 + 3 * unit;
+/** Paints the tick labels, except those that would overlap the playhead's label. */
+function paintTickLabels(painter: Brush, window: TimeWindow, clock: Span | undefined): void {
+  const { pen: ctx, lanes, unit } = painter;
+  const isHorizontal = lanes.axis === 'x';
+  const px = Math.max(isHorizontal ? 14 : 12, 13 * unit);
+  painter.font(px, 450, true);
+  ctx.textAlign = isHorizontal ? 'center' : 'right';
+  for (const { along, words: label } of timesOn(lanes, window)) {
+    const half = (isHorizontal ? estimateNumberWidth(label, px) : px) / 2 + 3 * unit;
     if (clock !== undefined && along + half > clock.from && along - half < clock.to) continue;
-    if (!isWide) brush.words(words, lanes.top - 8 * unit, along, 'var(--ink-soft)');
-    else if (lanes.end - along >= 22 * unit) brush.words(words, along, lanes.top - 14 * unit, 'var(--ink-soft)');
+    if (!isHorizontal) painter.words(label, lanes.top - 8 * unit, along, 'var(--ink-soft)');
+    else if (lanes.end - along >= 22 * unit) painter.words(label, along, lanes.top - 14 * unit, 'var(--ink-soft)');
   }
 }

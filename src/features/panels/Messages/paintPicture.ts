@@ -16,28 +16,28 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 import { marksOf } from '../Stage/faces.ts';
 import { paint, type Resolve } from '../Stage/paint.ts';
 
-/** A time on the axis takes so much of its length, in units. */
-const TICK = { x: 150, y: 64 } as const;
-/** How faint all else is while an answer lies on it. */
-const STEPPED_BACK = 0.3;
-const FAINT = 0.5;
-const BOLD = 0.9;
-/** Where there are more lines than that, each is drawn more thinly. */
-const MANY = 500;
-const LEAST = 0.4;
-/** The shape of a message is smaller than on the stage. */
-const SHAPE = 0.72;
+/** The spacing between ticks for each orientation, in units. */
+const TICK_SPACING = { x: 150, y: 64 } as const;
+/** The opacity of the other messages while a causal chain is shown. */
+const DIMMED_OPACITY = 0.3;
+const FAINT_OPACITY = 0.5;
+const BOLD_OPACITY = 0.9;
+/** With more lines than this, they become more transparent. */
+const DENSE_LINE_COUNT = 500;
+const MIN_DENSE_OPACITY = 0.4;
+/** Message symbols are smaller than on the stage. */
+const SYMBOL_SCALE = 0.72;
 
 export type Seen = {
   readonly lanes: LaneLayout;
   readonly window: TimeWindow;
-  /** Stretches in which nobody led. */
+  /** Periods without a leader. */
   readonly leaderless: readonly TimeWindow[];
   readonly bands: readonly LaneBand[];
   readonly crossing: MessageLines;
 };
 
-/** Draws in places along the time and across it, whichever way it runs. */
+/** Draws in coordinates along and across the time axis, which may be horizontal or vertical. */
 export class Brush {
   readonly unit: number;
   private readonly isWide: boolean;
@@ -68,15 +68,15 @@ export class Brush {
     this.pen.stroke();
   }
 
-  /** A bar on a lane. */
-  bar(from: number, to: number, across: number, thick: number, corner: number): void {
-    const [along, height] = [Math.max(0, to - from), thick];
+  /** Builds the path of a bar on a lane. */
+  bar(from: number, to: number, across: number, thickness: number, corner: number): void {
+    const [along, height] = [Math.max(0, to - from), thickness];
     this.pen.beginPath();
-    if (this.isWide) this.pen.roundRect(from, across - thick / 2, along, height, Math.min(corner, along / 2));
-    else this.pen.roundRect(across - thick / 2, from, height, along, Math.min(corner, along / 2));
+    if (this.isWide) this.pen.roundRect(from, across - thickness / 2, along, height, Math.min(corner, along / 2));
+    else this.pen.roundRect(across - thickness / 2, from, height, along, Math.min(corner, along / 2));
   }
 
-  /** All lanes for a while. */
+  /** Fills a time range across all lanes. */
   area(from: number, to: number): void {
     const { top, bottom } = this.lanes;
     if (this.isWide) this.pen.fillRect(from, top, to - from, bottom - top);
@@ -103,19 +103,19 @@ export class Brush {
     this.pen.font = `${weight} ${px}px ${this.resolve(isNumber ? 'var(--font-numbers)' : 'var(--font-words)')}`;
   }
 
-  /** Words at a point, with a rim in the colour of what lies below them. */
-  words(text: string, x: number, y: number, ink: string, ground?: string): void {
+  /** Draws text at a point, with a halo in the background colour if one is given. */
+  words(text: string, x: number, y: number, textColour: string, background?: string): void {
     this.pen.textBaseline = 'middle';
-    if (ground !== undefined) {
-      this.stroke(ground, 4 * this.unit);
+    if (background !== undefined) {
+      this.stroke(background, 4 * this.unit);
       this.pen.lineJoin = 'round';
       this.pen.strokeText(text, x, y + 1);
     }
-    this.fill(ink);
+    this.fill(textColour);
     this.pen.fillText(text, x, y + 1);
   }
 
-  /** Only what lies between the beginning and the end of the time is drawn. */
+  /** Runs `draw` clipped to the time axis. */
   inside(draw: () => void): void {
     const { start, end, top, bottom } = this.lanes;
     this.pen.save();
@@ -128,304 +128,303 @@ export class Brush {
   }
 }
 
-/** Lanes, what everybody was, and all messages. `signs`: what an answer that lies on them will write. */
-export function paintPicture(brush: Brush, seen: Seen, signs: readonly ChainLabel[] | undefined): void {
-  const isBack = signs !== undefined;
-  const { pen } = brush;
-  paintTimes(brush, seen.window);
-  paintLanes(brush, seen);
-  brush.inside(() => {
-    paintLeaderless(brush, seen);
-    for (const band of seen.bands) paintBand(brush, band);
-    const { strokes, losses, symbols: shapes, density } = seen.crossing;
-    const shown = isBack ? STEPPED_BACK : 1;
-    const thin = Math.max(LEAST, Math.min(1, MANY / seen.crossing.count));
-    if (density !== undefined) paintDensity(brush, density, shown);
+/** Paints the lanes, their state bands and all messages. `labels` are those of the causal chain, if one is shown. */
+export function paintPicture(painter: Brush, content: Seen, labels: readonly ChainLabel[] | undefined): void {
+  const isDimmed = labels !== undefined;
+  const { pen } = painter;
+  paintGridLines(painter, content.window);
+  paintLanes(painter, content);
+  painter.inside(() => {
+    paintLeaderless(painter, content);
+    for (const band of content.bands) paintBand(painter, band);
+    const { strokes, losses, symbols: shapes, density } = content.crossing;
+    const opacity = isDimmed ? DIMMED_OPACITY : 1;
+    const densityOpacity = Math.max(MIN_DENSE_OPACITY, Math.min(1, DENSE_LINE_COUNT / content.crossing.count));
+    if (density !== undefined) paintDensity(painter, density, opacity);
     for (const { colour, isDashed, isFaint, lines } of strokes) {
-      pen.globalAlpha = shown * (isFaint ? FAINT : BOLD) * thin;
-      // Among many lines dashes can't be seen, and take the browser ten times as long.
-      const dash = isDashed && thin === 1 ? [4 * brush.unit, 3 * brush.unit] : [];
-      brush.stroke(colour, (isFaint ? 1 : 1.6) * brush.unit, dash);
+      pen.globalAlpha = opacity * (isFaint ? FAINT_OPACITY : BOLD_OPACITY) * densityOpacity;
+      // Dashes are invisible among many lines, and ten times slower to draw.
+      const dash = isDashed && densityOpacity === 1 ? [4 * painter.unit, 3 * painter.unit] : [];
+      painter.stroke(colour, (isFaint ? 1 : 1.6) * painter.unit, dash);
       pen.beginPath();
       for (let k = 0; k < lines.length; k += 4) {
-        brush.moveTo(lines[k]!, lines[k + 1]!);
-        brush.lineTo(lines[k + 2]!, lines[k + 3]!);
+        painter.moveTo(lines[k]!, lines[k + 1]!);
+        painter.lineTo(lines[k + 2]!, lines[k + 3]!);
       }
       pen.stroke();
     }
-    pen.globalAlpha = isBack ? 0.6 : 1;
-    paintLosses(brush, losses);
+    pen.globalAlpha = isDimmed ? 0.6 : 1;
+    paintLosses(painter, losses);
     pen.globalAlpha = 1;
-    if (!isBack) for (const shape of shapes) paintShape(brush, shape);
-    brush.font(seen.lanes.fontPx - 2, 650);
+    if (!isDimmed) for (const shape of shapes) paintShape(painter, shape);
+    painter.font(content.lanes.fontPx - 2, 650);
     pen.textAlign = 'left';
-    for (const band of seen.bands) paintBandWords(brush, band, signs ?? []);
-    if (!isBack) inviteToAsk(brush, seen);
+    for (const band of content.bands) paintBandLabel(painter, band, labels ?? []);
+    if (!isDimmed) paintWhyPrompts(painter, content);
   });
-  paintNames(brush, seen);
+  paintNames(painter, content);
 }
 
-/** Round instants of a window, at their places. */
+/** The ticks of a time window, with their positions and labels. */
 export function timesOn(
   lanes: LaneLayout,
   window: TimeWindow,
 ): readonly { readonly along: number; readonly words: string }[] {
   const { start, end, axis, unit } = lanes;
   const { at } = createTimeScale(lanes, window);
-  return getTimeTicks(window, (end - start) / (TICK[axis] * unit))
+  return getTimeTicks(window, (end - start) / (TICK_SPACING[axis] * unit))
     .map(({ atMicros, words }) => ({ along: at(atMicros), words }))
     .filter(({ along }) => along >= start && along <= end);
 }
 
-function paintTimes(brush: Brush, window: TimeWindow): void {
-  const { top, bottom } = brush.lanes;
-  brush.stroke('var(--line)', 1, [2 * brush.unit, 4 * brush.unit]);
-  for (const { along } of timesOn(brush.lanes, window)) brush.line(along, top, along, bottom);
+function paintGridLines(painter: Brush, window: TimeWindow): void {
+  const { top, bottom } = painter.lanes;
+  painter.stroke('var(--line)', 1, [2 * painter.unit, 4 * painter.unit]);
+  for (const { along } of timesOn(painter.lanes, window)) painter.line(along, top, along, bottom);
 }
 
-function paintLanes(brush: Brush, { lanes }: Seen): void {
+function paintLanes(painter: Brush, { lanes }: Seen): void {
   const { start, end, step } = lanes;
-  brush.stroke('var(--line)', Math.max(1, Math.min(2, step / 12)) * brush.unit);
-  brush.pen.beginPath();
+  painter.stroke('var(--line)', Math.max(1, Math.min(2, step / 12)) * painter.unit);
+  painter.pen.beginPath();
   for (const { at } of lanes.lanes) {
-    brush.moveTo(start, at);
-    brush.lineTo(end, at);
+    painter.moveTo(start, at);
+    painter.lineTo(end, at);
   }
-  brush.pen.stroke();
+  painter.pen.stroke();
 }
 
-/** How deep the ground is where nobody led. */
-const GROUND = 0.45;
+const LEADERLESS_OPACITY = 0.45;
 
-function paintLeaderless(brush: Brush, { lanes, window, leaderless }: Seen): void {
+function paintLeaderless(painter: Brush, { lanes, window, leaderless }: Seen): void {
   const { at } = createTimeScale(lanes, window);
-  brush.fill('var(--state-failed-soft)');
-  brush.pen.globalAlpha = GROUND;
-  for (const { fromMicros, toMicros } of leaderless) brush.area(at(fromMicros), at(toMicros));
-  brush.pen.globalAlpha = 1;
+  painter.fill('var(--state-failed-soft)');
+  painter.pen.globalAlpha = LEADERLESS_OPACITY;
+  for (const { fromMicros, toMicros } of leaderless) painter.area(at(fromMicros), at(toMicros));
+  painter.pen.globalAlpha = 1;
 }
 
-const INVITATIONS = ['nobody leads · why?', 'why?'];
+const WHY_PROMPTS = ['nobody leads · why?', 'why?'];
 
-/** Where nobody led, the question stands between the lanes in the middle, if it has room. */
-function inviteToAsk(brush: Brush, { lanes, window, leaderless }: Seen): void {
-  const { unit } = brush;
+/** Paints a "why?" prompt between the middle lanes of each leaderless period that has space for it. */
+function paintWhyPrompts(painter: Brush, { lanes, window, leaderless }: Seen): void {
+  const { unit } = painter;
   const { at } = createTimeScale(lanes, window);
   const middle = Math.floor(lanes.lanes.length / 2);
   const across = (lanes.lanes[middle - 1]!.at + lanes.lanes[middle]!.at) / 2;
   for (const { fromMicros, toMicros } of leaderless) {
     const [from, to] = [Math.max(lanes.start, at(fromMicros)), Math.min(lanes.end, at(toMicros))];
-    const room = to - from - 2 * BAND_LABEL_PADDING * unit;
-    const widthOf = (words: string) => estimateTextWidth(words, PILL_WORDS * unit, true) + 2 * PILL_PADDING * unit;
-    const words = INVITATIONS.find((one) => (lanes.axis === 'x' ? widthOf(one) : PILL * unit) <= room);
+    const available = to - from - 2 * BAND_LABEL_PADDING * unit;
+    const getPillWidth = (words: string) =>
+      estimateTextWidth(words, PILL_FONT_SIZE * unit, true) + 2 * PILL_PADDING * unit;
+    const words = WHY_PROMPTS.find((one) => (lanes.axis === 'x' ? getPillWidth(one) : PILL_HEIGHT * unit) <= available);
     if (words !== undefined)
-      paintPill(brush, toDiagramPoint(lanes, (from + to) / 2, across), widthOf(words), words, 'failed');
+      paintPill(painter, toDiagramPoint(lanes, (from + to) / 2, across), getPillWidth(words), words, 'failed');
   }
 }
 
-const faceOf = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+const getBandFill = ({ hue, tone = 'waiting' }: LaneStatus): string =>
   hue === undefined ? `var(--state-${tone}-soft)` : getSoftColour(hue);
-const edgeOf = ({ hue, tone = 'waiting' }: LaneStatus): string =>
+const getBandStroke = ({ hue, tone = 'waiting' }: LaneStatus): string =>
   hue === undefined ? `var(--state-${tone})` : getStrokeColour(hue);
 
-function paintBand(brush: Brush, { standing, from, to, across }: LaneBand): void {
-  const { pen, lanes, unit } = brush;
+function paintBand(painter: Brush, { standing, from, to, across }: LaneBand): void {
+  const { pen, lanes, unit } = painter;
   const { bandPx } = lanes;
-  brush.fill(faceOf(standing));
-  brush.bar(from, to, across, bandPx, 5 * unit);
+  painter.fill(getBandFill(standing));
+  painter.bar(from, to, across, bandPx, 5 * unit);
   pen.fill();
   if (standing.isDown && bandPx > 6) {
     pen.save();
     pen.clip();
-    brush.stroke('var(--surface)', 5 * unit);
+    painter.stroke('var(--surface)', 5 * unit);
     pen.beginPath();
     const slant = 12 * unit;
     for (let along = Math.floor(from / slant) * slant - bandPx; along < to + bandPx; along += slant) {
-      brush.moveTo(along, across + bandPx / 2 + 2);
-      brush.lineTo(along + bandPx, across - bandPx / 2 - 2);
+      painter.moveTo(along, across + bandPx / 2 + 2);
+      painter.lineTo(along + bandPx, across - bandPx / 2 - 2);
     }
     pen.stroke();
     pen.restore();
-    brush.bar(from, to, across, bandPx, 5 * unit);
+    painter.bar(from, to, across, bandPx, 5 * unit);
   }
   if (to - from < 3) return;
   pen.globalAlpha = 0.7;
-  brush.stroke(edgeOf(standing), Math.min(1.2 * unit, bandPx / 6));
+  painter.stroke(getBandStroke(standing), Math.min(1.2 * unit, bandPx / 6));
   pen.stroke();
   pen.globalAlpha = 1;
 }
 
-function paintBandWords(
-  brush: Brush,
+function paintBandLabel(
+  painter: Brush,
   { standing, words, from, to, across }: LaneBand,
-  signs: readonly ChainLabel[],
+  labels: readonly ChainLabel[],
 ): void {
   if (words === undefined) return;
-  const { pen, lanes, unit } = brush;
-  const ink = standing.hue === undefined ? getTextColour(standing.tone ?? 'waiting') : edgeOf(standing);
+  const { pen, lanes, unit } = painter;
+  const textColour = standing.hue === undefined ? getTextColour(standing.tone ?? 'waiting') : getBandStroke(standing);
   const padding = BAND_LABEL_PADDING * unit;
   let start = from + padding;
   const width = pen.measureText(words).width;
-  // Beside a number, or not at all.
-  for (const sign of signs)
-    if (sign.across === across && sign.along + sign.size / 2 > start && sign.along - sign.size / 2 < start + width)
-      start = sign.along + sign.size / 2 + padding / 2;
+  // Shift the label past any chain label that it overlaps, and omit it if it no longer fits.
+  for (const label of labels)
+    if (label.across === across && label.along + label.size / 2 > start && label.along - label.size / 2 < start + width)
+      start = label.along + label.size / 2 + padding / 2;
   if (start + width > to) return;
   const { x, y } = toDiagramPoint(lanes, start, across);
   pen.save();
   pen.translate(x, y);
   if (lanes.axis === 'y') pen.rotate(Math.PI / 2);
-  brush.words(words, 0, 0, ink, standing.isDown ? 'var(--surface)' : faceOf(standing));
+  painter.words(words, 0, 0, textColour, standing.isDown ? 'var(--surface)' : getBandFill(standing));
   pen.restore();
 }
 
-function paintNames(brush: Brush, { lanes, bands }: Seen): void {
-  const { pen, unit } = brush;
+function paintNames(painter: Brush, { lanes, bands }: Seen): void {
+  const { pen, unit } = painter;
   const isWide = lanes.axis === 'x';
-  brush.font(lanes.fontPx, 650);
+  painter.font(lanes.fontPx, 650);
   pen.textAlign = isWide ? 'right' : 'center';
   for (const { address, at, name } of lanes.lanes) {
     if (name === undefined) continue;
     const last = bands.findLast((band) => band.address === address && band.to > lanes.end - 1);
-    const ink = last?.standing.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
-    if (isWide) brush.words(name, lanes.start - 12 * unit, at, ink);
-    else brush.words(name, at, lanes.start - 12 * unit, ink);
+    const textColour = last?.standing.tone === 'failed' ? 'var(--state-failed-text)' : 'var(--ink)';
+    if (isWide) painter.words(name, lanes.start - 12 * unit, at, textColour);
+    else painter.words(name, at, lanes.start - 12 * unit, textColour);
   }
 }
 
-function paintLosses(brush: Brush, losses: readonly number[]): void {
-  const r = 4 * brush.unit;
-  brush.stroke('var(--state-failed)', 2 * brush.unit);
-  brush.pen.lineCap = 'round';
-  brush.pen.beginPath();
+function paintLosses(painter: Brush, losses: readonly number[]): void {
+  const r = 4 * painter.unit;
+  painter.stroke('var(--state-failed)', 2 * painter.unit);
+  painter.pen.lineCap = 'round';
+  painter.pen.beginPath();
   for (let k = 0; k < losses.length; k += 2) {
     const [along, across] = [losses[k]!, losses[k + 1]!];
-    brush.moveTo(along - r, across - r);
-    brush.lineTo(along + r, across + r);
-    brush.moveTo(along + r, across - r);
-    brush.lineTo(along - r, across + r);
+    painter.moveTo(along - r, across - r);
+    painter.lineTo(along + r, across + r);
+    painter.moveTo(along + r, across - r);
+    painter.lineTo(along - r, across + r);
   }
-  brush.pen.stroke();
-  brush.pen.lineCap = 'butt';
+  painter.pen.stroke();
+  painter.pen.lineCap = 'butt';
 }
 
 function paintShape({ pen, unit, resolve }: Brush, { face, x, y }: MessageSymbol): void {
   pen.save();
   pen.translate(x, y);
-  pen.scale(SHAPE, SHAPE);
+  pen.scale(SYMBOL_SCALE, SYMBOL_SCALE);
   pen.textBaseline = 'alphabetic';
   paint(pen, marksOf(face, unit, false), resolve);
   pen.restore();
 }
 
-/** How deep the deepest traffic is. */
-const DEEPEST = 0.55;
+const MAX_DENSITY_OPACITY = 0.55;
 
 /**
- * Traffic that is too dense for lines: the more messages cross, the deeper. A pixel for each count, stretched between its
- * lanes: thousands of rectangles would take the browser ten times as long.
+ * Paints traffic that is too dense for lines as a heat map. Each count is one pixel, stretched between its lanes,
+ * because thousands of rectangles would be ten times slower.
  */
-function paintDensity(brush: Brush, { steps, gaps, counts, maxCount: most }: Density, shown: number): void {
-  const { pen, lanes } = brush;
-  const small = document.createElement('canvas');
-  [small.width, small.height] = [steps, gaps];
-  const context = small.getContext('2d')!;
+function paintDensity(painter: Brush, { steps, gaps, counts, maxCount: peak }: Density, opacity: number): void {
+  const { pen, lanes } = painter;
+  const heatMap = document.createElement('canvas');
+  [heatMap.width, heatMap.height] = [steps, gaps];
+  const context = heatMap.getContext('2d')!;
   const image = context.createImageData(steps, gaps);
   for (let place = 0; place < counts.length; place++)
-    image.data[4 * place + 3] = 255 * DEEPEST * Math.sqrt(Math.max(0, counts[place]!) / most);
+    image.data[4 * place + 3] = 255 * MAX_DENSITY_OPACITY * Math.sqrt(Math.max(0, counts[place]!) / peak);
   context.putImageData(image, 0, 0);
   context.globalCompositeOperation = 'source-in';
-  context.fillStyle = brush.resolve('var(--state-waiting)');
+  context.fillStyle = painter.resolve('var(--state-waiting)');
   context.fillRect(0, 0, steps, gaps);
   pen.save();
-  pen.globalAlpha = shown;
+  pen.globalAlpha = opacity;
   pen.imageSmoothingEnabled = false;
-  // Where time runs down, the picture is mirrored at its diagonal.
+  // With a vertical time axis, transpose the image.
   if (lanes.axis === 'y') pen.transform(0, 1, 1, 0, 0, 0);
   for (let gap = 0; gap < gaps && gap + 1 < lanes.lanes.length; gap++) {
     const [{ at: top }, { at: bottom }] = [lanes.lanes[gap]!, lanes.lanes[gap + 1]!];
-    pen.drawImage(small, 0, gap, steps, 1, lanes.start, top, lanes.end - lanes.start, bottom - top);
+    pen.drawImage(heatMap, 0, gap, steps, 1, lanes.start, top, lanes.end - lanes.start, bottom - top);
   }
   pen.restore();
 }
 
-/** An answer to "why?", bold and numbered. */
-export function paintChain(brush: Brush, chain: CausalChain, window: TimeWindow): void {
-  const { pen, lanes, unit } = brush;
+/** Paints the causal chain of a "Why?" answer in bold. */
+export function paintChain(painter: Brush, chain: CausalChain, window: TimeWindow): void {
+  const { pen, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, window);
-  const acrossOf = (address: string) => lanes.positions.get(address) ?? lanes.top;
-  brush.inside(() => {
+  const getLanePosition = (address: string) => lanes.positions.get(address) ?? lanes.top;
+  painter.inside(() => {
     pen.lineCap = 'round';
     for (const { address, fromMicros, toMicros, isSilence } of chain.stays) {
-      const across = acrossOf(address);
-      brush.stroke(isSilence ? 'var(--state-suspect)' : 'var(--ink)', (isSilence ? 7 : 4) * unit);
-      brush.line(at(fromMicros), across, at(toMicros), across);
+      const across = getLanePosition(address);
+      painter.stroke(isSilence ? 'var(--state-suspect)' : 'var(--ink)', (isSilence ? 7 : 4) * unit);
+      painter.line(at(fromMicros), across, at(toMicros), across);
     }
-    for (const link of chain.links) paintLink(brush, link, at);
+    for (const link of chain.links) paintLink(painter, link, at);
     pen.lineCap = 'butt';
     for (const { address, atMicros } of chain.notes) {
       if (address === undefined) continue;
-      brush.dot(at(atMicros), acrossOf(address), 5.5 * unit);
-      brush.fill('var(--ink)');
+      painter.dot(at(atMicros), getLanePosition(address), 5.5 * unit);
+      painter.fill('var(--ink)');
       pen.fill();
-      brush.stroke('var(--surface)', 2 * unit);
+      painter.stroke('var(--surface)', 2 * unit);
       pen.stroke();
     }
   });
 }
 
 function paintLink(
-  brush: Brush,
-  { from, to, sentMicros, endMicros, isLost, told, row }: ChainMessage,
+  painter: Brush,
+  { from, to, sentMicros, endMicros, isLost, told: segment, row }: ChainMessage,
   at: (micros: Micros) => number,
 ) {
-  const { lanes, unit, pen } = brush;
+  const { lanes, unit, pen } = painter;
   const [one, other] = [lanes.positions.get(from), lanes.positions.get(to)];
   if (one === undefined || other === undefined) return;
-  const colour = isLost ? 'var(--state-failed)' : getMessageColour(told.faces[row], 'var(--ink-soft)');
+  const colour = isLost ? 'var(--state-failed)' : getMessageColour(segment.faces[row], 'var(--ink-soft)');
   const [start, end] = [at(sentMicros), at(endMicros)];
-  brush.stroke('var(--surface)', 7 * unit);
-  brush.line(start, one, end, other);
-  brush.stroke(colour, 3.5 * unit);
-  brush.line(start, one, end, other);
-  brush.dot(end, other, 5 * unit);
-  brush.fill(colour);
+  painter.stroke('var(--surface)', 7 * unit);
+  painter.line(start, one, end, other);
+  painter.stroke(colour, 3.5 * unit);
+  painter.line(start, one, end, other);
+  painter.dot(end, other, 5 * unit);
+  painter.fill(colour);
   pen.fill();
 }
 
-/** The numbers of the sentences, and how long a silence was; over all else. */
-export function paintSigns(brush: Brush, signs: readonly ChainLabel[]): void {
-  const { pen, unit, lanes } = brush;
-  for (const sign of signs) {
-    const { x, y } = toDiagramPoint(lanes, sign.along, sign.across);
+/** Paints the chain's step numbers and silence durations, on top of everything else. */
+export function paintSigns(painter: Brush, labels: readonly ChainLabel[]): void {
+  const { pen, unit, lanes } = painter;
+  for (const label of labels) {
+    const { x, y } = toDiagramPoint(lanes, label.along, label.across);
     pen.textAlign = 'center';
-    if (sign.kind === 'number') {
-      brush.dot(sign.along, sign.across, sign.size / 2);
-      brush.fill('var(--ink)');
+    if (label.kind === 'number') {
+      painter.dot(label.along, label.across, label.size / 2);
+      painter.fill('var(--ink)');
       pen.fill();
-      brush.stroke('var(--surface)', 2.5 * unit);
+      painter.stroke('var(--surface)', 2.5 * unit);
       pen.stroke();
-      brush.font(14 * unit, 700);
-      brush.words(sign.words, x, y, 'var(--surface)');
-    } else paintPill(brush, { x, y }, sign.size, sign.words, 'suspect');
+      painter.font(14 * unit, 700);
+      painter.words(label.words, x, y, 'var(--surface)');
+    } else paintPill(painter, { x, y }, label.size, label.words, 'suspect');
   }
 }
 
-/** How high a pill is, how large its words, and what is beside them, in units. */
-const PILL = 26;
-const PILL_WORDS = 14;
+/** A pill's height, font size and padding, in units. */
+const PILL_HEIGHT = 26;
+const PILL_FONT_SIZE = 14;
 const PILL_PADDING = 12;
 
-/** Words that stand over the picture. */
-function paintPill(brush: Brush, { x, y }: Point, width: number, words: string, tone: 'failed' | 'suspect'): void {
-  const { pen, unit } = brush;
+/** Paints a pill-shaped label. */
+function paintPill(painter: Brush, { x, y }: Point, width: number, words: string, tone: 'failed' | 'suspect'): void {
+  const { pen, unit } = painter;
   pen.beginPath();
-  pen.roundRect(x - width / 2, y - (PILL / 2) * unit, width, PILL * unit, (PILL / 2) * unit);
-  brush.fill('var(--surface)');
+  pen.roundRect(x - width / 2, y - (PILL_HEIGHT / 2) * unit, width, PILL_HEIGHT * unit, (PILL_HEIGHT / 2) * unit);
+  painter.fill('var(--surface)');
   pen.fill();
-  brush.stroke(`var(--state-${tone})`, 1.5 * unit);
+  painter.stroke(`var(--state-${tone})`, 1.5 * unit);
   pen.stroke();
-  brush.font(PILL_WORDS * unit, 650);
+  painter.font(PILL_FONT_SIZE * unit, 650);
   pen.textAlign = 'center';
-  brush.words(words, x, y, `var(--state-${tone}-text)`);
+  painter.words(words, x, y, `var(--state-${tone}-text)`);
 }

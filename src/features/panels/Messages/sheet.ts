@@ -46,20 +46,20 @@ import { setVisibleRange } from '../visibleRangeStore.ts';
 import { paintNow } from './paintNow.ts';
 import { Brush, paintChain, paintPicture, paintSigns } from './paintPicture.ts';
 
-/** At first it shows what passes in so many seconds of the viewer's time. */
-const OPENS_WITH_S = 6;
-/** A frame's share for telling the run again, in milliseconds. */
-const TELL_MS = 6;
-/** So much is told beside the window, as a share of it. */
-const BESIDE = 0.5;
-/** The browser gives a canvas new memory this many times when it is drawn. */
-const BUFFERS = 3;
-const GLIDE_MS = 380;
-const DRAWN_EVERY_MS = 150;
-/** So long after somebody moved the window, lanes may go to other places. */
-const SETTLES_MS = 300;
-/** From the edges of the picture to what floats on it, in units. */
-const MARGIN = 8;
+/** The initial window spans this many seconds of playback. */
+const INITIAL_WINDOW_S = 6;
+/** The time budget per frame for replaying the trace. */
+const REPLAY_BUDGET_MS = 6;
+/** How much is replayed on each side of the window, as a fraction of its width. */
+const OVERSCAN = 0.5;
+/** The browser allocates a new buffer on each of a canvas's first few paints. */
+const WARMUP_PAINTS = 3;
+const ANIMATION_MS = 380;
+const REDRAW_INTERVAL_MS = 150;
+/** Lanes may be reordered only this long after the user last moved the window. */
+const REORDER_DELAY_MS = 300;
+/** The margin between the diagram's edge and an overlay, in units. */
+const OVERLAY_MARGIN = 8;
 
 export type Canvases = {
   readonly picture: HTMLCanvasElement;
@@ -68,71 +68,72 @@ export type Canvases = {
 };
 
 /**
- * All messages of a run as a picture that one can move, outside React's render. Three canvases, by their rhythm: lanes and
- * messages are drawn when the window moves or more was told, an answer when there is one, the moment in view in each frame.
+ * Controls the pannable sequence diagram, outside React's render cycle. It uses three canvases with different update
+ * rates: lanes and messages (when the window moves or more has been replayed), the causal chain (when there is an
+ * answer), and the playhead (every frame).
  */
 export function createSheet(session: Session, world: LaneWorld, canvases: Canvases, resolve: Resolve) {
   const faces = new Map<string, MessageAppearance>();
-  const retelling = new Retelling(session, () => new TraceSegment(world, faces));
-  let room: Viewport | undefined;
+  const replay = new Retelling(session, () => new TraceSegment(world, faces));
+  let viewport: Viewport | undefined;
   let axis: 'x' | 'y' = 'x';
-  let window: TimeWindow = firstWindow();
-  let glide: { readonly from: TimeWindow; readonly to: TimeWindow; readonly startMs: number } | undefined;
+  let window: TimeWindow = getInitialWindow();
+  let animation: { readonly from: TimeWindow; readonly to: TimeWindow; readonly startMs: number } | undefined;
   let lanes: LaneLayout | undefined;
   let sides: Sides = [];
   let isHeld = false;
   let movedMs = Number.NEGATIVE_INFINITY;
   let bands: readonly LaneBand[] = [];
   let leaderless: readonly TimeWindow[] = [];
-  let crossing: MessageLines | undefined;
+  let messageLines: MessageLines | undefined;
   let steps: readonly Pick<Step, 'entryIds' | 'silence'>[] | undefined;
-  let askedId: number | undefined;
+  let queriedId: number | undefined;
   let chain: CausalChain | undefined;
-  let signs: readonly ChainLabel[] = [];
-  /** The answer has been brought into sight: more of it moves nothing. */
-  let isShown = false;
-  let pointed: DiagramTarget | undefined;
-  let stop: LaneStop | undefined;
+  let chainLabels: readonly ChainLabel[] = [];
+  /** The answer has been scrolled into view once, so updates to it don't scroll again. */
+  let isRevealed = false;
+  let hovered: DiagramTarget | undefined;
+  let cursor: LaneStop | undefined;
   let isFollowing = session.getState().playing;
-  let isTold = false;
-  /** The frame before told a part of the run: now that part can be drawn. */
-  let hasJustTold = false;
+  let isReplayed = false;
+  /** The previous frame replayed part of the trace, which can now be drawn. */
+  let hasNewSegments = false;
   let isStale = true;
   let isPainted = false;
-  let isNew = true;
-  let pictures = 0;
+  let isFirstFrame = true;
+  let paintCount = 0;
   let drawnMs = 0;
-  /** What the canvas of the moment in view shows. */
-  let drawnNow: readonly unknown[] = [];
+  /** The inputs from which the playhead canvas was last drawn. */
+  let playheadInputs: readonly unknown[] = [];
   let frame: number | undefined;
   const store = createStore<{ readonly chain: CausalChain | undefined }>(() => ({ chain: undefined }));
 
-  function usualWidth(): Micros {
-    return OPENS_WITH_S * 1_000_000 * session.getState().opened.speed;
+  function getDefaultWidth(): Micros {
+    return INITIAL_WINDOW_S * 1_000_000 * session.getState().opened.speed;
   }
 
-  /** The last stretch without a leader if the run stands after one, else what passed just now. */
-  function firstWindow(): TimeWindow {
+  /** If paused after a leaderless period, the latest such period. Otherwise the time around the playhead. */
+  function getInitialWindow(): TimeWindow {
     const { playing, viewMicros, untilMicros } = session.getState();
-    const last = playing ? undefined : withoutLeader(viewMicros).at(-1);
-    if (last !== undefined) return windowAround(last.fromMicros, last.toMicros, untilMicros, usualWidth());
-    const width = usualWidth();
+    const last = playing ? undefined : getLeaderlessPeriods(viewMicros).at(-1);
+    if (last !== undefined) return windowAround(last.fromMicros, last.toMicros, untilMicros, getDefaultWidth());
+    const width = getDefaultWidth();
     return createTimeWindow(viewMicros - 0.8 * width, width, untilMicros);
   }
 
-  /** When nobody led, up to an instant. At the beginning of a run nobody has led yet: that is no news. */
-  function withoutLeader(untilMicros: Micros): readonly TimeWindow[] {
-    const { world: described, frontier } = session.getState();
-    return bandsOf(described, frontier)
+  /** The leaderless periods up to a time, except the one with which every run starts. */
+  function getLeaderlessPeriods(untilMicros: Micros): readonly TimeWindow[] {
+    const { world: definition, frontier } = session.getState();
+    return bandsOf(definition, frontier)
       .filter(({ kind, fromMicros }) => kind === 'nobody' && fromMicros > 0 && fromMicros < untilMicros)
       .map(({ fromMicros, toMicros = untilMicros }) => ({ fromMicros, toMicros: Math.min(toMicros, untilMicros) }));
   }
 
-  const told = () => retelling.heard();
-  const isStill = () => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? true;
+  const getSegments = () => replay.heard();
+  const prefersReducedMotion = () => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? true;
 
-  function options(): MessageLineOptions {
-    const { frontier, frontierMicros, world: described } = session.getState();
+  function getLineOptions(): MessageLineOptions {
+    const { frontier, frontierMicros, world: definition } = session.getState();
     const { parameters } = frontier.view;
     const dues = new Map(frontier.view.inFlight().map(({ id, dueMicros }) => [id, dueMicros]));
     const latencies = new Map<string, Micros>();
@@ -143,7 +144,7 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
         const key = `${from} ${to}`;
         let mean = latencies.get(key);
         if (mean === undefined) {
-          mean = distributionMean(described.kernel.link(from, to, parameters).latency);
+          mean = distributionMean(definition.kernel.link(from, to, parameters).latency);
           latencies.set(key, mean);
         }
         return mean;
@@ -151,18 +152,21 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     };
   }
 
-  /** Who has a lane: all who ever had a part in what was told; on a narrow picture only those in the answer. */
+  /**
+   * Lays out a lane for every process in the replayed segments. The vertical layout shows only those in the causal
+   * chain, if there is one.
+   */
   function layOut(): LaneLayout {
-    const { frontier, world: described } = session.getState();
+    const { frontier, world: definition } = session.getState();
     const present = new Set<Address>();
-    for (const stretch of told()) {
-      for (const address of stretch.participants) present.add(address);
+    for (const segment of getSegments()) {
+      for (const address of segment.participants) present.add(address);
     }
     const all = present.size > 0 ? present : new Set(frontier.view.addresses());
     const isNarrow = axis === 'y' && chain !== undefined && chain.addresses.size > 1;
     const shown = isNarrow ? [...all].filter((address) => chain!.addresses.has(address)) : all;
     const first = chain?.addresses;
-    return layoutLanes(sortByCast(shown, described.cast), room!, axis, {
+    return layoutLanes(sortByCast(shown, definition.cast), viewport!, axis, {
       nameOf: world.shortName,
       sides,
       ...(first !== undefined && { first }),
@@ -172,47 +176,47 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
   function moveTo(next: TimeWindow): void {
     if (next.fromMicros === window.fromMicros && next.toMicros === window.toMicros) return;
     window = next;
-    isTold = false;
+    isReplayed = false;
     isStale = true;
     setVisibleRange({ window, show });
   }
 
-  /** Shows a stretch at once: somebody moves it by hand. */
+  /** Moves the window immediately, for direct manipulation. */
   function show(next: TimeWindow): void {
-    glide = undefined;
+    animation = undefined;
     movedMs = performance.now();
     moveTo(next);
-    arrive();
-    // An interrupted glide has not published its chain yet.
+    updateFollowing();
+    // An interrupted animation has not published its chain yet.
     if (store.getState().chain !== chain) publishChain();
-    wake();
+    requestDraw();
   }
 
-  /** Goes to a stretch, so that the eye can follow. */
+  /** Animates the window to a time range. */
   function goTo(to: TimeWindow): void {
-    if (isStill()) {
+    if (prefersReducedMotion()) {
       show(to);
       return publishChain();
     }
-    glide = { from: window, to, startMs: performance.now() };
-    wake();
+    animation = { from: window, to, startMs: performance.now() };
+    requestDraw();
   }
 
-  function glideOn(): void {
-    if (glide === undefined) return;
-    const { from, to, startMs } = glide;
-    const share = Math.min(1, (performance.now() - startMs) / GLIDE_MS);
-    const eased = share * share * (3 - 2 * share);
-    const between = (a: number, b: number) => a + eased * (b - a);
-    moveTo({ fromMicros: between(from.fromMicros, to.fromMicros), toMicros: between(from.toMicros, to.toMicros) });
-    if (share < 1) return;
-    glide = undefined;
-    arrive();
+  function stepAnimation(): void {
+    if (animation === undefined) return;
+    const { from, to, startMs } = animation;
+    const progress = Math.min(1, (performance.now() - startMs) / ANIMATION_MS);
+    const eased = progress * progress * (3 - 2 * progress);
+    const lerp = (a: number, b: number) => a + eased * (b - a);
+    moveTo({ fromMicros: lerp(from.fromMicros, to.fromMicros), toMicros: lerp(from.toMicros, to.toMicros) });
+    if (progress < 1) return;
+    animation = undefined;
+    updateFollowing();
     publishChain();
   }
 
-  /** It follows the moment in view from here on, if that is in sight. */
-  function arrive(): void {
+  /** Follows the playhead from now on if it is inside the window. */
+  function updateFollowing(): void {
     const { viewMicros } = session.getState();
     isFollowing = viewMicros >= window.fromMicros && viewMicros <= window.toMicros;
   }
@@ -221,39 +225,39 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     store.setState({ chain });
   }
 
-  /** Where an answer lies is known as soon as its part of the run was told. */
+  /** Builds the answer's causal chain once its part of the trace has been replayed. */
   function findChain(): void {
     if (steps === undefined || chain !== undefined) return;
-    const ids = [...steps.flatMap(({ entryIds }) => entryIds), ...(askedId === undefined ? [] : [askedId])];
+    const ids = [...steps.flatMap(({ entryIds }) => entryIds), ...(queriedId === undefined ? [] : [queriedId])];
     const silences = steps.flatMap(({ silence }) => (silence ? [silence.sinceMicros, silence.untilMicros] : []));
     if (ids.length + silences.length === 0) return;
-    const [from, to] = ids.length > 0 ? retelling.stretchWith(ids) : [Number.POSITIVE_INFINITY, 0];
-    if (!retelling.tell(Math.min(from, ...silences), Math.max(to, ...silences), TELL_MS)) return wake();
-    chain = buildCausalChain(steps, told(), askedId);
+    const [from, to] = ids.length > 0 ? replay.stretchWith(ids) : [Number.POSITIVE_INFINITY, 0];
+    if (!replay.tell(Math.min(from, ...silences), Math.max(to, ...silences), REPLAY_BUDGET_MS)) return requestDraw();
+    chain = buildCausalChain(steps, getSegments(), queriedId);
     isStale = true;
     const span = getChainTimeSpan(chain);
-    if (span !== undefined && !isShown)
-      goTo(revealRange(window, ...span, usualWidth(), session.getState().untilMicros));
-    isShown = true;
+    if (span !== undefined && !isRevealed)
+      goTo(revealRange(window, ...span, getDefaultWidth(), session.getState().untilMicros));
+    isRevealed = true;
   }
 
-  /** After a partition its sides stand apart, but no lane moves below somebody's hand. */
-  function part(): void {
-    if (isHeld || glide !== undefined) return;
-    if (performance.now() - movedMs < SETTLES_MS) return wake();
-    const next = getLastPartition(told(), window);
+  /** Groups the lanes by the sides of the latest partition, but not during a gesture or an animation. */
+  function updatePartitionSides(): void {
+    if (isHeld || animation !== undefined) return;
+    if (performance.now() - movedMs < REORDER_DELAY_MS) return requestDraw();
+    const next = getLastPartition(getSegments(), window);
     if (JSON.stringify(next) === JSON.stringify(sides)) return;
     sides = next;
     isStale = true;
   }
 
-  function fit(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
+  function resetCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D | null {
     const context = canvas.getContext('2d');
     if (context === null) return null;
-    const { width, height } = room!.size;
+    const { width, height } = viewport!.size;
     const ratio = devicePixelRatio;
-    const [wide, high] = [Math.round(width * ratio), Math.round(height * ratio)];
-    if (canvas.width !== wide || canvas.height !== high) [canvas.width, canvas.height] = [wide, high];
+    const [widthPx, heightPx] = [Math.round(width * ratio), Math.round(height * ratio)];
+    if (canvas.width !== widthPx || canvas.height !== heightPx) [canvas.width, canvas.height] = [widthPx, heightPx];
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     context.clearRect(0, 0, width, height);
     return context;
@@ -261,143 +265,160 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
 
   function draw(): void {
     frame = undefined;
-    if (room === undefined) return;
+    if (viewport === undefined) return;
     const { playing, viewMicros, untilMicros, frontierMicros } = session.getState();
     findChain();
-    glideOn();
-    if (isFollowing && glide === undefined)
+    stepAnimation();
+    if (isFollowing && animation === undefined)
       moveTo(scrollToPlayhead(window, viewMicros, untilMicros, { follows: playing }));
-    // One frame tells a part of the run, the next one draws it, now and then while there is much.
-    const isDue = isStale || performance.now() - drawnMs > DRAWN_EVERY_MS;
-    if (!isTold && !(isDue && hasJustTold)) {
-      const beside = BESIDE * getWindowWidth(window);
-      isTold = retelling.tell(window.fromMicros - beside, window.toMicros + beside, TELL_MS);
-      hasJustTold = !isTold;
-      if (!isTold) return wake();
+    // Replaying and drawing happen in separate frames. During a long replay, draw only at intervals.
+    const isDue = isStale || performance.now() - drawnMs > REDRAW_INTERVAL_MS;
+    if (!isReplayed && !(isDue && hasNewSegments)) {
+      const overscan = OVERSCAN * getWindowWidth(window);
+      isReplayed = replay.tell(window.fromMicros - overscan, window.toMicros + overscan, REPLAY_BUDGET_MS);
+      hasNewSegments = !isReplayed;
+      if (!isReplayed) return requestDraw();
       isStale = true;
     }
-    isStale ||= hasJustTold;
-    hasJustTold = false;
-    part();
+    isStale ||= hasNewSegments;
+    hasNewSegments = false;
+    updatePartitionSides();
     if (isStale) {
       isStale = false;
       isPainted = false;
       drawnMs = performance.now();
       const next = layOut();
       if (JSON.stringify(next) !== JSON.stringify(lanes)) lanes = next;
-      leaderless = withoutLeader(frontierMicros);
-      bands = getLaneBands(lanes!, told(), window, frontierMicros);
-      crossing = layoutMessageLines(lanes!, told(), window, {
-        ...options(),
+      leaderless = getLeaderlessPeriods(frontierMicros);
+      bands = getLaneBands(lanes!, getSegments(), window, frontierMicros);
+      messageLines = layoutMessageLines(lanes!, getSegments(), window, {
+        ...getLineOptions(),
         labelBoxes: getBandLabelBoxes(lanes!, bands),
       });
-      signs = chain === undefined ? [] : placeChainLabels(chain, lanes!, window);
+      chainLabels = chain === undefined ? [] : placeChainLabels(chain, lanes!, window);
     }
-    // At first all of it is new to the browser: one thing a frame.
-    if (isNew) {
-      isNew = false;
-      return wake();
+    // The first layout and paints are slow, so spread them over several frames.
+    if (isFirstFrame) {
+      isFirstFrame = false;
+      return requestDraw();
     }
     if (!isPainted) {
       paintAll();
-      if (pictures++ < BUFFERS) return wake();
+      if (paintCount++ < WARMUP_PAINTS) return requestDraw();
     }
-    const seen = [lanes, window, viewMicros, frontierMicros, pointed, stop];
-    const over = seen.some((one, k) => one !== drawnNow[k]) ? fit(canvases.now) : null;
-    drawnNow = seen;
-    if (over !== null)
-      paintNow(new Brush(over, lanes!, resolve), { window, viewMicros, frontierMicros, told: told(), pointed, stop });
-    if (playing || glide !== undefined || !isTold) wake();
+    const inputs = [lanes, window, viewMicros, frontierMicros, hovered, cursor];
+    const overlayContext = inputs.some((one, k) => one !== playheadInputs[k]) ? resetCanvas(canvases.now) : null;
+    playheadInputs = inputs;
+    if (overlayContext !== null)
+      paintNow(new Brush(overlayContext, lanes!, resolve), {
+        window,
+        viewMicros,
+        frontierMicros,
+        told: getSegments(),
+        pointed: hovered,
+        stop: cursor,
+      });
+    if (playing || animation !== undefined || !isReplayed) requestDraw();
   }
 
   function paintAll(): void {
     isPainted = true;
-    const picture = fit(canvases.picture);
-    const seen = { lanes: lanes!, window, leaderless, bands, crossing: crossing! };
-    if (picture !== null) paintPicture(new Brush(picture, lanes!, resolve), seen, chain && signs);
+    const picture = resetCanvas(canvases.picture);
+    const inputs = { lanes: lanes!, window, leaderless, bands, crossing: messageLines! };
+    if (picture !== null) paintPicture(new Brush(picture, lanes!, resolve), inputs, chain && chainLabels);
     canvases.chain.hidden = chain === undefined;
-    const over = chain && fit(canvases.chain);
-    if (!over || chain === undefined) return;
-    const brush = new Brush(over, lanes!, resolve);
-    paintChain(brush, chain, window);
-    paintSigns(brush, signs);
+    const overlayContext = chain && resetCanvas(canvases.chain);
+    if (!overlayContext || chain === undefined) return;
+    const painter = new Brush(overlayContext, lanes!, resolve);
+    paintChain(painter, chain, window);
+    paintSigns(painter, chainLabels);
   }
 
-  function wake(): void {
+  function requestDraw(): void {
     frame ??= requestAnimationFrame(draw);
   }
 
-  const leave = session.subscribe((state, before) => {
+  const unsubscribe = session.subscribe((state, before) => {
     if (state.playing && !before.playing) isFollowing = true;
-    const isNear = before.frontierMicros <= window.toMicros + BESIDE * getWindowWidth(window);
+    const isNear = before.frontierMicros <= window.toMicros + OVERSCAN * getWindowWidth(window);
     if (state.scenario !== before.scenario || (isNear && state.frontierMicros !== before.frontierMicros))
-      isTold = false;
+      isReplayed = false;
     if (state.viewMicros !== before.viewMicros && !state.playing) isFollowing = true;
-    wake();
+    requestDraw();
   });
   setVisibleRange({ window, show });
 
   return {
     resize(next: Viewport, along: 'x' | 'y') {
-      room = next;
+      viewport = next;
       axis = along;
-      drawnNow = [];
+      playheadInputs = [];
       isStale = true;
-      wake();
+      requestDraw();
     },
-    /** After a change of theme or fonts. */
+    /** Repaints after a change of theme or fonts. */
     renew() {
-      drawnNow = [];
+      playheadInputs = [];
       isStale = true;
-      wake();
+      requestDraw();
     },
-    /** The sentences of an answer, to be drawn where they belong. */
+    /** Sets the steps of the "Why?" answer to highlight. */
     answer(next: typeof steps, about?: number) {
       steps = next;
-      askedId = about;
+      queriedId = about;
       chain = undefined;
-      isShown &&= next !== undefined;
+      isRevealed &&= next !== undefined;
       isStale = true;
       publishChain();
-      wake();
+      requestDraw();
     },
     /** The causal chain of the current answer. Updated when the answer changes, and when the view has scrolled to it. */
     store,
-    told,
-    /** Entries as they were: at once, or in a few frames. Returns a function that ends it. */
-    recall(ids: readonly number[], hear: (entries: readonly TraceEntry[]) => void): () => void {
+    told: getSegments,
+    /**
+     * Replays these trace entries and passes them to the callback, synchronously or within a few frames. Returns a
+     * cancel function.
+     */
+    recall(ids: readonly number[], onEntries: (entries: readonly TraceEntry[]) => void): () => void {
       let next: number | undefined;
-      const steps = retelling.recall(ids);
-      const look = () => {
+      const steps = replay.recall(ids);
+      const runSlice = () => {
         const startedMs = performance.now();
-        while (performance.now() - startedMs < TELL_MS) {
+        while (performance.now() - startedMs < REPLAY_BUDGET_MS) {
           const { done, value } = steps.next();
-          if (done) return hear(value);
+          if (done) return onEntries(value);
         }
-        next = requestAnimationFrame(look);
+        next = requestAnimationFrame(runSlice);
       };
-      look();
+      runSlice();
       return () => {
         if (next !== undefined) cancelAnimationFrame(next);
       };
     },
     window: () => window,
     lanes: () => lanes,
-    /** Where a card hides nothing of an answer; undefined where there is none. */
+    /** Finds a position for an overlay that does not cover the causal chain. Undefined if there is none. */
     quietPlace(sizes: readonly Size[]): Box | undefined {
-      if (chain === undefined || lanes === undefined || crossing === undefined) return undefined;
-      const { size, unit, insets } = room!;
-      const margin = MARGIN * unit;
+      if (chain === undefined || lanes === undefined || messageLines === undefined) return undefined;
+      const { size, unit, insets } = viewport!;
+      const margin = OVERLAY_MARGIN * unit;
       const top = lanes.axis === 'x' ? lanes.top : insets.top;
       const free = { x: margin, y: top, width: size.width - 2 * margin, height: size.height - insets.bottom - top };
-      return placeDiagramOverlay(lanes, crossing, bands, free, getChainBoxes(chain, signs, lanes, window), sizes);
+      return placeDiagramOverlay(
+        lanes,
+        messageLines,
+        bands,
+        free,
+        getChainBoxes(chain, chainLabels, lanes, window),
+        sizes,
+      );
     },
     show,
     goTo,
-    /** Somebody has a hand on it. */
+    /** Sets whether a pointer is down on the diagram. */
     hold(next: boolean) {
       isHeld = next;
-      wake();
+      requestDraw();
     },
     microsAt: (place: number): Micros => createTimeScale(lanes!, window).microsAt(place),
     placeOf(address: Address, atMicros: Micros): Point | undefined {
@@ -408,25 +429,25 @@ export function createSheet(session: Session, world: LaneWorld, canvases: Canvas
     },
     find: (point: Point, reachPx: number): DiagramTarget | undefined =>
       lanes &&
-      crossing &&
-      hitTestDiagram(point, reachPx, lanes, told(), window, bands, {
-        ...options(),
-        minRank: crossing.minRank,
-        // Beside an answer, a press on nothing closes it.
+      messageLines &&
+      hitTestDiagram(point, reachPx, lanes, getSegments(), window, bands, {
+        ...getLineOptions(),
+        minRank: messageLines.minRank,
+        // While an answer is shown, a click on empty space closes it instead.
         leaderless: steps === undefined ? leaderless : [],
       }),
     point(next: DiagramTarget | undefined) {
-      if (JSON.stringify(next) === JSON.stringify(pointed)) return;
-      pointed = next;
-      wake();
+      if (JSON.stringify(next) === JSON.stringify(hovered)) return;
+      hovered = next;
+      requestDraw();
     },
     stand(next: LaneStop | undefined) {
-      stop = next;
-      wake();
+      cursor = next;
+      requestDraw();
     },
-    stop: () => stop,
+    stop: () => cursor,
     destroy() {
-      leave();
+      unsubscribe();
       setVisibleRange(undefined);
       if (frame !== undefined) cancelAnimationFrame(frame);
     },

@@ -8,151 +8,158 @@ import { askWhy, closeWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 
-/** So near to a line, in pixels, it is meant: by a mouse, by a finger. */
-const REACH_PX = { mouse: 8, touch: 16 } as const;
-/** A pointer that moves further than this drags. */
-const STILL_PX = 5;
-/** How much a turn of the wheel zooms. */
+/** The hit-test radius for each pointer type. */
+const HIT_RADIUS_PX = { mouse: 8, touch: 16 } as const;
+/** A pointer that moves further than this is dragging. */
+const DRAG_THRESHOLD_PX = 5;
+/** The zoom factor per pixel of wheel movement. */
 const ZOOM_PER_PX = 1.0016;
 
 export type Tip = { readonly words: string; readonly at: Point };
 
-type Held = { x: number; y: number };
+type PointerPosition = { x: number; y: number };
 
-/** Mouse and fingers: drag to move, wheel or pinch to zoom, press to ask. On the axis one drags the moment in view. */
+/**
+ * Pointer input for the diagram: drag to pan, wheel or pinch to zoom, click to ask "Why?". Dragging on the axis moves
+ * the playhead.
+ */
 export function useGestures(
   session: Session,
-  sheet: Sheet | undefined,
+  diagram: Sheet | undefined,
   box: RefObject<HTMLElement | null>,
   world: LaneWorld,
 ) {
   const [tip, setTip] = useState<Tip>();
   const [isOver, setOver] = useState(false);
-  const held = useRef(new Map<number, Held>());
-  /** Gives up looking for the words of what was pointed at before. */
-  const forget = useRef(() => {});
-  const way = useRef<'still' | 'moves' | 'scrubs'>('still');
+  const pointers = useRef(new Map<number, PointerPosition>());
+  /** Cancels the pending lookup for the previous tooltip. */
+  const cancelTooltip = useRef(() => {});
+  const gesture = useRef<'still' | 'moves' | 'scrubs'>('still');
 
-  const placeOf = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }): Point => {
+  const toLocalPoint = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }): Point => {
     const { left, top } = box.current!.getBoundingClientRect();
     return { x: clientX - left, y: clientY - top };
   };
-  const alongOf = ({ x, y }: Point): number => (sheet?.lanes()?.axis === 'y' ? y : x);
+  const getAxisPosition = ({ x, y }: Point): number => (diagram?.lanes()?.axis === 'y' ? y : x);
   const untilMicros = () => session.getState().untilMicros;
 
   useEffect(() => {
     const element = box.current;
-    if (element === null || sheet === undefined) return;
+    if (element === null || diagram === undefined) return;
     const onWheel = (event: WheelEvent) => {
       // In an embed the wheel scrolls the host page; Ctrl or a pinch still zooms.
       if (window.parent !== window.self && !event.ctrlKey) return;
       event.preventDefault();
-      if (sheet.lanes() === undefined) return;
+      if (diagram.lanes() === undefined) return;
       const { left, top } = element.getBoundingClientRect();
-      const isWide = sheet.lanes()!.axis === 'x';
-      const along = isWide ? event.clientX - left : event.clientY - top;
-      const shown = sheet.window();
-      const isAside = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
-      if (isAside) {
-        const by = event.shiftKey ? event.deltaY + event.deltaX : event.deltaX;
-        sheet.show(moved(shown, sheet.microsAt(along + by) - sheet.microsAt(along), session.getState().untilMicros));
+      const isHorizontal = diagram.lanes()!.axis === 'x';
+      const along = isHorizontal ? event.clientX - left : event.clientY - top;
+      const shown = diagram.window();
+      const isPan = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
+      if (isPan) {
+        const delta = event.shiftKey ? event.deltaY + event.deltaX : event.deltaX;
+        diagram.show(
+          panWindow(shown, diagram.microsAt(along + delta) - diagram.microsAt(along), session.getState().untilMicros),
+        );
       } else {
         const factor = ZOOM_PER_PX ** (event.deltaY * (event.ctrlKey ? 6 : event.deltaMode === 1 ? 16 : 1));
-        sheet.show(zoomWindow(shown, factor, sheet.microsAt(along), session.getState().untilMicros));
+        diagram.show(zoomWindow(shown, factor, diagram.microsAt(along), session.getState().untilMicros));
       }
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
-  }, [session, sheet, box]);
+  }, [session, diagram, box]);
 
-  const say = (found: DiagramTarget | undefined, at: Point) => {
-    sheet!.point(found);
-    setOver(found !== undefined);
-    forget.current();
-    if (found?.kind !== 'entry') return setTip(undefined);
-    forget.current = sheet!.recall([found.id], ([entry]) => {
-      const words = entry && wordsOf(session, world, sheet!.told(), entry);
+  const setHovered = (hit: DiagramTarget | undefined, at: Point) => {
+    diagram!.point(hit);
+    setOver(hit !== undefined);
+    cancelTooltip.current();
+    if (hit?.kind !== 'entry') return setTip(undefined);
+    cancelTooltip.current = diagram!.recall([hit.id], ([entry]) => {
+      const words = entry && wordsOf(session, world, diagram!.told(), entry);
       setTip(words ? { words, at } : undefined);
     });
   };
 
   const handlers = {
     onPointerDown(event: PointerEvent) {
-      if (sheet?.lanes() === undefined || event.button !== 0) return;
-      const at = placeOf(event);
+      if (diagram?.lanes() === undefined || event.button !== 0) return;
+      const at = toLocalPoint(event);
       box.current!.setPointerCapture?.(event.pointerId);
-      held.current.set(event.pointerId, at);
-      sheet.hold(true);
-      if (held.current.size > 1) way.current = 'moves';
-      else way.current = isOnAxis(sheet, at) ? 'scrubs' : 'still';
-      if (way.current === 'scrubs') scrub(at);
-      forget.current();
+      pointers.current.set(event.pointerId, at);
+      diagram.hold(true);
+      if (pointers.current.size > 1) gesture.current = 'moves';
+      else gesture.current = isOnAxis(diagram, at) ? 'scrubs' : 'still';
+      if (gesture.current === 'scrubs') scrub(at);
+      cancelTooltip.current();
       setTip(undefined);
     },
     onPointerMove(event: PointerEvent) {
-      if (sheet?.lanes() === undefined) return;
-      const at = placeOf(event);
-      const before = held.current.get(event.pointerId);
+      if (diagram?.lanes() === undefined) return;
+      const at = toLocalPoint(event);
+      const before = pointers.current.get(event.pointerId);
       if (before === undefined) {
-        if (event.pointerType === 'mouse') say(sheet.find(at, REACH_PX.mouse), at);
+        if (event.pointerType === 'mouse') setHovered(diagram.find(at, HIT_RADIUS_PX.mouse), at);
         return;
       }
-      if (way.current === 'still' && Math.abs(at.x - before.x) + Math.abs(at.y - before.y) < STILL_PX) return;
-      if (way.current === 'scrubs') return scrub(at);
-      way.current = 'moves';
-      const others = [...held.current].filter(([id]) => id !== event.pointerId).map(([, one]) => one);
+      if (gesture.current === 'still' && Math.abs(at.x - before.x) + Math.abs(at.y - before.y) < DRAG_THRESHOLD_PX)
+        return;
+      if (gesture.current === 'scrubs') return scrub(at);
+      gesture.current = 'moves';
+      const others = [...pointers.current].filter(([id]) => id !== event.pointerId).map(([, one]) => one);
       const [other] = others;
-      const window = sheet.window();
+      const window = diagram.window();
       if (other === undefined) {
-        const by = sheet.microsAt(alongOf(before)) - sheet.microsAt(alongOf(at));
-        sheet.show(moved(window, by, untilMicros()));
+        const delta = diagram.microsAt(getAxisPosition(before)) - diagram.microsAt(getAxisPosition(at));
+        diagram.show(panWindow(window, delta, untilMicros()));
       } else {
-        // What was between two fingers stays between them.
-        const [fixed, old, now] = [alongOf(other), alongOf(before), alongOf(at)];
+        // Pinch zoom: the range between the two fingers stays between them.
+        const [fixed, old, now] = [getAxisPosition(other), getAxisPosition(before), getAxisPosition(at)];
         const factor = Math.abs(old - fixed) / Math.max(10, Math.abs(now - fixed));
-        sheet.show(zoomWindow(window, factor, sheet.microsAt(fixed), untilMicros()));
+        diagram.show(zoomWindow(window, factor, diagram.microsAt(fixed), untilMicros()));
       }
-      held.current.set(event.pointerId, at);
+      pointers.current.set(event.pointerId, at);
     },
     onPointerUp(event: PointerEvent) {
-      const isPress = held.current.size === 1 && way.current === 'still' && held.current.has(event.pointerId);
-      letGo(event);
-      if (!isPress || sheet === undefined) return;
-      const reach = event.pointerType === 'mouse' ? REACH_PX.mouse : REACH_PX.touch;
-      const found = sheet.find(placeOf(event), reach);
-      sheet.point(undefined);
-      if (found === undefined) closeWhy();
-      else if (found.kind === 'address') askWhy(session, { kind: 'address', id: found.address });
-      else if (found.kind === 'noLeader') askWhy(session, { kind: 'noLeader' }, found.atMicros);
-      else askWhy(session, { kind: 'entry', id: found.id });
+      const isClick =
+        pointers.current.size === 1 && gesture.current === 'still' && pointers.current.has(event.pointerId);
+      releasePointer(event);
+      if (!isClick || diagram === undefined) return;
+      const radius = event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.touch;
+      const hit = diagram.find(toLocalPoint(event), radius);
+      diagram.point(undefined);
+      if (hit === undefined) closeWhy();
+      else if (hit.kind === 'address') askWhy(session, { kind: 'address', id: hit.address });
+      else if (hit.kind === 'noLeader') askWhy(session, { kind: 'noLeader' }, hit.atMicros);
+      else askWhy(session, { kind: 'entry', id: hit.id });
     },
-    onPointerCancel: letGo,
+    onPointerCancel: releasePointer,
     onPointerLeave() {
-      if (held.current.size > 0) return;
-      sheet?.point(undefined);
-      forget.current();
+      if (pointers.current.size > 0) return;
+      diagram?.point(undefined);
+      cancelTooltip.current();
       setTip(undefined);
     },
   };
 
-  function letGo({ pointerId }: PointerEvent): void {
-    held.current.delete(pointerId);
-    sheet?.hold(held.current.size > 0);
+  function releasePointer({ pointerId }: PointerEvent): void {
+    pointers.current.delete(pointerId);
+    diagram?.hold(pointers.current.size > 0);
   }
 
   function scrub(at: Point): void {
     const { playing, pause, seek } = session.getState();
     if (playing) pause();
-    seek(sheet!.microsAt(alongOf(at)));
+    seek(diagram!.microsAt(getAxisPosition(at)));
   }
 
   return { tip, isOver, handlers };
 }
 
-const moved = (window: TimeWindow, byMicros: number, untilMicros: number): TimeWindow =>
+const panWindow = (window: TimeWindow, byMicros: number, untilMicros: number): TimeWindow =>
   createTimeWindow(window.fromMicros + byMicros, getWindowWidth(window), untilMicros);
 
-function isOnAxis(sheet: Sheet, { x, y }: Point): boolean {
-  const { axis, top, start } = sheet.lanes()!;
+function isOnAxis(diagram: Sheet, { x, y }: Point): boolean {
+  const { axis, top, start } = diagram.lanes()!;
   return axis === 'x' ? y < top && x > start : x < top && y > start;
 }

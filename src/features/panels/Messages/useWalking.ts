@@ -8,98 +8,102 @@ import { askWhy } from '../whyStore.ts';
 import type { Sheet } from './sheet.ts';
 import { wordsOf } from './words.ts';
 
-const ZOOM = 0.6;
+const ZOOM_FACTOR = 0.6;
 
 /**
- * Keys: along a lane from entry to entry, to the lane beside it, to the other end of a message; closer, wider, everything. The
- * moment in view goes along.
+ * Keyboard navigation for the diagram: along a lane, to the adjacent lane, to the other end of a message, and zoom. The
+ * playhead follows the cursor.
  */
-export function useWalking(session: Session, sheet: Sheet | undefined, world: LaneWorld) {
-  /** The entry on which one stands, in words. */
+export function useWalking(session: Session, diagram: Sheet | undefined, world: LaneWorld) {
+  /** A description of the entry under the cursor. */
   const [said, setSaid] = useState<string>();
-  const forget = useRef(() => {});
-  /** Where one walked last. */
+  const cancelLookup = useRef(() => {});
+  /** The lane that the cursor was last on. */
   const lane = useRef<Address>(undefined);
 
-  // Playing, or looking elsewhere, leaves the stop.
+  // Clear the cursor when the playhead moves away from it.
   useEffect(
     () =>
       session.subscribe(({ viewMicros }) => {
-        const stop = sheet?.stop();
-        if (stop === undefined || stop.atMicros === viewMicros) return;
-        sheet!.stand(undefined);
+        const cursor = diagram?.stop();
+        if (cursor === undefined || cursor.atMicros === viewMicros) return;
+        diagram!.stand(undefined);
         setSaid(undefined);
       }),
-    [session, sheet],
+    [session, diagram],
   );
 
-  function go(to: LaneStop | undefined): void {
-    if (to === undefined || sheet === undefined) return;
+  function moveCursor(to: LaneStop | undefined): void {
+    if (to === undefined || diagram === undefined) return;
     const { playing, pause, seek } = session.getState();
     if (playing) pause();
     seek(to.atMicros);
-    sheet.stand(to);
+    diagram.stand(to);
     lane.current = to.address;
-    forget.current();
-    forget.current = sheet.recall([to.id], ([entry]) => entry && setSaid(wordsOf(session, world, sheet.told(), entry)));
+    cancelLookup.current();
+    cancelLookup.current = diagram.recall(
+      [to.id],
+      ([entry]) => entry && setSaid(wordsOf(session, world, diagram.told(), entry)),
+    );
   }
 
-  /** From the latest moment of the run to its next event, as in the picture. */
-  function runOn(): void {
+  /** Steps from the frontier to the next event, like the arrow key in the Picture view. */
+  function stepPastFrontier(): void {
     const { seek, frontierMicros, stepEvent } = session.getState();
     seek(frontierMicros);
     stepEvent(1);
   }
 
-  function walk(event: KeyboardEvent): boolean {
-    const lanes = sheet?.lanes();
-    if (sheet === undefined || lanes === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
+  function handleKey(event: KeyboardEvent): boolean {
+    const lanes = diagram?.lanes();
+    if (diagram === undefined || lanes === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
     const { viewMicros, untilMicros, frontierMicros } = session.getState();
     const addresses = lanes.lanes.map(({ address }) => address);
-    const told = sheet.told();
-    const stop = sheet.stop();
-    const isWide = lanes.axis === 'x';
-    const last = addresses.find((one) => one === lane.current) ?? addresses[0]!;
-    const here = stop ?? nearestStop(told, last, viewMicros);
+    const segments = diagram.told();
+    const cursor = diagram.stop();
+    const isHorizontal = lanes.axis === 'x';
+    const last = addresses.find((candidate) => candidate === lane.current) ?? addresses[0]!;
+    const current = cursor ?? nearestStop(segments, last, viewMicros);
     switch (event.key) {
-      case isWide ? 'ArrowRight' : 'ArrowDown':
-      case isWide ? 'ArrowLeft' : 'ArrowUp': {
+      case isHorizontal ? 'ArrowRight' : 'ArrowDown':
+      case isHorizontal ? 'ArrowLeft' : 'ArrowUp': {
         if (event.shiftKey) return false;
         const isForward = event.key === 'ArrowRight' || event.key === 'ArrowDown';
-        const next = stop === undefined ? here : nextStop(told, stop.address, stop.id, isForward ? 1 : -1);
+        const next = cursor === undefined ? current : nextStop(segments, cursor.address, cursor.id, isForward ? 1 : -1);
         const isLatest =
-          stop === undefined
+          cursor === undefined
             ? viewMicros >= frontierMicros
-            : next === undefined && frontierMicros <= sheet.window().toMicros;
-        if (isForward && isLatest) runOn();
-        else go(next);
+            : next === undefined && frontierMicros <= diagram.window().toMicros;
+        if (isForward && isLatest) stepPastFrontier();
+        else moveCursor(next);
         return true;
       }
-      case isWide ? 'ArrowDown' : 'ArrowRight':
-      case isWide ? 'ArrowUp' : 'ArrowLeft': {
-        const by = event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : -1;
-        const place = here === undefined ? 0 : addresses.indexOf(here.address) + (stop === undefined ? 0 : by);
-        const next = addresses[Math.max(0, Math.min(addresses.length - 1, place))]!;
-        go(nearestStop(told, next, here?.atMicros ?? viewMicros));
+      case isHorizontal ? 'ArrowDown' : 'ArrowRight':
+      case isHorizontal ? 'ArrowUp' : 'ArrowLeft': {
+        const step = event.key === 'ArrowDown' || event.key === 'ArrowRight' ? 1 : -1;
+        const index =
+          current === undefined ? 0 : addresses.indexOf(current.address) + (cursor === undefined ? 0 : step);
+        const next = addresses[Math.max(0, Math.min(addresses.length - 1, index))]!;
+        moveCursor(nearestStop(segments, next, current?.atMicros ?? viewMicros));
         return true;
       }
       case 'Enter':
-        if (stop !== undefined) go(findOtherEnd(told, stop.id));
+        if (cursor !== undefined) moveCursor(findOtherEnd(segments, cursor.id));
         return true;
       case 'w':
       case 'W':
-        if (stop === undefined) return false;
-        askWhy(session, { kind: 'entry', id: stop.id });
+        if (cursor === undefined) return false;
+        askWhy(session, { kind: 'entry', id: cursor.id });
         return true;
       case '+':
       case '=':
-        sheet.goTo(zoomWindow(sheet.window(), ZOOM, viewMicros, untilMicros));
+        diagram.goTo(zoomWindow(diagram.window(), ZOOM_FACTOR, viewMicros, untilMicros));
         return true;
       case '-':
-        sheet.goTo(zoomWindow(sheet.window(), 1 / ZOOM, viewMicros, untilMicros));
+        diagram.goTo(zoomWindow(diagram.window(), 1 / ZOOM_FACTOR, viewMicros, untilMicros));
         return true;
       case '0':
-        sheet.goTo({ fromMicros: 0, toMicros: untilMicros });
+        diagram.goTo({ fromMicros: 0, toMicros: untilMicros });
         return true;
       default:
         return false;
@@ -107,7 +111,7 @@ export function useWalking(session: Session, sheet: Sheet | undefined, world: La
   }
 
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.target !== event.currentTarget || !walk(event)) return;
+    if (event.target !== event.currentTarget || !handleKey(event)) return;
     event.preventDefault();
     event.stopPropagation();
   };

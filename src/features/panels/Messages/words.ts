@@ -8,25 +8,32 @@ import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulati
 import { formatDuration } from '../../../ui/index.ts';
 
 /** "Server 4 to server 2: Request for a vote in term 2 (takes 11 ms)". */
-export function wordsOf(session: Session, world: LaneWorld, told: readonly TraceSegment[], entry: TraceEntry): string {
-  const { world: described } = session.getState();
+export function wordsOf(
+  session: Session,
+  world: LaneWorld,
+  segments: readonly TraceSegment[],
+  entry: TraceEntry,
+): string {
+  const { world: definition } = session.getState();
   const { id, kind, address, causeId } = entry;
   if (isKind(entry, 'messageSent') || isKind(entry, 'messageDelivered') || isKind(entry, 'messageDropped')) {
     const isSent = entry.kind === 'messageSent';
     const [from, to] = isSent ? [address, entry.data.to] : [entry.data.from, address];
     const { message } = entry.data;
-    const link = findChainMessage(told, isSent ? id : causeId);
-    const took = link && `${link.isLost ? 'lost after' : 'takes'} ${formatDuration(link.endMicros - link.sentMicros)}`;
-    const says = world.read?.(message) ?? inWords(message.kind);
-    return `${withDisplayNamesCapitalised(described, from)} to ${withDisplayNames(described, to)}: ${says}${took === undefined ? '' : ` (${took})`}`;
+    const link = findChainMessage(segments, isSent ? id : causeId);
+    const timing =
+      link && `${link.isLost ? 'lost after' : 'takes'} ${formatDuration(link.endMicros - link.sentMicros)}`;
+    const summary = world.read?.(message) ?? toSentenceCase(message.kind);
+    return `${withDisplayNamesCapitalised(definition, from)} to ${withDisplayNames(definition, to)}: ${summary}${timing === undefined ? '' : ` (${timing})`}`;
   }
   return (
-    described.tell(entry)?.text ?? `${withDisplayNamesCapitalised(described, address)}: ${inWords(kind).toLowerCase()}`
+    definition.tell(entry)?.text ??
+    `${withDisplayNamesCapitalised(definition, address)}: ${toSentenceCase(kind).toLowerCase()}`
   );
 }
 
 /** `requestVote` → "Request vote". */
-function inWords(kind: string): string {
+function toSentenceCase(kind: string): string {
   const words = kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

@@ -25,13 +25,13 @@ export type NodeMenuProps = {
   readonly world: World;
   readonly view: WorldView;
   readonly address: Address;
-  /** What people call it: "Worker 2". */
+  /** The display name, e.g. "Worker 2". */
   readonly name: string;
-  /** The job that it works on, if it has one. */
+  /** The job that the node is working on, if any. */
   readonly jobId?: number | undefined;
   readonly anchor: Anchor;
   readonly onAction: (command: Command) => void;
-  /** Asks which of its links to cut; absent where it has none. */
+  /** Opens the menu of links to cut. Absent if the node has none. */
   readonly onLinks?: (() => void) | undefined;
   readonly onWhy: () => void;
   readonly onInspect: () => void;
@@ -63,7 +63,7 @@ const ICONS: { readonly [verb: string]: React.ReactNode } = {
 
 const DANGEROUS = ['crash', 'wipeDisk', 'outage'];
 
-/** What can be done to a node, beside it and never over it. */
+/** A node's context menu. It opens beside the node and never covers it. */
 export function NodeMenu({
   world,
   view,

@@ -2,7 +2,7 @@ import type { Address, Command, ProcessView, WorldView } from '../../../simulati
 import { getCommands } from '../../../simulation/scenarios/commands.ts';
 import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
 
-/** Something that can be done to a node now: a button of its menu. */
+/** An item of a node's menu. */
 export type NodeAction = {
   readonly do: string;
   readonly label: string;
@@ -10,37 +10,38 @@ export type NodeAction = {
   readonly command: Command;
 };
 
-/** Done to a whole cluster, or seldom. */
-const LATER = ['hangDisk', 'freeDisk', 'elect', 'transfer', 'addServer', 'removeServer'];
+/** Rare or cluster-wide commands, which are listed last. */
+const LISTED_LAST = ['hangDisk', 'freeDisk', 'elect', 'transfer', 'addServer', 'removeServer'];
 
-/** How many times slower a node gets by its menu. */
 const SLOW_FACTOR = 4;
-/** Dead letters a second, where they are not all sent back at once. */
+/** The rate of "Redrive slowly", in dead letters per second. */
 const REDRIVE_PER_SECOND = 1;
 
-/** What the menu of a node offers: the commands of its kind that make sense in its present state, in the world's order. */
+/** The commands for this kind of node that apply in its current state. */
 export function nodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
-  const descriptions = getCommands(world).filter((one) => one.on?.includes(process.kind));
-  const own = new Set(world.commands.map((one) => one.do));
-  // What only this kind of node can do stands first, but for those that come later.
-  const rankOf = ({ do: verb }: CommandDescription) => (LATER.includes(verb) ? 2 : own.has(verb) ? 0 : 1);
-  const ordered = descriptions.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const descriptions = getCommands(world).filter((item) => item.on?.includes(process.kind));
+  const worldVerbs = new Set(world.commands.map((item) => item.do));
+  // World-specific commands first, then the generic ones, then `LISTED_LAST`.
+  const getRank = ({ do: verb }: CommandDescription) => (LISTED_LAST.includes(verb) ? 2 : worldVerbs.has(verb) ? 0 : 1);
+  const ordered = descriptions.toSorted((a, b) => getRank(a) - getRank(b));
   return ordered
-    .flatMap((description) => actionsFor(description, process))
-    .filter(({ do: verb, command }) => !own.has(verb) || !('missed' in world.kernel.perform(command, view, () => 0)));
+    .flatMap((description) => getActionsForCommand(description, process))
+    .filter(
+      ({ do: verb, command }) => !worldVerbs.has(verb) || !('missed' in world.kernel.perform(command, view, () => 0)),
+    );
 }
 
-function actionsFor(description: CommandDescription, process: ProcessView): readonly NodeAction[] {
+function getActionsForCommand(description: CommandDescription, process: ProcessView): readonly NodeAction[] {
   const { address: target, status, slowFactor, state } = process;
   const { label, sentence } = description;
-  const action = (fields: Omit<Command, 'do'> = {}, words: Partial<NodeAction> = {}): NodeAction => ({
+  const action = (fields: Omit<Command, 'do'> = {}, overrides: Partial<NodeAction> = {}): NodeAction => ({
     do: description.do,
     label,
     sentence,
     command: { do: description.do, ...fields },
-    ...words,
+    ...overrides,
   });
   switch (description.do) {
     case 'crash':
@@ -64,13 +65,13 @@ function actionsFor(description: CommandDescription, process: ProcessView): read
         ),
       ];
     case 'skew':
-      return skewsFor(process).map((one) => action({ target, ...one.fields }, one));
+      return getClockSkews(process).map((item) => action({ target, ...item.fields }, item));
     case 'outage':
       return status === 'up' && state !== 'outage' ? [action()] : [];
     case 'recover':
       return status === 'up' && state === 'outage' ? [action()] : [];
     case 'redrive':
-      // `nodeActions` drops these if there is nothing to redrive.
+      // `getNodeActions` drops these if there is nothing to redrive.
       return status === 'up'
         ? [
             action({}, { label: 'Redrive all', sentence: 'Sends all dead letters back to the queue at once.' }),
@@ -89,9 +90,9 @@ function actionsFor(description: CommandDescription, process: ProcessView): read
   }
 }
 
-/** How far a clock is set ahead by the menu, in milliseconds: further than an election timeout lasts. */
+/** The offset of "Clock ahead": longer than an election timeout. */
 const SKEW_AHEAD_MS = 400;
-/** A clock that runs too fast by the menu, in millionths; and one so slow that it eats any usual lease. */
+/** Clock rates in parts per million. The slow one outlasts any typical lease. */
 const FAST_PPM = 1_500_000;
 const SLOW_PPM = 300_000;
 const TRUE_PPM = 1_000_000;
@@ -105,8 +106,8 @@ const TOO_FAST: Skew = {
   fields: { ratePpm: FAST_PPM },
 };
 
-/** Those who time a lease: offsets shall not matter to them, rates do. */
-const LEASE_CLOCKS: readonly Skew[] = [
+/** Clock faults for processes that time leases. Offsets should not affect them, but rates do. */
+const LEASE_SKEWS: readonly Skew[] = [
   {
     label: 'Clock too slow',
     sentence: 'Its clock runs at less than a third of the true speed.',
@@ -116,20 +117,20 @@ const LEASE_CLOCKS: readonly Skew[] = [
   { label: 'Clock an hour ahead', sentence: 'Its clock is one hour ahead.', fields: { offsetMs: HOUR_MS } },
 ];
 
-/** Clocks that can be set wrong by the menu, by kind: only where something is decided by them. */
-const CLOCKS: { readonly [kind: string]: readonly Skew[] } = {
+/** Clock faults by process kind, only for kinds whose decisions depend on their clock. */
+const SKEWS_BY_KIND: { readonly [kind: string]: readonly Skew[] } = {
   server: [
     { label: 'Clock ahead', sentence: `Its clock is ${SKEW_AHEAD_MS} ms ahead.`, fields: { offsetMs: SKEW_AHEAD_MS } },
     TOO_FAST,
   ],
-  coordinator: LEASE_CLOCKS,
-  'lock-service': LEASE_CLOCKS,
+  coordinator: LEASE_SKEWS,
+  'lock-service': LEASE_SKEWS,
 };
 
-/** What can be done to a clock now. */
-function skewsFor({ kind, status, clock }: ProcessView): readonly Skew[] {
-  const wrong = CLOCKS[kind];
-  if (wrong === undefined || status === 'crashed') return [];
+/** The available clock faults, or the correction if the clock is already skewed. */
+function getClockSkews({ kind, status, clock }: ProcessView): readonly Skew[] {
+  const skews = SKEWS_BY_KIND[kind];
+  if (skews === undefined || status === 'crashed') return [];
   if (clock.ratePpm !== TRUE_PPM || clock.readingMicros !== clock.anchorMicros)
     return [
       {
@@ -138,5 +139,5 @@ function skewsFor({ kind, status, clock }: ProcessView): readonly Skew[] {
         fields: { offsetMs: 0, ratePpm: TRUE_PPM },
       },
     ];
-  return wrong;
+  return skews;
 }

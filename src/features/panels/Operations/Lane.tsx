@@ -9,28 +9,28 @@ import { AddressChip } from '../parts/ItemChip.tsx';
 import styles from './Operations.module.css';
 import { MARKS, operationInWords, shortWords } from './words.ts';
 
-/** Height of one line of bars, in rem. The sheet has the same. */
+/** The height of one line of bars. Must match the stylesheet. */
 const LINE_REM = 2.5;
-const WORDS_PX = 12;
+const LABEL_FONT_PX = 12;
 
 type LaneProps = {
   readonly world: World;
   readonly lane: ClientLane;
   readonly viewMicros: Micros;
-  /** Under the name: its side of the partition, how long it waited in vain. */
+  /** Shown below the name: the client's side of the partition, and how long it waited for answers. */
   readonly notes: readonly string[];
   readonly window: ReadonlySet<number>;
   readonly chosen: number | undefined;
-  /** Where the Tab key stops. */
+  /** The serial of the operation that is the tab stop. */
   readonly stop: number | undefined;
   readonly remPx: number;
   readonly onChoose: (serial: number) => void;
   readonly onPoint: (serial: number | undefined) => void;
 };
 
-/** One client: its operations as bars, those that were open at once below one another, and the gaps behind them. */
+/** One client's operations as bars. Concurrent ones are stacked, and periods without answers are drawn behind them. */
 export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, remPx, onChoose, onPoint }: LaneProps) {
-  const who = withDisplayNamesCapitalised(world, lane.client);
+  const clientName = withDisplayNamesCapitalised(world, lane.client);
   return (
     <li className={styles.lane}>
       <div className={styles.head}>
@@ -52,7 +52,7 @@ export function Lane({ world, lane, viewMicros, notes, window, chosen, stop, rem
               key={serial}
               bar={bar}
               remPx={remPx}
-              words={operationInWords(bar.operation, bar.look, who, viewMicros)}
+              words={operationInWords(bar.operation, bar.look, clientName, viewMicros)}
               isInWindow={window.has(entryId)}
               isChosen={chosen === serial}
               isStop={stop === serial}
@@ -70,7 +70,7 @@ function GapMark({ gap: { x, width, micros, isOpen } }: { readonly gap: Unavaila
   const words = `no answer for ${formatDuration(micros)}${isOpen ? ' so far' : ''}`;
   return (
     <span className={styles.gap} style={{ left: x, width }} title={words}>
-      <span className={cx(estimateTextWidth(words, WORDS_PX) > width - 8 && styles.hidden)}>{words}</span>
+      <span className={cx(estimateTextWidth(words, LABEL_FONT_PX) > width - 8 && styles.hidden)}>{words}</span>
     </span>
   );
 }
@@ -90,8 +90,8 @@ const Bar = memo(
   function Bar({ bar, words, remPx, isInWindow, isChosen, isStop, onChoose, onPoint }: BarProps) {
     const { operation, look, x, width, line, ticks, markX } = bar;
     const { serial } = operation;
-    const short = shortWords(operation, look);
-    const isWritten = estimateTextWidth(short, (WORDS_PX * remPx) / 16) <= width - 8;
+    const shortLabel = shortWords(operation, look);
+    const labelFits = estimateTextWidth(shortLabel, (LABEL_FONT_PX * remPx) / 16) <= width - 8;
     return (
       <>
         <button
@@ -109,7 +109,7 @@ const Bar = memo(
           onPointerEnter={() => onPoint(serial)}
           onPointerLeave={() => onPoint(undefined)}
         >
-          {isWritten && <span aria-hidden="true">{short}</span>}
+          {labelFits && <span aria-hidden="true">{shortLabel}</span>}
         </button>
         {ticks.map((at) => (
           <span

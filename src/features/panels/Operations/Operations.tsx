@@ -32,43 +32,44 @@ const QUESTION = 'What did the clients see?';
 
 type Span = '200' | '1000' | '5000';
 
-/** Time span is drawn, in milliseconds of the run. */
+/** The selectable window widths, in milliseconds of simulated time. */
 const SPANS: readonly { readonly value: Span; readonly label: string }[] = [
   { value: '200', label: '200 ms' },
   { value: '1000', label: '1 s' },
   { value: '5000', label: '5 s' },
 ];
 
-/** So wide before the page has been laid out. */
-const WIDTH_GUESSED_PX = 700;
+const FALLBACK_WIDTH_PX = 700;
 
-/** What did the clients see? Each operation from its call to its end, and whether all of them make sense together. */
+/**
+ * The Operations panel: each client operation from invocation to completion, and whether the history is linearizable.
+ */
 export function Operations() {
   const frame = useFrame();
   const world = useSession((state) => state.world);
   const [span, setSpan] = useState<Span>('1000');
-  const [measure, { width, text: remPx }] = useRoom();
-  const [chosen, setChosen] = useState<number>();
-  const [pointed, setPointed] = useState<number>();
-  const choose = useCallback((serial: number) => setChosen(serial), []);
-  const point = useCallback((serial: number | undefined) => setPointed(serial), []);
+  const [containerRef, { width, text: remPx }] = useRoom();
+  const [selected, setSelected] = useState<number>();
+  const [hovered, setHovered] = useState<number>();
+  const select = useCallback((serial: number) => setSelected(serial), []);
+  const hover = useCallback((serial: number | undefined) => setHovered(serial), []);
 
-  const seen = frame.fold<RecentOperations | undefined>(recentOperations.id);
+  const recent = frame.fold<RecentOperations | undefined>(recentOperations.id);
   const clients = frame.view.addresses().filter((address) => address.startsWith('client-'));
-  const operations = seen === undefined ? [] : operationsInOrder(seen);
+  const operations = recent === undefined ? [] : operationsInOrder(recent);
   const viewMicros = frame.atMicros;
-  const plotPx = width || WIDTH_GUESSED_PX;
+  const plotPx = width || FALLBACK_WIDTH_PX;
   const window = windowAround(viewMicros, msToMicros(Number(span)));
   const timeoutMicros = msToMicros(getRaftView(world, frame.view)?.parameters.clientTimeoutMs ?? 0);
   const lanes = operationLanes(operations, clients, { window, widthPx: plotPx, viewMicros, timeoutMicros });
-  const drawn = lanes.flatMap(({ bars }) => bars);
-  const judged = judgedAt(frame);
-  const isChosenDrawn = drawn.some(({ operation }) => operation.serial === chosen);
-  const read = drawn.find(({ operation }) => operation.serial === (pointed ?? chosen));
+  const visibleBars = lanes.flatMap(({ bars }) => bars);
+  const linearizability = judgedAt(frame);
+  const isSelectedVisible = visibleBars.some(({ operation }) => operation.serial === selected);
+  const activeBar = visibleBars.find(({ operation }) => operation.serial === (hovered ?? selected));
 
   const onKeyDown = (event: KeyboardEvent) => {
     const serial = Number((event.target as HTMLElement).dataset.serial ?? Number.NaN);
-    const next = neighbour(lanes, serial, event.key);
+    const next = findAdjacentOperation(lanes, serial, event.key);
     if (next === undefined) return;
     event.preventDefault();
     event.currentTarget.querySelector<HTMLElement>(`[data-serial="${next}"]`)?.focus();
@@ -84,8 +85,8 @@ export function Operations() {
           : operations.length === 0 && 'No client has sent a request yet. Press Play.'
       }
     >
-      <Verdict frame={frame} judged={judged} />
-      <div ref={measure}>
+      <Verdict frame={frame} judged={linearizability} />
+      <div ref={containerRef}>
         <ol className={styles.lanes} aria-label="One row per client, one bar per operation" onKeyDown={onKeyDown}>
           {lanes.map((lane) => (
             <Lane
@@ -93,13 +94,13 @@ export function Operations() {
               world={world}
               lane={lane}
               viewMicros={viewMicros}
-              notes={notesOf(lane.client, frame)}
-              window={judged.window}
-              chosen={chosen}
-              stop={isChosenDrawn ? chosen : drawn.at(-1)?.operation.serial}
+              notes={getClientNotes(lane.client, frame)}
+              window={linearizability.window}
+              chosen={selected}
+              stop={isSelectedVisible ? selected : visibleBars.at(-1)?.operation.serial}
               remPx={remPx}
-              onChoose={choose}
-              onPoint={point}
+              onChoose={select}
+              onPoint={hover}
             />
           ))}
           <Cursor window={window} plotPx={plotPx} />
@@ -107,12 +108,12 @@ export function Operations() {
         <Axis window={window} plotPx={plotPx} />
       </div>
       <p className={styles.readout}>
-        {read === undefined
+        {activeBar === undefined
           ? 'Point at a bar, or move to it with the arrow keys, to read it.'
           : operationInWords(
-              read.operation,
-              read.look,
-              withDisplayNamesCapitalised(world, read.operation.client),
+              activeBar.operation,
+              activeBar.look,
+              withDisplayNamesCapitalised(world, activeBar.operation.client),
               viewMicros,
             )}
       </p>
@@ -138,27 +139,27 @@ export function Operations() {
   );
 }
 
-/** Whether all that the clients saw fits one store that does one thing after another. */
+/** Shows whether the clients' history is linearizable. */
 function Verdict({
   frame,
-  judged: { lamp, window },
+  judged: { lamp: status, window },
 }: {
   readonly frame: Frame;
   readonly judged: ReturnType<typeof judgedAt>;
 }) {
   const jump = useJump();
-  const later = useSession((state) => state.frontier.promises.find(({ id }) => id === lamp?.id)?.verdict);
-  if (lamp === undefined) return null;
-  const { verdict } = lamp;
-  const breaksLater = verdict.kind !== 'broken' && later?.kind === 'broken' ? later : undefined;
+  const finalVerdict = useSession((state) => state.frontier.promises.find(({ id }) => id === status?.id)?.verdict);
+  if (status === undefined) return null;
+  const { verdict } = status;
+  const breaksLater = verdict.kind !== 'broken' && finalVerdict?.kind === 'broken' ? finalVerdict : undefined;
   return (
     <div className={styles.verdict}>
       <Lamp
         state={verdict.kind}
-        label={lamp.title}
+        label={status.title}
         detail={
           verdict.kind === 'kept'
-            ? lamp.sentence
+            ? status.sentence
             : `${verdict.because}${window.size > 0 ? ' These operations are outlined.' : ''}`
         }
       />
@@ -176,8 +177,8 @@ function Verdict({
   );
 }
 
-/** Its side of the last partition, and for how long it waited in vain, all told. */
-function notesOf(client: Address, frame: Frame): readonly string[] {
+/** A client's side of the last partition, and its total time without answers. */
+function getClientNotes(client: Address, frame: Frame): readonly string[] {
   const notes: string[] = [];
   const ledger = frame.fold<ReplicatedQueueLedger | undefined>('replicatedQueueLedger');
   const side = ledger?.stats.sides.get(client)?.side;
@@ -187,7 +188,7 @@ function notesOf(client: Address, frame: Frame): readonly string[] {
   return notes;
 }
 
-/** The moment that is looked at. */
+/** Marks the playhead. */
 function Cursor({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx: number }) {
   const viewMicros = useSession((state) => state.viewMicros);
   const x = Math.min(plotPx, Math.max(0, timeToX(viewMicros, window, plotPx)));
@@ -206,8 +207,11 @@ function Axis({ window, plotPx }: { readonly window: TimeWindow; readonly plotPx
   );
 }
 
-/** Left and right along a client's operations, up and down to the one of another client that is nearest in time. */
-function neighbour(lanes: readonly ClientLane[], serial: number, key: string): number | undefined {
+/**
+ * Arrow key navigation: left and right within a client's operations, up and down to the adjacent client's operation
+ * that is nearest in time.
+ */
+function findAdjacentOperation(lanes: readonly ClientLane[], serial: number, key: string): number | undefined {
   const lane = lanes.findIndex(({ bars }) => bars.some(({ operation }) => operation.serial === serial));
   const bars = lanes[lane]?.bars ?? [];
   const at = bars.findIndex(({ operation }) => operation.serial === serial);

@@ -1,20 +1,19 @@
 import type { Frame, PromiseLamp } from '../../../playback/types.ts';
 import { getHistoryVerdict, type History } from '../../../simulation/invariants/linearizability/index.ts';
 
-/** The promise's id in every world that has clients with a store. */
+/** The id of the linearizability invariant, in every world that has one. */
 const LINEARIZABLE = 'linearizable';
 
-/** What is said of the clients' history as a whole. */
 export type Judged = {
-  /** Undefined where the world does not promise it. */
+  /** Undefined if the world does not have this invariant. */
   readonly lamp: PromiseLamp | undefined;
-  /** Trace entries of the calls that show the break: the smallest window that was found. */
+  /** The trace entry ids of the invocations in the smallest violating window that was found. */
   readonly window: ReadonlySet<number>;
 };
 
 const NONE: ReadonlySet<number> = new Set();
 
-/** Whether the history is linearizable until a moment, and which operations show that it is not. */
+/** Whether the history up to this frame is linearizable, and if not, which operations violate it. */
 export function judgedAt(frame: Frame): Judged {
   const lamp = frame.promises.find(({ id }) => id === LINEARIZABLE);
   if (lamp?.verdict.kind !== 'broken') return { lamp, window: NONE };

@@ -4,10 +4,14 @@ import { formatOperation, formatResult } from '../../../worlds/replicated-queue/
 import type { ClientOperation, OperationEnd } from '../../../worlds/replicated-queue/metrics/operations.ts';
 import type { OperationStatus } from '../../../worlds/replicated-queue/operationBars.ts';
 
-/** The mark of an end, beside its colour. */
-export const MARKS: { readonly [look in OperationStatus]: string } = { ok: '✓', refused: '✕', unknown: '?', open: '…' };
+/** A symbol for each outcome, so that colour is not the only cue. */
+export const MARKS: { readonly [status in OperationStatus]: string } = {
+  ok: '✓',
+  refused: '✕',
+  unknown: '?',
+  open: '…',
+};
 
-/** What the marks and colours mean. */
 export const LOOKS: readonly { readonly look: OperationStatus; readonly words: string }[] = [
   { look: 'ok', words: 'done' },
   { look: 'refused', words: 'failed: it did not happen' },
@@ -15,34 +19,34 @@ export const LOOKS: readonly { readonly look: OperationStatus; readonly words: s
   { look: 'open', words: 'no answer yet' },
 ];
 
-const UNKNOWN: Readonly<Record<NonNullable<OperationEnd['because']>, string>> = {
+const UNKNOWN_OUTCOME_REASONS: Readonly<Record<NonNullable<OperationEnd['because']>, string>> = {
   noAnswer: 'no answer came',
   leadershipLost: 'there was a new leader in the meantime',
   sessionExpired: 'the cluster had forgotten its session',
   clientCrashed: 'the client crashed',
 };
 
-/** An operation with all that its client knows at the moment that is looked at. `who`: "Client 1". */
+/** Describes an operation as its client knows it at the playhead. */
 export function operationInWords(
-  seen: ClientOperation,
+  record: ClientOperation,
   look: OperationStatus,
-  who: string,
+  clientName: string,
   viewMicros: Micros,
 ): string {
-  const { operation, number, invokedMicros, end } = seen;
-  const retries = seen.retries.filter(({ atMicros }) => atMicros <= viewMicros).length;
-  const again = retries === 0 ? '' : `, sent again ${retries === 1 ? 'once' : `${retries} times`}`;
-  const begin = `${who}, request ${number}: ${formatOperation(operation)}. Called at ${formatTime(invokedMicros)}${again}; `;
+  const { operation, number, invokedMicros, end } = record;
+  const retries = record.retries.filter(({ atMicros }) => atMicros <= viewMicros).length;
+  const retryNote = retries === 0 ? '' : `, sent again ${retries === 1 ? 'once' : `${retries} times`}`;
+  const prefix = `${clientName}, request ${number}: ${formatOperation(operation)}. Called at ${formatTime(invokedMicros)}${retryNote}; `;
   if (look === 'open' || end === undefined) {
-    return `${begin}no answer yet, after ${formatDuration(viewMicros - invokedMicros)}.`;
+    return `${prefix}no answer yet, after ${formatDuration(viewMicros - invokedMicros)}.`;
   }
   const after = formatDuration(end.atMicros - invokedMicros);
-  if (look === 'ok') return `${begin}done after ${after}${formatResult(end.result)}.`;
-  if (look === 'refused') return `${begin}refused after ${after}: it did not happen.`;
-  return `${begin}given up after ${after}: ${end.because && UNKNOWN[end.because]}. It may have happened.`;
+  if (look === 'ok') return `${prefix}done after ${after}${formatResult(end.result)}.`;
+  if (look === 'refused') return `${prefix}refused after ${after}: it did not happen.`;
+  return `${prefix}given up after ${after}: ${end.because && UNKNOWN_OUTCOME_REASONS[end.because]}. It may have happened.`;
 }
 
-/** As short as a bar: "write x = 4", "read x → 4". */
+/** A label short enough for a bar: "write x = 4", "read x → 4". */
 export function shortWords({ operation, end }: ClientOperation, look: OperationStatus): string {
   if (operation.op === 'read' && look === 'ok' && end?.result !== undefined && 'value' in end.result) {
     return `${formatOperation(operation)} → ${end.result.value ?? 'not set'}`;

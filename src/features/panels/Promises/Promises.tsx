@@ -9,27 +9,30 @@ import { useFrame, useSession, useTheSession } from '../useSession.ts';
 import { askWhy } from '../whyStore.ts';
 import styles from './Promises.module.css';
 
-/** Which promises hold? A lamp for each: those that break in this run first, with the way to the event. */
+/**
+ * The "Promises" panel: the status of each invariant. Those that break in this run come first, with a button that seeks
+ * to the violation.
+ */
 export function Promises() {
-  const { promises } = useFrame();
+  const { promises: invariants } = useFrame();
   const frontier = useSession((state) => state.frontier.promises);
   const session = useTheSession();
   const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
-  const mayAnswer = useContext(AnswersContext);
-  const all = promises.map((now, k) => ({ now, atLast: frontier[k]!.verdict }));
-  const breaks = all.filter(({ atLast }) => atLast.kind === 'broken');
-  const others = all.filter(({ atLast }) => atLast.kind !== 'broken');
+  const canRevealAnswers = useContext(AnswersContext);
+  const all = invariants.map((now, k) => ({ now, atLast: frontier[k]!.verdict }));
+  const broken = all.filter(({ atLast: finalVerdict }) => finalVerdict.kind === 'broken');
+  const others = all.filter(({ atLast: finalVerdict }) => finalVerdict.kind !== 'broken');
   return (
     <Panel question="Which promises hold?">
       <p className={shared.soft}>Press a promise to read it.</p>
       <ul className={styles.list}>
-        {[...breaks, ...others].map(({ now, atLast }) => (
+        {[...broken, ...others].map(({ now, atLast: finalVerdict }) => (
           <li key={now.id}>
-            <Promised {...now} atLast={atLast} />
+            <InvariantItem {...now} atLast={finalVerdict} />
           </li>
         ))}
       </ul>
-      {breaks.length === 0 && !isRecorded && mayAnswer() && (
+      {broken.length === 0 && !isRecorded && canRevealAnswers() && (
         <Button size="small" onClick={() => askWeak(session, 'crash')}>
           Where is it weak?
         </Button>
@@ -38,18 +41,18 @@ export function Promises() {
   );
 }
 
-type PromisedProps = PromiseLamp & { readonly atLast: PromiseLamp['verdict'] };
+type InvariantItemProps = PromiseLamp & { readonly atLast: PromiseLamp['verdict'] };
 
-function Promised({ id, title, sentence, verdict, atLast }: PromisedProps) {
+function InvariantItem({ id, title, sentence, verdict, atLast: finalVerdict }: InvariantItemProps) {
   const jump = useJump();
   const session = useTheSession();
-  // Another run asks what nobody has decided.
+  // A run with a learner's rule replays recorded decisions, and a variant of it would need new ones.
   const isRecorded = useSession(({ scenario }) => scenario.rule !== undefined);
-  const mayAnswer = useContext(AnswersContext);
+  const canRevealAnswers = useContext(AnswersContext);
   if (verdict.kind !== 'kept')
     return (
       <>
-        <Lamp state={verdict.kind} label={title} detail={wholeSentence(verdict.because)} />
+        <Lamp state={verdict.kind} label={title} detail={toSentence(verdict.because)} />
         {verdict.kind === 'broken' && (
           <div className={styles.questions}>
             <Button
@@ -59,7 +62,7 @@ function Promised({ id, title, sentence, verdict, atLast }: PromisedProps) {
             >
               Why?
             </Button>
-            {!isRecorded && mayAnswer() && (
+            {!isRecorded && canRevealAnswers() && (
               <Button
                 size="small"
                 aria-label={`What would have saved it? ${title}`}
@@ -80,18 +83,18 @@ function Promised({ id, title, sentence, verdict, atLast }: PromisedProps) {
         </summary>
         <p className={shared.soft}>{sentence}</p>
       </details>
-      {atLast.kind === 'broken' && (
-        <Button size="small" aria-label={`See how it breaks: ${title}`} onClick={() => jump(atLast.atMicros)}>
-          {`Breaks at ${formatTime(atLast.atMicros)}: see how`}
+      {finalVerdict.kind === 'broken' && (
+        <Button size="small" aria-label={`See how it breaks: ${title}`} onClick={() => jump(finalVerdict.atMicros)}>
+          {`Breaks at ${formatTime(finalVerdict.atMicros)}: see how`}
         </Button>
       )}
     </>
   );
 }
 
-function wholeSentence(text: string): string {
-  const whole = text.charAt(0).toUpperCase() + text.slice(1);
-  return whole.endsWith('.') ? whole : `${whole}.`;
+function toSentence(text: string): string {
+  const capitalised = text.charAt(0).toUpperCase() + text.slice(1);
+  return capitalised.endsWith('.') ? capitalised : `${capitalised}.`;
 }
 
 export default Promises;

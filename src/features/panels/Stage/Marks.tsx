@@ -2,8 +2,8 @@ import { memo, useLayoutEffect, useRef } from 'react';
 import type { Mark } from '../../../scene/scene.ts';
 import { drawMarks } from './drawMarks.ts';
 
-/** Marks as elements. */
-export const Marks = memo(function Marks({ marks }: { readonly marks: readonly Mark[] }) {
+/** Renders marks as SVG elements, outside React's reconciliation. */
+export const Marks = memo(function SvgMarks({ marks }: { readonly marks: readonly Mark[] }) {
   const group = useRef<SVGGElement>(null);
   useLayoutEffect(() => drawMarks(group.current!, marks), [marks]);
   return <g ref={group} />;

@@ -14,45 +14,45 @@ import styles from './Stage.module.css';
 import type { Show } from './show.ts';
 import { type Drawing, startDrawing } from './startDrawing.ts';
 
-/** Above this speed, cards change their place at once: a glide would lag behind the run. */
-const LIVELY_SPEED_MOST = 4;
-/** More nodes than that are a crowd, in which single cards no longer glide. */
-const CROWD = 24;
+/** Above this playback speed, cards jump instead of animating, because the animation would lag behind the run. */
+const MAX_ANIMATED_SPEED = 4;
+/** With more nodes than this, individual cards are not animated. */
+const MAX_ANIMATED_NODES = 24;
 
-type Move = (svg: SVGSVGElement, before: readonly SceneNode[], after: readonly SceneNode[]) => void;
+type AnimateNodes = (svg: SVGSVGElement, before: readonly SceneNode[], after: readonly SceneNode[]) => void;
 
-type Hand = {
-  readonly move: Move;
+type CanvasHandle = {
+  readonly move: AnimateNodes;
   readonly draw: () => void;
-  /** With nothing known of how things look. */
+  /** Redraws after discarding all cached styles and images. */
   readonly drawAnew: () => void;
   readonly onSaid: (message: FromDrawing) => void;
 };
 
 export type MovingProps = {
   readonly show: Show;
-  /** The elements of the nodes, and the nodes as they show them. */
+  /** The SVG that contains the node elements, and the nodes that it currently shows. */
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly nodes: readonly SceneNode[];
   readonly size: Size;
-  /** A sentence is about some nodes, and all else is dimmed. */
+  /** A remark highlights some nodes, so everything else is dimmed. */
   readonly isDim: boolean;
 };
 
-/** All that moves on the stage. While the run plays, its canvas has the figures, too. */
+/** The stage's canvas, which draws everything animated. During playback it also draws the shapes. */
 export function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
   const session = useTheSession();
   const host = useRef<HTMLDivElement>(null);
   const probe = useRef<HTMLElement>(null);
   const move = useCanvas(show, host, probe);
 
-  // Within one run, those who stand elsewhere now go there. A stage of another size is another picture.
+  // Animate nodes to their new positions, unless the stage was resized or another run was opened.
   const last = useRef({ nodes, size, opened: session.getState().opened });
   useLayoutEffect(() => {
     const before = last.current;
     last.current = { nodes, size, opened: session.getState().opened };
-    const isSamePlace = before.size.width === size.width && before.size.height === size.height;
-    if (isSamePlace && before.opened === last.current.opened) move(svg.current!, before.nodes, nodes);
+    const isSameSize = before.size.width === size.width && before.size.height === size.height;
+    if (isSameSize && before.opened === last.current.opened) move(svg.current!, before.nodes, nodes);
   }, [nodes, size, session, svg, move]);
 
   return (
@@ -60,7 +60,7 @@ export function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
       <div
         ref={host}
         className={cx(styles.canvas, isDim && styles.dim)}
-        style={onWholePixels(size)}
+        style={roundToDevicePixels(size)}
         aria-hidden="true"
       />
       <span ref={probe} className={styles.probe} aria-hidden="true" />
@@ -68,90 +68,95 @@ export function Moving({ show, svg, nodes, size, isDim }: MovingProps) {
   );
 }
 
-/** A canvas that is stretched by a part of a pixel would blur its words. */
-const onWholePixels = ({ width, height }: Size): Size => ({
+/** Rounds a size to device pixels. A canvas stretched by a fraction of a pixel has blurry text. */
+const roundToDevicePixels = ({ width, height }: Size): Size => ({
   width: Math.round(width * devicePixelRatio) / devicePixelRatio,
   height: Math.round(height * devicePixelRatio) / devicePixelRatio,
 });
 
-/** Draws outside React's render: whenever time passed, and while a node pulses or goes to a new place. */
-function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefObject<HTMLElement | null>): Move {
+/** Draws outside React's render cycle: whenever the playhead moves, and while a node pulses or changes position. */
+function useCanvas(
+  show: Show,
+  host: RefObject<HTMLElement | null>,
+  probe: RefObject<HTMLElement | null>,
+): AnimateNodes {
   const session = useTheSession();
-  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
-  const hand = useRef<Hand>(undefined);
-  const asked = useWhyQuery();
-  const isHere = asked?.about.kind === 'entry' && asked.side === session.getState().side;
-  const askedId = isHere ? asked.about.id : undefined;
-  const lit = useRef(askedId);
+  const prefersReducedMotion = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const handle = useRef<CanvasHandle>(undefined);
+  const whyQuery = useWhyQuery();
+  const isOnThisSide = whyQuery?.about.kind === 'entry' && whyQuery.side === session.getState().side;
+  const queriedId = isOnThisSide ? whyQuery.about.id : undefined;
+  const highlightedId = useRef(queriedId);
 
-  const started = useRef<Drawing>(undefined);
+  const rendererRef = useRef<Drawing>(undefined);
   useLayoutEffect(() => {
-    started.current = startDrawing(
+    rendererRef.current = startDrawing(
       host.current!,
-      () => hand.current?.drawAnew(),
-      (message) => hand.current?.onSaid(message),
+      () => handle.current?.drawAnew(),
+      (message) => handle.current?.onSaid(message),
     );
-    return started.current.end;
+    return rendererRef.current.end;
   }, [host]);
 
   useLayoutEffect(() => {
-    const drawing = started.current!;
-    const { resolve, forget } = createResolve(probe.current!);
-    const pen = createCanvas(drawing, resolve);
-    let adopted: Scene | undefined;
-    let painted: Scene | undefined;
+    const renderer = rendererRef.current!;
+    const { resolve, forget: clearStyleCache } = createResolve(probe.current!);
+    const client = createCanvas(renderer, resolve);
+    let sentScene: Scene | undefined;
+    let paintedScene: Scene | undefined;
     let { opened } = session.getState();
     let moves: Moves | undefined;
     let pulsesEndMs: number | undefined;
     let frame: number | undefined;
-    const figures = createHandOver({
+    const handoff = createHandOver({
       stage: host.current!.parentElement!,
       renewElements: show.renew,
       clearCanvas() {
-        painted = undefined;
-        pen.dropFigures();
+        paintedScene = undefined;
+        client.dropFigures();
       },
     });
-    show.leaveFigures(figures.isOnCanvas);
+    show.leaveFigures(handoff.isOnCanvas);
     const draw = () => {
       const { viewMicros, playing, speed, opened: now } = session.getState();
       if (now !== opened) {
         opened = now;
-        adopted = undefined;
-        figures.abandon();
-        pen.clear();
+        sentScene = undefined;
+        handoff.abandon();
+        client.clear();
       }
-      // The stage of another world is on its way.
+      // The world has changed, and this stage is about to be replaced.
       if (!show.isHere()) return;
-      figures.want(playing && drawing.isReady());
+      handoff.want(playing && renderer.isReady());
       show.renew();
-      const picture = show.picture();
-      if (adopted !== picture) {
-        pen.adopt(picture);
-        if (adopted !== undefined && !isStill) pulse(adopted, picture);
+      const scene = show.picture();
+      if (sentScene !== scene) {
+        client.adopt(scene);
+        if (sentScene !== undefined && !prefersReducedMotion) pulse(sentScene, scene);
       }
-      adopted = picture;
-      if (figures.isOnCanvas() && painted !== picture) {
-        painted = picture;
-        const isLively = speed <= LIVELY_SPEED_MOST && picture.nodes.length <= CROWD;
-        figures.told(pen.paintFigures(isStill || !playing ? 'none' : isLively ? 'all' : 'nodes'));
+      sentScene = scene;
+      if (handoff.isOnCanvas() && paintedScene !== scene) {
+        paintedScene = scene;
+        const animatesCards = speed <= MAX_ANIMATED_SPEED && scene.nodes.length <= MAX_ANIMATED_NODES;
+        handoff.told(client.paintFigures(prefersReducedMotion || !playing ? 'none' : animatesCards ? 'all' : 'nodes'));
       }
-      pen.ask(lit.current);
+      client.ask(highlightedId.current);
       if (moves?.isOver()) moves = undefined;
       if (pulsesEndMs !== undefined && performance.now() >= pulsesEndMs) {
         pulsesEndMs = undefined;
-        drawing.tell({ is: 'noPulses' });
+        renderer.tell({ is: 'noPulses' });
       }
-      pen.draw({
+      client.draw({
         viewMicros,
-        inSteps: isStill && playing,
+        inSteps: prefersReducedMotion && playing,
         isMoving: playing,
         areMoving: moves !== undefined,
       });
-      // A run that plays brings its own frames.
-      if (moves !== undefined || (pulsesEndMs !== undefined && !playing)) frame ??= requestAnimationFrame(goOn);
+      // During playback, the session already triggers a draw in every frame.
+      if (moves !== undefined || (pulsesEndMs !== undefined && !playing))
+        frame ??= requestAnimationFrame(onAnimationFrame);
     };
-    const goOn = () => {
+    const onAnimationFrame = () => {
       frame = undefined;
       draw();
     };
@@ -159,30 +164,30 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
       const pulses = pulsesBetween(before.nodes, after.nodes);
       if (pulses.length === 0) return;
       pulsesEndMs = performance.now() + PULSE_MS;
-      drawing.tell({ is: 'pulses', pulses });
+      renderer.tell({ is: 'pulses', pulses });
     };
-    const drawAnew = () => {
-      forget();
-      pen.drawAnew();
-      painted = undefined;
+    const redrawAll = () => {
+      clearStyleCache();
+      client.drawAnew();
+      paintedScene = undefined;
       draw();
     };
-    hand.current = {
+    handle.current = {
       draw,
-      drawAnew,
+      drawAnew: redrawAll,
       onSaid(message) {
-        if (message.is === 'painted') figures.onPainted(message.turn);
-        // A drawing that has just become ready has no figures either.
-        else figures.onCleared();
+        if (message.is === 'painted') handoff.onPainted(message.turn);
+        // 'dropped' or 'ready': a renderer that has just started has no shapes either.
+        else handoff.onCleared();
       },
       move(svg, before, after) {
-        const next = isStill || figures.isOnCanvas() ? undefined : moveNodes(svg, before, after);
+        const next = prefersReducedMotion || handoff.isOnCanvas() ? undefined : moveNodes(svg, before, after);
         if (next === undefined) return;
         moves = next;
         draw();
       },
     };
-    const stops = [
+    const subscriptions = [
       session.subscribe((state, before) => {
         if (
           state.viewMicros !== before.viewMicros ||
@@ -193,22 +198,22 @@ function useCanvas(show: Show, host: RefObject<HTMLElement | null>, probe: RefOb
         )
           draw();
       }),
-      onNewLook(drawAnew),
+      onNewLook(redrawAll),
     ];
     draw();
     return () => {
-      for (const stop of stops) stop();
+      for (const unsubscribe of subscriptions) unsubscribe();
       if (frame !== undefined) cancelAnimationFrame(frame);
-      drawing.tell({ is: 'noPulses' });
-      figures.abandon();
+      renderer.tell({ is: 'noPulses' });
+      handoff.abandon();
     };
-  }, [session, show, host, probe, isStill]);
+  }, [session, show, host, probe, prefersReducedMotion]);
 
   useLayoutEffect(() => {
-    if (lit.current === askedId) return;
-    lit.current = askedId;
-    hand.current?.draw();
-  }, [askedId]);
+    if (highlightedId.current === queriedId) return;
+    highlightedId.current = queriedId;
+    handle.current?.draw();
+  }, [queriedId]);
 
-  return useCallback<Move>((svg, before, after) => hand.current?.move(svg, before, after), []);
+  return useCallback<AnimateNodes>((svg, before, after) => handle.current?.move(svg, before, after), []);
 }

@@ -8,24 +8,27 @@ import styles from './Stage.module.css';
 export type NodeMarkProps = {
   readonly node: SceneNode;
   readonly unit: number;
-  /** Whether the Tab key stops here. */
+  /** Whether this node is the stage's tab stop. */
   readonly isStop: boolean;
   readonly isSelected: boolean;
-  /** Whether the slider that is being dragged would cut it off. */
+  /** Whether releasing the partition slider now would cut this node off. */
   readonly isApart: boolean;
-  /** Whether the sentence at which the run stands is about it. */
+  /** Whether the current remark refers to this node. */
   readonly isMeant: boolean;
-  /** These stay the same functions. */
+  /** The callbacks must be referentially stable, because the component is memoised. */
   readonly onPress: (address: Address) => void;
   readonly onKey: (event: KeyboardEvent<SVGGElement>, address: Address) => void;
   readonly onFocus: (address: Address) => void;
 };
 
-/** Someone on the stage: a button that opens its menu. Its name says what is written in it, in better order. */
-export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
+/**
+ * A node on the stage: a button that opens the node's menu. Its accessible name repeats its visible text in reading
+ * order.
+ */
+export const NodeMark = memo(function StageNode(props: NodeMarkProps) {
   const { node, unit, isStop, isSelected, isApart, isMeant, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
-  const grow = 4 * unit;
+  const outset = 4 * unit;
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element
     <g
@@ -36,32 +39,32 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       className={cx(styles.node, isMeant && styles.meant)}
       onKeyDown={(event) => onKey(event, address)}
       onFocus={({ currentTarget }) => {
-        // Where the mouse brought the focus, Space still plays the run.
+        // If the focus came from a mouse click, Space still toggles playback.
         currentTarget.toggleAttribute('data-by-mouse', !currentTarget.matches(':focus-visible'));
         onFocus(address);
       }}
       onClick={(event) => {
-        // Presses of a pointer are the stage's affair, which knows what is nearest. This is the key of a screen reader.
+        // The stage hit-tests pointer clicks itself. `detail === 0` is a click from a keyboard or screen reader.
         if (event.detail === 0) onPress(address);
       }}
     >
-      {/* Its name, unseen. As a label it would have to begin with the words that are drawn: "S1". */}
+      {/* The accessible name, as invisible text. An `aria-label` would have to start with the visible text ("S1"). */}
       <text className={styles.name} x={body.x} y={body.y + body.height / 2}>{`${name}, ${state}`}</text>
       <rect
         className={cx(styles.hit, isSelected && styles.selected)}
-        x={box.x - grow}
-        y={box.y - grow}
-        width={box.width + 2 * grow}
-        height={box.height + 2 * grow}
+        x={box.x - outset}
+        y={box.y - outset}
+        width={box.width + 2 * outset}
+        height={box.height + 2 * outset}
         rx={10 * unit}
       />
       {isApart && (
         <rect
           className={styles.apart}
-          x={body.x - grow}
-          y={body.y - grow}
-          width={body.width + 2 * grow}
-          height={body.height + 2 * grow}
+          x={body.x - outset}
+          y={body.y - outset}
+          width={body.width + 2 * outset}
+          height={body.height + 2 * outset}
           rx={isRound ? body.width : 12 * unit}
         />
       )}
@@ -69,10 +72,10 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
         <rect
           className={styles.ring}
           data-meant=""
-          x={body.x - grow}
-          y={body.y - grow}
-          width={body.width + 2 * grow}
-          height={body.height + 2 * grow}
+          x={body.x - outset}
+          y={body.y - outset}
+          width={body.width + 2 * outset}
+          height={body.height + 2 * outset}
           rx={isRound ? body.width : 12 * unit}
         />
       )}

@@ -4,7 +4,7 @@ import { Lazy } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 import { StageOf, type StageProps } from './StageOf.tsx';
 
-/** *Who is doing what?* The system, large, each node a button with its menu. It fills its parent. */
+/** The Picture view ("Who is doing what?"). Each node is a button with a menu. Fills its parent. */
 export const Stage = memo(function Stage(props: StageProps) {
   const id = useSession((state) => state.world.id);
   const module = getWorldModule(id);

@@ -15,29 +15,31 @@ import type { WhyQuery } from './usePressing.ts';
 export type StageMenuProps = {
   readonly asked: WhyQuery;
   readonly show: Show;
-  /** The node itself, beside which its menus stand. */
+  /** Returns the node's element, to which its menus are anchored. */
   readonly anchorOf: (address: string) => Anchor | undefined;
   readonly onAsk: (next: WhyQuery) => void;
   readonly onClose: () => void;
 };
 
-type Of<Kind extends WhyQuery['kind']> = StageMenuProps & { readonly asked: Extract<WhyQuery, { kind: Kind }> };
+type MenuPropsFor<Kind extends WhyQuery['kind']> = StageMenuProps & {
+  readonly asked: Extract<WhyQuery, { kind: Kind }>;
+};
 
-/** What can be done to a node, to its links, or to a message on its way. */
-export function StageMenu({ asked, ...rest }: StageMenuProps) {
-  switch (asked.kind) {
+/** The context menu of a node, of its links, or of a message in flight. */
+export function StageMenu({ asked: target, ...rest }: StageMenuProps) {
+  switch (target.kind) {
     case 'node':
-      return <OfNode key={asked.address} asked={asked} {...rest} />;
+      return <NodeActionsMenu key={target.address} asked={target} {...rest} />;
     case 'links':
-      return <OfLinks asked={asked} {...rest} />;
+      return <PeersMenu asked={target} {...rest} />;
     case 'link':
-      return <OfLink asked={asked} {...rest} />;
+      return <CutLinkMenu asked={target} {...rest} />;
     case 'message':
-      return <OfMessage key={asked.id} asked={asked} {...rest} />;
+      return <MessageMenu key={target.id} asked={target} {...rest} />;
   }
 }
 
-function OfNode({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'node'>) {
+function NodeActionsMenu({ asked: { address }, show, anchorOf, onAsk, onClose }: MenuPropsFor<'node'>) {
   const session = useTheSession();
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
@@ -74,8 +76,8 @@ function OfNode({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'node
   );
 }
 
-/** With whom it talks; a link that is cut can be restored. */
-function OfLinks({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'links'>) {
+/** Lists the node's peers, to cut a link or to restore one that is cut. */
+function PeersMenu({ asked: { address }, show, anchorOf, onAsk, onClose }: MenuPropsFor<'links'>) {
   const session = useTheSession();
   const { world } = session.getState();
   const perform = (command: Command) => actHere(session, command);
@@ -98,11 +100,11 @@ function OfLinks({ asked: { address }, show, anchorOf, onAsk, onClose }: Of<'lin
   return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
 }
 
-function OfLink({ asked: { address, to }, anchorOf, onClose }: Of<'link'>) {
+function CutLinkMenu({ asked: { address, to }, anchorOf, onClose }: MenuPropsFor<'link'>) {
   const session = useTheSession();
   const { world } = session.getState();
   const perform = (command: Command) => actHere(session, command);
-  const [here, there] = [withDisplayNames(world, address), withDisplayNames(world, to)];
+  const [fromName, toName] = [withDisplayNames(world, address), withDisplayNames(world, to)];
   const oneWay = (from: string, towards: string): MenuItem => ({
     id: from,
     label: `Only from ${withDisplayNames(world, from)} to ${withDisplayNames(world, towards)}`,
@@ -118,22 +120,22 @@ function OfLink({ asked: { address, to }, anchorOf, onClose }: Of<'link'>) {
     onSelect: () => perform({ do: 'cut', from: address, to }),
   };
   const items = [both, oneWay(address, to), oneWay(to, address)];
-  const label = `Cut the link from ${here} to ${there}`;
+  const label = `Cut the link from ${fromName} to ${toName}`;
   return <Menu label={label} showLabel items={items} anchor={anchorOf(address)!} onClose={onClose} />;
 }
 
-/** How long a message can be delayed, in seconds of the viewer's time at the scenario's opening speed. */
-const DELAYS_S = [
+/** The delays on offer, in wall-clock seconds at the scenario's initial speed. */
+const DELAY_OPTIONS = [
   { seconds: 1, sentence: 'Later messages overtake it.' },
   { seconds: 10, sentence: 'The receiver may stop waiting for it.' },
 ];
 
-function OfMessage({ asked, show, onClose }: Of<'message'>) {
+function MessageMenu({ asked: target, show, onClose }: MenuPropsFor<'message'>) {
   const session = useTheSession();
   const { select, world, opened } = session.getState();
   const perform = (command: Command) => actHere(session, command);
   const { view } = useFrame();
-  const flight = view.inFlight().find(({ id }) => id === asked.id);
+  const flight = view.inFlight().find(({ id }) => id === target.id);
   if (flight === undefined) return null;
   const { id: message, from, to } = flight;
   const items: (MenuItem | 'line')[] = [
@@ -145,18 +147,18 @@ function OfMessage({ asked, show, onClose }: Of<'message'>) {
       danger: true,
       onSelect: () => perform({ do: 'drop', message }),
     },
-    ...DELAYS_S.map(({ seconds, sentence }): MenuItem => {
+    ...DELAY_OPTIONS.map(({ seconds, sentence }): MenuItem => {
       const byMs = Math.round(seconds * opened.speed * 1_000);
       const label = `Delay it by ${formatDuration(byMs * 1_000)}`;
       const onSelect = () => perform({ do: 'delay', message, byMs });
       return { id: `delay${seconds}`, label, sentence, icon: <SlowIcon />, onSelect };
     }),
   ];
-  const { jobId } = asked;
+  const { jobId } = target;
   if (jobId !== undefined) {
     const onSelect = () => select({ kind: 'item', id: jobId });
     items.push('line', { id: 'follow', label: `Follow job ${jobId}`, icon: <LinkIcon />, onSelect });
   }
   const label = `${withDisplayNamesCapitalised(world, from)} to ${withDisplayNames(world, to)}: ${show.read(flight)}`;
-  return <Menu label={label} showLabel items={items} anchor={asked.at} onClose={onClose} />;
+  return <Menu label={label} showLabel items={items} anchor={target.at} onClose={onClose} />;
 }

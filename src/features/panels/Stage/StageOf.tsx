@@ -19,34 +19,34 @@ import { useRoom } from './useRoom.ts';
 import { useWalking } from './useWalking.ts';
 
 export type StageProps = {
-  /** What floats over the stage, in pixels: actions above, the caption below. It keeps clear of them. */
+  /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets?: Viewport['insets'];
-  /** Hears what is drawn, and again when the stage has another size. */
+  /** Called with the scene controller, and again with a new one after each resize. */
   readonly onShow?: ((show: Show) => void) | undefined;
 };
 
 const NO_INSETS: Viewport['insets'] = { top: 0, bottom: 0 };
 
-/** The stage of a world, from its description. */
+/** Renders a world's stage from its scene description. */
 export function StageOf({ world, insets = NO_INSETS, onShow }: StageProps & { readonly world: SceneDescription }) {
   const box = useRef<HTMLElement>(null);
-  const measure = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
   const heading = useId();
-  const room = useRoom(box, measure, insets);
+  const viewport = useRoom(box, ruler, insets);
   return (
     <section ref={box} className={styles.stage} aria-labelledby={heading}>
       <VisuallyHidden>
         <h2 id={heading}>Who is doing what?</h2>
       </VisuallyHidden>
-      <i ref={measure} className={styles.measure} aria-hidden="true" />
-      {room && <Drawing world={world} room={room} onShow={onShow} />}
+      <i ref={ruler} className={styles.measure} aria-hidden="true" />
+      {viewport && <StageContent world={world} room={viewport} onShow={onShow} />}
     </section>
   );
 }
 
-function Drawing({
+function StageContent({
   world,
-  room,
+  room: viewport,
   onShow,
 }: {
   readonly world: SceneDescription;
@@ -54,16 +54,16 @@ function Drawing({
   readonly onShow: StageProps['onShow'];
 }) {
   const session = useTheSession();
-  const show = useMemo(() => createShow(session, world, room), [session, world, room]);
+  const show = useMemo(() => createShow(session, world, viewport), [session, world, viewport]);
   useLayoutEffect(() => onShow?.(show), [onShow, show]);
   useEffect(() => session.subscribe(show.renew), [session, show]);
   const { size, unit, ground, furniture, nodes } = useStore(show.store);
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
-  const apart = useCutPreview();
-  const pointed = useRemarkTargets();
-  const stoppedFor = useSession((state) => state.meant);
-  const meant = pointed ?? stoppedFor;
-  const isLit = pointed === undefined && meant.length > 0;
+  const cutOff = useCutPreview();
+  const remarkTargets = useRemarkTargets();
+  const stopTargets = useSession((state) => state.meant);
+  const highlighted = remarkTargets ?? stopTargets;
+  const hasHighlight = remarkTargets === undefined && highlighted.length > 0;
   const svg = useRef<SVGSVGElement>(null);
   const isPainted = useAfterPaint();
   const { asked, ask, askNode, close, handlers } = usePressing(session, show, svg);
@@ -72,18 +72,23 @@ function Drawing({
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
     <>
-      <svg className={cx(styles.ground, isLit && styles.dim)} viewBox={viewBox} aria-hidden="true" focusable="false">
+      <svg
+        className={cx(styles.ground, hasHighlight && styles.dim)}
+        viewBox={viewBox}
+        aria-hidden="true"
+        focusable="false"
+      >
         <Marks marks={ground} />
         <g className={styles.inside}>
-          {furniture.map((one) => (
-            <Marks key={one.key} marks={one.marks} />
+          {furniture.map((object) => (
+            <Marks key={object.key} marks={object.marks} />
           ))}
         </g>
       </svg>
       {/* biome-ignore lint/a11y/useSemanticElements: a picture is no fieldset */}
       <svg
         ref={svg}
-        className={cx(styles.nodes, isLit && styles.lit)}
+        className={cx(styles.nodes, hasHighlight && styles.lit)}
         viewBox={viewBox}
         role="group"
         aria-label="The stage. Choose a node to see what you can do to it"
@@ -96,15 +101,15 @@ function Drawing({
             unit={unit}
             isStop={node.address === stop}
             isSelected={node.address === selected}
-            isApart={apart.includes(node.address)}
-            isMeant={meant.includes(node.address)}
+            isApart={cutOff.includes(node.address)}
+            isMeant={highlighted.includes(node.address)}
             onPress={askNode}
             onKey={onKey}
             onFocus={setStop}
           />
         ))}
       </svg>
-      {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={isLit} />}
+      {isPainted && <Moving {...{ show, svg, nodes, size }} isDim={hasHighlight} />}
       {isPainted && <Table nodes={nodes} />}
       {asked && (
         <StageMenu

@@ -3,20 +3,20 @@ import type { SceneNode } from '../../../scene/scene.ts';
 import { VisuallyHidden } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 
-/** While playing, the table is written anew this often; nobody reads it faster, and browsers take long to lay out a large one. */
-const EVERY_MS = 2_000;
+/** Update interval during playback. Nobody reads faster, and laying out a large table is slow. */
+const UPDATE_INTERVAL_MS = 2_000;
 
-/** The stage in words, for those who don't see it. */
+/** The stage as a visually hidden table, for screen readers. */
 export function Table({ nodes }: { readonly nodes: readonly SceneNode[] }) {
   const isPlaying = useSession((state) => state.playing);
-  const kept = useRef({ nodes, atMs: 0 });
+  const throttled = useRef({ nodes, atMs: 0 });
   const nowMs = performance.now();
-  if (!isPlaying || nowMs - kept.current.atMs > EVERY_MS) kept.current = { nodes, atMs: nowMs };
-  // A press that pauses the run is answered first.
-  return <Written nodes={useDeferredValue(kept.current.nodes)} />;
+  if (!isPlaying || nowMs - throttled.current.atMs > UPDATE_INTERVAL_MS) throttled.current = { nodes, atMs: nowMs };
+  // Deferred, so that a click on Pause is rendered first.
+  return <NodeRows nodes={useDeferredValue(throttled.current.nodes)} />;
 }
 
-const Written = memo(function Written({ nodes }: { readonly nodes: readonly SceneNode[] }) {
+const NodeRows = memo(function NodeRows({ nodes }: { readonly nodes: readonly SceneNode[] }) {
   return (
     <VisuallyHidden>
       <table>

@@ -8,12 +8,12 @@ import type { Resolve } from './paint.ts';
 import type { Id } from './stamps.ts';
 import type { Drawing } from './startDrawing.ts';
 
-/** How many looks are kept that nothing on the stage uses. */
-const LOOKS_MOST = 500;
+/** How many unused stamps stay cached. */
+const MAX_UNUSED_STAMPS = 500;
 
 const TONES = ['active', 'working', 'suspect', 'failed', 'delayed', 'duplicate', 'waiting'];
 
-/** Asked for at the start. Later, each question would make the browser lay out the page in the middle of a frame. */
+/** CSS variables resolved up front. Resolving one later would force a layout in the middle of a frame. */
 const PALETTE = [
   ...[
     'font-words',
@@ -30,170 +30,195 @@ const PALETTE = [
   ...TONES.flatMap((tone) => [`state-${tone}`, `state-${tone}-soft`, `state-${tone}-text`]),
 ].map((name) => `var(--${name})`);
 
-/** What a scene has, each with its place in it; and the look of each traveller. */
-type Told = { readonly places: ReadonlyMap<Sprite | Gauge, number>; readonly looks: readonly Id[] };
-const NOTHING_TOLD: Told = { places: new Map(), looks: [] };
+/** The index of each sprite and gauge in the scene last sent, and each sprite's stamp id. */
+type SentScene = { readonly places: ReadonlyMap<Sprite | Gauge, number>; readonly looks: readonly Id[] };
+const NOTHING_SENT: SentScene = { places: new Map(), looks: [] };
 
-/** No number comes twice, because the drawing may still answer a canvas before this one. */
+/** Global, so that a turn number is never reused: the renderer may still be answering a previous client. */
 let lastTurn = 0;
 
 /**
- * Tells who draws what is on its way, and only where an event changed it. `ratioHere`: pixels of the canvas for each of the
- * stage.
+ * The page's side of the renderer protocol. It sends only what changed since the previous scene. `getPixelRatio`
+ * returns the canvas pixels per stage pixel.
  */
-export function createCanvas({ tell }: Pick<Drawing, 'tell'>, resolve: Resolve, ratioHere = () => devicePixelRatio) {
+export function createCanvas(
+  { tell: send }: Pick<Drawing, 'tell'>,
+  resolve: Resolve,
+  getPixelRatio = () => devicePixelRatio,
+) {
   const styles = new Set<string>();
-  /** By the face, as text. */
-  const looks = new Map<string, Id>();
-  let ways = new WeakMap<readonly Point[], Id>();
+  /** Stamp ids, keyed by the serialised appearance. */
+  const stampIds = new Map<string, Id>();
+  let pathIds = new WeakMap<readonly Point[], Id>();
   let nextId = 0;
   let ratio = 1;
-  let picture: Scene | undefined;
-  /** The scene as it was told last. */
-  let told: Told = NOTHING_TOLD;
-  /** The figures as they were told last, as long as the canvas has them. */
-  let figures: { readonly turn: number; groups?: readonly Mark[] } | undefined;
-  /** The message that somebody asked about. */
-  let askedId: number | undefined;
+  let currentScene: Scene | undefined;
+  let lastSent: SentScene = NOTHING_SENT;
+  /** The shapes last sent; undefined while the canvas does not draw them. */
+  let sentShapes: { readonly turn: number; groups?: readonly Mark[] } | undefined;
+  /** The message that the open "Why?" question is about. */
+  let queriedId: number | undefined;
 
-  function tellStyle(css: string): void {
+  function sendStyle(css: string): void {
     if (css === 'none' || styles.has(css)) return;
     styles.add(css);
-    tell({ is: 'style', css, value: resolve(css) });
+    send({ is: 'style', css, value: resolve(css) });
   }
 
-  function tellStyles(marks: readonly Change[]): void {
+  function sendStyles(marks: readonly Change[]): void {
     for (const mark of marks) {
       if (typeof mark !== 'object') continue;
       const { attributes, marks: inner } = mark;
-      if (attributes.fill !== undefined) tellStyle(String(attributes.fill));
-      if (attributes.stroke !== undefined) tellStyle(String(attributes.stroke));
-      if (inner !== undefined) tellStyles(inner);
+      if (attributes.fill !== undefined) sendStyle(String(attributes.fill));
+      if (attributes.stroke !== undefined) sendStyle(String(attributes.stroke));
+      if (inner !== undefined) sendStyles(inner);
     }
   }
 
-  function lookOf(key: string, halfPx: number, draw: () => readonly Mark[]): Id {
-    const known = looks.get(key);
-    if (known !== undefined) return known;
+  function getStampId(key: string, halfPx: number, draw: () => readonly Mark[]): Id {
+    const cached = stampIds.get(key);
+    if (cached !== undefined) return cached;
     const id = nextId++;
     const marks = draw();
-    looks.set(key, id);
-    tellStyles(marks);
-    tell({ is: 'look', id, look: { marks, halfPx, ratio } });
+    stampIds.set(key, id);
+    sendStyles(marks);
+    send({ is: 'look', id, look: { marks, halfPx, ratio } });
     return id;
   }
 
-  function forget(ids: ReadonlySet<Id>): void {
-    for (const [key, id] of looks) if (ids.has(id)) looks.delete(key);
-    tell({ is: 'forgotten', ids: [...ids] });
+  function evictStamps(ids: ReadonlySet<Id>): void {
+    for (const [key, id] of stampIds) if (ids.has(id)) stampIds.delete(key);
+    send({ is: 'forgotten', ids: [...ids] });
   }
 
-  function wayOf(points: readonly Point[]): Id {
-    const known = ways.get(points);
-    if (known !== undefined) return known;
+  function getPathId(points: readonly Point[]): Id {
+    const cached = pathIds.get(points);
+    if (cached !== undefined) return cached;
     const id = nextId++;
-    ways.set(points, id);
-    tell({ is: 'way', id, points });
+    pathIds.set(points, id);
+    send({ is: 'way', id, points });
     return id;
   }
 
-  function faceOf(face: MessageAppearance, isBroken: boolean, isSelected: boolean, unit: number): Id {
-    return lookOf(`${JSON.stringify(face)} ${isBroken} ${isSelected}`, halfOf(face) * unit, () =>
-      isBroken ? brokenMarksOf(face, unit) : marksOf(face, unit, isSelected),
+  function getMessageStampId(appearance: MessageAppearance, isBroken: boolean, isSelected: boolean, unit: number): Id {
+    return getStampId(`${JSON.stringify(appearance)} ${isBroken} ${isSelected}`, halfOf(appearance) * unit, () =>
+      isBroken ? brokenMarksOf(appearance, unit) : marksOf(appearance, unit, isSelected),
     );
   }
 
-  function movingOf(traveller: Sprite, unit: number): Moving {
-    const { kind, startMicros, endMicros, goneMicros, breaksAt, asidePx, opacity, face, messageId } = traveller;
+  function encodeSprite(sprite: Sprite, unit: number): Moving {
+    const {
+      kind,
+      startMicros,
+      endMicros,
+      goneMicros,
+      breaksAt,
+      asidePx,
+      opacity,
+      face: appearance,
+      messageId,
+    } = sprite;
     const isLost = kind === 'lost';
-    const isSelected = traveller.isSelected || (messageId !== undefined && messageId === askedId);
-    const hasTail = isLost || (face.job === undefined && face.isCourtesy !== true);
-    const tail = hasTail ? (isLost ? 'var(--state-failed)' : colourOf(face)) : undefined;
-    if (tail !== undefined) tellStyle(tail);
+    const isSelected = sprite.isSelected || (messageId !== undefined && messageId === queriedId);
+    const hasTail = isLost || (appearance.job === undefined && appearance.isCourtesy !== true);
+    const tail = hasTail ? (isLost ? 'var(--state-failed)' : colourOf(appearance)) : undefined;
+    if (tail !== undefined) sendStyle(tail);
     return {
       ...{ kind, startMicros, endMicros, goneMicros, breaksAt, asidePx, opacity },
-      way: wayOf(traveller.points),
-      look: faceOf(face, isLost, isSelected, unit),
+      way: getPathId(sprite.points),
+      look: getMessageStampId(appearance, isLost, isSelected, unit),
       tail,
     };
   }
 
-  function tellScene({ size, unit, travellers, nodes, flows }: Scene): void {
-    if (ratio !== ratioHere()) forgetAll();
-    ratio = ratioHere();
-    if (styles.size === 0) for (const css of PALETTE) tellStyle(css);
+  function sendScene({ size, unit, travellers: sprites, nodes, flows }: Scene): void {
+    if (ratio !== getPixelRatio()) evictAllStamps();
+    ratio = getPixelRatio();
+    if (styles.size === 0) for (const css of PALETTE) sendStyle(css);
     const gauges = nodes.flatMap((node) => node.gauges);
-    const moving = travellers.map((one) => told.places.get(one) ?? movingOf(one, unit));
-    const rings = gauges.map((one) => told.places.get(one) ?? one);
-    for (const ring of rings) if (typeof ring === 'object') tellStyle(ring.colour);
-    tell({ is: 'scene', scene: { size, unit, ratio, moving, rings, flows } });
-    const places = new Map<Sprite | Gauge, number>();
-    for (const list of [travellers, gauges])
-      for (let place = 0; place < list.length; place++) places.set(list[place]!, place);
-    told = { places, looks: moving.map((one) => (typeof one === 'number' ? told.looks[one]! : one.look)) };
-    if (looks.size <= LOOKS_MOST + travellers.length) return;
-    const shown = new Set(told.looks);
-    forget(new Set([...looks.values()].filter((id) => !shown.has(id))));
+    const moving = sprites.map((item) => lastSent.places.get(item) ?? encodeSprite(item, unit));
+    const rings = gauges.map((item) => lastSent.places.get(item) ?? item);
+    for (const ring of rings) if (typeof ring === 'object') sendStyle(ring.colour);
+    send({ is: 'scene', scene: { size, unit, ratio, moving, rings, flows } });
+    const indexes = new Map<Sprite | Gauge, number>();
+    for (const list of [sprites, gauges])
+      for (let index = 0; index < list.length; index++) indexes.set(list[index]!, index);
+    lastSent = {
+      places: indexes,
+      looks: moving.map((item) => (typeof item === 'number' ? lastSent.looks[item]! : item.look)),
+    };
+    if (stampIds.size <= MAX_UNUSED_STAMPS + sprites.length) return;
+    const shown = new Set(lastSent.looks);
+    evictStamps(new Set([...stampIds.values()].filter((id) => !shown.has(id))));
   }
 
-  function forgetAll(): void {
-    told = NOTHING_TOLD;
-    forget(new Set(looks.values()));
+  function evictAllStamps(): void {
+    lastSent = NOTHING_SENT;
+    evictStamps(new Set(stampIds.values()));
   }
 
   return {
     adopt(next: Scene): void {
-      if (next.unit !== picture?.unit) forgetAll();
-      picture = next;
-      tellScene(next);
+      if (next.unit !== currentScene?.unit) evictAllStamps();
+      currentScene = next;
+      sendScene(next);
     },
-    /** Sends the figures to the drawing. Returns the number with which the drawing confirms that it has painted them. */
+    /**
+     * Sends the shapes to the renderer. Returns the turn number with which the renderer confirms that it has painted
+     * them.
+     */
     paintFigures(motion: Motion): number {
-      figures ??= { turn: ++lastTurn };
-      const { furniture, nodes } = picture!;
-      const groups = [...furniture.map((one) => groupOf(one)), ...nodes.map((one) => groupOf(one, one.body))];
-      const changes = changesFrom(figures.groups, groups);
-      const isSame = groups.length === figures.groups?.length && changes.every((one) => typeof one !== 'object');
-      figures.groups = groups;
-      tellStyles(changes);
-      if (!isSame) tell({ is: 'figures', turn: figures.turn, changes, motion });
-      return figures.turn;
+      sentShapes ??= { turn: ++lastTurn };
+      const { furniture, nodes } = currentScene!;
+      const groups = [
+        ...furniture.map((item) => toGroupMark(item)),
+        ...nodes.map((item) => toGroupMark(item, item.body)),
+      ];
+      const changes = changesFrom(sentShapes.groups, groups);
+      const isSame = groups.length === sentShapes.groups?.length && changes.every((item) => typeof item !== 'object');
+      sentShapes.groups = groups;
+      sendStyles(changes);
+      if (!isSame) send({ is: 'figures', turn: sentShapes.turn, changes, motion });
+      return sentShapes.turn;
     },
     dropFigures(): void {
-      figures = undefined;
-      tell({ is: 'noFigures' });
+      sentShapes = undefined;
+      send({ is: 'noFigures' });
     },
-    /** Another run, or another world. */
+    /** Resets the canvas for another run or world. */
     clear(): void {
-      picture = undefined;
-      told = NOTHING_TOLD;
-      figures = undefined;
-      tell({ is: 'cleared' });
+      currentScene = undefined;
+      lastSent = NOTHING_SENT;
+      sentShapes = undefined;
+      send({ is: 'cleared' });
     },
-    /** After a change of theme or fonts, and for a drawing that knows nothing yet. */
+    /** Resends everything: after a change of theme or fonts, or to a new renderer. */
     drawAnew(): void {
       styles.clear();
-      ways = new WeakMap();
-      figures = undefined;
-      forgetAll();
-      if (picture !== undefined) tellScene(picture);
+      pathIds = new WeakMap();
+      sentShapes = undefined;
+      evictAllStamps();
+      if (currentScene !== undefined) sendScene(currentScene);
     },
     ask(id: number | undefined): void {
-      if (askedId === id) return;
-      askedId = id;
-      told = NOTHING_TOLD;
-      if (picture !== undefined) tellScene(picture);
+      if (queriedId === id) return;
+      queriedId = id;
+      lastSent = NOTHING_SENT;
+      if (currentScene !== undefined) sendScene(currentScene);
     },
     draw(now: Now): void {
-      if (picture !== undefined) tell({ is: 'frame', now });
+      if (currentScene !== undefined) send({ is: 'frame', now });
     },
   };
 }
 
 const groups = new WeakMap<readonly Mark[], Mark>();
 
-/** A figure as one mark, which stays the same object as long as its marks do. A node may have the key of a piece of furniture. */
-function groupOf({ key, marks }: SceneObject, body?: Box): Mark {
+/**
+ * Wraps a shape's marks in one group, memoised by the marks. Furniture keys get a prefix, because a node may have the
+ * same key.
+ */
+function toGroupMark({ key, marks }: SceneObject, body?: Box): Mark {
   const group = groups.get(marks) ?? { tag: 'g', key: body ? key : `of ${key}`, attributes: { ...body }, marks };
   groups.set(marks, group);
   return group;

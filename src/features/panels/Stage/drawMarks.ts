@@ -1,59 +1,58 @@
 import type { Mark } from '../../../scene/scene.ts';
 import styles from './Stage.module.css';
 
-type Drawn = { readonly mark: Mark; readonly element: SVGElement };
+type RenderedMark = { readonly mark: Mark; readonly element: SVGElement };
 
-const drawnIn = new WeakMap<Element, readonly Drawn[]>();
+const renderedMarks = new WeakMap<Element, readonly RenderedMark[]>();
 
 /**
- * Makes the children of an element look like these marks. A mark that is the same object as before is not looked at, and
- * one that has only moved keeps its element. While somebody scrubs, hundreds change in a second: as components they would cost
- * more than all else.
+ * Reconciles an element's children with these marks. An identical mark is skipped, and a changed one keeps its element.
+ * Hundreds of marks change per second during scrubbing, and as React components they would dominate the frame time.
  */
 export function drawMarks(parent: SVGElement, marks: readonly Mark[]): void {
-  const before = drawnIn.get(parent) ?? [];
-  const olds = new Map(before.map((one, i) => [one.mark.key ?? i, one]));
-  const now = marks.map((mark, i): Drawn => {
+  const before = renderedMarks.get(parent) ?? [];
+  const previous = new Map(before.map((entry, i) => [entry.mark.key ?? i, entry]));
+  const rendered = marks.map((mark, i): RenderedMark => {
     const name = mark.key ?? i;
-    const old = olds.get(name);
-    if (old === undefined || old.mark.tag !== mark.tag) return { mark, element: made(mark) };
-    olds.delete(name);
+    const old = previous.get(name);
+    if (old === undefined || old.mark.tag !== mark.tag) return { mark, element: createElement(mark) };
+    previous.delete(name);
     if (old.mark === mark) return old;
-    change(old.element, old.mark, mark);
+    updateElement(old.element, old.mark, mark);
     return { mark, element: old.element };
   });
-  for (const { element } of olds.values()) element.remove();
-  // From the end: who leaves the front of a queue moves nobody else.
+  for (const { element } of previous.values()) element.remove();
+  // Insert from the end, so that removing the head of a queue moves no other element.
   let next: SVGElement | null = null;
-  for (const { element } of now.toReversed()) {
+  for (const { element } of rendered.toReversed()) {
     if (element.parentNode !== parent || element.nextSibling !== next) parent.insertBefore(element, next);
     next = element;
   }
-  drawnIn.set(parent, now);
+  renderedMarks.set(parent, rendered);
 }
 
-function made(mark: Mark): SVGElement {
+function createElement(mark: Mark): SVGElement {
   const element = document.createElementNS('http://www.w3.org/2000/svg', mark.tag);
-  change(element, { tag: mark.tag, attributes: {} }, mark);
+  updateElement(element, { tag: mark.tag, attributes: {} }, mark);
   return element;
 }
 
-function change(element: SVGElement, before: Mark, { attributes, text, marks }: Mark): void {
-  for (const name in before.attributes) if (!(name in attributes)) element.removeAttribute(written(name));
+function updateElement(element: SVGElement, before: Mark, { attributes, text, marks }: Mark): void {
+  for (const name in before.attributes) if (!(name in attributes)) element.removeAttribute(toAttributeName(name));
   for (const name in attributes) {
     const value = attributes[name]!;
     if (value !== before.attributes[name])
-      element.setAttribute(written(name), name === 'className' ? (styles[value] ?? '') : String(value));
+      element.setAttribute(toAttributeName(name), name === 'className' ? (styles[value] ?? '') : String(value));
   }
   if (marks !== undefined) drawMarks(element, marks);
   else if (text !== before.text) element.textContent = text ?? '';
 }
 
-const writtenAs = new Map([['className', 'class']]);
+const attributeNames = new Map([['className', 'class']]);
 
-/** `strokeWidth` → `stroke-width`, as it is written in a document. */
-function written(name: string): string {
-  const known = writtenAs.get(name) ?? name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-  writtenAs.set(name, known);
+/** `strokeWidth` → `stroke-width`. */
+function toAttributeName(name: string): string {
+  const known = attributeNames.get(name) ?? name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  attributeNames.set(name, known);
   return known;
 }

@@ -14,151 +14,152 @@ import { drawPulse, PULSE_MS, type Pulse } from './pulses.ts';
 import { createStamps, type Id, type Look, type Stamp } from './stamps.ts';
 
 /*
- * All that moves: rings, pulses, messages and flows, and while the run plays the figures, too. It is drawn each frame, beside the page's own
- * thread where the browser can do that. So it knows neither the run nor the page's style: what a colour of the page is, is told.
+ * The canvas renderer. In every frame it draws gauges, pulses, messages and flows, and during playback also the shapes.
+ * It runs in a worker where possible, so it has no access to the run or to the page's CSS: resolved colours and fonts
+ * are sent to it.
  */
 
-/** Someone on the way, with the number of its look and of its way. */
+/** A sprite as sent to the renderer, with ids for its stamp (`look`) and its path (`way`). */
 export type Moving = Pick<
   Sprite,
   'kind' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 > & {
   readonly look: Id;
   readonly way: Id;
-  /** The colour of what it leaves behind; absent where it leaves nothing. */
+  /** The colour of its trail; absent if it has none. */
   readonly tail?: string | undefined;
 };
 
-/** What stays the same until the next event. */
+/** The part of the drawing that stays the same until the next event. */
 export type Scene = {
   readonly size: Size;
   readonly unit: number;
-  /** Pixels of the screen for each of the page. */
+  /** Device pixels per CSS pixel. */
   readonly ratio: number;
   readonly moving: readonly Moving[];
   readonly rings: readonly Gauge[];
   readonly flows: readonly EdgeFlow[];
 };
 
-/** What changes with each frame. */
+/** The part of the drawing that changes in every frame. */
 export type Now = {
   readonly viewMicros: Micros;
   readonly inSteps: boolean;
-  /** Whether it moves: then it stands between pixels, else on them, so that it is sharp. */
+  /** Moving sprites get subpixel positions. Paused ones snap to device pixels, to be sharp. */
   readonly isMoving: boolean;
-  /** Whether nodes go to new places. */
+  /** Whether nodes are animating to new positions. */
   readonly areMoving: boolean;
 };
 
-/** A scene as it is told: what the scene before had, too, goes by its place there. */
+/** Scene delta for the worker: unchanged sprites and gauges are sent as indexes into the previous scene. */
 export type ToldScene = Omit<Scene, 'moving' | 'rings'> & {
   readonly moving: readonly (Moving | number)[];
   readonly rings: readonly (Gauge | number)[];
 };
 
 export type ToDrawing =
-  /** What a colour or a font of the page's style is at present. */
+  /** The resolved value of a CSS colour or font. */
   | { readonly is: 'style'; readonly css: string; readonly value: string }
   | { readonly is: 'look'; readonly id: Id; readonly look: Look }
   | { readonly is: 'way'; readonly id: Id; readonly points: readonly Point[] }
   | { readonly is: 'newFonts' }
-  /** These looks are needed no longer. */
+  /** Evicts these stamps. */
   | { readonly is: 'forgotten'; readonly ids: readonly Id[] }
   | { readonly is: 'scene'; readonly scene: ToldScene }
-  /** How the figures have changed. With a new `turn`, the drawing starts without any figures. */
+  /** A delta of the shapes. With a new `turn`, the renderer starts without any shapes. */
   | { readonly is: 'figures'; readonly turn: number; readonly changes: readonly Change[]; readonly motion: Motion }
-  /** From now on the elements have them. */
+  /** The SVG shows the shapes from now on. */
   | { readonly is: 'noFigures' }
-  /** These pulses begin now. */
+  /** Starts these pulses. */
   | { readonly is: 'pulses'; readonly pulses: readonly Pulse[] }
   /** Ends all pulses, because no more frames will come for them. */
   | { readonly is: 'noPulses' }
   | { readonly is: 'frame'; readonly now: Now }
-  /** Another run: nothing of what was drawn is there any more. */
+  /** Clears everything, for another run. */
   | { readonly is: 'cleared' };
 
 export type FromDrawing =
-  /** It has the fonts, so it can paint figures. */
+  /** The fonts have loaded, so the renderer can paint shapes. */
   | { readonly is: 'ready' }
-  /** The figures of this turn are on the canvas. */
+  /** The shapes of this turn are on the canvas. */
   | { readonly is: 'painted'; readonly turn: number }
-  /** The figures are off the canvas. */
+  /** The shapes have been removed from the canvas. */
   | { readonly is: 'dropped' };
 
-type DrawingOptions = {
-  /** The wall time in milliseconds, by which things glide and flow. */
+type RendererOptions = {
+  /** Wall-clock time in milliseconds, for transitions and flows. */
   readonly clock?: () => number;
   readonly say?: (message: FromDrawing) => void;
 };
 
-type Figures = {
+type ShapeState = {
   readonly turn: number;
   readonly glides: ReturnType<typeof createGlides>;
   groups: readonly Mark[];
   isSaid: boolean;
 };
 
-type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
+type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
-/** More rates than that would be written over one another. */
-const RATES_MOST = 10;
-/** So much of its way is seen behind what was lost, as a share: more would run through words. */
-const LOST_TAIL = 0.15;
+/** With more flows than this, their rate labels would overlap. */
+const MAX_RATE_LABELS = 10;
+/** The length of a lost message's trail, as a fraction of its path. A longer one would run through text. */
+const LOST_TAIL_FRACTION = 0.15;
 const TAIL_STEPS = 12;
 
 export function createDrawing(
   canvas: HTMLCanvasElement | OffscreenCanvas,
-  { clock = () => performance.now(), say = () => {} }: DrawingOptions = {},
+  { clock = () => performance.now(), say: emit = () => {} }: RendererOptions = {},
 ): (message: ToDrawing) => void {
-  const pen = canvas.getContext('2d') as Pen | null;
-  if (pen === null) return () => {};
+  const ctx = canvas.getContext('2d') as Context2D | null;
+  if (ctx === null) return () => {};
   const styles = new Map<string, string>();
   const resolve = (css: string) => styles.get(css) ?? css;
   const stamps = createStamps(resolve);
-  const ways = new Map<Id, readonly Point[]>();
+  const paths = new Map<Id, readonly Point[]>();
   const flows = createFlows();
   const layer = createLayer(resolve);
-  let figures: Figures | undefined;
+  let shapes: ShapeState | undefined;
   let outlines = new Map<string, Path2D>();
   let pulses: readonly (Pulse & { readonly startMs: number })[] = [];
   let scene: Scene | undefined;
-  let last: Now | undefined;
+  let lastFrame: Now | undefined;
 
-  function draw(pen: Pen, { size, ratio, moving, rings, ...rest }: Scene, now: Now): void {
-    const [wide, high] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
-    if (canvas.width !== wide || canvas.height !== high) [canvas.width, canvas.height] = [wide, high];
-    pen.setTransform(ratio, 0, 0, ratio, 0, 0);
-    pen.clearRect(0, 0, wide / ratio, high / ratio);
-    if (figures !== undefined) drawFigures(pen, figures, ratio);
-    // While it stands still, each message can be followed.
+  function draw(ctx: Context2D, { size, ratio, moving, rings, ...rest }: Scene, now: Now): void {
+    const [widthPx, heightPx] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
+    if (canvas.width !== widthPx || canvas.height !== heightPx) [canvas.width, canvas.height] = [widthPx, heightPx];
+    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+    ctx.clearRect(0, 0, widthPx / ratio, heightPx / ratio);
+    if (shapes !== undefined) drawShapes(ctx, shapes, ratio);
+    // While paused, the individual messages are drawn instead of flows.
     if (!now.isMoving) flows.clear();
-    const passing = flows.look(rest.flows, clock());
-    for (const flow of passing) drawFlow(pen, flow, passing.length <= RATES_MOST, rest.unit, resolve);
-    // What belongs to those who go to a new place waits until everybody has arrived.
-    if (now.areMoving || figures?.glides.areMoving(clock())) return;
+    const activeFlows = flows.look(rest.flows, clock());
+    for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
+    // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
+    if (now.areMoving || shapes?.glides.areMoving(clock())) return;
     const nowMs = clock();
     pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
-    for (const pulse of pulses) drawPulse(pen, pulse, nowMs - pulse.startMs, resolve);
-    for (const ring of rings) drawRing(pen, ring, outlines.get(ring.d)!, now, resolve);
-    for (const one of moving) drawMoving(pen, one, now, { ratio, unit: rest.unit });
-    pen.globalAlpha = 1;
+    for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
+    for (const ring of rings) drawGauge(ctx, ring, outlines.get(ring.d)!, now, resolve);
+    for (const item of moving) drawSprite(ctx, item, now, { ratio, unit: rest.unit });
+    ctx.globalAlpha = 1;
   }
 
-  function drawFigures(pen: Pen, own: Figures, ratio: number): void {
+  function drawShapes(ctx: Context2D, state: ShapeState, ratio: number): void {
     const { width, height } = canvas;
-    pen.drawImage(layer.with(own.glides.at(clock()), { width, height }, ratio), 0, 0, width / ratio, height / ratio);
-    if (!own.isSaid) say({ is: 'painted', turn: own.turn });
-    own.isSaid = true;
+    ctx.drawImage(layer.with(state.glides.at(clock()), { width, height }, ratio), 0, 0, width / ratio, height / ratio);
+    if (!state.isSaid) emit({ is: 'painted', turn: state.turn });
+    state.isSaid = true;
   }
 
-  function drawMoving(pen: Pen, one: Moving, now: Now, { ratio, unit }: Pick<Scene, 'ratio' | 'unit'>): void {
-    const traveller = { ...one, points: ways.get(one.way)! };
-    const stand = standOf(traveller, now.viewMicros, now.inSteps);
-    if (stand === undefined || stand.opacity <= 0) return;
-    if (one.tail !== undefined && (one.kind !== 'lost' || stand.share < 1))
-      drawTail(pen, traveller, stand, unit, resolve);
-    pen.globalAlpha = stand.opacity;
-    setDown(pen, stamps.get(one.look)!, stand, now.isMoving ? undefined : ratio);
+  function drawSprite(ctx: Context2D, item: Moving, now: Now, { ratio, unit }: Pick<Scene, 'ratio' | 'unit'>): void {
+    const spriteWithPath = { ...item, points: paths.get(item.way)! };
+    const pose = standOf(spriteWithPath, now.viewMicros, now.inSteps);
+    if (pose === undefined || pose.opacity <= 0) return;
+    if (item.tail !== undefined && (item.kind !== 'lost' || pose.share < 1))
+      drawTail(ctx, spriteWithPath, pose, unit, resolve);
+    ctx.globalAlpha = pose.opacity;
+    drawStamp(ctx, stamps.get(item.look)!, pose, now.isMoving ? undefined : ratio);
   }
 
   return (message) => {
@@ -170,7 +171,7 @@ export function createDrawing(
         stamps.set(message.id, message.look);
         return;
       case 'way':
-        ways.set(message.id, message.points);
+        paths.set(message.id, message.points);
         return;
       case 'forgotten':
         stamps.forget(message.ids);
@@ -178,28 +179,32 @@ export function createDrawing(
       case 'newFonts':
         stamps.redraw();
         layer.forget();
-        say({ is: 'ready' });
-        if (scene !== undefined && last !== undefined) draw(pen, scene, last);
+        emit({ is: 'ready' });
+        if (scene !== undefined && lastFrame !== undefined) draw(ctx, scene, lastFrame);
         return;
       case 'scene': {
-        const olds = outlines;
+        const oldOutlines = outlines;
         const { moving, rings } = message.scene;
-        scene = { ...message.scene, moving: whole(scene?.moving, moving), rings: whole(scene?.rings, rings) };
-        outlines = new Map(scene.rings.map(({ d }) => [d, olds.get(d) ?? new Path2D(d)]));
+        scene = {
+          ...message.scene,
+          moving: resolveIndexes(scene?.moving, moving),
+          rings: resolveIndexes(scene?.rings, rings),
+        };
+        outlines = new Map(scene.rings.map(({ d }) => [d, oldOutlines.get(d) ?? new Path2D(d)]));
         return;
       }
       case 'figures':
-        if (figures?.turn !== message.turn) {
-          figures = { turn: message.turn, glides: createGlides(), groups: [], isSaid: false };
+        if (shapes?.turn !== message.turn) {
+          shapes = { turn: message.turn, glides: createGlides(), groups: [], isSaid: false };
           layer.forget();
         }
-        figures.groups = changed(figures.groups, message.changes);
-        figures.glides.set(figures.groups, message.motion, clock());
+        shapes.groups = changed(shapes.groups, message.changes);
+        shapes.glides.set(shapes.groups, message.motion, clock());
         return;
       case 'noFigures':
-        figures = undefined;
-        if (scene !== undefined && last !== undefined) draw(pen, scene, last);
-        say({ is: 'dropped' });
+        shapes = undefined;
+        if (scene !== undefined && lastFrame !== undefined) draw(ctx, scene, lastFrame);
+        emit({ is: 'dropped' });
         return;
       case 'pulses':
         pulses = [...pulses, ...message.pulses.map((pulse) => ({ ...pulse, startMs: clock() }))];
@@ -208,82 +213,82 @@ export function createDrawing(
         pulses = [];
         return;
       case 'frame':
-        last = message.now;
-        if (scene !== undefined) draw(pen, scene, last);
+        lastFrame = message.now;
+        if (scene !== undefined) draw(ctx, scene, lastFrame);
         return;
       case 'cleared':
         scene = undefined;
-        figures = undefined;
+        shapes = undefined;
         pulses = [];
         flows.clear();
-        pen.setTransform(1, 0, 0, 1, 0, 0);
-        pen.clearRect(0, 0, canvas.width, canvas.height);
+        ctx.setTransform(1, 0, 0, 1, 0, 0);
+        ctx.clearRect(0, 0, canvas.width, canvas.height);
         return;
     }
   };
 }
 
-const whole = <One extends object>(before: readonly One[] | undefined, told: readonly (One | number)[]): One[] =>
-  told.map((one) => (typeof one === 'number' ? before![one]! : one));
+const resolveIndexes = <T extends object>(before: readonly T[] | undefined, delta: readonly (T | number)[]): T[] =>
+  delta.map((item) => (typeof item === 'number' ? before![item]! : item));
 
-/** On whole pixels of the screen where their ratio is given. */
-function setDown(pen: Pen, { image, sidePx }: Stamp, { x, y }: Point, ratio?: number): void {
-  const sharp = (at: number) => (ratio === undefined ? at : Math.round(at * ratio) / ratio);
-  pen.drawImage(image, sharp(x - sidePx / 2), sharp(y - sidePx / 2), sidePx, sidePx);
+/** Draws a stamp centred on a point. If `ratio` is given, snaps it to device pixels. */
+function drawStamp(ctx: Context2D, { image, sidePx }: Stamp, { x, y }: Point, ratio?: number): void {
+  const snap = (at: number) => (ratio === undefined ? at : Math.round(at * ratio) / ratio);
+  ctx.drawImage(image, snap(x - sidePx / 2), snap(y - sidePx / 2), sidePx, sidePx);
 }
 
-function drawRing(pen: Pen, ring: Gauge, path: Path2D, { viewMicros, inSteps }: Now, resolve: Resolve): void {
-  const share = shareOf(ring, viewMicros, inSteps);
-  if (share <= 0) return;
-  pen.strokeStyle = resolve(ring.colour);
-  pen.lineWidth = ring.widthPx;
-  pen.setLineDash(share >= 1 ? [] : [share * ring.lengthPx, 2 * ring.lengthPx]);
-  pen.stroke(path);
+function drawGauge(ctx: Context2D, ring: Gauge, path: Path2D, { viewMicros, inSteps }: Now, resolve: Resolve): void {
+  const fraction = shareOf(ring, viewMicros, inSteps);
+  if (fraction <= 0) return;
+  ctx.strokeStyle = resolve(ring.colour);
+  ctx.lineWidth = ring.widthPx;
+  ctx.setLineDash(fraction >= 1 ? [] : [fraction * ring.lengthPx, 2 * ring.lengthPx]);
+  ctx.stroke(path);
 }
 
-/** The way that a message has come tells who sent it. */
+/** Draws the path that a message has travelled, which shows its sender. */
 function drawTail(
-  pen: Pen,
+  ctx: Context2D,
   { kind, points, tail }: Moving & Pick<Sprite, 'points'>,
-  { share, opacity }: Stand,
+  { share: fraction, opacity }: Stand,
   unit: number,
   resolve: Resolve,
 ): void {
   const isLost = kind === 'lost';
-  pen.globalAlpha = opacity * (isLost ? 0.9 : 0.5);
-  pen.strokeStyle = resolve(tail!);
-  pen.lineWidth = 2.5 * unit;
-  pen.setLineDash(isLost ? [2 * unit, 5 * unit] : []);
-  pen.beginPath();
-  const start = isLost ? Math.max(0, share - LOST_TAIL) : 0;
+  ctx.globalAlpha = opacity * (isLost ? 0.9 : 0.5);
+  ctx.strokeStyle = resolve(tail!);
+  ctx.lineWidth = 2.5 * unit;
+  ctx.setLineDash(isLost ? [2 * unit, 5 * unit] : []);
+  ctx.beginPath();
+  const start = isLost ? Math.max(0, fraction - LOST_TAIL_FRACTION) : 0;
   for (let step = 0; step <= TAIL_STEPS; step++) {
-    const { x, y } = pointOnEdge({ points }, start + ((share - start) * step) / TAIL_STEPS);
-    pen.lineTo(x, y);
+    const { x, y } = pointOnEdge({ points }, start + ((fraction - start) * step) / TAIL_STEPS);
+    ctx.lineTo(x, y);
   }
-  pen.stroke();
+  ctx.stroke();
 }
 
 function drawFlow(
-  pen: Pen,
+  ctx: Context2D,
   { d, load, perSecond, at }: ShownFlow,
   hasRates: boolean,
   unit: number,
   resolve: Resolve,
 ): void {
-  pen.strokeStyle = resolve('var(--state-working)');
-  pen.lineWidth = 5 * unit;
-  pen.lineCap = 'round';
-  pen.setLineDash([0.1, Math.max(7, 26 - 4 * load) * unit]);
-  pen.stroke(new Path2D(d));
-  pen.lineCap = 'butt';
+  ctx.strokeStyle = resolve('var(--state-working)');
+  ctx.lineWidth = 5 * unit;
+  ctx.lineCap = 'round';
+  ctx.setLineDash([0.1, Math.max(7, 26 - 4 * load) * unit]);
+  ctx.stroke(new Path2D(d));
+  ctx.lineCap = 'butt';
   if (at === undefined || perSecond === undefined || !hasRates) return;
-  pen.font = `600 ${14 * unit}px ${resolve('var(--font-words)')}`;
-  pen.textAlign = 'center';
-  pen.setLineDash([]);
-  pen.lineWidth = 4 * unit;
-  pen.strokeStyle = resolve('var(--surface)');
-  pen.fillStyle = resolve('var(--state-working-text)');
+  ctx.font = `600 ${14 * unit}px ${resolve('var(--font-words)')}`;
+  ctx.textAlign = 'center';
+  ctx.setLineDash([]);
+  ctx.lineWidth = 4 * unit;
+  ctx.strokeStyle = resolve('var(--surface)');
+  ctx.fillStyle = resolve('var(--state-working-text)');
   const rate = `${formatNumber(Number(perSecond.toPrecision(perSecond < 10 ? 1 : 2)))}/s`;
-  pen.strokeText(rate, at.x, at.y);
-  pen.fillText(rate, at.x, at.y);
+  ctx.strokeText(rate, at.x, at.y);
+  ctx.fillText(rate, at.x, at.y);
 }

@@ -2,39 +2,42 @@ import wordsFont from '@fontsource-variable/inter/files/inter-latin-wght-normal.
 import numbersFont from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
 import { createDrawing, type ToDrawing } from './drawing.ts';
 
-/* Draws the stage's canvas beside the page's own thread. The first message is the canvas. */
+/* Runs the canvas renderer off the main thread. The first message is the `OffscreenCanvas`. */
 
-let hear = (_: ToDrawing) => {};
-let frame: ToDrawing | undefined;
+let render = (_: ToDrawing) => {};
+let pendingFrame: ToDrawing | undefined;
 
-/** If frames come faster than the worker can draw them, it draws only the last one. */
-function hearSoon(message: ToDrawing): void {
-  if (message.is !== 'frame') return hear(message);
-  if (frame === undefined)
+/** Coalesces frames: if they arrive faster than the worker can draw, only the latest is drawn. */
+function enqueue(message: ToDrawing): void {
+  if (message.is !== 'frame') return render(message);
+  if (pendingFrame === undefined)
     setTimeout(() => {
-      const last = frame!;
-      frame = undefined;
-      hear(last);
+      const last = pendingFrame!;
+      pendingFrame = undefined;
+      render(last);
     });
-  frame = message;
+  pendingFrame = message;
 }
 
-/** A worker has none of the page's fonts. Until it has loaded them, the elements show the figures. `tnum` makes digits equally wide. */
+/**
+ * A worker does not inherit the page's fonts. Until it has loaded them, the SVG shows the shapes. `tnum` selects
+ * tabular digits.
+ */
 async function loadFonts(): Promise<void> {
   const { fonts } = self as unknown as { readonly fonts: FontFaceSet };
-  const all = [
+  const faces = [
     new FontFace('Inter Variable', `url(${wordsFont})`, { weight: '100 900', featureSettings: '"tnum"' }),
     new FontFace('JetBrains Mono Variable', `url(${numbersFont})`, { weight: '100 800' }),
   ];
-  for (const font of all) fonts.add(font);
-  await Promise.all(all.map((font) => font.load()));
+  for (const font of faces) fonts.add(font);
+  await Promise.all(faces.map((font) => font.load()));
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<OffscreenCanvas | readonly ToDrawing[]>) => {
-  if (!(data instanceof OffscreenCanvas)) return data.forEach(hearSoon);
-  hear = createDrawing(data, { say: (message) => self.postMessage(message) });
+  if (!(data instanceof OffscreenCanvas)) return data.forEach(enqueue);
+  render = createDrawing(data, { say: (message) => self.postMessage(message) });
   loadFonts().then(
-    () => hear({ is: 'newFonts' }),
+    () => render({ is: 'newFonts' }),
     () => {},
   );
 });

@@ -3,43 +3,46 @@ import { centredBox, type Point, type Size } from '../../../scene/parts/box.ts';
 import type { JobAppearance, Mark, MessageAppearance } from '../../../scene/scene.ts';
 import { drawTornPhoto } from '../../../scene/shapes/floor.ts';
 
-/** The colour of a message, and of the way that it has come. */
+/** The colour of a message and of its trail. */
 export function colourOf({ hue, isRefused }: MessageAppearance): string {
   return isRefused ? 'var(--state-failed)' : hue === undefined ? 'var(--line-strong)' : getStrokeColour(hue);
 }
 
-/** From the middle of a face to the end of all that may be drawn with it, in units. */
+/** The distance from a message's centre to the edge of everything drawn for it, in units. */
 export function halfOf({ form, job }: MessageAppearance): number {
-  const widths = form === 'card' || form === 'capsule' ? widthOf(job) : 0;
-  return HALF_OF_SHAPE + widths * HALF_OF_CARD;
+  const widths = form === 'card' || form === 'capsule' ? getCardWidth(job) : 0;
+  return SYMBOL_RADIUS + widths * CARD_HALF_WIDTH;
 }
 
-/** A card on its way hides nobody for long: it is at most this many times as wide as an ordinary one. */
-const WIDEST = 1.8;
-const widthOf = (job: JobAppearance | undefined): number => Math.min(WIDEST, job?.width ?? 1);
+/** Limits the width of a card in flight, as a multiple of the normal width, so that it doesn't cover nodes for long. */
+const MAX_CARD_WIDTH = 1.8;
+const getCardWidth = (job: JobAppearance | undefined): number => Math.min(MAX_CARD_WIDTH, job?.width ?? 1);
 
-const HALF_OF_SHAPE = 22;
-const HALF_OF_CARD = 24;
+const SYMBOL_RADIUS = 22;
+const CARD_HALF_WIDTH = 24;
 
-/** A job on its way is the card that lies in a queue; all other messages are shapes. About the origin. */
-export function marksOf(face: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
-  const pen = new Painter(unit, MIN_FONT_PX.x * unit, undefined, face.job?.isPlain);
-  const { form, job, label, isHollow, isRefused, isCourtesy } = face;
-  const colour = colourOf(face);
+/**
+ * A message's marks, centred on the origin. A job in flight looks like its card in the queue; other messages are
+ * symbols.
+ */
+export function marksOf(appearance: MessageAppearance, unit: number, isSelected: boolean): readonly Mark[] {
+  const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, appearance.job?.isPlain);
+  const { form, job, label, isHollow, isRefused, isCourtesy } = appearance;
+  const colour = colourOf(appearance);
   const solid = { fill: isHollow ? 'var(--surface)' : colour, stroke: colour, strokeWidth: 2.4 * unit };
-  const ink = isHollow ? colour : 'var(--surface)';
-  if (isSelected) ringAround(pen, form === 'card' ? CARD : { width: 26, height: 26 });
+  const foreground = isHollow ? colour : 'var(--surface)';
+  if (isSelected) drawSelectionRing(painter, form === 'card' ? CARD : { width: 26, height: 26 });
   switch (form) {
     case 'card':
       if (job !== undefined) {
         const isGhost = isHollow === true && !isRefused;
-        pen.card({ ...job, width: widthOf(job) }, ORIGIN, { isGhost, scale: SMALLER });
+        painter.card({ ...job, width: getCardWidth(job) }, ORIGIN, { isGhost, scale: IN_FLIGHT_SCALE });
       }
-      if (label !== undefined) badge(pen, label, { x: 16 * unit, y: -18 * unit }, face);
+      if (label !== undefined) drawBadge(painter, label, { x: 16 * unit, y: -18 * unit }, appearance);
       break;
     case 'diamond': {
       const r = 10 * unit;
-      pen.path(`M0 ${-r}L${r} 0L0 ${r}L${-r} 0Z`, { ...solid, strokeLinejoin: 'round' });
+      painter.path(`M0 ${-r}L${r} 0L0 ${r}L${-r} 0Z`, { ...solid, strokeLinejoin: 'round' });
       break;
     }
     case 'ballot': {
@@ -47,44 +50,52 @@ export function marksOf(face: MessageAppearance, unit: number, isSelected: boole
       const d = isRefused
         ? `M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`
         : `M${-r} 0L${-r / 3} ${r * 0.8}L${r} ${-r * 0.8}`;
-      pen.box(centredBox(ORIGIN, 18 * unit, 18 * unit), solid, 3);
-      pen.path(d, { ...solid, fill: 'none', stroke: ink, strokeLinecap: 'round', strokeLinejoin: 'round' });
+      painter.box(centredBox(ORIGIN, 18 * unit, 18 * unit), solid, 3);
+      painter.path(d, { ...solid, fill: 'none', stroke: foreground, strokeLinecap: 'round', strokeLinejoin: 'round' });
       break;
     }
     case 'capsule':
-      badge(pen, label ?? '', ORIGIN, face);
+      drawBadge(painter, label ?? '', ORIGIN, appearance);
       break;
     case 'dot':
-      pen.circle(ORIGIN, (isCourtesy ? 4.5 : 6) * unit, { ...solid, strokeWidth: 2 * unit });
+      painter.circle(ORIGIN, (isCourtesy ? 4.5 : 6) * unit, { ...solid, strokeWidth: 2 * unit });
       break;
   }
-  return pen.marks;
+  return painter.marks;
 }
 
 const ORIGIN = { x: 0, y: 0 };
-/** A card on its way is a little smaller, so that it fits between two rows of a phone. */
-const SMALLER = 0.86;
+/** A card in flight is slightly smaller, so that it fits between two rows on a phone. */
+const IN_FLIGHT_SCALE = 0.86;
 
-function ringAround(pen: Painter, { width, height }: Size): void {
-  const box = centredBox(ORIGIN, (width + 10) * pen.unit, (height + 10) * pen.unit);
-  pen.box(box, { fill: 'none', stroke: 'var(--accent)', strokeWidth: 3 * pen.unit }, 9);
+function drawSelectionRing(painter: Painter, { width, height }: Size): void {
+  const box = centredBox(ORIGIN, (width + 10) * painter.unit, (height + 10) * painter.unit);
+  painter.box(box, { fill: 'none', stroke: 'var(--accent)', strokeWidth: 3 * painter.unit }, 9);
 }
 
-/** A number on a coloured ground: how many entries, which token. Hollow, it is the answer. */
-function badge(pen: Painter, label: string, at: Point, face: MessageAppearance): void {
-  const { unit } = pen;
+/** A number in a coloured pill, such as an entry count or a token. Replies are hollow. */
+function drawBadge(painter: Painter, label: string, at: Point, appearance: MessageAppearance): void {
+  const { unit } = painter;
   const px = 14 * unit;
-  const colour = face.isRefused ? getTextColour('failed') : face.hue === undefined ? 'var(--ink-soft)' : colourOf(face);
-  const [ground, ink] = face.isHollow ? ['var(--surface)', colour] : [colour, 'var(--surface)'];
+  const colour = appearance.isRefused
+    ? getTextColour('failed')
+    : appearance.hue === undefined
+      ? 'var(--ink-soft)'
+      : colourOf(appearance);
+  const [background, foreground] = appearance.isHollow ? ['var(--surface)', colour] : [colour, 'var(--surface)'];
   const box = centredBox(at, Math.max(22 * unit, label.length * px * 0.6 + 14 * unit), px + 8 * unit);
-  pen.box(box, { fill: ground, stroke: face.isHollow ? colour : 'var(--surface)', strokeWidth: 2 * unit }, 12);
-  pen.text(at, label, { px, anchor: 'middle', isNumber: true, isStrong: true, ink });
+  painter.box(
+    box,
+    { fill: background, stroke: appearance.isHollow ? colour : 'var(--surface)', strokeWidth: 2 * unit },
+    12,
+  );
+  painter.text(at, label, { px, anchor: 'middle', isNumber: true, isStrong: true, ink: foreground });
 }
 
-/** The two pieces of a card that was torn, or the cross where a message without a job broke. */
+/** The marks of a lost message: a torn card, or a cross if it carried no job. */
 export function brokenMarksOf({ job }: MessageAppearance, unit: number): readonly Mark[] {
-  const pen = new Painter(unit, MIN_FONT_PX.x * unit, undefined, job?.isPlain);
-  if (job === undefined) pen.cross(ORIGIN, 6);
-  else drawTornPhoto(job, ORIGIN, pen);
-  return pen.marks;
+  const painter = new Painter(unit, MIN_FONT_PX.x * unit, undefined, job?.isPlain);
+  if (job === undefined) painter.cross(ORIGIN, 6);
+  else drawTornPhoto(job, ORIGIN, painter);
+  return painter.marks;
 }

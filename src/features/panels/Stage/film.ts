@@ -7,48 +7,49 @@ import { type Caption, captionOf, drawFoot, FOOT_PX, heightOf } from './filmWord
 import { createPane, type Pane } from './pane.ts';
 import { createResolve } from './resolve.ts';
 
-/** What is filmed: a run, and where the film begins. */
+/** The run to record, and the time at which to start. */
 export type Filmed = Pick<SessionOptions, 'world' | 'scenario' | 'presetOf' | 'viewMicros'>;
 
 /**
- * How wide the stage is that fills a picture of any size: the narrower, the larger is all that stands there. Two runs, and a cluster with
- * what is said of each server, need more room.
+ * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons
+ * and the replicated queue, whose servers have labels, need more space.
  */
-const stageWidthOf = ({ scenario: { compare, world } }: Filmed): number =>
+const getStageWidth = ({ scenario: { compare, world } }: Filmed): number =>
   compare !== undefined || world === 'replicated-queue' ? 800 : 640;
 
-/** A run on a canvas of its own. The page's run stays where it is, and the screen's pixels play no part. */
+/** Renders a run to a separate canvas for export, independently of the page's session and the screen's resolution. */
 export type Film = {
   readonly canvas: HTMLCanvasElement;
-  /** What the run says of itself; only the film moves it. */
+  /** A separate session, which only this renderer advances. */
   readonly session: Session;
-  /** Goes to a moment, and says there what somebody said, else what the run says. */
+  /** Seeks to a time. The caption is `said` if given, otherwise the run's own. */
   lookAt(micros: number, said?: Pick<Stop, 'why' | 'at'>): Promise<void>;
-  /** Lets it play for so much wall time, however long the machine takes over it. */
+  /** Advances playback by this much wall-clock time, however long that takes to compute. */
   advance(wallMs: number): void;
-  /** `light`: how bright those are whom the remark doesn't mean, from 0 to 1. */
+  /** `light`: the opacity (0 to 1) of everything that the remark does not refer to. */
   draw(light?: number): void;
   end(): void;
 };
 
-/** While it goes far, the page gets a turn after so much work. */
-const TURN_MS = 30;
-const DIM = 0.3;
+/** A long seek yields to the event loop after this much work. */
+const TIME_SLICE_MS = 30;
+const DIMMED_OPACITY = 0.3;
 
 /**
- * Opens a film of so many pixels. Where it `plays`, it keeps the room that its longest remark needs, so that the stage stays where it is; else only the
- * room for what is said at its moment.
+ * Creates a clip renderer with the given size in pixels. For a video it reserves space for the longest caption, so that
+ * the stage does not jump; for a still image, only for the current caption.
  */
 export async function createFilm(
-  filmed: Filmed,
+  source: Filmed,
   { width: widthPx, height: heightPx }: Size,
-  plays = false,
+  isVideo = false,
 ): Promise<Film> {
-  const { drawing: stage } = await getWorldModule(filmed.world.id).load();
-  // A run that plays is never slow: each frame shows its moment. On the way to a moment the page wants its turns.
-  let isOnItsWay = true;
-  const now = () => (isOnItsWay ? performance.now() : 0);
-  const session = createSession({ ...filmed, now });
+  const { drawing: stage } = await getWorldModule(source.world.id).load();
+  // The clock is frozen during playback, so that no frame runs out of its time budget. It runs during a seek, which has
+  // to yield.
+  let isSeeking = true;
+  const now = () => (isSeeking ? performance.now() : 0);
+  const session = createSession({ ...source, now });
   const comparison = createComparison(session, { now });
 
   const probe = document.body.appendChild(document.createElement('span'));
@@ -56,38 +57,38 @@ export async function createFilm(
   const { resolve } = createResolve(probe);
   const canvas = document.createElement('canvas');
   [canvas.width, canvas.height] = [widthPx, heightPx];
-  const brush = canvas.getContext('2d', { willReadFrequently: plays })!;
-  const width = stageWidthOf(filmed);
+  const ctx = canvas.getContext('2d', { willReadFrequently: isVideo })!;
+  const width = getStageWidth(source);
   const ratio = widthPx / width;
   const height = heightPx / ratio;
 
   let wallMs = 0;
   let panes: readonly Pane[] = [];
-  let roomFor: number | undefined;
+  let reservedHeight: number | undefined;
 
-  const captionHere = (): Caption | undefined => {
+  const getCurrentCaption = (): Caption | undefined => {
     const { stoppedBecause } = session.getState();
-    return stoppedBecause === undefined ? undefined : captionOf(brush, stoppedBecause, width, resolve);
+    return stoppedBecause === undefined ? undefined : captionOf(ctx, stoppedBecause, width, resolve);
   };
-  const roomOf = (caption: Caption | undefined): number => {
-    const later = plays ? session.getState().stops : [];
-    const all = [caption, ...later.map(({ why }) => captionOf(brush, why, width, resolve))];
+  const getReservedCaptionHeight = (caption: Caption | undefined): number => {
+    const later = isVideo ? session.getState().stops : [];
+    const all = [caption, ...later.map(({ why }) => captionOf(ctx, why, width, resolve))];
     return Math.max(...all.map(heightOf));
   };
 
-  async function arrive(): Promise<void> {
-    isOnItsWay = true;
+  async function finishSeek(): Promise<void> {
+    isSeeking = true;
     for (;;) {
-      const going = sessionsOf(session, comparison).filter((one) => one.getState().goingMicros !== undefined);
-      if (going.length === 0) break;
+      const seeking = getSessions(session, comparison).filter((side) => side.getState().goingMicros !== undefined);
+      if (seeking.length === 0) break;
       await new Promise((done) => setTimeout(done));
-      for (const one of going) one.getState().advance(0, TURN_MS);
+      for (const side of seeking) side.getState().advance(0, TIME_SLICE_MS);
     }
-    isOnItsWay = false;
-    const words = [session.getState().stoppedBecause, ...session.getState().stops.map(({ why }) => why)].join('');
-    await Promise.all(['words', 'numbers'].map((font) => loadFont(resolve(`var(--font-${font})`), words)));
+    isSeeking = false;
+    const text = [session.getState().stoppedBecause, ...session.getState().stops.map(({ why }) => why)].join('');
+    await Promise.all(['words', 'numbers'].map((font) => loadFont(resolve(`var(--font-${font})`), text)));
   }
-  await arrive();
+  await finishSeek();
 
   return {
     canvas,
@@ -96,43 +97,43 @@ export async function createFilm(
       const { seek, lookAt } = session.getState();
       if (said === undefined) seek(micros);
       else lookAt(micros, said.why, said.at);
-      await arrive();
+      await finishSeek();
     },
     advance(passedMs) {
       wallMs += passedMs;
       comparison.playable.getState().advance(passedMs);
     },
-    draw(light = DIM) {
-      const caption = captionHere();
-      const foot = FOOT_PX + roomOf(caption);
-      if (foot !== roomFor) {
-        roomFor = foot;
-        const sides = sessionsOf(session, comparison);
-        const room = { width: width / sides.length, height: height - foot };
-        panes = sides.map((side) => createPane(side, stage, { size: room, ratio }, resolve, () => wallMs));
+    draw(light = DIMMED_OPACITY) {
+      const caption = getCurrentCaption();
+      const footerHeight = FOOT_PX + getReservedCaptionHeight(caption);
+      if (footerHeight !== reservedHeight) {
+        reservedHeight = footerHeight;
+        const sides = getSessions(session, comparison);
+        const paneSize = { width: width / sides.length, height: height - footerHeight };
+        panes = sides.map((side) => createPane(side, stage, { size: paneSize, ratio }, resolve, () => wallMs));
       }
-      brush.setTransform(ratio, 0, 0, ratio, 0, 0);
-      brush.globalAlpha = 1;
-      brush.fillStyle = resolve('var(--surface)');
-      brush.fillRect(0, 0, width, height);
-      for (const [place, pane] of panes.entries()) {
-        brush.save();
-        brush.translate((place * width) / panes.length, 0);
-        pane.draw(brush, light);
-        brush.restore();
+      ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+      ctx.globalAlpha = 1;
+      ctx.fillStyle = resolve('var(--surface)');
+      ctx.fillRect(0, 0, width, height);
+      for (const [index, pane] of panes.entries()) {
+        ctx.save();
+        ctx.translate((index * width) / panes.length, 0);
+        pane.draw(ctx, light);
+        ctx.restore();
       }
-      drawFoot(brush, { width, height }, session.getState(), caption, resolve);
+      drawFoot(ctx, { width, height }, session.getState(), caption, resolve);
     },
     end: () => probe.remove(),
   };
 }
 
-const sessionsOf = (first: Session, comparison: Comparison): readonly Session[] => {
+const getSessions = (first: Session, comparison: Comparison): readonly Session[] => {
   const { second } = comparison.getState();
   return second === undefined ? [first] : [first, second];
 };
 
-/** Whatever letters are in the text: a font comes in parts. */
+/** Loads every subset of the font that the text needs. */
 async function loadFont(family: string, text: string): Promise<void> {
   await document.fonts?.load(`600 16px ${family}`, `Aa1${text}`);
 }

@@ -3,38 +3,38 @@ import type { Size } from '../../../scene/parts/box.ts';
 import { clockWords } from '../clockWords.ts';
 import type { Resolve } from './paint.ts';
 
-type Brush = CanvasRenderingContext2D;
+type Context2D = CanvasRenderingContext2D;
 
-/** A remark, taken into lines. */
+/** A remark, wrapped into lines. */
 export type Caption = readonly string[];
 
-/** The strip with the time. */
+/** The height of the footer, which shows the time. */
 export const FOOT_PX = 26;
 const MARGIN_PX = 16;
 const LINE_PX = 23;
 const PADDING_PX = 9;
 
-const fontOf = (resolve: Resolve) => `550 17px ${resolve('var(--font-words)')}`;
+const getCaptionFont = (resolve: Resolve) => `550 17px ${resolve('var(--font-words)')}`;
 
 export const heightOf = (caption: Caption | undefined): number =>
   caption === undefined ? 0 : caption.length * LINE_PX + 2 * PADDING_PX;
 
-/** Breaks a sentence where the next word would leave the picture. */
-export function captionOf(brush: Brush, text: string, width: number, resolve: Resolve): Caption {
-  brush.font = fontOf(resolve);
+/** Word-wraps text to the given width. */
+export function captionOf(ctx: Context2D, text: string, width: number, resolve: Resolve): Caption {
+  ctx.font = getCaptionFont(resolve);
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
-    const isRoom = brush.measureText(longer).width <= width - 2 * MARGIN_PX;
-    if (lines.length === 0 || !isRoom) lines.push(word);
+    const fits = ctx.measureText(longer).width <= width - 2 * MARGIN_PX;
+    if (lines.length === 0 || !fits) lines.push(word);
     else lines[lines.length - 1] = longer;
   }
   return lines;
 }
 
-/** Below the stage: what is said, the time, and where it comes from. */
+/** Draws the caption, the time and the product name below the stage. */
 export function drawFoot(
-  brush: Brush,
+  ctx: Context2D,
   { width, height }: Size,
   { viewMicros, speed }: Pick<SessionState, 'viewMicros' | 'speed'>,
   caption: Caption | undefined,
@@ -42,22 +42,22 @@ export function drawFoot(
 ): void {
   const top = height - FOOT_PX;
   if (caption !== undefined) {
-    const above = heightOf(caption);
-    brush.fillStyle = resolve('var(--ink)');
-    brush.fillRect(0, top - above, width, above);
-    brush.fillStyle = resolve('var(--surface)');
-    brush.font = fontOf(resolve);
-    brush.textAlign = 'left';
-    for (const [place, line] of caption.entries())
-      brush.fillText(line, MARGIN_PX, top - above + PADDING_PX + 17 + place * LINE_PX);
+    const captionHeight = heightOf(caption);
+    ctx.fillStyle = resolve('var(--ink)');
+    ctx.fillRect(0, top - captionHeight, width, captionHeight);
+    ctx.fillStyle = resolve('var(--surface)');
+    ctx.font = getCaptionFont(resolve);
+    ctx.textAlign = 'left';
+    for (const [index, line] of caption.entries())
+      ctx.fillText(line, MARGIN_PX, top - captionHeight + PADDING_PX + 17 + index * LINE_PX);
   }
-  brush.fillStyle = resolve('var(--surface-sunk)');
-  brush.fillRect(0, top, width, FOOT_PX);
-  brush.fillStyle = resolve('var(--ink-soft)');
-  brush.font = `500 13px ${resolve('var(--font-numbers)')}`;
-  brush.textAlign = 'left';
-  brush.fillText(clockWords(viewMicros, speed), MARGIN_PX, height - 8.5);
-  brush.font = `600 13px ${resolve('var(--font-words)')}`;
-  brush.textAlign = 'right';
-  brush.fillText('Lockstep', width - MARGIN_PX, height - 8.5);
+  ctx.fillStyle = resolve('var(--surface-sunk)');
+  ctx.fillRect(0, top, width, FOOT_PX);
+  ctx.fillStyle = resolve('var(--ink-soft)');
+  ctx.font = `500 13px ${resolve('var(--font-numbers)')}`;
+  ctx.textAlign = 'left';
+  ctx.fillText(clockWords(viewMicros, speed), MARGIN_PX, height - 8.5);
+  ctx.font = `600 13px ${resolve('var(--font-words)')}`;
+  ctx.textAlign = 'right';
+  ctx.fillText('Lockstep', width - MARGIN_PX, height - 8.5);
 }

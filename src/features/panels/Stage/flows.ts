@@ -1,50 +1,50 @@
 import type { EdgeFlow } from '../../../scene/scene.ts';
 
-/** A way as it is drawn: how many are on it, and how many a second, where that can be said. */
+/** A flow as drawn: the smoothed number of messages on the edge, and their rate per second if it is known. */
 export type ShownFlow = Pick<EdgeFlow, 'key' | 'd' | 'at'> & {
   readonly load: number;
   readonly perSecond: number | undefined;
 };
 
-type Seen = { readonly flow: EdgeFlow; readonly sinceMs: number; readonly lastMs: number; readonly load: number };
+type FlowState = { readonly flow: EdgeFlow; readonly sinceMs: number; readonly lastMs: number; readonly load: number };
 
-/** The load follows what is there within about this long; single messages would make it flicker. */
-const FOLLOWS_MS = 800;
-/** So long after the last message a way is empty. */
-const EMPTY_MS = 500;
-/** A rate needs some time, and less than one a second is no flow. */
-const RATED_MS = 1_000;
-const RATE_LEAST = 1;
+/** Time constant of the load's exponential moving average. Without smoothing, single messages would make it flicker. */
+const SMOOTHING_MS = 800;
+/** A flow is removed this long after its last message. */
+const IDLE_TIMEOUT_MS = 500;
+/** A rate is shown only once the flow has lasted this long, and only if it is at least `MIN_RATE` per second. */
+const MIN_RATE_WINDOW_MS = 1_000;
+const MIN_RATE = 1;
 
 /**
- * What passes too quickly to be followed with the eye. It is looked at in each frame, so that the time in which nothing is on a way
- * counts as much as the moments in which something is.
+ * Tracks traffic that is too fast to draw as individual messages. It is sampled in every frame, so that idle time
+ * counts towards the average.
  */
 export function createFlows() {
-  const seen = new Map<string, Seen>();
+  const states = new Map<string, FlowState>();
   let lastMs: number | undefined;
   return {
-    /** How the ways look now, at a moment of wall time. */
+    /** Takes a sample at a wall-clock time, and returns the flows to draw. */
     look(flows: readonly EdgeFlow[], nowMs: number): readonly ShownFlow[] {
-      const share = 1 - Math.exp((lastMs === undefined ? 0 : lastMs - nowMs) / FOLLOWS_MS);
+      const alpha = 1 - Math.exp((lastMs === undefined ? 0 : lastMs - nowMs) / SMOOTHING_MS);
       lastMs = nowMs;
       for (const flow of flows) {
-        const known = seen.get(flow.key);
-        seen.set(flow.key, { flow, sinceMs: known?.sinceMs ?? nowMs, lastMs: nowMs, load: known?.load ?? 0 });
+        const previous = states.get(flow.key);
+        states.set(flow.key, { flow, sinceMs: previous?.sinceMs ?? nowMs, lastMs: nowMs, load: previous?.load ?? 0 });
       }
-      const here = new Map(flows.map(({ key, count }) => [key, count]));
-      for (const [key, one] of seen) {
-        if (nowMs - one.lastMs > EMPTY_MS) seen.delete(key);
-        else seen.set(key, { ...one, load: one.load + ((here.get(key) ?? 0) - one.load) * share });
+      const counts = new Map(flows.map(({ key, count }) => [key, count]));
+      for (const [key, state] of states) {
+        if (nowMs - state.lastMs > IDLE_TIMEOUT_MS) states.delete(key);
+        else states.set(key, { ...state, load: state.load + ((counts.get(key) ?? 0) - state.load) * alpha });
       }
-      return [...seen.values()].map(({ flow: { key, d, at, latencyMicros }, sinceMs, load }) => {
+      return [...states.values()].map(({ flow: { key, d, at, latencyMicros }, sinceMs, load }) => {
         const rate = (load * 1_000_000) / Math.max(1, latencyMicros);
-        const isKnown = nowMs - sinceMs >= RATED_MS && rate >= RATE_LEAST;
+        const isKnown = nowMs - sinceMs >= MIN_RATE_WINDOW_MS && rate >= MIN_RATE;
         return { key, d, at, load, perSecond: isKnown ? rate : undefined };
       });
     },
     clear(): void {
-      seen.clear();
+      states.clear();
       lastMs = undefined;
     },
   };

@@ -1,79 +1,80 @@
 import { afterPaint } from '../../../ui/afterPaint.ts';
 
-type Sides = {
-  /** It has `data-painted` while its elements hide their figures. */
+type HandoffOptions = {
+  /** Has the attribute `data-painted` while the SVG's shapes are hidden. */
   readonly stage: HTMLElement;
-  /** The elements shall show the figures as they are now. */
+  /** Brings the SVG's shapes up to date. */
   readonly renewElements: () => void;
   readonly clearCanvas: () => void;
 };
 
 /**
- * Who shows the figures: the canvas while the run plays, else the elements. Each side keeps them until the other one shows them, so that
- * no frame is empty. After a pause the canvas keeps them for one more frame, in which the press is answered.
+ * Hands the shapes over between the canvas (during playback) and the SVG (otherwise). Each keeps them until the other
+ * shows them, so that no frame is empty. After a pause the canvas keeps them for one more frame, so that the click gets
+ * a fast response.
  */
-export function createHandOver({ stage, renewElements, clearCanvas }: Sides) {
-  let holder: 'elements' | 'canvas' | 'both' = 'elements';
+export function createHandOver({ stage, renewElements, clearCanvas }: HandoffOptions) {
+  let owner: 'elements' | 'canvas' | 'both' = 'elements';
   let turn: number | undefined;
-  let stopWaiting: (() => void) | undefined;
+  let cancelWait: (() => void) | undefined;
 
-  function wait(then: () => void): void {
-    let isOver = false;
+  function waitForPaint(then: () => void): void {
+    let hasRun = false;
     const stop = afterPaint(() => {
-      isOver = true;
-      stopWaiting = undefined;
+      hasRun = true;
+      cancelWait = undefined;
       then();
     });
-    if (!isOver) stopWaiting = stop;
+    if (!hasRun) cancelWait = stop;
   }
 
-  function showElements(next: typeof holder): void {
-    stopWaiting?.();
-    stopWaiting = undefined;
-    holder = next;
+  function showSvg(next: typeof owner): void {
+    cancelWait?.();
+    cancelWait = undefined;
+    owner = next;
     turn = undefined;
     stage.toggleAttribute('data-painted', false);
     renewElements();
   }
 
-  /** At once, and without a frame in which both have them. */
-  function takeBack(): void {
-    if (holder === 'elements') return;
-    showElements('elements');
+  /** Hands the shapes to the SVG immediately, without an overlapping frame. */
+  function returnToSvg(): void {
+    if (owner === 'elements') return;
+    showSvg('elements');
     clearCanvas();
   }
 
   return {
-    /** For another run, or a stage of another size. What the canvas still shows is hidden until it has been cleared. */
+    /** For another run or stage size. Hides the stale canvas until it has been cleared. */
     abandon(): void {
-      if (holder === 'elements') return;
+      if (owner === 'elements') return;
       stage.toggleAttribute('data-outdated', true);
-      takeBack();
+      returnToSvg();
     },
-    isOnCanvas: () => holder === 'canvas',
-    /** Says whether the canvas shall have them. */
+    isOnCanvas: () => owner === 'canvas',
+    /** Sets whether the canvas should draw the shapes. */
     want(isWanted: boolean): void {
       if (isWanted) {
-        if (holder === 'both') takeBack();
-        stopWaiting?.();
-        stopWaiting = undefined;
-        holder = 'canvas';
-      } else if (holder === 'canvas' && stopWaiting === undefined)
-        wait(() => {
-          showElements('both');
-          wait(takeBack);
+        if (owner === 'both') returnToSvg();
+        cancelWait?.();
+        cancelWait = undefined;
+        owner = 'canvas';
+      } else if (owner === 'canvas' && cancelWait === undefined)
+        waitForPaint(() => {
+          showSvg('both');
+          waitForPaint(returnToSvg);
         });
     },
     onCleared(): void {
       stage.toggleAttribute('data-outdated', false);
     },
-    /** The canvas was told the figures in this turn. */
+    /** Records the turn in which the shapes were sent to the renderer. */
     told(next: number): void {
       turn = next;
     },
-    /** And now it shows them. */
-    onPainted(painted: number): void {
-      if (painted === turn) stage.toggleAttribute('data-painted', true);
+    /** The renderer has painted the shapes of a turn. */
+    onPainted(paintedTurn: number): void {
+      if (paintedTurn === turn) stage.toggleAttribute('data-painted', true);
     },
   };
 }

@@ -3,66 +3,71 @@ import { type Box, overlap, type Size } from '../../../scene/parts/box.ts';
 import type { Mark } from '../../../scene/scene.ts';
 import { paint, type Resolve } from './paint.ts';
 
-/** Marks on a canvas of their own, which keeps them from frame to frame. Only what lies where something changed is painted again. */
+/** An offscreen canvas that caches painted marks between frames, and repaints only the dirty rectangles. */
 export function createLayer(resolve: Resolve) {
-  let pen: OffscreenCanvasRenderingContext2D | undefined;
-  /** Undefined where the canvas holds nothing that can be trusted. */
+  let ctx: OffscreenCanvasRenderingContext2D | undefined;
+  /** Undefined if the canvas needs a full repaint. */
   let painted: ReadonlySet<Mark> | undefined;
-  const forget = () => {
+  const invalidate = () => {
     painted = undefined;
   };
 
-  function penOf({ width, height }: Size): OffscreenCanvasRenderingContext2D {
-    if (pen === undefined) {
-      pen = new OffscreenCanvas(width, height).getContext('2d')!;
-      // A phone takes the picture away when it needs the memory.
-      pen.canvas.addEventListener('contextrestored', forget);
+  function getContext({ width, height }: Size): OffscreenCanvasRenderingContext2D {
+    if (ctx === undefined) {
+      ctx = new OffscreenCanvas(width, height).getContext('2d')!;
+      // Phones discard a canvas's contents under memory pressure.
+      ctx.canvas.addEventListener('contextrestored', invalidate);
     }
-    const { canvas } = pen;
+    const { canvas } = ctx;
     if (canvas.width !== width || canvas.height !== height) {
       [canvas.width, canvas.height] = [width, height];
-      forget();
+      invalidate();
     }
-    return pen;
+    return ctx;
   }
 
   return {
-    /** Colours, fonts or the screen are other ones. */
-    forget,
-    /** `pixels`: of the screen, of which there are `ratio` for each of the page. */
+    /** Invalidates the cache, e.g. after a change of colours, fonts or pixel ratio. */
+    forget: invalidate,
+    /**
+     * Updates the canvas to show these marks, and returns it. `pixels` is in device pixels, `ratio` of them per CSS
+     * pixel.
+     */
     with(marks: readonly Mark[], pixels: Size, ratio: number): OffscreenCanvas {
-      const pen = penOf(pixels);
-      const [before, now] = [painted, new Set(marks)];
-      painted = now;
-      const placeOf = (mark: Mark): Box[] => {
+      const ctx = getContext(pixels);
+      const [before, current] = [painted, new Set(marks)];
+      painted = current;
+      const getPixelBounds = (mark: Mark): Box[] => {
         const extent = getMarkBounds(mark);
-        return extent === undefined ? [] : [onPixels(extent, ratio)];
+        return extent === undefined ? [] : [toDevicePixels(extent, ratio)];
       };
-      const damaged =
+      const dirtyRects =
         before === undefined
           ? [{ x: 0, y: 0, ...pixels }]
-          : [...marks.filter((one) => !before.has(one)), ...[...before].filter((one) => !now.has(one))].flatMap(
-              placeOf,
-            );
-      if (damaged.length === 0) return pen.canvas;
-      pen.save();
-      pen.beginPath();
-      for (const { x, y, width, height } of damaged) {
-        pen.clearRect(x, y, width, height);
-        pen.rect(x, y, width, height);
+          : [
+              ...marks.filter((other) => !before.has(other)),
+              ...[...before].filter((other) => !current.has(other)),
+            ].flatMap(getPixelBounds);
+      if (dirtyRects.length === 0) return ctx.canvas;
+      ctx.save();
+      ctx.beginPath();
+      for (const { x, y, width, height } of dirtyRects) {
+        ctx.clearRect(x, y, width, height);
+        ctx.rect(x, y, width, height);
       }
-      pen.clip();
-      pen.scale(ratio, ratio);
-      const isHit = (mark: Mark) => placeOf(mark).some((box) => damaged.some((one) => overlap(one, box)));
-      paint(pen, marks.filter(isHit), resolve);
-      pen.restore();
-      return pen.canvas;
+      ctx.clip();
+      ctx.scale(ratio, ratio);
+      const isDirty = (mark: Mark) =>
+        getPixelBounds(mark).some((box) => dirtyRects.some((other) => overlap(other, box)));
+      paint(ctx, marks.filter(isDirty), resolve);
+      ctx.restore();
+      return ctx.canvas;
     },
   };
 }
 
-/** Whole pixels, and one more for soft edges: half a pixel would be painted over itself. */
-function onPixels({ x, y, width, height }: Box, ratio: number): Box {
+/** Rounds a box outwards to device pixels, plus one for antialiasing. A partly cleared pixel would be painted twice. */
+function toDevicePixels({ x, y, width, height }: Box, ratio: number): Box {
   const [left, top] = [Math.floor(x * ratio) - 1, Math.floor(y * ratio) - 1];
   return {
     x: left,

@@ -3,34 +3,37 @@ import type { Point } from '../../../scene/parts/box.ts';
 import type { Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 
-/** Where a traveller is at an instant. */
+/** A sprite's position and opacity at a point in time. */
 export type Stand = Point & {
   readonly opacity: number;
-  /** The share of its way that lies behind it. */
+  /** The fraction of its path that it has travelled. */
   readonly share: number;
 };
 
-type Moved = Pick<
+type SpriteTiming = Pick<
   Sprite,
   'kind' | 'points' | 'startMicros' | 'endMicros' | 'goneMicros' | 'breaksAt' | 'asidePx' | 'opacity'
 >;
 
-/** What is left of something lost fades in the last part of its time. */
-const FADING_SHARE = 0.3;
-/** With reduced motion a way is gone in so many steps. */
-const WAY_STEPS = 4;
+/** A lost message fades out during this last fraction of its remaining time. */
+const FADE_FRACTION = 0.3;
+/** With reduced motion, a sprite travels in this many discrete steps. */
+const REDUCED_MOTION_STEPS = 4;
 
-/** Where a traveller is: the share of its time that has passed is the share of its way. Undefined when it is gone. */
-export function standOf(traveller: Moved, viewMicros: Micros, inSteps = false): Stand | undefined {
-  const { startMicros, endMicros, goneMicros, breaksAt, kind, points, asidePx } = traveller;
+/** Interpolates a sprite linearly along its path. Returns undefined once the sprite is gone. */
+export function standOf(sprite: SpriteTiming, viewMicros: Micros, inSteps = false): Stand | undefined {
+  const { startMicros, endMicros, goneMicros, breaksAt, kind, points, asidePx } = sprite;
   if (viewMicros > goneMicros) return undefined;
   const stop = breaksAt ?? 1;
   const elapsed = endMicros <= startMicros ? 1 : (viewMicros - startMicros) / (endMicros - startMicros);
-  const walked = Math.max(0, Math.min(stop, elapsed));
-  const isThere = elapsed >= stop;
+  const progress = Math.max(0, Math.min(stop, elapsed));
+  const hasArrived = elapsed >= stop;
   const share =
-    inSteps && !isThere ? (Math.min(WAY_STEPS - 1, Math.floor(walked * WAY_STEPS)) + 0.5) / WAY_STEPS : walked;
+    inSteps && !hasArrived
+      ? (Math.min(REDUCED_MOTION_STEPS - 1, Math.floor(progress * REDUCED_MOTION_STEPS)) + 0.5) / REDUCED_MOTION_STEPS
+      : progress;
   const brokeMicros = startMicros + stop * (endMicros - startMicros);
-  const left = kind === 'lost' ? (goneMicros - viewMicros) / Math.max(1, (goneMicros - brokeMicros) * FADING_SHARE) : 1;
-  return { ...pointOnEdge({ points }, share, asidePx), share, opacity: traveller.opacity * Math.min(1, left) };
+  const fade =
+    kind === 'lost' ? (goneMicros - viewMicros) / Math.max(1, (goneMicros - brokeMicros) * FADE_FRACTION) : 1;
+  return { ...pointOnEdge({ points }, share, asidePx), share, opacity: sprite.opacity * Math.min(1, fade) };
 }

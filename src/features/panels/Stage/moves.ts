@@ -2,30 +2,33 @@ import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import type { SceneNode } from '../../../scene/scene.ts';
 
 export const MOVE_MS = 320;
-/** Less than that is no move, in pixels. */
-const LEAST_PX = 2;
+/** Smaller moves are not animated. */
+const MIN_MOVE_PX = 2;
 
-/** How to shift and scale a node in its new place so that it is seen in the old one. Undefined where it has not moved. */
+/**
+ * The transform that maps a node's new box onto its old one (the "invert" step of a FLIP animation). Undefined if it
+ * has not moved.
+ */
 export function startOfMove(old: Box, body: Box): (Point & { readonly scale: number }) | undefined {
   const [from, to] = [getCentre(old), getCentre(body)];
-  if (Math.abs(from.x - to.x) < LEAST_PX && Math.abs(from.y - to.y) < LEAST_PX) return undefined;
+  if (Math.abs(from.x - to.x) < MIN_MOVE_PX && Math.abs(from.y - to.y) < MIN_MOVE_PX) return undefined;
   const scale = old.width / body.width;
   return { x: from.x - to.x * scale, y: from.y - to.y * scale, scale };
 }
 
-/** Nodes on their way to new places, as when a partition parts them. */
+/** A running animation of nodes to new positions, e.g. after a partition. */
 export type Moves = { readonly isOver: () => boolean };
 
-/** Lets the elements of those who have another place now go there, all at once. Undefined where nobody moved. */
+/** Animates the elements of all nodes whose position changed. Returns undefined if none did. */
 export function moveNodes(
   svg: SVGSVGElement,
   before: readonly SceneNode[],
   after: readonly SceneNode[],
 ): Moves | undefined {
-  const olds = new Map(before.map((node) => [node.address, node]));
+  const previous = new Map(before.map((node) => [node.address, node]));
   const animations: Animation[] = [];
   for (const { address, body } of after) {
-    const start = startOfMove(olds.get(address)?.body ?? body, body);
+    const start = startOfMove(previous.get(address)?.body ?? body, body);
     if (start === undefined) continue;
     const animation = svg
       .querySelector(`[data-address="${address}"]`)

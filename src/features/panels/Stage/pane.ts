@@ -7,17 +7,17 @@ import { createDrawing } from './drawing.ts';
 import { paint, type Resolve } from './paint.ts';
 import { createShow } from './show.ts';
 
-/** One run of a film, with its stage. */
+/** The stage of one run in a clip. A comparison has two. */
 export type Pane = {
-  /** `light`: how bright those are whom the remark doesn't mean. */
-  draw(brush: CanvasRenderingContext2D, light: number): void;
+  /** `light`: the opacity of everything that the remark does not refer to. */
+  draw(ctx: CanvasRenderingContext2D, light: number): void;
 };
 
-/** Where two runs stand side by side, each has its name above it. */
-const HEAD_PX = 34;
+/** The height of the header that names each run of a comparison. */
+const HEADER_PX = 34;
 const MARGIN_PX = 16;
-/** Signs may stand a little above whom they belong to. */
-const EDGE_PX = 10;
+/** Top padding, because labels may extend slightly above their node. */
+const TOP_INSET_PX = 10;
 
 export function createPane(
   session: Session,
@@ -28,76 +28,76 @@ export function createPane(
 ): Pane {
   const { scenario, side, world } = session.getState();
   const label = scenario.compare?.[side].label;
-  const top = label === undefined ? 0 : HEAD_PX;
-  const room = { width: size.width, height: size.height - top };
-  const show = createShow(session, stage, { size: room, unit: 1, insets: { top: EDGE_PX, bottom: 0 } });
-  const moving = document.createElement('canvas');
-  const pen = createCanvas({ tell: createDrawing(moving, { clock }) }, resolve, () => ratio);
-  let adopted: unknown;
+  const top = label === undefined ? 0 : HEADER_PX;
+  const stageSize = { width: size.width, height: size.height - top };
+  const controller = createShow(session, stage, { size: stageSize, unit: 1, insets: { top: TOP_INSET_PX, bottom: 0 } });
+  const spriteCanvas = document.createElement('canvas');
+  const client = createCanvas({ tell: createDrawing(spriteCanvas, { clock }) }, resolve, () => ratio);
+  let sentScene: unknown;
 
-  function drawHead(brush: CanvasRenderingContext2D): void {
+  function drawHeader(ctx: CanvasRenderingContext2D): void {
     const { frame } = session.getState();
-    const words = resolve('var(--font-words)');
-    brush.fillStyle = resolve('var(--line)');
-    if (side === 'second') brush.fillRect(0, 0, 1, size.height);
-    brush.fillStyle = resolve('var(--ink)');
-    brush.font = `650 18px ${words}`;
-    brush.textAlign = 'left';
-    brush.fillText(label ?? '', MARGIN_PX, HEAD_PX - 9);
-    const taken = brush.measureText(label ?? '').width;
-    brush.font = `550 16px ${words}`;
-    brush.textAlign = 'right';
+    const fontFamily = resolve('var(--font-words)');
+    ctx.fillStyle = resolve('var(--line)');
+    if (side === 'second') ctx.fillRect(0, 0, 1, size.height);
+    ctx.fillStyle = resolve('var(--ink)');
+    ctx.font = `650 18px ${fontFamily}`;
+    ctx.textAlign = 'left';
+    ctx.fillText(label ?? '', MARGIN_PX, HEADER_PX - 9);
+    const labelWidth = ctx.measureText(label ?? '').width;
+    ctx.font = `550 16px ${fontFamily}`;
+    ctx.textAlign = 'right';
     const headline = world.headline(scenario.headline ?? '', frame.figures, true);
-    if (brush.measureText(headline).width < size.width - taken - 3 * MARGIN_PX)
-      brush.fillText(headline, size.width - MARGIN_PX, HEAD_PX - 9);
+    if (ctx.measureText(headline).width < size.width - labelWidth - 3 * MARGIN_PX)
+      ctx.fillText(headline, size.width - MARGIN_PX, HEADER_PX - 9);
   }
 
   return {
-    draw(brush, light) {
+    draw(ctx, light) {
       const { viewMicros, playing, meant } = session.getState();
-      show.renew();
-      const picture = show.picture();
-      if (picture !== adopted) pen.adopt(picture);
-      adopted = picture;
-      pen.draw({ viewMicros, inSteps: false, isMoving: playing, areMoving: false });
-      if (label !== undefined) drawHead(brush);
-      brush.translate(0, top);
-      const lit = picture.nodes.filter(({ address }) => meant.includes(address));
-      const rest = lit.length === 0 ? 1 : light;
-      const drawMoving = () => brush.drawImage(moving, 0, 0, room.width, room.height);
-      brush.globalAlpha = rest;
-      paint(brush, picture.ground, resolve);
-      for (const { marks } of picture.furniture) paint(brush, marks, resolve);
-      for (const node of picture.nodes) {
-        brush.globalAlpha = lit.includes(node) ? 1 : rest;
-        paint(brush, node.marks, resolve);
+      controller.renew();
+      const scene = controller.picture();
+      if (scene !== sentScene) client.adopt(scene);
+      sentScene = scene;
+      client.draw({ viewMicros, inSteps: false, isMoving: playing, areMoving: false });
+      if (label !== undefined) drawHeader(ctx);
+      ctx.translate(0, top);
+      const highlighted = scene.nodes.filter(({ address }) => meant.includes(address));
+      const otherOpacity = highlighted.length === 0 ? 1 : light;
+      const drawSprites = () => ctx.drawImage(spriteCanvas, 0, 0, stageSize.width, stageSize.height);
+      ctx.globalAlpha = otherOpacity;
+      paint(ctx, scene.ground, resolve);
+      for (const { marks } of scene.furniture) paint(ctx, marks, resolve);
+      for (const node of scene.nodes) {
+        ctx.globalAlpha = highlighted.includes(node) ? 1 : otherOpacity;
+        paint(ctx, node.marks, resolve);
       }
-      brush.globalAlpha = rest;
-      drawMoving();
-      brush.globalAlpha = 1;
-      for (const node of lit) {
-        const ring = ringOf(node, picture.unit);
-        brush.save();
-        brush.clip(ring);
-        drawMoving();
-        brush.restore();
-        brush.save();
-        brush.strokeStyle = resolve('var(--accent)');
-        brush.shadowColor = brush.strokeStyle;
-        brush.shadowBlur = 5 * ratio;
-        brush.lineWidth = 3 * picture.unit;
-        brush.stroke(ring);
-        brush.restore();
+      ctx.globalAlpha = otherOpacity;
+      drawSprites();
+      ctx.globalAlpha = 1;
+      for (const node of highlighted) {
+        const ring = createHighlightRing(node, scene.unit);
+        ctx.save();
+        ctx.clip(ring);
+        drawSprites();
+        ctx.restore();
+        ctx.save();
+        ctx.strokeStyle = resolve('var(--accent)');
+        ctx.shadowColor = ctx.strokeStyle;
+        ctx.shadowBlur = 5 * ratio;
+        ctx.lineWidth = 3 * scene.unit;
+        ctx.stroke(ring);
+        ctx.restore();
       }
     },
   };
 }
 
-/** Round whoever is meant, as on the page (`NodeMark.tsx`). */
-function ringOf({ body, isRound }: SceneNode, unit: number): Path2D {
-  const grow = 4 * unit;
-  const [width, height] = [body.width + 2 * grow, body.height + 2 * grow];
+/** The highlight ring around a node. Matches the one in `StageNode.tsx`. */
+function createHighlightRing({ body, isRound }: SceneNode, unit: number): Path2D {
+  const outset = 4 * unit;
+  const [width, height] = [body.width + 2 * outset, body.height + 2 * outset];
   const ring = new Path2D();
-  ring.roundRect(body.x - grow, body.y - grow, width, height, isRound ? Math.min(width, height) / 2 : 12 * unit);
+  ring.roundRect(body.x - outset, body.y - outset, width, height, isRound ? Math.min(width, height) / 2 : 12 * unit);
   return ring;
 }

@@ -1,49 +1,48 @@
 import type { Resolve } from './paint.ts';
 
-/** A colour for each ground. */
-const ON_BOTH = /^light-dark\((.+), (.+)\)$/;
+const LIGHT_DARK = /^light-dark\((.+), (.+)\)$/;
 
 /**
- * What the page's style makes of a colour or of a font at a place of the page, until one forgets it. It is asked in a
- * shadow tree, so that asking changes nothing on the stage.
+ * Resolves CSS colours and fonts as computed at `host`, and caches them until `forget` is called. The probe element is
+ * in a shadow tree, so that probing does not mutate the stage.
  */
 export function createResolve(host: HTMLElement): { readonly resolve: Resolve; readonly forget: () => void } {
-  const known = new Map<string, string>();
+  const cache = new Map<string, string>();
   const tree = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const probe = document.createElement('i');
   tree.replaceChildren(probe);
-  const ask = (css: string): string => {
-    const before = known.get(css);
-    if (before !== undefined) return before;
+  const compute = (css: string): string => {
+    const cached = cache.get(css);
+    if (cached !== undefined) return cached;
     const property = css.startsWith('var(--font') ? 'fontFamily' : 'color';
     probe.style[property] = css;
     const value = getComputedStyle(probe)[property];
-    known.set(css, value);
+    cache.set(css, value);
     return value;
   };
   return {
     resolve(css) {
-      const [, light, dark] = ON_BOTH.exec(css) ?? [];
-      if (light === undefined || dark === undefined) return ask(css);
-      // Each question costs the browser a look at the whole page, and each hue would be one more.
-      return ask('light-dark(white, black)') === 'rgb(0, 0, 0)' ? dark : light;
+      const [, light, dark] = LIGHT_DARK.exec(css) ?? [];
+      if (light === undefined || dark === undefined) return compute(css);
+      // Probe the colour scheme once. Each probe forces a style recalculation, and every hue would need its own.
+      return compute('light-dark(white, black)') === 'rgb(0, 0, 0)' ? dark : light;
     },
-    forget: () => known.clear(),
+    forget: () => cache.clear(),
   };
 }
 
-/** Calls back when the page's colours or its fonts are other ones. */
-export function onNewLook(tell: () => void): () => void {
-  const theme = new MutationObserver(tell);
+/** Calls the listener when the theme changes or fonts finish loading. Returns an unsubscribe function. */
+export function onNewLook(listener: () => void): () => void {
+  const theme = new MutationObserver(listener);
   theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
   const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].flatMap(
     (query) => window.matchMedia?.(query) ?? [],
   );
-  for (const query of queries) query.addEventListener('change', tell);
-  document.fonts?.addEventListener('loadingdone', tell);
+  for (const query of queries) query.addEventListener('change', listener);
+  document.fonts?.addEventListener('loadingdone', listener);
   return () => {
     theme.disconnect();
-    for (const query of queries) query.removeEventListener('change', tell);
-    document.fonts?.removeEventListener('loadingdone', tell);
+    for (const query of queries) query.removeEventListener('change', listener);
+    document.fonts?.removeEventListener('loadingdone', listener);
   };
 }

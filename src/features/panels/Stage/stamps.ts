@@ -1,62 +1,62 @@
 import type { Mark } from '../../../scene/scene.ts';
 import { paint, type Resolve } from './paint.ts';
 
-/** The number under which a look was told. */
+/** Identifies a stamp or a path in messages to the renderer. */
 export type Id = number;
 
-/** Marks that are set down in many places, about their middle. */
+/** Marks, centred on the origin, that are rasterised once and drawn in many places. */
 export type Look = {
   readonly marks: readonly Mark[];
-  /** From their middle to the end of all that is drawn, in pixels of the page. */
+  /** Half the side of their bounding square, in CSS pixels. */
   readonly halfPx: number;
-  /** Pixels of the screen for each of the page. */
+  /** Device pixels per CSS pixel. */
   readonly ratio: number;
 };
 
-/** A look, drawn. */
+/** A rasterised `StampSource`. */
 export type Stamp = { readonly image: ImageBitmap; readonly sidePx: number };
 
 /**
- * Each look is drawn once, when it is first needed. All are drawn on one canvas, which hands each picture over: a canvas of
- * its own for each would learn its fonts anew.
+ * Rasterises each stamp on first use. All stamps share one canvas, because every new canvas would have to set up its
+ * fonts again.
  */
 export function createStamps(resolve: Resolve) {
-  const looks = new Map<Id, Look>();
+  const sources = new Map<Id, Look>();
   const stamps = new Map<Id, Stamp>();
-  let pen: OffscreenCanvasRenderingContext2D | undefined;
-  const drop = (id: Id) => {
+  let ctx: OffscreenCanvasRenderingContext2D | undefined;
+  const releaseBitmap = (id: Id) => {
     stamps.get(id)?.image.close();
     stamps.delete(id);
   };
   return {
-    set(id: Id, look: Look): void {
-      drop(id);
-      looks.set(id, look);
+    set(id: Id, source: Look): void {
+      releaseBitmap(id);
+      sources.set(id, source);
     },
     get(id: Id): Stamp | undefined {
-      const known = stamps.get(id);
-      const look = looks.get(id);
-      if (known !== undefined || look === undefined) return known;
-      pen ??= new OffscreenCanvas(1, 1).getContext('2d')!;
-      const { canvas } = pen;
-      const { marks, halfPx, ratio } = look;
+      const cached = stamps.get(id);
+      const source = sources.get(id);
+      if (cached !== undefined || source === undefined) return cached;
+      ctx ??= new OffscreenCanvas(1, 1).getContext('2d')!;
+      const { canvas } = ctx;
+      const { marks, halfPx, ratio } = source;
       const pixels = Math.ceil(2 * halfPx * ratio);
       if (canvas.width !== pixels) canvas.width = canvas.height = pixels;
-      pen.setTransform(ratio, 0, 0, ratio, pixels / 2, pixels / 2);
-      paint(pen, marks, resolve);
+      ctx.setTransform(ratio, 0, 0, ratio, pixels / 2, pixels / 2);
+      paint(ctx, marks, resolve);
       const stamp = { image: canvas.transferToImageBitmap(), sidePx: pixels / ratio };
       stamps.set(id, stamp);
       return stamp;
     },
     forget(ids: readonly Id[]): void {
       for (const id of ids) {
-        drop(id);
-        looks.delete(id);
+        releaseBitmap(id);
+        sources.delete(id);
       }
     },
-    /** The fonts are other ones. */
+    /** Discards the bitmaps, after the fonts have changed. */
     redraw(): void {
-      for (const id of [...stamps.keys()]) drop(id);
+      for (const id of [...stamps.keys()]) releaseBitmap(id);
     },
   };
 }

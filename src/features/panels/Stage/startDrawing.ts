@@ -4,7 +4,7 @@ import type { FromDrawing, ToDrawing } from './drawing.ts';
 
 export type Drawing = {
   readonly tell: (message: ToDrawing) => void;
-  /** Whether it can paint figures. */
+  /** Whether the renderer has its fonts, and so can paint shapes. */
   readonly isReady: () => boolean;
   readonly end: () => void;
 };
@@ -13,69 +13,73 @@ export type Drawing = {
 const fallback = lazyModule(() => import('./drawing.ts'), { preload: false });
 
 /**
- * A canvas at the end of `host`, and who draws on it: a worker, or this thread where the browser has none for that. If the page can
- * fetch neither, it tries again until the network is back.
- * `onAnew`: another one draws now, who knows nothing yet.
+ * Appends a canvas to `host` and starts its renderer: in a worker, or on the main thread if the browser can't do that.
+ * If neither script loads, it retries until the network is back. `onRestart` is called when a new renderer, without any
+ * state, takes over.
  */
-export function startDrawing(host: HTMLElement, onAnew: () => void, onSaid: (message: FromDrawing) => void): Drawing {
+export function startDrawing(
+  host: HTMLElement,
+  onRestart: () => void,
+  onMessage: (message: FromDrawing) => void,
+): Drawing {
   let canvas = document.createElement('canvas');
   host.append(canvas);
   let isRetry = false;
-  let hear: ((messages: readonly ToDrawing[]) => void) | undefined;
-  let endWorker = () => {};
+  let deliver: ((messages: readonly ToDrawing[]) => void) | undefined;
+  let terminateWorker = () => {};
   let isReady = false;
-  const say = (message: FromDrawing) => {
+  const emit = (message: FromDrawing) => {
     if (message.is === 'ready') isReady = true;
-    onSaid(message);
+    onMessage(message);
   };
-  /** Ends only when the worker fails. */
+  /** Resolves only if the worker fails. */
   const drawInWorker = () =>
     new Promise<void>((resolve) => {
       const worker = new Worker(new URL('./drawingWorker.ts', import.meta.url), { type: 'module' });
-      const far = canvas.transferControlToOffscreen();
-      worker.postMessage(far, [far]);
-      hear = (messages) => worker.postMessage(messages);
-      endWorker = () => worker.terminate();
-      worker.addEventListener('message', ({ data }) => say(data));
+      const offscreen = canvas.transferControlToOffscreen();
+      worker.postMessage(offscreen, [offscreen]);
+      deliver = (messages) => worker.postMessage(messages);
+      terminateWorker = () => worker.terminate();
+      worker.addEventListener('message', ({ data }) => emit(data));
       worker.addEventListener('error', () => {
-        endWorker();
+        terminateWorker();
         isReady = false;
-        hear = undefined;
-        const other = document.createElement('canvas');
-        canvas.replaceWith(other);
-        canvas = other;
+        deliver = undefined;
+        const replacement = document.createElement('canvas');
+        canvas.replaceWith(replacement);
+        canvas = replacement;
         resolve();
       });
-      if (isRetry) onAnew();
+      if (isRetry) onRestart();
       isRetry = true;
     });
-  const stopTrying = keepTrying(
+  const cancelRetries = keepTrying(
     async () => {
       if (typeof Worker !== 'undefined' && canvas.transferControlToOffscreen !== undefined)
         await drawInWorker().catch(() => {});
       return fallback.load();
     },
     ({ createDrawing }) => {
-      const draw = createDrawing(canvas, { say });
-      // In this thread, the page's fonts are there already.
+      const draw = createDrawing(canvas, { say: emit });
+      // The main thread already has the page's fonts.
       draw({ is: 'newFonts' });
-      hear = (messages) => messages.forEach(draw);
-      onAnew();
+      deliver = (messages) => messages.forEach(draw);
+      onRestart();
     },
   );
-  // What belongs to a frame travels with it.
-  let waiting: ToDrawing[] = [];
+  // Messages are batched, and sent with the next frame.
+  let batch: ToDrawing[] = [];
   return {
     tell(message) {
-      waiting.push(message);
+      batch.push(message);
       if (message.is !== 'frame' && message.is !== 'cleared' && message.is !== 'noFigures') return;
-      hear?.(waiting);
-      waiting = [];
+      deliver?.(batch);
+      batch = [];
     },
     isReady: () => isReady,
     end() {
-      stopTrying();
-      endWorker();
+      cancelRetries();
+      terminateWorker();
       canvas.remove();
     },
   };

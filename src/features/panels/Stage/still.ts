@@ -13,7 +13,7 @@ import { brokenMarksOf, marksOf } from './faces.ts';
 import { gaugeAt } from './gauge.ts';
 import { standOf } from './motion.ts';
 
-/** A moment of a run as marks alone: also what the stage draws on its canvas, because it moves. */
+/** Renders one frame of a run as static marks, including the gauges and sprites that the stage draws on its canvas. */
 export function stillOf(
   stage: SceneDescription,
   frame: Frame,
@@ -22,22 +22,22 @@ export function stillOf(
   const { atMicros } = frame;
   const options: SceneOptions = { drops: recentDropsOf(frame), fold: (id) => frame.fold(id) };
   const plan = layoutScene(stage, frame.view, options, { size, unit: 1, insets: { top: 0, bottom: 0 } });
-  const picture = buildScene(stage, plan, frame.view, atMicros, options);
-  const all = [...picture.furniture, ...picture.nodes];
+  const scene = buildScene(stage, plan, frame.view, atMicros, options);
+  const objects = [...scene.furniture, ...scene.nodes];
   const marks = [
-    ...picture.ground,
-    ...all.flatMap((one) => one.marks),
-    ...all.flatMap((one) => one.gauges.map((gauge) => gaugeAt(gauge, atMicros))),
-    ...picture.travellers.flatMap((traveller) => travellerAt(traveller, atMicros)),
+    ...scene.ground,
+    ...objects.flatMap((object) => object.marks),
+    ...objects.flatMap((object) => object.gauges.map((gauge) => gaugeAt(gauge, atMicros))),
+    ...scene.travellers.flatMap((sprite) => spriteToMarks(sprite, atMicros)),
   ];
   return { plan, marks };
 }
 
-function travellerAt(traveller: Sprite, atMicros: number): readonly Mark[] {
-  const stand = standOf(traveller, atMicros);
-  if (stand === undefined) return [];
-  const { face, kind } = traveller;
+function spriteToMarks(sprite: Sprite, atMicros: number): readonly Mark[] {
+  const pose = standOf(sprite, atMicros);
+  if (pose === undefined) return [];
+  const { face, kind } = sprite;
   const marks = kind === 'lost' ? brokenMarksOf(face, 1) : marksOf(face, 1, false);
-  const transform = `translate(${Math.round(stand.x)} ${Math.round(stand.y)})`;
-  return [{ tag: 'g', attributes: { transform, opacity: stand.opacity }, marks }];
+  const transform = `translate(${Math.round(pose.x)} ${Math.round(pose.y)})`;
+  return [{ tag: 'g', attributes: { transform, opacity: pose.opacity }, marks }];
 }

@@ -10,130 +10,137 @@ import { deferPanelUpdates } from '../sessionThrottle.ts';
 import { askWhy, isJobLost } from '../whyStore.ts';
 import type { Show } from './show.ts';
 
-/** What a menu is open for: a node, its links, one of them, or a message at its place in the window. */
+/** What the open menu is for: a node, its links, one link, or a message at a position in the window. */
 export type WhyQuery =
   | { readonly kind: 'node'; readonly address: Address }
   | { readonly kind: 'links'; readonly address: Address }
   | { readonly kind: 'link'; readonly address: Address; readonly to: Address }
   | { readonly kind: 'message'; readonly id: number; readonly jobId: number | undefined; readonly at: Rect };
 
-/** Half a finger's width, in pixels. */
-const REACH_PX = 22;
-/** So long a finger rests before it means the menu; browsers for phones do alike. */
+/** The hit-test radius: half a finger's width. */
+const HIT_RADIUS_PX = 22;
+/** A long press opens the menu. Mobile browsers use a similar delay. */
 const LONG_PRESS_MS = 500;
-/** A tap by hand is felt, where the device can. */
-const TAP_FELT_MS = 15;
-/** A finger that moves further than this scrolls. */
-const STILL_PX = 10;
+/** Haptic feedback for a tap, where supported. */
+const VIBRATION_MS = 15;
+/** A finger that moves further than this is scrolling. */
+const DRAG_THRESHOLD_PX = 10;
 
-/** Presses on the stage: by mouse, by finger, by a screen reader. */
-export function usePressing(session: Session, show: Show, svg: RefObject<SVGSVGElement | null>) {
-  const [asked, setAsked] = useState<WhyQuery>();
-  const goesOn = useRef(false);
+/** Handles mouse, touch and screen reader input on the stage, and tracks the open menu. */
+export function usePressing(session: Session, controller: Show, svg: RefObject<SVGSVGElement | null>) {
+  const [menuTarget, setMenuTarget] = useState<WhyQuery>();
+  const shouldResume = useRef(false);
   const isTap = useRef(false);
-  const finger = useRef<{ timer: ReturnType<typeof setTimeout>; x: number; y: number; isDone: boolean }>(undefined);
+  const longPress = useRef<{ timer: ReturnType<typeof setTimeout>; x: number; y: number; isDone: boolean }>(undefined);
 
-  /** One can only choose from what stands still; afterwards the run goes on. */
-  const ask = useCallback(
+  /** Opens a menu. Playback pauses until the menu closes. */
+  const openMenu = useCallback(
     (next: WhyQuery) => {
       const { playing, pause } = session.getState();
       if (playing) {
-        goesOn.current = true;
+        shouldResume.current = true;
         deferPanelUpdates(pause);
       }
-      setAsked(next);
+      setMenuTarget(next);
     },
     [session],
   );
   const close = useCallback(() => {
-    setAsked(undefined);
-    if (goesOn.current) session.getState().play();
-    goesOn.current = false;
+    setMenuTarget(undefined);
+    if (shouldResume.current) session.getState().play();
+    shouldResume.current = false;
   }, [session]);
-  const askNode = useCallback(
+  const activateNode = useCallback(
     (address: Address) => {
       if (isEditingRemark()) toggleRemarkTarget(address);
-      else if (!tap(session, address)) ask({ kind: 'node', address });
+      else if (!tap(session, address)) openMenu({ kind: 'node', address });
     },
-    [ask, session],
+    [openMenu, session],
   );
 
-  const pickedAt = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }) => {
+  const hitTestAt = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }) => {
     const { left, top } = svg.current!.getBoundingClientRect();
     const at = { x: clientX - left, y: clientY - top };
-    return hitTest(show.picture(), session.getState().viewMicros, at, REACH_PX);
+    return hitTest(controller.picture(), session.getState().viewMicros, at, HIT_RADIUS_PX);
   };
-  const openFor = (picked: HitTarget | undefined) => {
-    if (picked?.kind === 'address') {
-      svg.current!.querySelector<SVGGElement>(`[data-address="${picked.id}"]`)?.focus({ preventScroll: true });
-      askNode(picked.id);
+  const activate = (hit: HitTarget | undefined) => {
+    if (hit?.kind === 'address') {
+      svg.current!.querySelector<SVGGElement>(`[data-address="${hit.id}"]`)?.focus({ preventScroll: true });
+      activateNode(hit.id);
     } else if (isEditingRemark()) {
-      // Nothing else has a name in a remark.
-    } else if (picked?.kind === 'message') {
-      const traveller = show.picture().travellers.find(({ messageId }) => messageId === picked.id)!;
+      // A remark can refer only to nodes.
+    } else if (hit?.kind === 'message') {
+      const sprite = controller.picture().travellers.find(({ messageId }) => messageId === hit.id)!;
       const { left, top } = svg.current!.getBoundingClientRect();
-      const { x, y } = getSpritePosition(traveller, session.getState().viewMicros)!;
-      const at = { left: left + x - REACH_PX / 2, top: top + y - REACH_PX / 2, width: REACH_PX, height: REACH_PX };
-      ask({ kind: 'message', id: picked.id, jobId: traveller.jobId, at });
+      const { x, y } = getSpritePosition(sprite, session.getState().viewMicros)!;
+      const at = {
+        left: left + x - HIT_RADIUS_PX / 2,
+        top: top + y - HIT_RADIUS_PX / 2,
+        width: HIT_RADIUS_PX,
+        height: HIT_RADIUS_PX,
+      };
+      openMenu({ kind: 'message', id: hit.id, jobId: sprite.jobId, at });
     } else {
-      session.getState().select(picked);
-      if (picked?.kind === 'item' && isJobLost(session, picked.id)) askWhy(session, { kind: 'job', id: picked.id });
+      session.getState().select(hit);
+      if (hit?.kind === 'item' && isJobLost(session, hit.id)) askWhy(session, { kind: 'job', id: hit.id });
     }
   };
-  /** While a person steers the run by hand, the whole stage is theirs: a press means the nearest that can be pressed. */
+  /**
+   * While the user steers the run by tapping, a tap anywhere on the stage goes to the nearest tappable node in reach.
+   */
   const tapAt = ({ clientX, clientY }: PointerEvent): boolean => {
-    const nodes = show.picture().nodes.filter(({ address }) => canTap(session, address));
+    const nodes = controller.picture().nodes.filter(({ address }) => canTap(session, address));
     if (nodes.length === 0) return false;
     const { left, top } = svg.current!.getBoundingClientRect();
-    const address = nodeAt(nodes, { x: clientX - left, y: clientY - top }, REACH_PX);
+    const address = nodeAt(nodes, { x: clientX - left, y: clientY - top }, HIT_RADIUS_PX);
     if (address !== undefined) {
-      navigator.vibrate?.(TAP_FELT_MS);
+      navigator.vibrate?.(VIBRATION_MS);
       tap(session, address);
     }
     return true;
   };
-  const lift = () => clearTimeout(finger.current?.timer);
+  const cancelLongPress = () => clearTimeout(longPress.current?.timer);
 
   const handlers = {
     onClick(event: MouseEvent) {
-      // Keys and screen readers press a node, not a place.
-      if (event.detail === 0 || finger.current?.isDone || isTap.current) return;
-      const picked = pickedAt(event);
-      const isOpen = asked?.kind === 'node' && picked?.kind === 'address' && asked.address === picked.id;
+      // Clicks from a keyboard or screen reader have no position; the node handles them.
+      if (event.detail === 0 || longPress.current?.isDone || isTap.current) return;
+      const hit = hitTestAt(event);
+      const isOpen = menuTarget?.kind === 'node' && hit?.kind === 'address' && menuTarget.address === hit.id;
       if (isOpen) close();
-      else openFor(picked);
+      else activate(hit);
     },
     onContextMenu(event: MouseEvent) {
       if (isTap.current) return event.preventDefault();
-      const picked = pickedAt(event);
-      if (picked === undefined) return;
+      const hit = hitTestAt(event);
+      if (hit === undefined) return;
       event.preventDefault();
-      if (!finger.current?.isDone) openFor(picked);
+      if (!longPress.current?.isDone) activate(hit);
     },
     onPointerDown(event: PointerEvent) {
-      lift();
-      finger.current = undefined;
+      cancelLongPress();
+      longPress.current = undefined;
       isTap.current = tapAt(event);
       if (isTap.current) return;
       if (event.pointerType === 'mouse') return;
       const { clientX, clientY } = event;
-      const here = {
+      const press = {
         x: clientX,
         y: clientY,
         isDone: false,
         timer: setTimeout(() => {
-          here.isDone = true;
-          openFor(pickedAt({ clientX, clientY }));
+          press.isDone = true;
+          activate(hitTestAt({ clientX, clientY }));
         }, LONG_PRESS_MS),
       };
-      finger.current = here;
+      longPress.current = press;
     },
     onPointerMove({ clientX, clientY }: PointerEvent) {
-      const { x, y } = finger.current ?? { x: clientX, y: clientY };
-      if (Math.abs(clientX - x) + Math.abs(clientY - y) > STILL_PX) lift();
+      const { x, y } = longPress.current ?? { x: clientX, y: clientY };
+      if (Math.abs(clientX - x) + Math.abs(clientY - y) > DRAG_THRESHOLD_PX) cancelLongPress();
     },
-    onPointerUp: lift,
-    onPointerCancel: lift,
+    onPointerUp: cancelLongPress,
+    onPointerCancel: cancelLongPress,
   };
-  return { asked, ask, askNode, close, handlers };
+  return { asked: menuTarget, ask: openMenu, askNode: activateNode, close, handlers };
 }

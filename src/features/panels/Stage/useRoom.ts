@@ -1,33 +1,33 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { Viewport } from '../../../scene/scene.ts';
 
-/** The measure is so many units wide, so that parts of a pixel count. */
-const MEASURE_UNITS = 100;
+/** The ruler element is this many units wide, so that a fractional unit size survives rounding. */
+const RULER_UNITS = 100;
 
 /**
- * How much room the stage has, and how large its words are. Undefined until it was measured: nothing is drawn for a
- * guessed size. `measure` is an element of 100 units.
+ * Measures the stage's size and its unit, which scales text. Returns undefined until measured, so that nothing is drawn
+ * at a guessed size. `ruler` is an element 100 units wide.
  */
 export function useRoom(
   box: RefObject<HTMLElement | null>,
-  measure: RefObject<HTMLElement | null>,
+  ruler: RefObject<HTMLElement | null>,
   { top, bottom }: Viewport['insets'],
 ): Viewport | undefined {
-  const [room, setRoom] = useState<Viewport>();
+  const [viewport, setViewport] = useState<Viewport>();
   useLayoutEffect(() => {
-    const look = () => {
+    const update = () => {
       const { clientWidth: width, clientHeight: height } = box.current!;
       if (width === 0 || height === 0) return;
-      const unit = (measure.current!.offsetWidth || MEASURE_UNITS) / MEASURE_UNITS;
+      const unit = (ruler.current!.offsetWidth || RULER_UNITS) / RULER_UNITS;
       const next: Viewport = { size: { width, height }, unit, insets: { top, bottom } };
-      setRoom((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+      setViewport((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
     };
-    look();
+    update();
     if (typeof ResizeObserver === 'undefined') return;
-    const observer = new ResizeObserver(look);
+    const observer = new ResizeObserver(update);
     observer.observe(box.current!);
-    observer.observe(measure.current!);
+    observer.observe(ruler.current!);
     return () => observer.disconnect();
-  }, [box, measure, top, bottom]);
-  return room;
+  }, [box, ruler, top, bottom]);
+  return viewport;
 }

@@ -10,31 +10,35 @@ const ARROWS: { readonly [key: string]: Direction } = {
   ArrowDown: 'down',
 };
 
-/** The stage is one stop of the Tab key. Arrows walk from node to node, Enter opens the menu of one. */
-export function useWalking(show: Show, svg: RefObject<SVGSVGElement | null>, press: (address: Address) => void) {
-  const [chosen, setStop] = useState<Address>();
-  const { nodes } = show.store.getState();
-  const stop = nodes.some(({ address }) => address === chosen) ? chosen : nodes[0]?.address;
+/** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, and Enter opens a node's menu. */
+export function useWalking(
+  controller: Show,
+  svg: RefObject<SVGSVGElement | null>,
+  activate: (address: Address) => void,
+) {
+  const [focused, setStop] = useState<Address>();
+  const { nodes } = controller.store.getState();
+  const stop = nodes.some(({ address }) => address === focused) ? focused : nodes[0]?.address;
 
   const onKey = useCallback(
     (event: KeyboardEvent, address: Address) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      // The mouse left the focus here: Space is for the whole run.
+      // If the focus came from a mouse click, Space toggles playback.
       if (event.key === ' ' && event.currentTarget.matches('[data-by-mouse]')) return;
-      const all = show.store.getState().nodes;
+      const currentNodes = controller.store.getState().nodes;
       const direction = ARROWS[event.key];
-      if (event.key === 'Enter' || event.key === ' ') press(address);
+      if (event.key === 'Enter' || event.key === ' ') activate(address);
       else if (direction !== undefined || event.key === 'Home' || event.key === 'End') {
         const next =
           direction !== undefined
-            ? findNeighbour(all, address, direction)
-            : all.at(event.key === 'Home' ? 0 : -1)?.address;
+            ? findNeighbour(currentNodes, address, direction)
+            : currentNodes.at(event.key === 'Home' ? 0 : -1)?.address;
         if (next !== undefined) svg.current?.querySelector<SVGGElement>(`[data-address="${next}"]`)?.focus();
       } else return;
       event.preventDefault();
       event.stopPropagation();
     },
-    [show, svg, press],
+    [controller, svg, activate],
   );
   return { stop, setStop, onKey };
 }

@@ -8,11 +8,11 @@ import { useSession, useTheSession } from '../useSession.ts';
 import { askWhy } from '../whyStore.ts';
 import styles from './Bands.module.css';
 
-/** A letter of a band's words takes so much of the page's type at most. */
-const LETTER_REM = 0.5;
+/** An upper bound on the width of one character of a label. */
+const CHAR_WIDTH_REM = 0.5;
 const PADDING_PX = 12;
 
-/** The run on one line: who led when, what was wrong when, and what was lost. A press on a band tells how it began. */
+/** The timeline's bands: leaders, problems and lost jobs. Clicking a band explains how it began. */
 export function Bands() {
   const session = useTheSession();
   const world = useSession((state) => state.world);
@@ -21,40 +21,42 @@ export function Bands() {
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
   const bar = useRef<HTMLDivElement>(null);
-  const { widthPx, letterPx } = useMeasures(bar);
+  const { widthPx, letterPx } = useBarSize(bar);
   const { leaders, troubles, marks } = layoutTimelineBands(bandsOf(world, frontier), frontierMicros, untilMicros);
   const all = [...leaders, ...troubles, ...marks];
-  const sentence = ({ band }: PlacedBand) => bandWords(world, band, frontierMicros);
+  const describe = ({ band }: PlacedBand) => bandWords(world, band, frontierMicros);
 
-  usePress(bar, (index) => {
+  useBandClick(bar, (index) => {
     const placed = all[index]!;
     const { kind, fromMicros, jobId } = placed.band;
     if (kind === 'nobody') askWhy(session, { kind: 'noLeader' }, fromMicros);
     else if (jobId !== undefined) askWhy(session, { kind: 'job', id: jobId });
-    else session.getState().lookAt(fromMicros, sentence(placed));
+    else session.getState().lookAt(fromMicros, describe(placed));
   });
 
-  /** Words stand in a band whole, or not at all. */
-  const wordsIn = ({ band, from, freeTo }: PlacedBand) => {
-    const room = (freeTo - from) * widthPx - PADDING_PX;
-    const texts = band.kind === 'nobody' ? withWhy(band.short) : band.short;
-    const words = texts.map((one) => withDisplayNames(world, one)).find((one) => one.length * letterPx <= room);
-    return words && <span>{words}</span>;
+  /** Returns the first label that fits. Labels are never truncated. */
+  const renderLabel = ({ band, from, freeTo }: PlacedBand) => {
+    const availablePx = (freeTo - from) * widthPx - PADDING_PX;
+    const texts = band.kind === 'nobody' ? withWhyPrompt(band.short) : band.short;
+    const label = texts
+      .map((text) => withDisplayNames(world, text))
+      .find((text) => text.length * letterPx <= availablePx);
+    return label && <span>{label}</span>;
   };
   const laneCount = Math.max(1, ...troubles.map(({ lane }) => lane + 1));
-  const isAlone = leaders.length === 0;
+  const hasNoLeaders = leaders.length === 0;
   return (
     <div className={styles.bands}>
       <div ref={bar} className={styles.bar} aria-hidden="true">
         {all.map((placed, k) => {
           const { band, from, to, lane } = placed;
           const isTrouble = troubles.includes(placed);
-          const height = isAlone ? 100 / laneCount : 12;
+          const height = hasNoLeaders ? 100 / laneCount : 12;
           return (
             <span
               key={`${band.kind} ${band.fromMicros} ${band.words}`}
               data-index={k}
-              className={cx(isTrouble && !isAlone ? styles.edge : styles.band, styles[band.kind])}
+              className={cx(isTrouble && !hasNoLeaders ? styles.edge : styles.band, styles[band.kind])}
               style={
                 {
                   insetInlineStart: `${(100 * from).toFixed(3)}%`,
@@ -64,7 +66,7 @@ export function Bands() {
                 } as React.CSSProperties
               }
             >
-              {(!isTrouble || (isAlone && laneCount === 1)) && wordsIn(placed)}
+              {(!isTrouble || (hasNoLeaders && laneCount === 1)) && renderLabel(placed)}
             </span>
           );
         })}
@@ -73,7 +75,7 @@ export function Bands() {
         <h3>What happened until {formatDuration(Math.round(frontierMicros / 1_000) * 1_000)}</h3>
         <ul>
           {all.map((placed) => (
-            <li key={`${placed.band.fromMicros} ${placed.band.words}`}>{sentence(placed)}</li>
+            <li key={`${placed.band.fromMicros} ${placed.band.words}`}>{describe(placed)}</li>
           ))}
         </ul>
       </VisuallyHidden>
@@ -81,29 +83,29 @@ export function Bands() {
   );
 }
 
-/** A stretch without a leader invites the question. */
-const withWhy = (short: readonly string[]): readonly string[] => [
-  ...short.map((words) => `${words} · why?`),
+/** Labels for a leaderless period, which prompt the user to ask why. */
+const withWhyPrompt = (short: readonly string[]): readonly string[] => [
+  ...short.map((label) => `${label} · why?`),
   'why?',
   '?',
 ];
 
-/** Further than this between down and up, in pixels, it was a drag. */
-const PRESS_PX = 4;
-/** A mark is thinner than a finger. */
-const NEAR_PX = 6;
-const FINGER_PX = 12;
-const NARROW = [styles.lost, styles.nobody];
+/** A pointer that moves further than this is dragging. */
+const DRAG_THRESHOLD_PX = 4;
+/** Extra hit area for narrow bands, for a mouse and for a finger. */
+const MOUSE_SLOP_PX = 6;
+const TOUCH_SLOP_PX = 12;
+const NARROW_CLASSES = [styles.lost, styles.nobody];
 
 /**
- * The range lies over the bands and takes every press, so that one can drag from anywhere. What is pressed without a drag is
- * looked for below it: the band on top. Where a leader leads for long, only its words are pressed; beside them one goes to the
- * moment that one pressed.
+ * The range input covers the bands and receives all pointer events, so that a drag can start anywhere. A click is
+ * therefore hit-tested against the bands here, and the topmost one wins. On a leader band only the label counts; a
+ * click beside it just seeks.
  */
-function usePress(bar: React.RefObject<HTMLElement | null>, onPress: (index: number) => void): void {
-  const latest = useRef(onPress);
+function useBandClick(bar: React.RefObject<HTMLElement | null>, onClick: (index: number) => void): void {
+  const latest = useRef(onClick);
   useEffect(() => {
-    latest.current = onPress;
+    latest.current = onClick;
   });
   useEffect(() => {
     const timeline = bar.current?.parentElement?.parentElement;
@@ -112,21 +114,21 @@ function usePress(bar: React.RefObject<HTMLElement | null>, onPress: (index: num
     const onDown = (event: PointerEvent) => {
       downPx = event.clientX;
     };
-    // A finger on a range makes no click.
+    // Touching a range input fires no click event.
     const onUp = ({ target, clientX, clientY, pointerType }: PointerEvent) => {
-      const nearPx = pointerType === 'touch' ? FINGER_PX : NEAR_PX;
-      if (!(target instanceof HTMLInputElement) || Math.abs(clientX - downPx) > PRESS_PX) return;
-      const isIn = (element: Element, byPx: number) => {
+      const slopPx = pointerType === 'touch' ? TOUCH_SLOP_PX : MOUSE_SLOP_PX;
+      if (!(target instanceof HTMLInputElement) || Math.abs(clientX - downPx) > DRAG_THRESHOLD_PX) return;
+      const isInside = (element: Element, byPx: number) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();
         return clientX >= left - byPx && clientX <= right + byPx && clientY >= top && clientY <= bottom;
       };
-      const pressed = [...(bar.current?.children ?? [])].findLast((band) =>
+      const clicked = [...(bar.current?.children ?? [])].findLast((band) =>
         band.classList.contains(styles.leader!)
-          ? isIn(band.firstElementChild ?? band, nearPx) && isIn(band, 0)
-          : isIn(band, NARROW.some((name) => band.classList.contains(name!)) ? nearPx : 0),
+          ? isInside(band.firstElementChild ?? band, slopPx) && isInside(band, 0)
+          : isInside(band, NARROW_CLASSES.some((name) => band.classList.contains(name!)) ? slopPx : 0),
       );
-      // The range's own look at the pressed moment waits for the next picture, too, and comes first.
-      if (pressed) requestAnimationFrame(() => latest.current(Number((pressed as HTMLElement).dataset.index)));
+      // The range input's own seek also waits for the next animation frame, and must run first.
+      if (clicked) requestAnimationFrame(() => latest.current(Number((clicked as HTMLElement).dataset.index)));
     };
     timeline.addEventListener('pointerdown', onDown);
     timeline.addEventListener('pointerup', onUp);
@@ -137,14 +139,14 @@ function usePress(bar: React.RefObject<HTMLElement | null>, onPress: (index: num
   }, [bar]);
 }
 
-/** A projector's larger letters find less room in the same bar. */
-function useMeasures(element: React.RefObject<HTMLElement | null>) {
-  const [measures, setMeasures] = useState({ widthPx: 900, letterPx: 16 * LETTER_REM });
+/** Measures the bar's width and the character width, which is larger on a projector. */
+function useBarSize(element: React.RefObject<HTMLElement | null>) {
+  const [size, setSize] = useState({ widthPx: 900, letterPx: 16 * CHAR_WIDTH_REM });
   useLayoutEffect(() => {
     const measure = () => {
       const widthPx = element.current?.clientWidth ?? 0;
       const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
-      if (widthPx > 0) setMeasures({ widthPx, letterPx: remPx * LETTER_REM });
+      if (widthPx > 0) setSize({ widthPx, letterPx: remPx * CHAR_WIDTH_REM });
     };
     measure();
     if (element.current === null || typeof ResizeObserver === 'undefined') return;
@@ -152,5 +154,5 @@ function useMeasures(element: React.RefObject<HTMLElement | null>) {
     observer.observe(element.current);
     return () => observer.disconnect();
   }, [element]);
-  return measures;
+  return size;
 }

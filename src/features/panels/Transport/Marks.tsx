@@ -8,13 +8,15 @@ import { useSecondSide } from '../useSecondSide.ts';
 import { isShallowSame, useSession, useTheSession } from '../useSession.ts';
 import styles from './Transport.module.css';
 
-type Broken = { readonly id: string; readonly title: string; readonly atMicros: number; readonly because: string };
+type Violation = { readonly id: string; readonly title: string; readonly atMicros: number; readonly because: string };
 
-/** What was done and broken when, and where the run stops by itself: each a place to go to. */
+/**
+ * The timeline's clickable markers: actions, broken invariants, remarks, and the point at which compared runs diverge.
+ */
 export function Marks() {
   const session = useTheSession();
   const second = useSecondSide(session);
-  const parted = useSession(({ frontier }) => second && partedAt(frontier, second.getState().frontier));
+  const divergedMicros = useSession(({ frontier }) => second && partedAt(frontier, second.getState().frontier));
   const marks = useSession((state) => state.marks);
   const world = useSession((state) => state.world);
   const untilMicros = useSession((state) => state.untilMicros);
@@ -23,17 +25,19 @@ export function Marks() {
       [...state.stops, ...(state.scenario.stops ?? []).filter(({ stale }) => stale)]
         .flatMap((stop) => ('atMs' in stop.when ? [{ stop, atMicros: msToMicros(stop.when.atMs) }] : []))
         .sort((a, b) => a.atMicros - b.atMicros),
-    (a, b) => a.length === b.length && a.every((one, index) => one.stop === b[index]!.stop),
+    (a, b) => a.length === b.length && a.every((item, index) => item.stop === b[index]!.stop),
   );
-  const broken = useSession<readonly Broken[]>(
+  const broken = useSession<readonly Violation[]>(
     (state) =>
       state.frontier.promises.flatMap(({ id, title, verdict }) =>
         verdict.kind === 'broken' ? [{ id, title, atMicros: verdict.atMicros, because: verdict.because }] : [],
       ),
-    (a, b) => a.length === b.length && a.every((one, index) => isShallowSame(one, b[index]!)),
+    (a, b) => a.length === b.length && a.every((item, index) => isShallowSame(item, b[index]!)),
   );
   const [open, setOpen] = useState<{ readonly mark: Mark; readonly anchor: HTMLElement }>();
-  const place = (micros: number) => ({ insetInlineStart: `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%` });
+  const getPositionStyle = (micros: number) => ({
+    insetInlineStart: `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`,
+  });
   const jump = (micros: number) => {
     session.getState().pause();
     session.getState().seek(micros);
@@ -46,7 +50,7 @@ export function Marks() {
           key={`stop-${atMicros}`}
           type="button"
           className={cx(styles.flag, stop.stale && styles.stale)}
-          style={place(atMicros)}
+          style={getPositionStyle(atMicros)}
           aria-label={`Remark ${index + 1}, at ${formatTime(atMicros)}${stop.stale ? ', may no longer be true' : ''}. Go there`}
           title={
             stop.stale
@@ -58,14 +62,14 @@ export function Marks() {
           {index + 1}
         </button>
       ))}
-      {parted !== undefined && (
+      {divergedMicros !== undefined && (
         <button
           type="button"
           className={cx(styles.mark, styles.parted)}
-          style={place(parted)}
-          aria-label={`The two runs differ from ${formatTime(parted)} on. Go there`}
+          style={getPositionStyle(divergedMicros)}
+          aria-label={`The two runs differ from ${formatTime(divergedMicros)} on. Go there`}
           title="From here on the two runs differ."
-          onClick={() => session.getState().lookAt(parted, 'From here on the two runs differ.')}
+          onClick={() => session.getState().lookAt(divergedMicros, 'From here on the two runs differ.')}
         />
       )}
       {marks.map((mark) => (
@@ -73,7 +77,7 @@ export function Marks() {
           key={mark.index}
           type="button"
           className={cx(styles.mark, mark.own ? styles.own : styles.opened, mark.missed && styles.missed)}
-          style={place(mark.atMicros)}
+          style={getPositionStyle(mark.atMicros)}
           aria-label={`${formatCommand(mark.command, world)} at ${formatTime(mark.atMicros)}${mark.missed ? ', it had no effect' : ''}`}
           title={formatCommand(mark.command, world)}
           aria-haspopup="menu"
@@ -85,7 +89,7 @@ export function Marks() {
           key={id}
           type="button"
           className={cx(styles.mark, styles.broken)}
-          style={place(atMicros)}
+          style={getPositionStyle(atMicros)}
           aria-label={`Broken: ${title}, at ${formatTime(atMicros)}. Go there`}
           title={`Broken: ${title}. ${because}`}
           onClick={() => session.getState().lookAt(atMicros, `A promise is broken: “${title}”. ${because}`)}

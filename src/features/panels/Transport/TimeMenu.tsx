@@ -4,14 +4,14 @@ import { hasMoments, stepMoment } from '../moments.ts';
 import { secondWords, speedsOf, speedWords } from '../speeds.ts';
 import { useSession, useTheSession } from '../useSession.ts';
 
-/** The ways to other moments, and the speeds. */
+/** The menu with seek commands and playback speeds. */
 export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) {
   const session = useTheSession();
   const speed = useSession((state) => state.speed);
   const untilMs = useSession((state) => state.scenario.untilMs);
   const isRewound = useSession((state) => state.viewMicros < state.frontierMicros);
   const isAtEnd = useSession((state) => state.viewMicros >= state.untilMicros);
-  const has = useSession((state) => hasMoments(state.frame));
+  const canStepMoments = useSession((state) => hasMoments(state.frame));
   const state = session.getState();
   return (
     <Menu
@@ -22,19 +22,19 @@ export function TimeMenu({ menu }: { readonly menu: Omit<MenuProps, 'items'> }) 
           : []),
         ...(isRewound ? [{ id: 'live', label: 'Go to the latest moment (L)', onSelect: state.goLive }] : []),
         { id: 'restart', label: 'Back to the start (R)', onSelect: state.restart },
-        ...(has
+        ...(canStepMoments
           ? [
               { id: 'next', label: 'Next important moment (N)', onSelect: () => stepMoment(session, 1) },
               { id: 'before', label: 'Previous important moment (Shift+N)', onSelect: () => stepMoment(session, -1) },
             ]
           : []),
         'line',
-        ...speedsOf(untilMs).map((one) => ({
-          id: String(one),
-          label: speedWords(one),
-          sentence: one === 1 ? undefined : secondWords(one),
-          checked: one === speed,
-          onSelect: () => state.setSpeed(one),
+        ...speedsOf(untilMs).map((option) => ({
+          id: String(option),
+          label: speedWords(option),
+          sentence: option === 1 ? undefined : secondWords(option),
+          checked: option === speed,
+          onSelect: () => state.setSpeed(option),
         })),
       ]}
     />

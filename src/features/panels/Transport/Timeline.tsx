@@ -10,15 +10,15 @@ import styles from './Transport.module.css';
 import { WindowFrame } from './WindowFrame.tsx';
 
 /**
- * The whole run as the bar that one drags: how far it has come, who led and what was wrong when, where one looks, and what was
- * done and broken when. What comes later lies within the bar, so that nothing moves.
+ * The seek bar for the whole run, with the frontier, bands, playhead and markers. Everything is positioned inside the
+ * bar, so that later additions cause no layout shift.
  */
 export function Timeline() {
   const session = useTheSession();
   const viewMicros = useSession((state) => state.viewMicros);
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
-  const goingTo = useSession((state) => state.goingMicros);
+  const seekTarget = useSession((state) => state.goingMicros);
   const hasMarks = useSession(
     ({ marks, scenario, frontier }) =>
       marks.length > 0 ||
@@ -27,25 +27,25 @@ export function Timeline() {
       frontier.promises.some(({ verdict }) => verdict.kind === 'broken'),
   );
   const hasWindow = useHasVisibleRange();
-  const wanted = useRef<{ micros: number } | undefined>(undefined);
+  const pendingSeek = useRef<{ micros: number } | undefined>(undefined);
 
-  /** One look per picture: the latest wish counts, those before it are dropped. */
-  const look = (micros: number) => {
-    if (wanted.current !== undefined) {
-      wanted.current.micros = micros;
+  /** Seeks at most once per animation frame, to the latest requested time. */
+  const scheduleSeek = (micros: number) => {
+    if (pendingSeek.current !== undefined) {
+      pendingSeek.current.micros = micros;
       return;
     }
-    wanted.current = { micros };
+    pendingSeek.current = { micros };
     requestAnimationFrame(() => {
-      const wish = wanted.current;
-      wanted.current = undefined;
-      if (wish !== undefined) session.getState().seek(wish.micros);
+      const request = pendingSeek.current;
+      pendingSeek.current = undefined;
+      if (request !== undefined) session.getState().seek(request.micros);
     });
   };
 
   const onChange = (event: ChangeEvent<HTMLInputElement>) => {
     if (session.getState().playing) session.getState().pause();
-    look(Number(event.target.value));
+    scheduleSeek(Number(event.target.value));
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -66,20 +66,20 @@ export function Timeline() {
     state.seek(to);
   };
 
-  const share = (micros: number) => `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`;
+  const toPercent = (micros: number) => `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`;
   return (
     <div className={styles.timeline} data-timeline="">
-      <div className={styles.lived} aria-hidden="true" style={{ width: share(frontierMicros) }} />
+      <div className={styles.lived} aria-hidden="true" style={{ width: toPercent(frontierMicros) }} />
       <Bands />
-      {goingTo !== undefined && (
-        <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: share(goingTo) }} />
+      {seekTarget !== undefined && (
+        <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: toPercent(seekTarget) }} />
       )}
-      <div className={styles.head} aria-hidden="true" style={{ insetInlineStart: share(viewMicros) }} />
+      <div className={styles.head} aria-hidden="true" style={{ insetInlineStart: toPercent(viewMicros) }} />
       <input
         className={styles.range}
         type="range"
         aria-label="Moment of the run"
-        aria-busy={goingTo !== undefined}
+        aria-busy={seekTarget !== undefined}
         aria-valuetext={`${formatTime(viewMicros)} of ${formatDuration(untilMicros)}`}
         min={0}
         max={untilMicros}

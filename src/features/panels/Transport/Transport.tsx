@@ -20,10 +20,10 @@ import { Timeline } from './Timeline.tsx';
 import { TimeMenu } from './TimeMenu.tsx';
 import styles from './Transport.module.css';
 
-/** Below this share of the wanted speed, the transport says that the machine can't keep up. */
-const KEEPS_UP = 0.85;
+/** Below this fraction of the requested speed, the transport reports that the device can't keep up. */
+const SLOW_PLAYBACK_THRESHOLD = 0.85;
 
-/** Play, the timeline, time and speed: one row at the bottom of every room. */
+/** The playback controls at the bottom of the playground: Play, the timeline, the time and the speed. */
 export const Transport = memo(function Transport() {
   const session = useTheSession();
   return (
@@ -71,31 +71,33 @@ function PlayButton() {
   );
 }
 
-/** Where one looks and how fast time passes; behind it the speeds, and the ways to other moments. */
+/** Shows the playhead's time and the speed, and opens the `TimeMenu`. */
 function TimeAndSpeed() {
   const speed = useSession((state) => state.speed);
-  const slowed = useSession((state) =>
-    state.playing && state.effectiveSpeed < state.speed * KEEPS_UP
+  const reducedSpeed = useSession((state) =>
+    state.playing && state.effectiveSpeed < state.speed * SLOW_PLAYBACK_THRESHOLD
       ? Number(state.effectiveSpeed.toPrecision(1))
       : undefined,
   );
-  const goingTo = useSession(({ goingMicros, viewMicros }) => (goingMicros === viewMicros ? undefined : goingMicros));
+  const seekTarget = useSession(({ goingMicros, viewMicros }) =>
+    goingMicros === viewMicros ? undefined : goingMicros,
+  );
   return (
     <MenuButton kind="plain" className={styles.time} label="Time and speed" menu={(menu) => <TimeMenu menu={menu} />}>
       <Clock />
       <span
-        className={cx(styles.speed, goingTo !== undefined && styles.going)}
-        title={slowed === undefined ? undefined : `This device only manages ${speedWords(slowed)}.`}
+        className={cx(styles.speed, seekTarget !== undefined && styles.going)}
+        title={reducedSpeed === undefined ? undefined : `This device only manages ${speedWords(reducedSpeed)}.`}
       >
-        {goingTo === undefined
-          ? `${slowed === undefined ? speedWords(speed) : `only ${speedWords(slowed)}`} ▾`
-          : `Going to ${formatTime(goingTo).split('.')[0]}`}
+        {seekTarget === undefined
+          ? `${reducedSpeed === undefined ? speedWords(speed) : `only ${speedWords(reducedSpeed)}`} ▾`
+          : `Going to ${formatTime(seekTarget).split('.')[0]}`}
       </span>
     </MenuButton>
   );
 }
 
 function Clock() {
-  const words = useSession((state) => clockWords(state.viewMicros, state.speed));
-  return <span className={styles.clock}>{words}</span>;
+  const text = useSession((state) => clockWords(state.viewMicros, state.speed));
+  return <span className={styles.clock}>{text}</span>;
 }

@@ -4,11 +4,11 @@ import { useSession, useTheSession } from '../useSession.ts';
 import { getVisibleRange, useVisibleRangeStore } from '../visibleRangeStore.ts';
 import styles from './WindowFrame.module.css';
 
-/** So near to the moment in view, in pixels, one means that. */
-const HEAD_PX = 12;
-/** So near to an edge, one means the edge, if the frame is wide enough to have one. */
-const EDGE_PX = 10;
-const STILL_PX = 4;
+/** A drag that starts this close to the playhead moves the playhead. */
+const PLAYHEAD_GRAB_PX = 12;
+/** A drag that starts this close to an edge resizes the frame. Both zones shrink for a narrow frame. */
+const EDGE_GRAB_PX = 10;
+const DRAG_THRESHOLD_PX = 4;
 
 type Drag = {
   readonly what: 'all' | 'head' | 'from' | 'to';
@@ -18,7 +18,10 @@ type Drag = {
   isMoved: boolean;
 };
 
-/** The stretch that a panel shows, as a frame on the timeline: drag it, or one of its edges. A press goes through it. */
+/**
+ * Shows the Messages view's visible range on the timeline. Dragging it pans, dragging an edge resizes, and clicks pass
+ * through.
+ */
 export function WindowFrame() {
   const session = useTheSession();
   const untilMicros = useSession((state) => state.untilMicros);
@@ -26,61 +29,61 @@ export function WindowFrame() {
   const drag = useRef<Drag>(undefined);
 
   useLayoutEffect(() => {
-    const place = () => {
+    const updatePosition = () => {
       const window = getVisibleRange()?.window;
       if (window === undefined || frame.current === null) return;
-      const share = (micros: number) => `${((100 * micros) / untilMicros).toFixed(3)}%`;
-      frame.current.style.insetInlineStart = share(window.fromMicros);
-      frame.current.style.width = share(getWindowWidth(window));
+      const toPercent = (micros: number) => `${((100 * micros) / untilMicros).toFixed(3)}%`;
+      frame.current.style.insetInlineStart = toPercent(window.fromMicros);
+      frame.current.style.width = toPercent(getWindowWidth(window));
     };
-    place();
-    return useVisibleRangeStore.subscribe(place);
+    updatePosition();
+    return useVisibleRangeStore.subscribe(updatePosition);
   }, [untilMicros]);
 
   const microsPerPx = () => untilMicros / Math.max(1, frame.current!.parentElement!.clientWidth);
   const microsAt = (x: number) => (x - frame.current!.parentElement!.getBoundingClientRect().left) * microsPerPx();
 
   const onDown = (event: PointerEvent) => {
-    const sight = getVisibleRange();
-    if (sight === undefined || event.button !== 0) return;
+    const visibleRange = getVisibleRange();
+    if (visibleRange === undefined || event.button !== 0) return;
     event.preventDefault();
     frame.current!.setPointerCapture?.(event.pointerId);
     const { left, right } = frame.current!.getBoundingClientRect();
     const { clientX: x } = event;
-    const edgePx = Math.min(EDGE_PX, (right - left) / 5);
-    const headPx = Math.min(HEAD_PX, (right - left) / 5);
+    const edgePx = Math.min(EDGE_GRAB_PX, (right - left) / 5);
+    const headPx = Math.min(PLAYHEAD_GRAB_PX, (right - left) / 5);
     const isAtHead = Math.abs(microsAt(x) - session.getState().viewMicros) < headPx * microsPerPx();
     const what = x - left < edgePx ? 'from' : right - x < edgePx ? 'to' : isAtHead ? 'head' : 'all';
-    drag.current = { what, x, ...sight.window, isMoved: false };
+    drag.current = { what, x, ...visibleRange.window, isMoved: false };
   };
 
   const onMove = ({ clientX: x }: PointerEvent) => {
     const { current } = drag;
-    if (current === undefined || (!current.isMoved && Math.abs(x - current.x) < STILL_PX)) return;
+    if (current === undefined || (!current.isMoved && Math.abs(x - current.x) < DRAG_THRESHOLD_PX)) return;
     current.isMoved = true;
     const { what, fromMicros, toMicros } = current;
-    const by = (x - current.x) * microsPerPx();
+    const deltaMicros = (x - current.x) * microsPerPx();
     const show = getVisibleRange()!.show;
-    if (what === 'head' || (what === 'all' && toMicros - fromMicros >= untilMicros)) look(microsAt(x));
-    else if (what === 'all') show(createTimeWindow(fromMicros + by, toMicros - fromMicros, untilMicros));
-    else if (what === 'to') show(createTimeWindow(fromMicros, toMicros + by - fromMicros, untilMicros));
+    if (what === 'head' || (what === 'all' && toMicros - fromMicros >= untilMicros)) pauseAndSeek(microsAt(x));
+    else if (what === 'all') show(createTimeWindow(fromMicros + deltaMicros, toMicros - fromMicros, untilMicros));
+    else if (what === 'to') show(createTimeWindow(fromMicros, toMicros + deltaMicros - fromMicros, untilMicros));
     else {
-      const from = Math.min(Math.max(0, fromMicros + by), toMicros);
+      const from = Math.min(Math.max(0, fromMicros + deltaMicros), toMicros);
       show(createTimeWindow(from, toMicros - from, untilMicros));
     }
   };
 
   const onUp = ({ clientX, clientY, pointerType }: PointerEvent) => {
-    const isPress = drag.current?.isMoved === false;
+    const isClick = drag.current?.isMoved === false;
     drag.current = undefined;
-    if (!isPress) return;
-    look(microsAt(clientX));
-    // The bands below may have an answer.
+    if (!isClick) return;
+    pauseAndSeek(microsAt(clientX));
+    // Forward the click to the bands underneath.
     const range = frame.current!.parentElement!.querySelector('input');
     range?.dispatchEvent(new PointerEvent('pointerup', { clientX, clientY, pointerType, bubbles: true }));
   };
 
-  function look(micros: number): void {
+  function pauseAndSeek(micros: number): void {
     const { playing, pause, seek } = session.getState();
     if (playing) pause();
     seek(micros);

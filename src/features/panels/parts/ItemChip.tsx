@@ -4,7 +4,7 @@ import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names
 import { useSession, useTheSession } from '../useSession.ts';
 import styles from './shared.module.css';
 
-/** A job as on the stage: its number and its hue. A press selects it everywhere, another one deselects it. */
+/** A job's number in its hue, as on the stage. Clicking it toggles the job's selection. */
 export function ItemChip({ id, poison }: { readonly id: number; readonly poison?: boolean }) {
   const session = useTheSession();
   const isSelected = useSession((state) => state.selection?.kind === 'item' && state.selection.id === id);
@@ -23,7 +23,7 @@ export function ItemChip({ id, poison }: { readonly id: number; readonly poison?
   );
 }
 
-/** Someone on the stage, by name; pressed, it is selected everywhere. */
+/** A process's name. Clicking it toggles the process's selection. */
 export function AddressChip({ address }: { readonly address: string }) {
   const session = useTheSession();
   const world = useSession((state) => state.world);

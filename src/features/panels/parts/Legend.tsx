@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import styles from './Legend.module.css';
 
-/** What the marks of a drawing mean, folded. */
+/** A collapsible legend. */
 export function Legend({ children }: { readonly children: ReactNode }) {
   return (
     <details className={styles.legend}>

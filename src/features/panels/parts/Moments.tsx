@@ -7,7 +7,7 @@ import { useSession, useTheSession } from '../useSession.ts';
 import styles from './Moments.module.css';
 import { useJump } from './useJump.ts';
 
-/** A sentence about an instant. `before` stands beside it; `isOff`: it did not happen. */
+/** A timestamped sentence. `before` is rendered in front of it; `isOff` marks a disabled action. */
 export type ToldMoment = Sentence & {
   readonly key: Key;
   readonly atMicros: Micros;
@@ -19,7 +19,10 @@ export function momentOf({ entry, sentence }: Told): ToldMoment {
   return { ...sentence, key: entry.id, atMicros: entry.atMicros };
 }
 
-/** Sentences, each of which leads to its moment and selects the job that it is about. What is still to come is dimmed. */
+/**
+ * A list of timestamped sentences. Clicking one seeks to its time and selects its job. Those after the playhead are
+ * dimmed.
+ */
 export function Moments({ moments }: { readonly moments: readonly ToldMoment[] }) {
   const session = useTheSession();
   const jump = useJump();

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { useTheSession } from '../useSession.ts';
 
-/** Goes to a moment and stays there: looking, never changing. */
+/** Returns a function that pauses and seeks. It never changes the run. */
 export function useJump(): (micros: Micros) => void {
   const session = useTheSession();
   return useCallback(

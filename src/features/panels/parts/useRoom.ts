@@ -1,15 +1,15 @@
 import { useCallback, useState } from 'react';
 
-/** The room for a drawing, in pixels: its width, 0 until it is known, and the height of the text around it. */
+/** An element's width (0 until measured) and font size, in pixels. */
 export type Room = { readonly width: number; readonly text: number };
 
-/** For the `ref` of an element: the room that it has, followed as it changes. */
+/** Returns a callback ref, and the measurements of its element, which update on resize. */
 export function useRoom(): readonly [ref: (element: HTMLElement | null) => (() => void) | undefined, room: Room] {
-  const [room, setRoom] = useState<Room>({ width: 0, text: 16 });
+  const [size, setSize] = useState<Room>({ width: 0, text: 16 });
   const ref = useCallback((element: HTMLElement | null) => {
     if (element === null) return undefined;
     const measure = () =>
-      setRoom((before) => {
+      setSize((before) => {
         const width = element.clientWidth;
         const text = Number.parseFloat(getComputedStyle(element).fontSize) || 16;
         return width === before.width && text === before.text ? before : { width, text };
@@ -20,5 +20,5 @@ export function useRoom(): readonly [ref: (element: HTMLElement | null) => (() =
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
-  return [ref, room];
+  return [ref, size];
 }

@@ -13,17 +13,23 @@ const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
 
 export type CSharpProps = {
   readonly exercise: Exercise;
-  /** What the sliders say, in the place of the starter's lines. */
+  /** Lines generated from the sliders, which replace the starter's method body. */
   readonly lines?: readonly string[] | undefined;
 };
 
-/** The same rule as a C# program, and the command that tries it: the page runs no C# (`grader/README.md`). */
+/**
+ * Shows the exercise as a C# program, with the command that grades it locally. The browser can't run C# (see
+ * `grader/README.md`).
+ */
 export default function CSharp({ exercise, lines }: CSharpProps) {
-  const program = programs[`../../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
+  const program = programs[`../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
   const code =
     lines === undefined
       ? program
-      : program.replace(FIRST_BODY, (_, head) => `${head}\n${lines.map((line) => `        ${line}\n`).join('')}    }`);
+      : program.replace(
+          RULE_METHOD_PATTERN,
+          (_, head) => `${head}\n${lines.map((line) => `        ${line}\n`).join('')}    }`,
+        );
   const file = `${exercise.id}.cs`;
   const call = packageAddress === '' ? 'npm run exercise --' : `npx -y ${packageAddress} exercise`;
   const command = `${call} ${exercise.id} ${file} --watch`;
@@ -49,22 +55,22 @@ export default function CSharp({ exercise, lines }: CSharpProps) {
 }
 
 function CopyButton({ text, children }: { readonly text: string; readonly children: string }) {
-  const [said, setSaid] = useState<string>();
+  const [status, setStatus] = useState<string>();
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(text);
-      setSaid('Copied');
+      setStatus('Copied');
     } catch {
-      // Plain http has no clipboard: a workshop in the room is served that way.
-      setSaid('Your browser blocked it: select and copy it yourself');
+      // The Clipboard API is unavailable over plain HTTP, which a live session on a local network uses.
+      setStatus('Your browser blocked it: select and copy it yourself');
     }
   };
   return (
     <Button size="small" className={styles.copy} onClick={() => void copy()}>
-      {said ?? children}
+      {status ?? children}
     </Button>
   );
 }
 
-/** The first method that has a body: the rule. */
-const FIRST_BODY = /(public [^\n]*\n {4}\{)\n[\s\S]*?\n {4}\}/;
+/** Matches the first method with a body, which is the rule. */
+const RULE_METHOD_PATTERN = /(public [^\n]*\n {4}\{)\n[\s\S]*?\n {4}\}/;
